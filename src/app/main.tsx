@@ -10,7 +10,7 @@ import { startSession } from './session.ts'
 import { preloadDiagram } from './diagram/LazyDiagram.tsx'
 import { preloadStepStatus } from './shell/Steps.tsx'
 import { App } from './shell/App.tsx'
-import { waitForFormChunks, waitForRulesAndTemplates } from './base/loading/first-paint.ts'
+import { waitForFormChunks, waitForRuleChunks } from './base/loading/first-paint.ts'
 import { loadRulesAndTemplates } from './base/state/store.ts'
 import { loadTeamRules } from './base/loading/load-team-rules.ts'
 import { loadActionsModule } from './base/state/dispatch.ts'
@@ -84,7 +84,7 @@ async function renderApp(root: HTMLElement): Promise<void> {
  */
 async function loadAndStartChecks(): Promise<void> {
   const prerequisiteLoaders = [
-    waitForRulesAndTemplates,
+    waitForRuleChunks,
     waitForRemainingTranslations,
     loadTeamRules,
     preloadDiagram,

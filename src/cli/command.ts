@@ -109,7 +109,7 @@ export const nodeJsEncodings: ChartRenderEncoders = {
  * Creates the options with which commands check and render values. They supply what the core cannot get by
  * itself: Node's encodings, the check of Kubernetes fields, the wizard's set-ups, and the date in UTC.
  */
-export const createCliEnvironment = (): DeriveOptions => ({
+export const createCliDeriveOptions = (): DeriveOptions => ({
   fastEncodings: nodeJsEncodings,
   findKubernetesRejections: findKubernetesTypeProblems,
   setUps,

@@ -73,7 +73,7 @@ export interface LoadedRelease {
   /** The input files. For a wrapper chart, only the vCluster part of each, with the original line numbers. */
   readonly inputFiles: readonly NamedText[]
   /** Puts a new text for the vCluster part back into the whole file. Only for a single input file. */
-  readonly restoreWholeFile: (text: string) => string
+  readonly insertIntoWrapperValues: (text: string) => string
   /**
    * Other files that supply some of the values, such as the file of a ConfigMap that a HelmRelease refers to.
    */
@@ -153,7 +153,7 @@ export async function loadRelease(
   const versionFromComment = reportHeaderVersion(io, vclusterFiles, importResult)
   return {
     inputFiles: vclusterFiles,
-    restoreWholeFile: restoreFirstFile,
+    insertIntoWrapperValues: restoreFirstFile,
     referencedFiles: importedFiles.referencedFiles,
     importResult,
     rewriteValuesInFile: createFileRewriter(

@@ -135,6 +135,6 @@ async function printMinimalValues(
   const overrides = minimiseOverrides(catalog.defaults, result.values)
   const valuesYaml = dumpValuesYaml(catalog, overrides)
   // The values file of a wrapper chart gets its other parts back.
-  await printUnredacted(io, loadedRelease.restoreWholeFile(valuesYaml))
+  await printUnredacted(io, loadedRelease.insertIntoWrapperValues(valuesYaml))
   return 0
 }

@@ -14,7 +14,7 @@ import {
   type Config,
 } from '../core/index.ts'
 import { loadChartOfMinor } from '../core/chart/load-version.ts'
-import { createCliEnvironment } from './command.ts'
+import { createCliDeriveOptions } from './command.ts'
 import { describeRuleVersions, type DocumentedRule } from './documented-rules.ts'
 
 // Describes a rule for the commands `rules` and `explain` and for the manual, by running its examples. That
@@ -83,7 +83,7 @@ async function runExample(rule: DocumentedRule, example: RuleExample): Promise<r
   const chart = await loadChartOfMinor(config.chart, runningChartMinor)
   if (!chart) return []
   // The date is left out, so that every build has the same result.
-  const { today: _, ...environment } = createCliEnvironment()
+  const { today: _, ...environment } = createCliDeriveOptions()
   const rulesToRun = rules.filter(({ id }) => id === rule.id)
   const { findings } = derive(config, chart, { ...environment, rulesToRun })
   return findings.filter((finding) => finding.rule === rule.id)

@@ -1,7 +1,7 @@
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { type Finding } from '../core/index.ts'
 import { readTeamFile, type TeamConfig, buildTeamPolicy } from '../core/checks/team/index.ts'
-import { type PathOrText, type ReadingIo, createCliEnvironment } from './command.ts'
+import { type PathOrText, type ReadingIo, createCliDeriveOptions } from './command.ts'
 import { teamFileName } from './options/common.ts'
 import { UsageError } from './usage-error.ts'
 import { readPathOrText, getInputName } from './read-input.ts'
@@ -48,13 +48,16 @@ export function isTeamFile(filePath: string): boolean {
  * Applies the team's severities and accepted findings to findings that the command line creates itself, such
  * as one about an unreadable file. Those of the ordinary rules have them applied when the rules run.
  */
-export function applyTeamRules(findings: readonly Finding[], team: TeamConfig | null): readonly Finding[] {
+export function applyTeamPolicyToFindings(
+  findings: readonly Finding[],
+  team: TeamConfig | null,
+): readonly Finding[] {
   if (!team || findings.length === 0) return findings
   // No values file is passed, so no comment in it can accept these findings.
   const valuesFileText = ''
   // The date decides whether an acceptance has expired. It is optional in the type, but the command line
   // always sets it.
-  const { today = '' } = createCliEnvironment()
+  const { today = '' } = createCliDeriveOptions()
   return buildTeamPolicy(team).applyToFindings(findings, valuesFileText, today).findings
 }
 

@@ -18,7 +18,7 @@ import { buildRuleInput, type RuleEnvironment } from './checks/rule-input.ts'
 import { runRules } from './checks/engine/findings.ts'
 import { rules } from './checks/rules/index.ts'
 import { replaceFindingsWithQuestions } from './checks/engine/questions.ts'
-import { doesAcceptedRuleIdCoverFinding } from './checks/engine/renamed.ts'
+import { doesRuleIdCoverFinding } from './checks/engine/renamed.ts'
 import type { Finding, Rule } from './checks/engine/rule.ts'
 import { mergeWarningsByCause } from './checks/engine/same-cause.ts'
 import { missingNodesRuleId } from './cluster/assumptions/node-plan.ts'
@@ -144,7 +144,7 @@ function groupFindings(
   const mutedRuleIds = Object.keys(config.mutes)
   const isMuted = (finding: Finding): boolean => {
     const canBeMuted = finding.isEnforcedByTeam !== true
-    return canBeMuted && mutedRuleIds.some((id) => doesAcceptedRuleIdCoverFinding(id, finding))
+    return canBeMuted && mutedRuleIds.some((id) => doesRuleIdCoverFinding(id, finding))
   }
   const unmutedFindings = reportedFindings.filter((finding) => !isMuted(finding))
   const { findings: activeFindings, questions: openQuestions } = replaceFindingsWithQuestions(

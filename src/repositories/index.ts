@@ -71,7 +71,7 @@ export { mapNamespacesToPrunability } from './upgrades/pruning.ts'
 export { compareInstallers } from './fields/compare-installers.ts'
 export type { ReleaseSide } from './fields/installer-comparison.ts'
 export { mergeValuesThatFluxPreserves } from './fields/evaluate-flux.ts'
-export { findInstallerWithoutFolder } from './fields/find-definition.ts'
+export { findInstallerOfImportedRelease } from './fields/find-definition.ts'
 export {
   addInstallerEffects,
   describeInstallerChange,

@@ -6,7 +6,7 @@ import type { NamedFile } from '../../repositories/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { FileChooser } from '../../ui/FileChooser.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { fillReceivedWithLocalSecrets } from '../../wizard/summary/keep-secrets.ts'
+import { fillSecretPlaceholdersInConfig } from '../../wizard/summary/keep-secrets.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { dispatch, dispatchEdit } from '../base/state/dispatch.ts'
@@ -22,7 +22,7 @@ interface AskForFilesProps {
   readonly runningRelease: RunningReleaseState
 }
 
-export function UserFilesChooser({ runningRelease }: AskForFilesProps): React.JSX.Element {
+export function AskForFiles({ runningRelease }: AskForFilesProps): React.JSX.Element {
   const [hasWrongFiles, setHasWrongFiles] = useState(false)
   // The label identifies the release within a folder, so it is set only if a folder was opened.
   const wasOpenedFromFolder = runningRelease.label !== undefined
@@ -89,7 +89,7 @@ async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   // The config may come from a link or a draft, which have placeholders instead of secrets. The files have
   // the real secrets.
   const configFromFiles = { ...config, overrides: values }
-  const { overrides: overridesWithSecrets } = fillReceivedWithLocalSecrets(config, configFromFiles)
+  const { overrides: overridesWithSecrets } = fillSecretPlaceholdersInConfig(config, configFromFiles)
   const releaseFromFiles = { ...runningRelease, installer, values, label: clusterInFiles.uniqueLabel }
   setUserFiles(files)
   // Like any opened file, this change is applied exactly as given, without adapting other settings to it.

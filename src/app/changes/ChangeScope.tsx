@@ -37,7 +37,7 @@ export function FleetScopeRows({ fileChange }: FleetScopeProps): React.JSX.Eleme
   const { shouldChangeWholeFleet } = useUserFiles()
   const [selectedPlan, ...otherPlans] = fileChange?.clusterPlans ?? []
   if (!fileChange || !selectedPlan || !isFileShared(fileChange)) return null
-  const { relativeLabels: otherClusterLabels, reasonAgainstChangingAll } = fileChange
+  const { otherClusterLabels, reasonAgainstChangingAll } = fileChange
   const canChangeAll = reasonAgainstChangingAll === null
   const clusterCount = otherClusterLabels.length + 1
   const scopeNote = shouldChangeWholeFleet
@@ -88,8 +88,8 @@ function OtherClusterEffects({ selectedPlan, otherPlans }: OtherClusterEffectsPr
 }
 
 /** Whether the selected virtual cluster has a plan, and shares a file with at least one other. */
-function isFileShared({ clusterPlans, relativeLabels }: FileChangePlan): boolean {
-  return clusterPlans.length > 0 && relativeLabels.length > 0
+function isFileShared({ clusterPlans, otherClusterLabels }: FileChangePlan): boolean {
+  return clusterPlans.length > 0 && otherClusterLabels.length > 0
 }
 
 /** Joins the effects, errors and warnings of one virtual cluster's change into a paragraph. */

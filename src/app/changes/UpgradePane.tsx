@@ -7,7 +7,7 @@ import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { openOutputTab, getOutputTab } from '../base/state/output-view.ts'
 import { useWizard } from '../base/state/store.ts'
 import { SecretReferenceOffer } from '../export/SecretReferenceOffer.tsx'
-import { UserFilesChooser } from './AskForFiles.tsx'
+import { AskForFiles } from './AskForFiles.tsx'
 import { FleetScopePanel } from './ChangeScope.tsx'
 import { PlanSteps } from './PlanSteps.tsx'
 import { InstallerFieldTable } from './InstallerFields.tsx'
@@ -65,7 +65,7 @@ export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.J
   const panelWithoutUserFiles = doCommandsUseGeneratedValues(config) ? (
     secretsPanel
   ) : (
-    <UserFilesChooser runningRelease={runningRelease} />
+    <AskForFiles runningRelease={runningRelease} />
   )
   return (
     <div className={styles['pane']}>

@@ -10,7 +10,7 @@ import { type Footprint, planMachines, type Readiness, assessReadiness } from '.
 import { Button } from '../../ui/Button.tsx'
 import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
 import { openWhatIf } from '../base/state/what-if.ts'
-import { hasValuesFileProblem } from './file-problem.ts'
+import { hasValuesFileError } from './file-problem.ts'
 import { chooseDiagramHeadline, isUnableToRun, describeNodeFailure } from './headline.ts'
 import { usePlannedInstallation, useSimulatedFailure } from './simulated-failure.ts'
 import { MachinesDiagram } from './MachinesDiagram.tsx'
@@ -33,7 +33,7 @@ export default function Diagram(): React.JSX.Element {
   // All inputs are deferred alike, so that the headline always describes the pods that are shown.
   const machinePlan = useDeferredSelector(selectMachinePlan)
   const readiness = useDeferredSelector(selectReadiness)
-  const hasValuesError = useDeferredSelector(hasValuesFileProblem)
+  const hasValuesError = useDeferredSelector(hasValuesFileError)
   const installation = usePlannedInstallation()
   const footprint = useDeferredSelector(selectResourceFootprint)
   if (machinePlan)

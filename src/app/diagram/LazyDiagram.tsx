@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import { waitForRulesAndTemplates } from '../base/loading/first-paint.ts'
+import { waitForRuleChunks } from '../base/loading/first-paint.ts'
 import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import styles from './LazyDiagram.module.css'
@@ -14,7 +14,7 @@ const placeholder = <div className={styles['frame']} aria-busy="true" />
 // The diagram draws the pods that the chart's templates render, so it is of no use before they have loaded.
 const Diagram = createComponentLoadedAfterPaint(() => import('./Diagram.tsx'), {
   fallback: placeholder,
-  waitBeforeImport: waitForRulesAndTemplates,
+  waitBeforeImport: waitForRuleChunks,
 })
 export const preloadDiagram = Diagram.preload
 

@@ -41,7 +41,7 @@ const textUpToColonPattern = /^.+?: /
 const clauseEndPattern = /[:.] |\.$/
 
 /** Checks whether the text cannot be parsed, or has values that Helm rejects or that will not start. */
-export function hasValuesFileProblem(state: WizardState): boolean {
+export function hasValuesFileError(state: WizardState): boolean {
   const isUnparsable = state.config.invalidText !== null
   return isUnparsable || state.view.helmRejections.length > 0 || findFirstValuesError(state) !== undefined
 }
@@ -52,7 +52,7 @@ export function hasValuesFileProblem(state: WizardState): boolean {
  */
 export function useValuesFileProblem(): FileProblem | null {
   // The config is selected only while it has a problem, so that edits of a working file cause no rendering.
-  const configWithProblem = useWizard((state) => (hasValuesFileProblem(state) ? state.config : null))
+  const configWithProblem = useWizard((state) => (hasValuesFileError(state) ? state.config : null))
   const [problem, setProblem] = useState<FileProblem | null>(null)
   useEffect(() => {
     // Describing a syntax error is asynchronous. If the user edits the file meanwhile, the result is dropped.

@@ -1,6 +1,6 @@
 import {
   type Finding,
-  doesAcceptedRuleIdCoverFinding,
+  doesRuleIdCoverFinding,
   setNodeCount,
   type DerivedView,
   type MuteReasonsByRuleId,
@@ -143,7 +143,7 @@ function describeMutedRules(
   mutedFindings: readonly Finding[],
 ): readonly Acceptance[] {
   return Object.entries(reasonsByRuleId).map(([ruleId, reason]) => {
-    const ruleFindings = mutedFindings.filter((finding) => doesAcceptedRuleIdCoverFinding(ruleId, finding))
+    const ruleFindings = mutedFindings.filter((finding) => doesRuleIdCoverFinding(ruleId, finding))
     return {
       title: ruleFindings[0]?.title ?? ruleId,
       reason,

@@ -17,7 +17,7 @@ import { FindingCard, buildFindingKey, FindingMessage } from '../base/components
 import { FixDialog } from '../base/components/FixDialog.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { openConfigFieldOfFinding } from '../base/routing/open-config-field.ts'
+import { tryOpenInputOutsideValues } from '../base/routing/open-config-field.ts'
 import { goToSettingField } from '../base/routing/open-field.ts'
 import { InvalidInputsOnOtherSteps } from '../base/components/ValuesToCorrect.tsx'
 import { locateFinding } from '../base/routing/place-finding.ts'
@@ -190,7 +190,7 @@ function goToFinding(finding: Finding): void {
     return
   }
   // A finding without a path is about something other than the values, such as the chart version.
-  const wasInputOpened = openConfigFieldOfFinding(finding)
+  const wasInputOpened = tryOpenInputOutsideValues(finding)
   if (!wasInputOpened) navigate(findStepForFinding(finding, getWizardState()))
 }
 

@@ -4,7 +4,7 @@ import { countComponentReplicas } from '../../wizard/form/pod-components.ts'
 import { hasEtcdPods } from '../../wizard/form/conditions.ts'
 import { readStoreId } from '../../wizard/steps/backing-store/stores.ts'
 import {
-  readToleratedFailuresAnswer,
+  readIntendedToleranceAnswer,
   toleratedFailuresAnswers,
   isFailureToleranceMissed,
 } from '../../wizard/steps/high-availability/failures.ts'
@@ -35,7 +35,7 @@ export interface FailureAnswerPreview {
 let previewCache: { readonly key: string; readonly previews: readonly FailureAnswerPreview[] } | undefined
 
 /** Selects the answer that matches the current replica counts. */
-export const selectAppliedFailuresAnswer = createDeepEqualSelector(readToleratedFailuresAnswer)
+export const selectAppliedFailuresAnswer = createDeepEqualSelector(readIntendedToleranceAnswer)
 
 export const selectFailureAnswerPreviews = createDeepEqualSelector((state) => {
   const key = buildCacheKey(state)

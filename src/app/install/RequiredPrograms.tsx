@@ -14,7 +14,7 @@ import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { detectOperatingSystem } from '../export/export-options.ts'
-import { findMaxReplicas } from '../base/state/host-needs.ts'
+import { findLargestReplicaCountInValues } from '../base/state/host-needs.ts'
 import { ScriptBlock } from './ScriptBlock.tsx'
 import styles from './InstallSteps.module.css'
 import { messages, systemNames } from './messages.ts'
@@ -35,7 +35,7 @@ interface RequiredProgramsProps {
 export function RequiredPrograms({ targetId, isLocal }: RequiredProgramsProps): React.JSX.Element {
   const chartVersion = useWizard(({ catalog }) => catalog.chartVersion)
   // The kind cluster should have a node for each replica.
-  const kindNodeCount = useWizard(({ view }) => findMaxReplicas(view.effectiveValues))
+  const kindNodeCount = useWizard(({ view }) => findLargestReplicaCountInValues(view.effectiveValues))
   const [system, setSystem] = useState(detectOperatingSystem)
   const [isOpen, setOpen] = useState(isLocal)
   const downloadFormat = getDownloadFormat(targetId)

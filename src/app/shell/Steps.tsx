@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { waitForRulesAndTemplates } from '../base/loading/first-paint.ts'
+import { waitForRuleChunks } from '../base/loading/first-paint.ts'
 import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
@@ -20,7 +20,7 @@ const HostCheckStatus = createLazyComponent(async () => (await loadScreenImports
   fallback: null,
 })
 const StepStatus = createComponentLoadedAfterPaint(() => import('./StepStatus.tsx'), {
-  waitBeforeImport: waitForRulesAndTemplates,
+  waitBeforeImport: waitForRuleChunks,
 })
 export const preloadStepStatus = StepStatus.preload
 

@@ -17,10 +17,10 @@ import {
 } from '../../core/index.ts'
 import type { ImportedRelease, ImportResult } from '../../core/exchange/import/index.ts'
 import { type TeamConfig, buildTeamPolicy } from '../../core/checks/team/index.ts'
-import { createCliEnvironment } from '../command.ts'
+import { createCliDeriveOptions } from '../command.ts'
 import { type FileRemark, listFileRemarks } from '../remarks.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
-import { applyTeamRules } from '../team-file.ts'
+import { applyTeamPolicyToFindings } from '../team-file.ts'
 import { type ValuesAndFolderFiles, collectFixSafetyContext } from './fix-safety-context.ts'
 import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './assumed-namespace.ts'
 import type { ConfigWithoutValues } from './config-without-values.ts'
@@ -78,7 +78,7 @@ export function checkValues(
     const fileFinding = toFileFinding({ kind: 'unreadable', ...importResult })
     return {
       config: null,
-      findings: applyTeamRules([fileFinding], options.team),
+      findings: applyTeamPolicyToFindings([fileFinding], options.team),
       manualHostChecks: [],
       hostCheckResults: [],
     }
@@ -155,9 +155,9 @@ function buildRuleEnvironment(
   importedRelease: ImportedRelease,
   teamAndFiles: TeamAndValuesFiles,
 ): DeriveOptions {
-  const teamPolicy = createTeamCheck(importedRelease, teamAndFiles)
+  const teamPolicy = buildTeamPolicyForRelease(importedRelease, teamAndFiles)
   return {
-    ...createCliEnvironment(),
+    ...createCliDeriveOptions(),
     ...collectFixSafetyContext(importedRelease, teamAndFiles),
     // This tells how each value is spelled in the file, such as `1.30` or `"1.30"`.
     findScalarSpelling: importedRelease.findSpelling,
@@ -169,7 +169,7 @@ function buildRuleEnvironment(
 }
 
 /** Combines the team's rules with the comments in `files` that accept findings. */
-export function createTeamCheck(
+export function buildTeamPolicyForRelease(
   { locateValue }: ImportedRelease,
   { files, team }: TeamAndValuesFiles,
 ): ReturnType<typeof buildTeamPolicy> {
@@ -209,7 +209,7 @@ export function addFileFindings(
   valueFindings: readonly Finding[],
   team: TeamConfig | null,
 ): readonly Finding[] {
-  const fileFindings = applyTeamRules(listFileFindings(importedRelease), team)
+  const fileFindings = applyTeamPolicyToFindings(listFileFindings(importedRelease), team)
   const isConverted = importedRelease.convertedFromDistro !== null
   const adjustedFindings = isConverted ? valueFindings.map(downgradeAfterConversion) : valueFindings
   return sortErrorsFirst([...fileFindings, ...adjustedFindings])

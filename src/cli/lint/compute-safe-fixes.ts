@@ -10,8 +10,8 @@ import {
 } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { performAction } from '../../wizard/actions/perform.ts'
-import { createCliEnvironment } from '../command.ts'
-import { type TeamAndValuesFiles, createTeamCheck, type LintVerdict } from './check-values.ts'
+import { createCliDeriveOptions } from '../command.ts'
+import { type TeamAndValuesFiles, buildTeamPolicyForRelease, type LintVerdict } from './check-values.ts'
 import type { FailOn } from './options.ts'
 import { createFindingFilter, type FindingFilterOptions } from './report-findings.ts'
 import { collectFixSafetyContext } from './fix-safety-context.ts'
@@ -61,12 +61,12 @@ export function computeSafeFixes(inputs: FixInputs, options: FindingFilterOption
 export function buildFixDeriveOptions(inputs: FixInputs): DeriveOptions {
   const { importResult } = inputs
   return {
-    ...createCliEnvironment(),
+    ...createCliDeriveOptions(),
     ...collectFixSafetyContext(importResult, inputs),
     findScalarSpelling: importResult.findSpelling,
     hasVclusterPlatform: importResult.kind === 'platform',
     convertedFromDistro: importResult.convertedFromDistro,
-    team: createTeamCheck(importResult, inputs),
+    team: buildTeamPolicyForRelease(importResult, inputs),
   }
 }
 

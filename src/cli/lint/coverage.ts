@@ -2,7 +2,7 @@ import type { TeamConfig } from '../../core/checks/team/index.ts'
 import type { Finding } from '../../core/index.ts'
 import { countFileOutcomes, type ImportProblem, type FileOutcome } from '../../repositories/index.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
-import { applyTeamRules } from '../team-file.ts'
+import { applyTeamPolicyToFindings } from '../team-file.ts'
 import { locateFindings, type LocatedFinding } from './locate.ts'
 
 // When `lint` checks a folder, it also says what it could not check. A gap is a part of the repository that
@@ -27,7 +27,7 @@ export interface Coverage {
 export function listGapFindings(coverage: Coverage | null): readonly LocatedFinding[] {
   if (!coverage) return []
   return coverage.gaps.flatMap((gap) => {
-    const findings = applyTeamRules([createGapFinding(gap, coverage)], gap.team ?? null)
+    const findings = applyTeamPolicyToFindings([createGapFinding(gap, coverage)], gap.team ?? null)
     // The finding has its own line and column, so there is no value to look up in the file.
     return locateFindings(gap.file.name, findings, () => null)
   })

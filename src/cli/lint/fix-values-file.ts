@@ -8,7 +8,7 @@ import {
   type TextWithNewValues,
   type ValueLocator,
 } from '../../core/exchange/import/index.ts'
-import { createTeamCheck, type LintVerdict, addFileFindings } from './check-values.ts'
+import { buildTeamPolicyForRelease, type LintVerdict, addFileFindings } from './check-values.ts'
 import { toPrintableLine } from '../safe-text.ts'
 import {
   computeSafeFixes,
@@ -30,14 +30,14 @@ import { getLintExitCode, type ReportOptions } from './options.ts'
 interface FixRequest extends FixInputs {
   readonly originalFile: NamedText
   /** The file to overwrite with `--write`; null to print the result instead. */
-  readonly outputFilePath: string | null
+  readonly filePathToOverwrite: string | null
   readonly options: ReportOptions & FindingFilterOptions
   /** The chart version in the header comment of the file. */
   readonly versionFromComment: string | undefined
   /** Returns the text with new values in it; null if that would add a secret to it. */
   readonly rewriteValuesInFile: LoadedRelease['rewriteValuesInFile']
   /** For a wrapper chart, puts the text of the vCluster part back between the other values. */
-  readonly restoreWholeFile: LoadedRelease['restoreWholeFile']
+  readonly insertIntoWrapperValues: LoadedRelease['insertIntoWrapperValues']
 }
 
 /** The file after the fixes, before it is printed or saved. */
@@ -58,7 +58,7 @@ export async function fixValuesFile(request: FixRequest, io: Io): Promise<ExitCo
   const fixedFile = await fixInMemory(request)
   if (!fixedFile) return reportWithoutFixing(request, io, 'a fix would copy a secret into it')
 
-  const filePathToOverwrite = request.outputFilePath
+  const filePathToOverwrite = request.filePathToOverwrite
   const isLegacyFormat = request.importResult.convertedFromDistro !== null
   // A file in the old format is never overwritten, but its fixed values can still be printed.
   if (isLegacyFormat) {
@@ -100,7 +100,7 @@ async function printFixedFile(request: FixRequest, fixedFile: FixedFile, io: Io)
     io.err(`${request.originalFile.name}: only the values are printed, not the file around them.\n`)
   }
   io.err(report)
-  await printUnredacted(io, request.restoreWholeFile(fixedFile.text))
+  await printUnredacted(io, request.insertIntoWrapperValues(fixedFile.text))
   return exitCode
 }
 
@@ -120,8 +120,8 @@ async function overwriteFile(
     return reportWithoutFixing(request, io, reason)
   }
   if (fixedFile.hasChanges) {
-    const newText = request.restoreWholeFile(fixedFile.text)
-    const oldText = request.restoreWholeFile(request.originalFile.text)
+    const newText = request.insertIntoWrapperValues(fixedFile.text)
+    const oldText = request.insertIntoWrapperValues(request.originalFile.text)
     await saveFixedFile(io, { filePath, oldText, newText })
   }
   printAppliedFixes(request, fixResult, io)
@@ -138,7 +138,7 @@ async function reportWithoutFixing(request: FixRequest, io: Io, reason?: string)
   if (reason) io.err(`${request.originalFile.name} was not changed: ${reason}.\n`)
   const report = formatFileReport(request, request.verdict, request.importResult.locateValue)
   // Without `--write`, standard output is reserved for the values.
-  if (request.outputFilePath === null) io.err(report)
+  if (request.filePathToOverwrite === null) io.err(report)
   else await io.out(report)
   return notFixedExitCode
 }
@@ -190,7 +190,7 @@ function buildOptionsForFixedFile(request: FixRequest, { text, reimportResult }:
   return {
     ...originalOptions,
     convertedFromDistro: reimportResult.convertedFromDistro,
-    team: createTeamCheck(reimportResult, { files, team: request.team }),
+    team: buildTeamPolicyForRelease(reimportResult, { files, team: request.team }),
   }
 }
 

@@ -155,7 +155,7 @@ async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io):
   const isUnreadable = fixInputs === null
   if (isUnreadable) return reportUnreadableFile(lintedRelease, options, io)
 
-  const { inputFiles, restoreWholeFile, rewriteValuesInFile, versionFromComment } =
+  const { inputFiles, insertIntoWrapperValues, rewriteValuesInFile, versionFromComment } =
     lintedRelease.loadedRelease
   const [originalFile = emptyValuesFile] = inputFiles
   const valuesFile = request.file?.[0]
@@ -163,12 +163,12 @@ async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io):
   return fixValuesFile(
     {
       ...fixInputs,
-      restoreWholeFile,
+      insertIntoWrapperValues,
       rewriteValuesInFile,
       versionFromComment,
       originalFile,
       options,
-      outputFilePath,
+      filePathToOverwrite: outputFilePath,
     },
     io,
   )

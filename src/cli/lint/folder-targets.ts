@@ -117,7 +117,7 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
 }
 
 /** Whether the file of a problem also fails when it is imported without the rest of its folder. */
-async function isBrokenByItself({ file, isGap: isUnevaluatedPart }: ImportProblem): Promise<boolean> {
+async function isBrokenByItself({ file, isUnevaluatedPart }: ImportProblem): Promise<boolean> {
   // A part that we do not evaluate, such as a remote Kustomize base, is no fault of the file.
   if (isUnevaluatedPart || file.unreadReason) return false
   // Import it as if the user had named it on the command line.

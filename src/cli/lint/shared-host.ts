@@ -9,7 +9,7 @@ import {
 } from '../../core/index.ts'
 import { hasExternalPlaceholder } from '../../repositories/index.ts'
 import { documentedRules, fileRules, getRuleFields } from '../documented-rules.ts'
-import { applyTeamRules } from '../team-file.ts'
+import { applyTeamPolicyToFindings } from '../team-file.ts'
 import { sortErrorsFirst } from './check-values.ts'
 import type { LintedRelease } from './check.ts'
 import type { LintTarget } from './folder-targets.ts'
@@ -241,7 +241,7 @@ function isSameRelease(a: Placement, b: Placement): boolean {
 function addFindings(release: LintedRelease, findings: readonly Finding[]): LintedRelease {
   if (findings.length === 0) return release
   const { verdict } = release
-  const adjustedFindings = applyTeamRules(findings, release.fixInputs?.team ?? null)
+  const adjustedFindings = applyTeamPolicyToFindings(findings, release.fixInputs?.team ?? null)
   return {
     ...release,
     verdict: { ...verdict, findings: sortErrorsFirst([...adjustedFindings, ...verdict.findings]) },

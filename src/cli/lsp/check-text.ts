@@ -87,5 +87,5 @@ export async function applyFixToText(documentFinding: DocumentFinding, fix: Fix)
   if (!canReplaceInput) return null
   // If vCluster is a subchart, the input was only the vCluster section, which goes back between the other
   // values.
-  return loadedRelease.restoreWholeFile(rewrittenInput.text)
+  return loadedRelease.insertIntoWrapperValues(rewrittenInput.text)
 }

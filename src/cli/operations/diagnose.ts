@@ -19,7 +19,7 @@ import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
 import {
   type PathOrText,
   type ReadingIo,
-  createCliEnvironment,
+  createCliDeriveOptions,
   type OptionsWithInlineFiles,
 } from '../command.ts'
 import { loadHostFactsAndPrintSummary } from '../host-files.ts'
@@ -189,7 +189,7 @@ function renderAsNewInstallation(
   chart: LoadedChart,
   overrides: JsonObject,
 ): NonNullable<DiagnosisInput['valuesAnalysis']> {
-  return derive({ ...defaultConfig, chart: chart.catalog.minor, overrides }, chart, createCliEnvironment())
+  return derive({ ...defaultConfig, chart: chart.catalog.minor, overrides }, chart, createCliDeriveOptions())
 }
 
 /**
@@ -209,7 +209,7 @@ function createRunbookBuilder(
       cluster: { ...defaultConfig.cluster, previous: { chart: catalog.minor, values, installer } },
       overrides: values,
     }
-    const view = derive(config, chart, createCliEnvironment())
+    const view = derive(config, chart, createCliDeriveOptions())
     const topology = deriveTopology(view.effectiveValues, catalog.minor)
     return buildRunbook({ config, view, catalog, context, topology })
   }

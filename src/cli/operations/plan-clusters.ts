@@ -6,7 +6,7 @@ import {
   type AssessedCluster,
   type ClustersAssessment,
 } from '../../repositories/index.ts'
-import { type PathOrText, type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
+import { type PathOrText, type ReadingIo, nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { readNamedFiles } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import { getInputName } from '../read-input.ts'
@@ -58,7 +58,7 @@ async function assessInputs(
   for (const input of inputs) {
     for (const file of await readNamedFiles(io, input)) files.push(file)
   }
-  const { today = '' } = createCliEnvironment()
+  const { today = '' } = createCliDeriveOptions()
   const runningClusters = hostFacts?.virtualClusters ?? []
   const options = { today, fallbackChartVersion, runningClusters, codec: nodeJsEncodings }
   const filesAssessment = await assessClusters(files, {

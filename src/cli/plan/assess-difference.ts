@@ -26,7 +26,7 @@ import {
   type UnknownReason,
 } from '../../repositories/index.ts'
 import { loadBuiltInChart } from '../built-in-charts.ts'
-import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
+import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { describeRemoval } from './removal-title.ts'
 import { formatIdentityChange, adviseKeepingIdentity } from './replacement.ts'
 import { formatWarning } from './report.ts'
@@ -251,7 +251,7 @@ async function renderChange(
       config: defaultConfig,
       runningRelease: before,
       chart: { ...newChart, runningChart: oldChart },
-      getLintEnvironment: createCliEnvironment,
+      getLintEnvironment: createCliDeriveOptions,
     },
     after,
   )

@@ -15,7 +15,7 @@ import {
   stringSchema,
   valuesInputSchema,
 } from '../../core/text/requests/fields.ts'
-import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
+import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { answerJsonLines } from '../batch-lines.ts'
 import { toEffectJson } from './json.ts'
 import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
@@ -72,7 +72,7 @@ async function answerChange(request: ChangeRequest): Promise<object> {
       config: defaultConfig,
       runningRelease,
       chart: { ...newChart, runningChart },
-      getLintEnvironment: createCliEnvironment,
+      getLintEnvironment: createCliDeriveOptions,
     },
     newRelease,
   )

@@ -16,7 +16,7 @@ import { type PlanReportWarning, type Plan, type PlanInput, buildPlan } from '..
 import {
   type ChangedFile,
   compareInstallers,
-  findInstallerWithoutFolder,
+  findInstallerOfImportedRelease,
   mergeValuesThatFluxPreserves,
   type InstallerReport,
   isHarmful,
@@ -25,8 +25,8 @@ import {
   type ReleaseSide,
   mapNamespacesToPrunability,
 } from '../../repositories/index.ts'
-import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
-import { createTeamCheck } from '../lint/check-values.ts'
+import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
+import { buildTeamPolicyForRelease } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
 import { findWrapperChartFolder, listFilesForPlanCommands } from './input-files.ts'
 import { buildSaveValuesBlocks } from './save-files.ts'
@@ -71,7 +71,7 @@ const defaultTimeoutMinutes = 10
 const fixRunningValuesStepId = 'fix-running'
 
 export async function evaluateChange(change: LoadedChange): Promise<ChangeDetails> {
-  const runningRelease = change.renderedRunningSide
+  const runningRelease = change.runningRelease
   const analysis = await planUpgrade(change)
   const { plan, newRelease, installerReport } = analysis
   const effects = listAllEffects(change, analysis)
@@ -109,7 +109,7 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
 
   const plan = buildPlan({
     config: change.config,
-    runningRelease: change.renderedRunningSide,
+    runningRelease: change.runningRelease,
     newRelease,
     chart: await loadUpgradeCharts(change),
     codec: nodeJsEncodings,
@@ -128,7 +128,7 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
 
 function readRunningInstallerSide({ runningSide, charts }: LoadedChange): ReleaseSide {
   return {
-    definition: findInstallerWithoutFolder(runningSide, runningSide.sources),
+    definition: findInstallerOfImportedRelease(runningSide, runningSide.sources),
     version: charts.runningChart.catalog.chartVersion,
     values: runningSide.values,
   }
@@ -144,7 +144,7 @@ function readNewInstallerSide({
   newSideWithSetFlags,
   charts,
 }: LoadedChange): ReleaseSide {
-  const definition = findInstallerWithoutFolder(newSideAsWritten, newSideAsWritten.sources)
+  const definition = findInstallerOfImportedRelease(newSideAsWritten, newSideAsWritten.sources)
   const hasNoVersion = newSideAsWritten.exactChartVersion === null && newSideAsWritten.declaredChart === null
   const isVersionMissing = definition !== null && hasNoVersion && runningSide.exactChartVersion !== null
   return {
@@ -193,13 +193,16 @@ function createLintEnvironmentGetter(
   newRelease: RenderedRelease,
 ): (release: RenderedRelease) => DeriveOptions {
   const { runningSide, newSideAsWritten, newSideWithSetFlags, team } = change
-  const runningTeamCheck = createTeamCheck(runningSide, { files: runningSide.sources, team })
-  const newTeamCheck = createTeamCheck(newSideWithSetFlags, { files: newSideAsWritten.sources, team })
+  const runningTeamCheck = buildTeamPolicyForRelease(runningSide, { files: runningSide.sources, team })
+  const newTeamCheck = buildTeamPolicyForRelease(newSideWithSetFlags, {
+    files: newSideAsWritten.sources,
+    team,
+  })
   return (release) => {
     // If only the values change, the running release has the new chart too, but it keeps its own check.
-    const isRunningRelease = release === change.renderedRunningSide
+    const isRunningRelease = release === change.runningRelease
     const hasReachedNewChart = !isRunningRelease && release.catalog.minor === newRelease.catalog.minor
-    return { ...createCliEnvironment(), team: hasReachedNewChart ? newTeamCheck : runningTeamCheck }
+    return { ...createCliDeriveOptions(), team: hasReachedNewChart ? newTeamCheck : runningTeamCheck }
   }
 }
 
@@ -243,7 +246,7 @@ function listAllEffects(
   change: LoadedChange,
   { plan, newRelease }: UpgradeAnalysis,
 ): readonly ChangeEffect[] {
-  const runningRelease = change.renderedRunningSide
+  const runningRelease = change.runningRelease
   // The first path of a finding is its most relevant one.
   const invalidPaths = plan.findings.errors.flatMap(({ paths }) => paths.slice(0, 1))
   return [

@@ -15,7 +15,7 @@ import {
   groupBySharedVersion,
 } from '../../repositories/index.ts'
 import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
-import { createCliEnvironment } from '../command.ts'
+import { createCliDeriveOptions } from '../command.ts'
 import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { toClustersAssessmentJson } from './clusters-json.ts'
 import { mergeClusterSentences } from './cluster-sentences.ts'
@@ -181,7 +181,7 @@ function describeSharedVersions(clusters: readonly AssessedCluster[]): ReadonlyM
 function listGeneralSentences(assessment: ClustersAssessment): readonly string[] {
   const { clusters, unrelatedFileCount } = assessment
   const sentences: string[] = []
-  const upgradeLimit = describeUpgradeLimit({ today: createCliEnvironment().today ?? supportFactsDate })
+  const upgradeLimit = describeUpgradeLimit({ today: createCliDeriveOptions().today ?? supportFactsDate })
   const isLimitRelevant = clusters.some(
     ({ nextUpgrade, upgradeState }) => nextUpgrade !== null || upgradeState === 'latest',
   )

@@ -16,7 +16,7 @@ import {
   type Config,
 } from '../../core/index.ts'
 import { renderReleaseWithGivenPatchVersion } from '../../core/operate/plan/plan.ts'
-import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
+import { type ReadingIo, nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { loadHostFactsAndPrintSummary } from '../host-files.ts'
 import { chooseInstaller } from '../load-release.ts'
 import { applyHelmSetOptions } from '../set-values.ts'
@@ -67,7 +67,7 @@ export interface LoadedChange {
   readonly config: Config
   readonly installer: InstallerDetails
   /** The running side, rendered. */
-  readonly renderedRunningSide: RenderedRelease
+  readonly runningRelease: RenderedRelease
   /** Renders values for this release and host cluster. */
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Notes about values that a file only refers to, so that the plan may be incomplete. */
@@ -132,7 +132,7 @@ export async function loadChange(io: ReadingIo, rawOptions: PlanChangeOptions): 
     ...sides,
     charts,
     ...environment,
-    renderedRunningSide,
+    runningRelease: renderedRunningSide,
     missing: listMissingValuesNotes(sides),
     newChartSupport: getChartSupport(newChart, sides.newSideWithSetFlags),
     assumed: listAssumedFacts(optionsWithVersions, sides.runningSide, sides.newSideWithSetFlags),
@@ -227,7 +227,7 @@ async function loadReleaseEnvironment(
 
 function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportStatus | null {
   return getSupportStatus(chart.catalog.minor, {
-    today: createCliEnvironment().today ?? supportFactsDate,
+    today: createCliDeriveOptions().today ?? supportFactsDate,
     hasPlatform: release.kind === 'platform',
   })
 }

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { listSettingsMissingFromUrl, leftOutTodoText } from '../cluster/secrets/left-out.ts'
+import { listLeftOutSettings, leftOutTodoText } from '../cluster/secrets/left-out.ts'
 import { findMissingUserInputs, optionalUserInputs } from '../cluster/topology/missing-values.ts'
 import { type JsonObject, type Path, isEmptyValue } from '../text/json.ts'
 import { findTodoComments } from '../text/values/todo-comments.ts'
@@ -128,7 +128,7 @@ function findValuesLeftOutOfUrl(fileText: string): readonly ValueToFill[] {
   if (!fileText.includes(leftOutCommentPhrase)) return []
   const fileValues = parseValuesDocumentCached(fileText)?.values
   if (!fileValues) return []
-  const leftOutSettings = listSettingsMissingFromUrl(fileText, fileValues)
+  const leftOutSettings = listLeftOutSettings(fileText, fileValues)
   return leftOutSettings.map(({ path, isPartial }) => ({
     path,
     title: formatPath(path),

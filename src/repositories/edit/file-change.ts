@@ -52,7 +52,7 @@ export interface FileChangePlan extends Omit<WrittenUpgrades, 'editByUpgradeId'>
   /** The plan of each virtual cluster that changes, the requested one first. */
   readonly clusterPlans: readonly ClusterUpgradePlan[]
   /** The labels of the other virtual clusters that share a file with the requested one. */
-  readonly relativeLabels: readonly string[]
+  readonly otherClusterLabels: readonly string[]
   /** Why the relatives cannot all get this change; null if they can. */
   readonly reasonAgainstChangingAll: string | null
   /** The steps of all plans, merged into one list. */
@@ -96,7 +96,7 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
     clusterPlans,
     steps,
     reasonAgainstChangingAll,
-    relativeLabels: relatives.map(({ uniqueLabel }) => uniqueLabel),
+    otherClusterLabels: relatives.map(({ uniqueLabel }) => uniqueLabel),
   }
 }
 

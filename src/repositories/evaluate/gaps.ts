@@ -79,8 +79,11 @@ function isWronglyMarkedAsVcluster(
  * Any key in a values file may select the chart to install. In a template, the word "vcluster" alone is not
  * enough.
  */
-function maySelectVcluster(file: string, { repository, vclusterFiles }: RepositoryReferenceIndex): boolean {
-  if (vclusterFiles.has(file)) return true
+function maySelectVcluster(
+  file: string,
+  { repository, filesWithVclusterChartOrValues }: RepositoryReferenceIndex,
+): boolean {
+  if (filesWithVclusterChartOrValues.has(file)) return true
   const text = stripYamlComments(readTextUnlessMarkdown(repository, file))
   return isTemplateFile(repository, file) ? hasVclusterInSourceField(text) : hasVclusterInName(text)
 }
@@ -94,9 +97,12 @@ function hasVclusterInSourceField(text: string): boolean {
 /**
  * Checks whether a gap is marked as being about vCluster, or uses another file that has its chart or values.
  */
-function isKnownToConcernVcluster(gap: RepositoryGap, { vclusterFiles }: RepositoryReferenceIndex): boolean {
+function isKnownToConcernVcluster(
+  gap: RepositoryGap,
+  { filesWithVclusterChartOrValues }: RepositoryReferenceIndex,
+): boolean {
   if (gap.isAboutVcluster) return true
-  return (gap.usedFiles ?? []).some((file) => file !== gap.file && vclusterFiles.has(file))
+  return (gap.usedFiles ?? []).some((file) => file !== gap.file && filesWithVclusterChartOrValues.has(file))
 }
 
 /** Judges a gap by the file that it is in, and by the references to and from that file. */
@@ -128,7 +134,9 @@ function assessBrokenFile(file: string, index: RepositoryReferenceIndex): GapAss
     })
   const failingPaths = [...findReachablePaths([file], listIncludingKustomizations)]
   const blocksWayToVcluster = failingPaths.some((path) => index.pathsLeadingToAnyVcluster.has(path))
-  const isUsedByVclusterFile = index.listReferrers(file).some((referrer) => index.vclusterFiles.has(referrer))
+  const isUsedByVclusterFile = index
+    .listReferrers(file)
+    .some((referrer) => index.filesWithVclusterChartOrValues.has(referrer))
   return { isRelevant: blocksWayToVcluster || isUsedByVclusterFile, affectedPaths: failingPaths }
 }
 
@@ -200,12 +208,12 @@ function isNamedAfterVcluster(
 function mayHoldVclusterValues(
   file: string,
   objectText: string,
-  { contributingFiles }: RepositoryReferenceIndex,
+  { filesOfEvaluatedClusters }: RepositoryReferenceIndex,
 ): boolean {
   // A Flux or Argo CD object may name a ConfigMap or Secret in `valuesFrom` without being one. Such an object
   // is judged by its own text and references instead.
   if (hasFluxOrArgoApiGroup(objectText)) return false
-  return contributingFiles.has(file) || configMapOrSecretPattern.test(objectText)
+  return filesOfEvaluatedClusters.has(file) || configMapOrSecretPattern.test(objectText)
 }
 
 /**

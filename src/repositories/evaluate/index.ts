@@ -53,7 +53,7 @@ export interface EvaluatedRepository {
    * True for `teams/b/values.yaml` if `teams/a/values.yaml` supplies values, and for a file in a folder that
    * is a Kustomize base of a virtual cluster.
    */
-  readonly isLocatedLikeUsedFile: (path: string) => boolean
+  readonly isLocatedLikeContributingFile: (path: string) => boolean
   /** Whether a file is the Chart.yaml of a copy of vCluster's chart. */
   readonly isChartYamlOfVcluster: (path: string) => boolean
   /**
@@ -88,7 +88,7 @@ export function evaluateRepository(
   const relevantGaps = findRelevantGaps(repository, contributingFiles)
   const filesInRelevantGaps = new Set(relevantGaps.flatMap((gap) => gap.usedFiles ?? []))
   return {
-    isLocatedLikeUsedFile: createContributingLocationCheck(repository, contributingFiles),
+    isLocatedLikeContributingFile: createContributingLocationCheck(repository, contributingFiles),
     clusters: assignDistinctFiles(clusters),
     unreferencedClusters: assignDistinctFiles(unreferencedClusters),
     relevantGaps,

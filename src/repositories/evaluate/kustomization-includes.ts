@@ -2,7 +2,7 @@ import { getFolderPath } from '../../core/text/basics.ts'
 import { findKustomizationFile } from './kustomize/kustomize.ts'
 import { findReachablePaths } from './referenced-paths.ts'
 import { type Repository, toNormalizedPath } from './repository.ts'
-import { getStringList, getTracedItems, getTracedString } from './traced.ts'
+import { getPlainStringList, getTracedItems, getTracedString } from './traced.ts'
 
 // Finds out which files each kustomization.yaml of a repository includes, without building anything.
 
@@ -59,7 +59,7 @@ export function listRootKustomizationFiles({
 /** Lists the files with the patches of a kustomization. */
 export function listPatchFiles(repository: Repository, kustomizationFile: string): readonly string[] {
   const [kustomization] = repository.readDocuments(kustomizationFile)
-  const relativePaths = [...getStringList(kustomization, ['patchesStrategicMerge'])]
+  const relativePaths = [...getPlainStringList(kustomization, ['patchesStrategicMerge'])]
   const patches = ['patches', 'patchesJson6902'].flatMap((field) => getTracedItems(kustomization, [field]))
   for (const patch of patches) {
     const pathField = getTracedString(patch, ['path'])
@@ -72,7 +72,7 @@ export function listPatchFiles(repository: Repository, kustomizationFile: string
 /** Lists the files that a kustomization includes. For a folder, that is its kustomization.yaml. */
 function listIncludedFiles(repository: Repository, kustomizationFile: string): readonly string[] {
   const [kustomization] = repository.readDocuments(kustomizationFile)
-  const relativePaths = includingFields.flatMap((field) => getStringList(kustomization, [field]))
+  const relativePaths = includingFields.flatMap((field) => getPlainStringList(kustomization, [field]))
   const listedFiles = relativePaths.map((relativePath) => {
     const fileOrFolder = toNormalizedPath(getFolderPath(kustomizationFile), relativePath)
     return repository.resolveLinks(findKustomizationFile(repository, fileOrFolder) ?? fileOrFolder)

@@ -1,6 +1,6 @@
 import { ownerKinds } from '../../core/config.ts'
 import { isApplicationSet } from './argo/index.ts'
-import type { TracedCluster, GitOpsOwner } from './traced-cluster.ts'
+import type { TracedCluster, GitOpsObject } from './traced-cluster.ts'
 import { createTracedFieldReader } from './traced-fields.ts'
 import type { TracedMap } from './traced.ts'
 
@@ -33,8 +33,8 @@ export function addClusterOwners(cluster: TracedCluster, ownerObjects: readonly 
 }
 
 /** Describes each Flux or Argo CD object among `ownerObjects`, and skips all others. */
-export function describeGitOpsOwners(ownerObjects: readonly TracedMap[]): readonly GitOpsOwner[] {
-  const owners: GitOpsOwner[] = []
+export function describeGitOpsOwners(ownerObjects: readonly TracedMap[]): readonly GitOpsObject[] {
+  const owners: GitOpsObject[] = []
   for (const [index, object] of ownerObjects.entries()) {
     const parentObject = ownerObjects[index + 1]
     const owner = describeOwner(object, parentObject)
@@ -43,7 +43,7 @@ export function describeGitOpsOwners(ownerObjects: readonly TracedMap[]): readon
   return owners
 }
 
-function describeOwner(object: TracedMap, parentObject: TracedMap | undefined): GitOpsOwner | null {
+function describeOwner(object: TracedMap, parentObject: TracedMap | undefined): GitOpsObject | null {
   const fields = createTracedFieldReader(object)
   const kind = ownerKinds.find((ownerKind) => ownerKind === fields.findScalarField('kind')?.value)
   if (!kind) return null

@@ -17,11 +17,11 @@ interface ReferenceGraph {
 export interface RepositoryReferenceIndex extends ReferenceGraph {
   readonly repository: Repository
   /** The files from which the evaluated virtual clusters take their name, version or values. */
-  readonly contributingFiles: ReadonlySet<string>
+  readonly filesOfEvaluatedClusters: ReadonlySet<string>
   /**
    * The files whose text installs the vCluster chart or has its values, whether or not they were evaluated.
    */
-  readonly vclusterFiles: ReadonlySet<string>
+  readonly filesWithVclusterChartOrValues: ReadonlySet<string>
   /** The `contributingFiles`, and everything that refers to them in any number of steps. */
   readonly pathsLeadingToEvaluatedCluster: ReadonlySet<string>
   /**
@@ -65,8 +65,8 @@ export function indexRepositoryReferences(
   return {
     ...graph,
     repository,
-    contributingFiles,
-    vclusterFiles,
+    filesOfEvaluatedClusters: contributingFiles,
+    filesWithVclusterChartOrValues: vclusterFiles,
     pathsLeadingToEvaluatedCluster: findReachablePaths(contributingFiles, graph.listReferrers),
     pathsLeadingToAnyVcluster: findReachablePaths(
       [...vclusterFiles, ...contributingFiles],

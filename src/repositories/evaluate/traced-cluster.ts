@@ -22,7 +22,7 @@ export interface UnreadableValuesSource {
 }
 
 /** A Flux or Argo CD object that installs a release or another such object, with its file and content. */
-export interface GitOpsOwner extends ReleaseOwner {
+export interface GitOpsObject extends ReleaseOwner {
   readonly file: string
   readonly fields: ObjectFieldReader
 }
@@ -103,7 +103,7 @@ export interface TracedCluster {
    * The chain of Flux and Argo CD objects that install the cluster, the nearest first. For example: a
    * HelmRelease, then the Kustomization that applies it.
    */
-  readonly gitOpsOwners?: readonly GitOpsOwner[]
+  readonly gitOpsOwners?: readonly GitOpsObject[]
   /**
    * The chain of owners in a more detailed form than `gitOpsOwners`: each object has traced fields and its
    * Flux sources. The nearest comes first.
@@ -112,7 +112,7 @@ export interface TracedCluster {
   /** Set if Terraform or Helmfile installs the cluster. */
   readonly installingBlock?: InstallingBlock | undefined
   /** The Namespace object of the cluster, if one of the objects in the repository applies that Namespace. */
-  readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsOwner } | undefined
+  readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsObject } | undefined
   /**
    * The `postRenderers` of a HelmRelease, if it has any. They change the rendered objects, and are not
    * evaluated.

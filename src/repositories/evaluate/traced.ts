@@ -161,7 +161,7 @@ export function getTracedItems(root: TracedValue | undefined, path: Path): reado
 }
 
 /** Returns the items of the list at a path that are maps. */
-export const getTracedMaps = (root: TracedValue | undefined, path: Path): readonly TracedMap[] =>
+export const getTracedMapItems = (root: TracedValue | undefined, path: Path): readonly TracedMap[] =>
   getTracedItems(root, path).filter(isTracedMap)
 
 /** Returns the strings of the list at a path. Numbers become strings. */
@@ -169,7 +169,7 @@ export const getTracedStringList = (root: TracedValue | undefined, path: Path): 
   getTracedItems(root, path).flatMap((item) => getTracedString(item, []) ?? [])
 
 /** Like `getTracedStringList`, but without the lines. */
-export const getStringList = (root: TracedValue | undefined, path: Path): readonly string[] =>
+export const getPlainStringList = (root: TracedValue | undefined, path: Path): readonly string[] =>
   getTracedStringList(root, path).map(({ value }) => value)
 
 type Entries = readonly (readonly [key: string, value: TracedValue])[]

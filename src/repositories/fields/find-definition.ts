@@ -68,7 +68,7 @@ const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly T
  * Finds the installer of a virtual cluster among the opened files. Returns null unless it is Flux, Argo CD,
  * Terraform or Helmfile.
  */
-export function findInstallerDefinition(
+export function findInstallerOfCluster(
   {
     file,
     importedRelease,
@@ -86,7 +86,7 @@ export function findInstallerDefinition(
 /**
  * Finds the installer of a release that was imported from one or more files, without evaluating their folder.
  */
-export function findInstallerWithoutFolder(
+export function findInstallerOfImportedRelease(
   importedRelease: Pick<ImportedRelease, 'definition'>,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {

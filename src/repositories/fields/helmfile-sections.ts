@@ -5,12 +5,12 @@ import { toNormalizedPath } from '../evaluate/repository.ts'
 import {
   getTracedValue,
   getTracedMap,
-  getTracedMaps,
+  getTracedMapItems,
   mergeTraced,
   toPlainJson,
   setInTracedMap,
   getStringOrEmpty,
-  getStringList,
+  getPlainStringList,
   type TracedMap,
   type TracedValue,
   createTracedMap,
@@ -46,7 +46,7 @@ export function collectHelmfileSections(
     readFile(toNormalizedPath(helmfilePath, '..', filePath))
   // The document with the release is repeated at the end, so that it wins when the documents are merged.
   const ownDocuments = [...readFile(toNormalizedPath(helmfilePath)), releaseDocument]
-  const basePaths = new Set(ownDocuments.flatMap((document) => getStringList(document, ['bases'])))
+  const basePaths = new Set(ownDocuments.flatMap((document) => getPlainStringList(document, ['bases'])))
   const baseDocuments = [...basePaths].flatMap(readRelativeFile)
   const documents = [...baseDocuments, ...ownDocuments]
   const helmfile = documents.reduce(mergeTraced)
@@ -101,7 +101,7 @@ function readTopLevelFieldAsJson(helmfile: TracedMap, key: string): Json {
 function findRepository(release: TracedMap, documents: readonly TracedMap[]): TracedMap | undefined {
   const [repositoryName] = getStringOrEmpty(release, ['chart']).split('/')
   return documents
-    .flatMap((document) => getTracedMaps(document, ['repositories']))
+    .flatMap((document) => getTracedMapItems(document, ['repositories']))
     .findLast((repository) => getStringOrEmpty(repository, ['name']) === repositoryName)
 }
 

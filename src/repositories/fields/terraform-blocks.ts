@@ -8,7 +8,7 @@ import type { InstallerDefinition, InstallerObject } from './installer-object.ts
 import { terraformFieldRoles } from './tables/terraform.ts'
 import { readTerraformFolder, type TerraformFolder } from './terraform-folders.ts'
 import {
-  resolveTerraformValue,
+  toComparableTerraformValue,
   type TerraformVariableMap,
   traceTerraformBlock,
   unwrapTerraformExpression,
@@ -82,7 +82,7 @@ function applyInputs(
 ): TerraformVariableMap {
   const variables = new Map([...callingFolder.variables, ...calledFolder.variables])
   for (const [name, value] of Object.entries(inputs)) {
-    variables.set(`var.${name}`, resolveTerraformValue(value, callingFolder.variables))
+    variables.set(`var.${name}`, toComparableTerraformValue(value, callingFolder.variables))
   }
   return variables
 }

@@ -57,7 +57,7 @@ export function traceTerraformBlock({ attributes, blocks }: HclBody, context: Bl
  * A reference can remain, such as `local.name` inside a function call. The definitions that it depends on are
  * then appended as further lines, so that the result changes whenever one of the definitions does.
  */
-export function resolveTerraformValue<Value extends Json>(
+export function toComparableTerraformValue<Value extends Json>(
   value: Value,
   variables: TerraformVariableMap,
 ): Value | string {
@@ -90,7 +90,7 @@ function traceArguments(attributes: HclBody['attributes'], context: BlockContext
 function resolveScalars(argument: TracedValue, variables: TerraformVariableMap): TracedValue {
   return mapScalarsAndKeys(argument, (scalar) => ({
     ...scalar,
-    value: resolveTerraformValue(scalar.value, variables),
+    value: toComparableTerraformValue(scalar.value, variables),
   }))
 }
 

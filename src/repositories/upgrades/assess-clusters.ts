@@ -22,7 +22,7 @@ import { type Blocker, type UpgradeOutlook, findUpgradeOutlook } from './next-st
 import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster.ts'
 import { importClustersInBatches, type ImportBatch } from './import-clusters.ts'
 import { compareInstallers } from '../fields/compare-installers.ts'
-import { findInstallerDefinition } from '../fields/find-definition.ts'
+import { findInstallerOfCluster } from '../fields/find-definition.ts'
 import {
   describeInstallerChange,
   emptyInstallerReport,
@@ -312,7 +312,7 @@ function checkInstallerFields(
   nextUpgrade: UpgradeOutlook['nextUpgrade'],
   files: readonly NamedFile[],
 ): InstallerReport {
-  const definition = findInstallerDefinition({ file, importedRelease, tracedCluster }, files)
+  const definition = findInstallerOfCluster({ file, importedRelease, tracedCluster }, files)
   if (!nextUpgrade) return emptyInstallerReport
   return compareInstallers(
     { definition, version, values: importedRelease.values },

@@ -65,7 +65,7 @@ function collectGaps(before: RepositorySnapshot, after: RepositorySnapshot): rea
  * apart. But it is unreadable only once, whatever the message.
  */
 function formatGapKey(
-  { file, message, isGap: isUnevaluatedPart }: ImportProblem,
+  { file, message, isUnevaluatedPart }: ImportProblem,
   snapshot: RepositorySnapshot,
 ): string {
   return `${snapshot.getRelativePath(file)}\n${isUnevaluatedPart ? message : ''}`

@@ -93,7 +93,7 @@ export async function importRemainingReleases(
     return importSeveralReleases(file, releaseIds, context)
   }
   // Only a part of the file was imported, so the failure does not prove that the file is broken.
-  const gap: ImportProblem = { ...createFailureProblem(file, result), isGap: true }
+  const gap: ImportProblem = { ...createFailureProblem(file, result), isUnevaluatedPart: true }
   return toProblemResult(gap)
 }
 
@@ -212,7 +212,7 @@ function guessHasInstaller(
   if (!isYamlFile) return true
   if (fullyEvaluatedReleaseKinds.has(kind)) return false
   // For example, `teams/b/values.yaml` is unused if the evaluation has only reached `teams/a/values.yaml`.
-  const isUnusedValuesFile = installer === null && repository.isLocatedLikeUsedFile(filePath)
+  const isUnusedValuesFile = installer === null && repository.isLocatedLikeContributingFile(filePath)
   return !isUnusedValuesFile
 }
 

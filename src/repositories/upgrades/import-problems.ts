@@ -14,7 +14,7 @@ import { isSkippedButPossiblyValid, mayHideCluster, describeUnreadReason } from 
 /** Line and column start at 1. */
 export interface ImportProblem extends Pick<ImportFailure, 'line' | 'column' | 'message'> {
   readonly file: NamedFile
-  readonly isGap?: true
+  readonly isUnevaluatedPart?: true
   /** Nothing is known to be broken or missing: we are just unable to evaluate this part. */
   readonly isPossiblyValid?: boolean
   /** The file is a template or a copy of the chart, so no virtual cluster is missed because of it. */
@@ -42,7 +42,7 @@ export const createGapProblem = (
   line: 1,
   column: 1,
   message,
-  isGap: true,
+  isUnevaluatedPart: true,
   isPossiblyValid: true,
   ...details,
 })

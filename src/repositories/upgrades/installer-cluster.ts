@@ -6,7 +6,7 @@ import {
   type TracedString,
   toVersionOrRangeFields,
 } from '../evaluate/index.ts'
-import type { InstallationInFile } from './installer-files.ts'
+import type { LocatedInstallation } from './installer-files.ts'
 import { type FileSpan, getSpanStart, traceValues, type WordFinder } from './installer-places.ts'
 import type { MergedValues } from './installer-values.ts'
 
@@ -26,7 +26,7 @@ const computedVersionPattern =
   /(?:^\s*|--)(?:chart[-_])?version[\s:="']{1,40}(?:\$|\{\{|(?:local|var|each|include|dependency)\.)/
 
 export function traceInstallation(
-  installation: InstallationInFile,
+  installation: LocatedInstallation,
   mergedValues: MergedValues,
   { findWord, getLines }: RepositoryLookups,
 ): TracedCluster {
@@ -43,7 +43,7 @@ export function traceInstallation(
 }
 
 function createCluster(
-  installation: InstallationInFile,
+  installation: LocatedInstallation,
   { values, files: valuesFiles, notes }: MergedValues,
   findWord: WordFinder,
 ): TracedCluster {
@@ -94,7 +94,7 @@ function getInstallingBlock({
   span,
   moduleCallSpan,
   moduleArguments = {},
-}: InstallationInFile): TracedCluster['installingBlock'] {
+}: LocatedInstallation): TracedCluster['installingBlock'] {
   if (!definition) return undefined
   const moduleCall = moduleCallSpan && {
     file: moduleCallSpan.filePath,
@@ -119,7 +119,7 @@ function findComputedVersionLine(
  * know.
  */
 function usesOnlyKnownValuesFiles(
-  { parsedInstallation, span }: InstallationInFile,
+  { parsedInstallation, span }: LocatedInstallation,
   { values, files, notes }: MergedValues,
   scriptLines: readonly string[],
 ): boolean {

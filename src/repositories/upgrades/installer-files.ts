@@ -19,7 +19,7 @@ import { getFolderPath } from '../../core/text/basics.ts'
 // `helm_release` resource.
 
 /** An installation, with its location in the repository. */
-export interface InstallationInFile {
+export interface LocatedInstallation {
   /** What the importer has read from its command or block. */
   readonly parsedInstallation: Installation
   /** The lines of its command or block. */
@@ -75,10 +75,10 @@ export function isScriptOrModuleFile(filePath: string, text: string): boolean {
  * self-contained, because those can be imported on their own. A file is not self-contained if it needs
  * others, such as values files or the call of its module.
  */
-export function findInstallations(
+export function findRepositoryInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
   shouldIncludeSelfContained = false,
-): readonly InstallationInFile[] {
+): readonly LocatedInstallation[] {
   return [
     ...findNonTerraformInstallations(textsByFilePath, shouldIncludeSelfContained),
     ...findTerraformInstallations(textsByFilePath, shouldIncludeSelfContained),
@@ -88,8 +88,8 @@ export function findInstallations(
 function findNonTerraformInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
   shouldIncludeSelfContained: boolean,
-): readonly InstallationInFile[] {
-  const installations: InstallationInFile[] = []
+): readonly LocatedInstallation[] {
+  const installations: LocatedInstallation[] = []
   for (const [filePath, text] of textsByFilePath) {
     const isScript = !isTerraformFile(filePath) && isScriptOrModuleFile(filePath, text)
     if (!isScript || !mayConcernVcluster(text)) continue
@@ -104,7 +104,7 @@ function findNonTerraformInstallations(
 function findTerraformInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
   shouldIncludeSelfContained: boolean,
-): readonly InstallationInFile[] {
+): readonly LocatedInstallation[] {
   const terraformFiles = [...textsByFilePath]
     .filter(([filePath]) => isTerraformFile(filePath))
     .map(([filePath, text]) => ({ filePath, text }))
@@ -116,7 +116,7 @@ function findTerraformInstallations(
   )
 }
 
-const mayNeedOtherFiles = ({ parsedInstallation }: InstallationInFile): boolean =>
+const mayNeedOtherFiles = ({ parsedInstallation }: LocatedInstallation): boolean =>
   usesValuesFiles(parsedInstallation) || isCommandWithoutInlineValues(parsedInstallation)
 
 /** If the script loops over files, its installations are listed once for each pass of the loop. */
@@ -124,8 +124,8 @@ function findScriptInstallations(
   filePath: string,
   text: string,
   textsByFilePath: ReadonlyMap<string, string>,
-): readonly InstallationInFile[] {
-  const installations: InstallationInFile[] = []
+): readonly LocatedInstallation[] {
+  const installations: LocatedInstallation[] = []
   for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
     for (const parsedInstallation of findInstallationsInFile(loopPass.text, { path: filePath })) {
       installations.push(
@@ -143,7 +143,7 @@ function findScriptInstallations(
 export const isEmptyLoopNote = (note: ImportNote): boolean =>
   note.kind === 'changed' && note.path[0] === 'for_each'
 
-function addEmptyLoopNote(installation: InstallationInFile): InstallationInFile {
+function addEmptyLoopNote(installation: LocatedInstallation): LocatedInstallation {
   if (installation.parsedInstallation.unmergedInputs.loopState !== 'empty') return installation
   const message = t`Terraform does not install this release, because count is 0 or for_each is empty.`
   const note: ImportNote = { kind: 'changed', path: ['for_each'], message }
@@ -161,8 +161,8 @@ export const isReadme = (filePath: string): boolean => readmePathPattern.test(fi
 /** Lists the commands in README files that install values files under a fixed name. */
 export function findReadmeInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
-): readonly InstallationInFile[] {
-  const installations: InstallationInFile[] = []
+): readonly LocatedInstallation[] {
+  const installations: LocatedInstallation[] = []
   for (const [filePath, text] of textsByFilePath) {
     if (!isReadme(filePath) || !mayConcernVcluster(text)) continue
     for (const parsedInstallation of findInstallationsInFile(text, { path: filePath })) {
@@ -179,7 +179,7 @@ function locateInstallation(
   parsedInstallation: Installation,
   filePath: string,
   variableFilePaths: readonly string[],
-): InstallationInFile {
+): LocatedInstallation {
   const { firstLine, lastLine } = parsedInstallation.unmergedInputs
   return {
     parsedInstallation,
@@ -220,8 +220,8 @@ function listInstallationsOfOneModule(
   { filesWithCharts, fileObjects, filePaths }: TerraformModule,
   inputs: JsonObject,
   textsByFilePath: ReadonlyMap<string, string>,
-): readonly InstallationInFile[] {
-  const installations: InstallationInFile[] = []
+): readonly LocatedInstallation[] {
+  const installations: LocatedInstallation[] = []
   for (const { filePath, text } of filesWithCharts) {
     const importOptions = { path: filePath, objectsFromOtherFiles: fileObjects, inputs }
     for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
@@ -251,7 +251,7 @@ function inheritLoopState(
   }
 }
 
-type InstallationWithCall = InstallationInFile & { readonly moduleCallSpan: FileSpan }
+type InstallationWithCall = LocatedInstallation & { readonly moduleCallSpan: FileSpan }
 
 /** Lists the installations of the modules that `caller` calls, once for each call. */
 function listCalledInstallations(
@@ -300,7 +300,7 @@ function listInstallationsOfAllModules(
   modulesByFolder: ReadonlyMap<string, TerraformModule>,
   textsByFilePath: ReadonlyMap<string, string>,
   shouldIncludeSelfContained: boolean,
-): readonly InstallationInFile[] {
+): readonly LocatedInstallation[] {
   const modules = [...modulesByFolder.values()]
   const calledInstallations = modules.flatMap((caller) =>
     listCalledInstallations(caller, modulesByFolder, textsByFilePath),
@@ -328,7 +328,7 @@ function listInstallationsOfAllModules(
 }
 
 /** Checks whether a Terraform installation cannot be left to the import of its single file. */
-function needsWholeModule({ parsedInstallation, span }: InstallationInFile): boolean {
+function needsWholeModule({ parsedInstallation, span }: LocatedInstallation): boolean {
   const isTerragruntFile = span.filePath.endsWith('.hcl')
   return usesValuesFiles(parsedInstallation) || isInKnownLoop(parsedInstallation) || isTerragruntFile
 }

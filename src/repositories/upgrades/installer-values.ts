@@ -4,7 +4,7 @@ import { mergeValuesInOrder } from '../../core/text/values/coalesce.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { createYamlLocator } from '../../core/text/values/locate.ts'
 import { memoize } from '../evaluate/memoize.ts'
-import type { InstallationInFile } from './installer-files.ts'
+import type { LocatedInstallation } from './installer-files.ts'
 import { listCandidatePaths } from './installer-paths.ts'
 import type { ReferencedValuesFile } from './installer-places.ts'
 import type { ValuesFileGuesser } from './likely-files.ts'
@@ -48,7 +48,7 @@ export function createValuesReader(textsByFilePath: ReadonlyMap<string, string>)
  * `-f teams/${TEAM}.yaml` can match several files, and then each of them stands for a release of its own.
  */
 export function findValuesFilesPerRelease(
-  { parsedInstallation, span, moduleCallSpan }: InstallationInFile,
+  { parsedInstallation, span, moduleCallSpan }: LocatedInstallation,
   textsByFilePath: ReadonlyMap<string, string>,
   guessFiles: ValuesFileGuesser,
 ): readonly FilesByWrittenPath[] {
@@ -93,7 +93,7 @@ function combineWithAlternatives(
 
 /** Merges the values files and inline values of a release in order, and then its `--set` options. */
 export function mergeValuesLayers(
-  { parsedInstallation }: InstallationInFile,
+  { parsedInstallation }: LocatedInstallation,
   filesByWrittenPath: FilesByWrittenPath,
   readValuesFile: ValuesFileReader,
 ): MergedValues {

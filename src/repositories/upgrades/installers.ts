@@ -3,8 +3,8 @@ import { memoize } from '../evaluate/memoize.ts'
 import { traceInstallation } from './installer-cluster.ts'
 import {
   findReadmeInstallations,
-  findInstallations,
-  type InstallationInFile,
+  findRepositoryInstallations,
+  type LocatedInstallation,
   isReadme,
 } from './installer-files.ts'
 import { listCandidatePaths } from './installer-paths.ts'
@@ -26,7 +26,7 @@ import { createValuesFileGuesser } from './likely-files.ts'
 type TextsByFilePath = ReadonlyMap<string, string>
 
 interface ReleaseWithValues {
-  readonly installation: InstallationInFile
+  readonly installation: LocatedInstallation
   readonly mergedValues: MergedValues
 }
 
@@ -67,7 +67,10 @@ export function addScriptAndModuleClusters(
 function* iterateReleases(textsByFilePath: TextsByFilePath): Generator<ReleaseWithValues> {
   const readValuesFile = createValuesReader(textsByFilePath)
   const guessFiles = createValuesFileGuesser(textsByFilePath)
-  const installations = [...findInstallations(textsByFilePath), ...findReadmeInstallations(textsByFilePath)]
+  const installations = [
+    ...findRepositoryInstallations(textsByFilePath),
+    ...findReadmeInstallations(textsByFilePath),
+  ]
   for (const installation of installations) {
     for (const valuesFiles of findValuesFilesPerRelease(installation, textsByFilePath, guessFiles)) {
       yield { installation, mergedValues: mergeValuesLayers(installation, valuesFiles, readValuesFile) }
@@ -113,7 +116,7 @@ function formatReleaseKey({ installation, mergedValues }: ReleaseWithValues): st
 
 /** Finds the folder of the chart, if it is in the repository and does not come from a Helm repository. */
 function findLocalChartFolder(
-  { parsedInstallation: { chart, kind }, span, moduleCallSpan }: InstallationInFile,
+  { parsedInstallation: { chart, kind }, span, moduleCallSpan }: LocatedInstallation,
   textsByFilePath: TextsByFilePath,
 ): string | undefined {
   const mayBeLocalFolder = !chart.repository && chart.name?.includes('/')

@@ -1,6 +1,6 @@
 import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import { read } from '../../core/text/values/tree.ts'
-import type { TracedCluster, GitOpsOwner } from '../evaluate/traced-cluster.ts'
+import type { TracedCluster, GitOpsObject } from '../evaluate/traced-cluster.ts'
 
 // Decides whether Flux or Argo CD deletes ("prunes") an object that is removed from Git. The owner of an
 // object is the one that applies it, such as the Kustomization of a HelmRelease. Each `find…` function
@@ -21,7 +21,7 @@ export interface RemovalOutcome {
     | 'by-policy'
     // No known object deletes it.
     | 'unowned'
-  readonly decidingObject: GitOpsOwner
+  readonly decidingObject: GitOpsObject
   /** Tells the user what decides it in that object, such as `prune: false` or `no resources-finalizer`. */
   readonly settingText?: string
 }
@@ -38,7 +38,7 @@ interface MetadataEntry {
 }
 
 /** For each kind of Flux owner, the annotations or labels that stop it from deleting an object. */
-const protectiveEntriesByOwnerKind: Partial<Record<GitOpsOwner['kind'], readonly MetadataEntry[]>> = {
+const protectiveEntriesByOwnerKind: Partial<Record<GitOpsObject['kind'], readonly MetadataEntry[]>> = {
   Kustomization: [
     { key: 'kustomize.toolkit.fluxcd.io/prune', value: 'disabled' },
     { key: 'kustomize.toolkit.fluxcd.io/reconcile', value: 'disabled' },
@@ -52,8 +52,8 @@ const namespaceKindPattern = /\bkind["']?:\s*["']?Namespace\b/
 
 /** Finds an annotation or label on an object that stops its owner from deleting it. */
 export function findProtectiveMetadata(
-  object: GitOpsOwner,
-  owner: GitOpsOwner,
+  object: GitOpsObject,
+  owner: GitOpsObject,
   trigger: DeletionTrigger,
 ): RemovalOutcome | null {
   if (owner.kind === 'Application') {
@@ -74,8 +74,8 @@ export function findProtectiveMetadata(
 
 /** Finds the reason why the things that an object has installed survive when the object itself is deleted. */
 export function findReasonToOrphan(
-  deletedObject: GitOpsOwner,
-  owner: GitOpsOwner | undefined,
+  deletedObject: GitOpsObject,
+  owner: GitOpsObject | undefined,
 ): RemovalOutcome | null {
   if (deletedObject.kind === 'Application') return findReasonToOrphanInArgo(deletedObject, owner)
   const isSuspended = readField(deletedObject, 'spec', 'suspend') === 'true'
@@ -92,8 +92,8 @@ export function findReasonToOrphan(
  * or from its ApplicationSet.
  */
 function findReasonToOrphanInArgo(
-  application: GitOpsOwner,
-  owner: GitOpsOwner | undefined,
+  application: GitOpsObject,
+  owner: GitOpsObject | undefined,
 ): RemovalOutcome | null {
   const finalizers = application.fields
     .listItemReaders('metadata', 'finalizers')
@@ -115,7 +115,7 @@ function findReasonToOrphanInArgo(
 /**
  * Finds the reason why an owner does not automatically delete the objects that are removed from its files.
  */
-export function findReasonNotToPrune(owner: GitOpsOwner): RemovalOutcome | null {
+export function findReasonNotToPrune(owner: GitOpsObject): RemovalOutcome | null {
   if (owner.kind === 'Kustomization')
     return readField(owner, 'spec', 'prune') === 'true' ? null : createKeptOutcome(owner, 'prune: false')
 
@@ -156,7 +156,7 @@ export function isNamespaceObjectPrunable({
  */
 export function mapNamespacesToPrunability(fileTexts: readonly string[]): ReadonlyMap<string, boolean> {
   const fields = createJsonFieldReader({ spec: { prune: true } })
-  const owner: GitOpsOwner = { kind: 'Kustomization', name: '', namespace: '', file: '', fields }
+  const owner: GitOpsObject = { kind: 'Kustomization', name: '', namespace: '', file: '', fields }
   const namespaceObjects = fileTexts
     .filter((text) => namespaceKindPattern.test(text))
     .flatMap((text) => parseKubernetesObjects(text))
@@ -170,10 +170,10 @@ export function mapNamespacesToPrunability(fileTexts: readonly string[]): Readon
 }
 
 /** Returns a scalar field as text, which is empty if the field is missing. */
-function readField({ fields }: GitOpsOwner, ...path: readonly string[]): string {
+function readField({ fields }: GitOpsObject, ...path: readonly string[]): string {
   return fields.findScalarField(...path)?.value ?? ''
 }
 
-function createKeptOutcome(decidingObject: GitOpsOwner, settingText: string): RemovalOutcome {
+function createKeptOutcome(decidingObject: GitOpsObject, settingText: string): RemovalOutcome {
   return { kind: 'kept', decidingObject, settingText }
 }

@@ -1,7 +1,7 @@
 import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { isSameJson, read } from '../../core/text/values/tree.ts'
-import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
+import type { GitOpsObject } from '../evaluate/traced-cluster.ts'
 import type { InstallerObject } from '../fields/installer-object.ts'
 import {
   findProtectiveMetadata,
@@ -21,9 +21,9 @@ import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.
  * that change.
  */
 interface ObjectChange {
-  readonly before: GitOpsOwner
+  readonly before: GitOpsObject
   /** Null if the object is removed. */
-  readonly after: GitOpsOwner | null
+  readonly after: GitOpsObject | null
 }
 
 /**
@@ -101,7 +101,7 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
  * deletion on.
  */
 function listObstaclesOfRemovedObjects(
-  chain: readonly GitOpsOwner[],
+  chain: readonly GitOpsObject[],
   removedCount: number,
 ): RemovalOutcome[] {
   const obstacles: RemovalOutcome[] = []
@@ -123,11 +123,11 @@ function listObstaclesOfRemovedObjects(
  * Finds an object of a cluster's chain in the new version of the repository. Returns null if it is removed.
  */
 function findObjectAfterChange(
-  object: GitOpsOwner,
+  object: GitOpsObject,
   cluster: ClusterSnapshot,
   oldSnapshot: RepositorySnapshot,
   newSnapshot: RepositorySnapshot,
-): GitOpsOwner | null {
+): GitOpsObject | null {
   const installedClusters = newSnapshot.clusters.filter(
     (other) => other.isInstallerFound && other.comparisonKey === cluster.comparisonKey,
   )
@@ -152,7 +152,7 @@ function findObjectAfterChange(
     : { ...object, fields: createJsonFieldReader(newContent) }
 }
 
-function findInChains(object: GitOpsOwner, clusters: readonly ClusterSnapshot[]): GitOpsOwner | undefined {
+function findInChains(object: GitOpsObject, clusters: readonly ClusterSnapshot[]): GitOpsObject | undefined {
   return clusters
     .flatMap((cluster) => cluster.gitOpsOwners)
     .find(
@@ -163,7 +163,7 @@ function findInChains(object: GitOpsOwner, clusters: readonly ClusterSnapshot[])
 
 /** Finds an object as its file has it, before any overlay patches it. */
 function findObjectInSourceFile(
-  { file: filePath, kind, name }: GitOpsOwner,
+  { file: filePath, kind, name }: GitOpsObject,
   snapshot: RepositorySnapshot,
 ): JsonObject | undefined {
   const objects = parseKubernetesObjects(snapshot.filesByPath.get(filePath)?.text ?? '')

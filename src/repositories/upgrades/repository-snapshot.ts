@@ -6,7 +6,7 @@ import {
   toPlainJson,
 } from '../evaluate/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { findInstallerDefinition } from '../fields/find-definition.ts'
+import { findInstallerOfCluster } from '../fields/find-definition.ts'
 import type { InstallerDefinition } from '../fields/installer-object.ts'
 import type { NamedFile } from './identify.ts'
 import { type ReleaseIdentity, getReleaseIdentity } from './identity.ts'
@@ -142,7 +142,7 @@ function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryCont
     filePath,
     importedRelease,
     isInstallerFound,
-    definition: findInstallerDefinition(cluster, context.files),
+    definition: findInstallerOfCluster(cluster, context.files),
     isNamespacePrunable: isNamespacePrunable(cluster, context),
     unevaluatedInputs: selectUnevaluatedInputs(cluster, context),
   }

@@ -2,7 +2,7 @@ import { listTerraformDefinitions } from '../../core/exchange/import/index.ts'
 import { getBaseName } from '../../core/text/basics.ts'
 import { findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
 import { stripYamlComments } from '../evaluate/about-vcluster.ts'
-import { findInstallations, type InstallationInFile } from './installer-files.ts'
+import { findRepositoryInstallations, type LocatedInstallation } from './installer-files.ts'
 import {
   fingerprintTerraformLoops,
   fingerprintTerraformRelease,
@@ -67,7 +67,7 @@ const wildcardPattern = /(?:path\.\w+, ?\\"| in )\*(?<ending>[\w.-]+)/g
 export function listUnevaluatedInputs(textsByFilePath: TextsByFilePath): readonly UnevaluatedInputs[] {
   // Files that need no other file to be imported can have unevaluated parts, too.
   const includeSelfContained = true
-  const installations = findInstallations(textsByFilePath, includeSelfContained)
+  const installations = findRepositoryInstallations(textsByFilePath, includeSelfContained)
   const manifestResourceFiles = [...textsByFilePath].filter(
     ([filePath, text]) => filePath.endsWith('.tf') && manifestResourcePattern.test(text),
   )
@@ -81,7 +81,7 @@ export function listUnevaluatedInputs(textsByFilePath: TextsByFilePath): readonl
 }
 
 function getInstallationInputs(
-  installation: InstallationInFile,
+  installation: LocatedInstallation,
   terraform: TerraformIndex,
   textsByFilePath: TextsByFilePath,
 ): UnevaluatedInputs {
@@ -131,7 +131,7 @@ function getManifestLoopInputs(
  * because any line may decide that part. Otherwise the fingerprint is empty.
  */
 function fingerprintScript(
-  { parsedInstallation, span }: InstallationInFile,
+  { parsedInstallation, span }: LocatedInstallation,
   textsByFilePath: TextsByFilePath,
 ): string {
   const scriptLines = (textsByFilePath.get(span.filePath) ?? '').split('\n')
@@ -150,7 +150,7 @@ function fingerprintScript(
 }
 
 function hasUnknownParts(
-  { release, chart, values }: InstallationInFile['parsedInstallation'],
+  { release, chart, values }: LocatedInstallation['parsedInstallation'],
   command: string,
 ): boolean {
   const hasComputedName = release.name === undefined

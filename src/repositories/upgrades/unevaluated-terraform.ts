@@ -4,7 +4,7 @@ import { asList, type Json, type JsonObject } from '../../core/text/json.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
-import type { InstallationInFile } from './installer-files.ts'
+import type { LocatedInstallation } from './installer-files.ts'
 import type { FileSpan } from './installer-places.ts'
 
 // We cannot fully evaluate Terraform. This file collects everything on which the unevaluated parts of a
@@ -82,7 +82,7 @@ export function indexTerraform(textsByFilePath: TextsByFilePath): TerraformIndex
 /** Returns the fingerprint of a release, which is empty if everything was evaluated. */
 export function fingerprintTerraformRelease(
   terraform: TerraformIndex,
-  installation: InstallationInFile,
+  installation: LocatedInstallation,
 ): string {
   const { span, moduleCallSpan, moduleArguments = {} } = installation
   const { unevaluatedExpressions = [], loopItem, loopState } = installation.parsedInstallation.unmergedInputs

@@ -2,7 +2,7 @@ import { applyPatch, type SavedAnswer, type Config } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
 import { withoutOwnedValues } from '../set-ups/items.ts'
 import { listSavedAnswers, hasSavedValues, rewriteSavedValues, withSavedAnswers } from './saved-answers.ts'
-import { type LoadedCharts, type Question, buildFormState } from './question-input.ts'
+import { type ActionEnvironment, type Question, buildFormState } from './question-input.ts'
 import { findValuesToSave, restoreSavedValues, type SavedValues } from './saved-values.ts'
 import { updateSetUps } from './update-set-ups.ts'
 import { sortNewHostManifests } from '../set-ups/item-order.ts'
@@ -20,7 +20,7 @@ interface AnswerChange {
   readonly newAnswer: string
   /** The saved answers to the question other than `oldAnswer`, the newest first. */
   readonly savedAnswers: readonly SavedAnswer[]
-  readonly charts: LoadedCharts
+  readonly charts: ActionEnvironment
 }
 
 /**
@@ -41,7 +41,7 @@ export function changeAnswer(
   config: Config,
   question: Question,
   newAnswer: string,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): Config {
   const change = prepareAnswerChange(config, question, newAnswer, charts)
   if (change === null) return config
@@ -54,7 +54,7 @@ export function prepareAnswerChange(
   oldConfig: Config,
   question: Question,
   newAnswer: string,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): AnswerChange | null {
   const oldAnswer = question.read(buildFormState(oldConfig, charts))
   if (oldAnswer === newAnswer) return null
@@ -67,7 +67,7 @@ export function writeAnswer(
   config: Config,
   question: Question,
   answer: string,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): Config {
   const formState = buildFormState(config, charts)
   if (question.read(formState) === answer) return config

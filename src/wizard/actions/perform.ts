@@ -14,7 +14,7 @@ import { preventPurposeSideEffect, markPurposeAsUserChosen } from '../steps/star
 import type { FormState } from '../form/step.ts'
 import type { Action, AnswerAction } from './action.ts'
 import {
-  type LoadedCharts,
+  type ActionEnvironment,
   buildQuestionFromEntry,
   type Question,
   buildFormState,
@@ -40,7 +40,7 @@ export { readPresetCardAnswers } from '../steps/start/preset-guarantees.ts'
  * (development, staging or production). The page, `lint --fix` and the random-walk tests all apply their
  * actions here.
  */
-export function performAction(config: Config, action: Action, charts: LoadedCharts): Config {
+export function performAction(config: Config, action: Action, charts: ActionEnvironment): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
   const newConfig = runActionHandler(config, action, patch, charts)
 
@@ -70,7 +70,12 @@ export function listRequiredCharts(config: Config, action: Action): readonly str
 /**
  * Does what the type of the action asks for. `patch` is the action's resolved patch, or empty if it has none.
  */
-function runActionHandler(config: Config, action: Action, patch: ConfigPatch, charts: LoadedCharts): Config {
+function runActionHandler(
+  config: Config,
+  action: Action,
+  patch: ConfigPatch,
+  charts: ActionEnvironment,
+): Config {
   switch (action.type) {
     case 'answer':
       return handleAnswer(config, action, charts)
@@ -96,7 +101,7 @@ function runActionHandler(config: Config, action: Action, patch: ConfigPatch, ch
   }
 }
 
-function handleAnswer(config: Config, action: AnswerAction, charts: LoadedCharts): Config {
+function handleAnswer(config: Config, action: AnswerAction, charts: ActionEnvironment): Config {
   // An answer that also answers other questions has its own function. `action.question` is a string if it is
   // the ID of a question.
   if (typeof action.question === 'string') {
@@ -141,7 +146,7 @@ function resolveDelegation(
 function handleFieldInput(
   config: Config,
   action: Extract<Action, { type: 'field' }>,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): Config {
   const formState = buildFormState(config, charts)
   const edits = action.edits(formState)
@@ -182,7 +187,7 @@ function findToggleAffectingQuestions(
  * Applies a patch and adapts the rest of the config to it, including the set-ups. A new chart version is
  * applied as an answer, which also migrates renamed settings.
  */
-function applyPatchWithFollowUps(config: Config, patch: ConfigPatch, charts: LoadedCharts): Config {
+function applyPatchWithFollowUps(config: Config, patch: ConfigPatch, charts: ActionEnvironment): Config {
   const { chart: chartMinor, ...otherChanges } = patch
   // A new name or host cluster also changes values, such as label selectors.
   const adaptedConfig = applyPatchAndAdapt(config, otherChanges)

@@ -17,7 +17,7 @@ import { listSavedAnswers, hasSavedValues } from './saved-answers.ts'
 // which the comments mention, is the action that runs when the user picks an answer.
 
 /** What an action needs besides the config: access to the loaded charts, and an option for how it runs. */
-export interface LoadedCharts {
+export interface ActionEnvironment {
   readonly getCatalog: (chart: string) => Catalog
   /**
    * Renders the manifests. Returns none if the values cannot be rendered, or the templates are not loaded
@@ -37,7 +37,10 @@ export interface LoadedCharts {
  * such as the effective values. To keep clicks fast, the view has no findings, and a getter renders its
  * manifests only when they are accessed.
  */
-export function buildFormState(config: Config, { getCatalog, renderManifests }: LoadedCharts): FormState {
+export function buildFormState(
+  config: Config,
+  { getCatalog, renderManifests }: ActionEnvironment,
+): FormState {
   const catalog = getCatalog(config.chart)
   const view = Object.defineProperty(deriveValuesOnly(config, catalog), 'manifests', {
     get: () => renderManifests(config),
@@ -54,7 +57,7 @@ export interface Question {
   readonly id: string
   /** Returns the current answer; null if the values match none. */
   readonly read: (formState: FormState) => string | null
-  readonly applyAnswer: (formState: FormState, answer: string, charts: LoadedCharts) => Config
+  readonly applyAnswer: (formState: FormState, answer: string, charts: ActionEnvironment) => Config
   /**
    * Checks whether later edits have changed settings that the current answer wrote and relies on. Giving that
    * answer again then writes them again, where it would normally do nothing.
@@ -74,7 +77,7 @@ export interface Question {
    * Set if one answer also answers other questions. It is then called instead of `changeAnswer`. For example,
    * choosing a platform also leaves Standalone.
    */
-  readonly applyCombinedAnswer?: (config: Config, answer: string, charts: LoadedCharts) => Config
+  readonly applyCombinedAnswer?: (config: Config, answer: string, charts: ActionEnvironment) => Config
 }
 
 /** Applies edits. A value that equals its default has no effect, so it is removed. */

@@ -2,7 +2,12 @@ import { getAtPath, type Path, toSetOrUnsetEdit, type Config } from '../../core/
 import { affectsQuestions, questions } from '../questions/index.ts'
 import type { QuestionDisplay } from '../questions/question.ts'
 import { listNewerSavedAnswers, listSavedAnswers } from './saved-answers.ts'
-import { type LoadedCharts, type Question, buildFormState, applyEditsToConfig } from './question-input.ts'
+import {
+  type ActionEnvironment,
+  type Question,
+  buildFormState,
+  applyEditsToConfig,
+} from './question-input.ts'
 import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './change-answer.ts'
 
 // Lets the user take back an answer after having answered other questions that depend on it. As in a Git
@@ -44,7 +49,7 @@ export function changeAnswerWithRebase(
   config: Config,
   question: Question,
   answer: string,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): Config {
   const takeBackStep = { question, answer }
   const undoSteps = listUndoSteps(config, takeBackStep)
@@ -103,7 +108,7 @@ function rebase(
   config: Config,
   takeBackStep: AnswerStep,
   undoSteps: readonly AnswerStep[],
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): Config | null {
   const isTakenBack = (candidate: Config): boolean =>
     takeBackStep.question.read(buildFormState(candidate, charts)) === takeBackStep.answer
@@ -136,7 +141,7 @@ function rebase(
 function undoLaterAnswers(
   config: Config,
   undoSteps: readonly AnswerStep[],
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): { readonly undoneConfig: Config; readonly redoSteps: readonly AnswerStep[] } {
   const redoSteps: AnswerStep[] = []
   let undoneConfig = config
@@ -150,7 +155,7 @@ function undoLaterAnswers(
   return { undoneConfig, redoSteps }
 }
 
-function runStep(config: Config, { question, answer }: AnswerStep, charts: LoadedCharts): Config {
+function runStep(config: Config, { question, answer }: AnswerStep, charts: ActionEnvironment): Config {
   return changeAnswer(config, question, answer, charts)
 }
 
@@ -158,7 +163,7 @@ function runStep(config: Config, { question, answer }: AnswerStep, charts: Loade
  * Checks that the charts for an answer are loaded, which they may not be after a page reload, and that its
  * question applies to the config.
  */
-function canRunStep(config: Config, { question, answer }: AnswerStep, charts: LoadedCharts): boolean {
+function canRunStep(config: Config, { question, answer }: AnswerStep, charts: ActionEnvironment): boolean {
   // For a chart that is not loaded, `getCatalog` returns the catalog of the current chart.
   const isLoaded = (chartMinor: string): boolean => charts.getCatalog(chartMinor).minor === chartMinor
   const requiredCharts = question.listRequiredCharts?.(config, answer) ?? []

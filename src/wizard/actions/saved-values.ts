@@ -16,7 +16,7 @@ import {
 } from '../../core/index.ts'
 import { splitSettingIntoItems } from '../set-ups/items.ts'
 import { mergeValuesThreeWay } from '../set-ups/merge.ts'
-import type { LoadedCharts } from './question-input.ts'
+import type { ActionEnvironment } from './question-input.ts'
 import { updateSetUps } from './update-set-ups.ts'
 
 // Works out which of the user's values must be saved when they leave an answer to a question, and puts those
@@ -42,7 +42,7 @@ interface ConfigsAroundWrite {
  */
 export function findValuesToSave(
   { writtenConfig, userConfig }: { readonly writtenConfig: Config; readonly userConfig: Config },
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): SavedValues {
   const changes = diffValues(writtenConfig.overrides, userConfig.overrides)
   const writtenValues = collectChangedValues(changes, 'before')
@@ -68,7 +68,7 @@ export function findValuesToSave(
 export function restoreSavedValues(
   savedValues: SavedValues,
   configsAroundWrite: ConfigsAroundWrite,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): Config {
   const {
     plain: writtenValues,

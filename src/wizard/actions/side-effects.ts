@@ -1,7 +1,7 @@
 import {
   formatChartTitle,
-  findRenderedClusterWorkloads,
-  getDataVolumeFacts,
+  findClusterComponentsInView,
+  readClusterDataVolumes,
   diffValues,
   type Path,
   deriveTopology,
@@ -135,8 +135,8 @@ function readTopology({ config, view }: FormState) {
 
 /** Returns a text such as "3 volumes of 10 Gi", or null if the chart creates no volume for the data. */
 function describeVolumes({ config, view }: FormState): string | null {
-  const components = findRenderedClusterWorkloads(config.chart, view)
-  const { location, count, size } = getDataVolumeFacts(components)
+  const components = findClusterComponentsInView(config.chart, view)
+  const { location, count, size } = readClusterDataVolumes(components)
   if (location.kind !== 'claims') return null
   return count === 1
     ? t`a ${formatQuantityWithSpace(size)} volume`

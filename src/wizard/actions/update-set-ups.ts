@@ -5,7 +5,7 @@ import { withoutOwnedValues } from '../set-ups/items.ts'
 import { mergeValuesThreeWay } from '../set-ups/merge.ts'
 import type { SetUp } from '../set-ups/set-up.ts'
 import { listSavedAnswers, withSavedAnswers } from './saved-answers.ts'
-import { type LoadedCharts, buildFormState } from './question-input.ts'
+import { type ActionEnvironment, buildFormState } from './question-input.ts'
 
 // Keeps set-ups consistent with the rest of the config after a change. A set-up is a feature that takes
 // several settings, such as etcd backups. It may require something (etcd), and it may need settings elsewhere
@@ -15,7 +15,7 @@ import { type LoadedCharts, buildFormState } from './question-input.ts'
  * Adapts all set-ups to a change of the config, so that it does not matter whether the change or the set-up
  * came first.
  */
-export function updateSetUps(oldConfig: Config, newConfig: Config, charts: LoadedCharts): Config {
+export function updateSetUps(oldConfig: Config, newConfig: Config, charts: ActionEnvironment): Config {
   if (newConfig === oldConfig) return newConfig
   const oldState = buildFormState(oldConfig, charts)
   let state = buildFormState(newConfig, charts)
@@ -31,7 +31,7 @@ export function updateSetUps(oldConfig: Config, newConfig: Config, charts: Loade
   return state.config
 }
 
-function rebuildStateIfChanged(state: FormState, config: Config, charts: LoadedCharts): FormState {
+function rebuildStateIfChanged(state: FormState, config: Config, charts: ActionEnvironment): FormState {
   return config === state.config ? state : buildFormState(config, charts)
 }
 

@@ -19,7 +19,7 @@ import { defineEntryQuestion, type QuestionDisplay } from '../questions/question
 import { setUps } from '../set-ups/index.ts'
 import { buildSyncedKindQuestion, listSyncedKinds } from '../steps/workloads/synced-kinds.ts'
 import type { Action, AnswerAction } from './action.ts'
-import { type LoadedCharts, buildFormState as choiceInputOf, type Question } from './question-input.ts'
+import { type ActionEnvironment, buildFormState as choiceInputOf, type Question } from './question-input.ts'
 import { performAction } from './perform.ts'
 
 const loaded = new Map<string, LoadedChart | null>()
@@ -33,7 +33,7 @@ function chartOf(minor: string): LoadedChart {
 
 const rendered = new WeakMap<Config, DerivedView['manifests']>()
 
-export const charts: LoadedCharts = {
+export const charts: ActionEnvironment = {
   getCatalog: (chart) => chartOf(chart).catalog,
   renderManifests: (config) => {
     if (!rendered.has(config)) rendered.set(config, deriveManifests(config, chartOf(config.chart)))

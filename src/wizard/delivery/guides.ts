@@ -191,7 +191,7 @@ function buildMemberSteps(
   const commonSteps = buildInstallSteps(getDownloadFormat('helm'), stepInput, shell)
   // Only the steps that register the virtual cluster with Argo CD or Flux depend on the installer.
   const registrationSteps = buildGitOpsRegistrationSteps(
-    getDownloadFormat(request.installerId).writeWorkloadDeployment,
+    getDownloadFormat(request.installerId).writeClusterRegistration,
     stepInput,
     shell,
   )

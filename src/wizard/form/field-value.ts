@@ -44,7 +44,7 @@ export function buildFieldEdits(
  * `buildFieldEdits`, this always starts from the user's overrides, so it never copies the items of a default
  * list. It is meant for fields with a lens: any other field is just reset.
  */
-export function buildLensEdits(
+export function buildLensOverrideEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,
   state: FormState,
   value: Json | undefined,

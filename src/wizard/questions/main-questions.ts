@@ -27,7 +27,7 @@ import {
   describeAvailability,
   nodeFailuresQuestion,
 } from '../steps/high-availability/node-failures-question.ts'
-import { readToleratedFailuresAnswer } from '../steps/high-availability/failures.ts'
+import { readIntendedToleranceAnswer } from '../steps/high-availability/failures.ts'
 import { hardeningQuestion } from '../steps/isolation/hardening-question.ts'
 import {
   buildOptionQuestion,
@@ -187,7 +187,7 @@ const displayedBackingStoreQuestion = defineQuestion({
 const displayedNodeFailuresQuestion = defineQuestion({
   behaviour: buildDelegatingQuestion({
     id: 'failures',
-    read: readToleratedFailuresAnswer,
+    read: readIntendedToleranceAnswer,
     targetQuestion: nodeFailuresQuestion,
     // The user clicks one of the three answers below. The target question also distinguishes `none` with
     // SQLite from `none` with another store.

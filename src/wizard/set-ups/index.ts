@@ -11,7 +11,7 @@ import { fipsSetUp } from '../steps/distro/fips.ts'
 import { prometheusAlertsSetUp } from '../steps/high-availability/alerts.ts'
 import { disruptionBudgetsSetUp } from '../steps/high-availability/budgets.ts'
 import { internetAccessSetUp, kubeletMetricsSetUp, tokenSecretsSetUp } from '../steps/isolation/hardening.ts'
-import { containerLimitsSetUp, networkIsolationSetUp, quotaSetUp } from '../steps/isolation/policies.ts'
+import { limitRangeSetUp, networkIsolationSetUp, quotaSetUp } from '../steps/isolation/policies.ts'
 import { scheduledSnapshotSetUps } from '../steps/persistence/backups.ts'
 import { etcdBackupsSetUp } from '../steps/persistence/etcd-backups.ts'
 import { httpProxySetUp } from '../steps/start/proxy.ts'
@@ -59,6 +59,6 @@ export const setUps: readonly SetUp[] = [
   kubeletMetricsSetUp,
   internetAccessSetUp,
   networkIsolationSetUp,
-  containerLimitsSetUp,
+  limitRangeSetUp,
   quotaSetUp,
 ]

@@ -6,7 +6,7 @@ import { setAtPath } from '../../core/text/values/tree.ts'
 import { podComponentPaths } from '../form/pod-components.ts'
 import { withDottedValue } from '../form/conditions.ts'
 import { wizardStepOutlines } from './index.ts'
-import { countToleratedFailures } from './high-availability/failures.ts'
+import { computeActualTolerance } from './high-availability/failures.ts'
 import { describeOwnValues, summariseStep } from './summaries.ts'
 
 const version = await loadChartOfMinor('0.36')
@@ -96,7 +96,7 @@ test('no replica on SQLite can fail, because several cannot run', () => {
   const { config, view } = inputOf({
     controlPlane: { statefulSet: { highAvailability: { replicas: 3 } } },
   })
-  expect(countToleratedFailures({ config, view })).toBe(0)
+  expect(computeActualTolerance({ config, view })).toBe(0)
 })
 
 const onNodes = (nodes: number) => {
@@ -105,7 +105,7 @@ const onNodes = (nodes: number) => {
     cluster: { ...defaultConfig.cluster, nodes },
   }
   const view = derive(config, version)
-  return [summariseStep('high-availability', view, config), countToleratedFailures({ config, view })]
+  return [summariseStep('high-availability', view, config), computeActualTolerance({ config, view })]
 }
 
 test('only pods with a node count among those that can fail', () => {

@@ -1,6 +1,6 @@
 import {
-  findRenderedClusterWorkloads,
-  getDataVolumeFacts,
+  findClusterComponentsInView,
+  readClusterDataVolumes,
   resolveHostlessMode,
   type DerivedView,
   type Config,
@@ -58,8 +58,8 @@ export function describeOwnValues(view: DerivedView, config: Config): string {
 
 /** Summarises the volumes that store the state: `3 × 10 Gi, gp3`. */
 function summariseDataVolumes(view: DerivedView, config: Config): string {
-  const workloads = findRenderedClusterWorkloads(config.chart, view)
-  const { location, count, size, storageClass } = getDataVolumeFacts(workloads)
+  const workloads = findClusterComponentsInView(config.chart, view)
+  const { location, count, size, storageClass } = readClusterDataVolumes(workloads)
   if (location.kind === 'emptyDir') return t`No volumes`
   if (location.kind === 'hostPath') return t`${location.path} on the node`
   if (location.kind === 'claim') return `${t`Existing claim`} ${location.name}`

@@ -1,6 +1,6 @@
 import {
-  findRenderedClusterWorkloads,
-  getDataVolumeFacts,
+  findClusterComponentsInView,
+  readClusterDataVolumes,
   resolveHostlessMode,
   type Edit,
 } from '../../core/index.ts'
@@ -49,7 +49,7 @@ export function listSummarisedReplicasAndVolumes(state: FormState): readonly Edi
 
 /** Lists the replicas of each component that has pods of its own. */
 function listReplicaCounts({ config, view }: FormState): readonly ReplicaCount[] {
-  const workloads = findRenderedClusterWorkloads(config.chart, view)
+  const workloads = findClusterComponentsInView(config.chart, view)
   const titles = { controlPlane: t`Control plane`, etcd: 'etcd', coredns: 'CoreDNS' }
   const replicaCounts: ReplicaCount[] = []
   for (const component of ['controlPlane', 'etcd', 'coredns'] as const) {
@@ -65,8 +65,8 @@ function listReplicaCounts({ config, view }: FormState): readonly ReplicaCount[]
  * exactly as it is written.
  */
 function listVolumeSettings({ config, view }: FormState): readonly Edit[] {
-  const workloads = findRenderedClusterWorkloads(config.chart, view)
-  const dataVolumes = getDataVolumeFacts(workloads)
+  const workloads = findClusterComponentsInView(config.chart, view)
+  const dataVolumes = readClusterDataVolumes(workloads)
   const storeWorkloadPath = workloads.etcd ? podComponentPaths.etcd : podComponentPaths.controlPlane
   const claimPath = `${storeWorkloadPath}.persistence.volumeClaim`
   const settings = [

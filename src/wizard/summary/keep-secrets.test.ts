@@ -9,12 +9,12 @@ import {
   type Config,
 } from '../../core/index.ts'
 import { viewOf } from '../actions/wander.fixture.ts'
-import { fillReceivedWithLocalSecrets } from './keep-secrets.ts'
+import { fillSecretPlaceholdersInConfig } from './keep-secrets.ts'
 
 const secret = 'x7Kq92LmPz4w'
 const configOf = (overrides: JsonObject): Config => ({ ...defaultConfig, overrides })
 const taken = (link: JsonObject, own: JsonObject): JsonObject =>
-  fillReceivedWithLocalSecrets(configOf(link), configOf(own)).overrides
+  fillSecretPlaceholdersInConfig(configOf(link), configOf(own)).overrides
 
 test.each<(host: string) => JsonObject>([
   (host) => ({ dataSource: `mysql://u:${secret}@${host}/d` }),
@@ -42,7 +42,7 @@ test('a link cannot make a secret public', () => {
     text: 'a:\n  password: &a REPLACE-ME\nlabel: *a\n',
     notSecret: [{ path: ['a', 'password'], value: 'REPLACE-ME' }],
   }
-  const config = fillReceivedWithLocalSecrets(marked, configOf(own))
+  const config = fillSecretPlaceholdersInConfig(marked, configOf(own))
   expect(config.overrides).toEqual({ a: { password: secret }, label: 'REPLACE-ME' })
   expect(viewOf(config).valuesYaml).not.toContain('*a')
   const { fragment } = encodeLink(config, defaultConfig, {}, { withComments: true })
@@ -69,7 +69,9 @@ test('the running release gets its own secrets back, if the reader has it too', 
   const running = (previous: JsonObject, overrides: JsonObject) =>
     applyPatch(configOf(overrides), { cluster: { previous: { chart: '0.35', values: previous } } })
   const link = running(redact(values).values, redact(wanted).values)
-  expect(fillReceivedWithLocalSecrets(link, running(values, wanted))).toEqual(running(values, wanted))
-  expect(fillReceivedWithLocalSecrets(link, configOf(wanted))).toEqual(running(redact(values).values, wanted))
-  expect(fillReceivedWithLocalSecrets(configOf({}), running(values, wanted)).cluster.previous).toBeNull()
+  expect(fillSecretPlaceholdersInConfig(link, running(values, wanted))).toEqual(running(values, wanted))
+  expect(fillSecretPlaceholdersInConfig(link, configOf(wanted))).toEqual(
+    running(redact(values).values, wanted),
+  )
+  expect(fillSecretPlaceholdersInConfig(configOf({}), running(values, wanted)).cluster.previous).toBeNull()
 })

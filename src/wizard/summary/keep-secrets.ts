@@ -72,7 +72,7 @@ function copyLocalSecretsIfRedactable(
 /**
  * Replaces the placeholders in a received config by the secrets of the local config, wherever that is safe.
  */
-export function fillReceivedWithLocalSecrets(receivedConfig: Config, localConfig: Config): Config {
+export function fillSecretPlaceholdersInConfig(receivedConfig: Config, localConfig: Config): Config {
   const notSecretMarks = localConfig.notSecret
   const overrides = copyLocalSecretsIfRedactable(
     receivedConfig.overrides,

@@ -1,10 +1,10 @@
 import { isSameJson, type Config } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../actions/question-input.ts'
+import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../actions/question-input.ts'
 import { writeAnswer } from '../actions/change-answer.ts'
 import { updateSetUps } from '../actions/update-set-ups.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { buildLensEdits } from '../form/field-value.ts'
+import { buildLensOverrideEdits } from '../form/field-value.ts'
 import type { ConfigCondition, FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { allFieldSets, getEntryElementId } from '../steps/field-index.ts'
@@ -50,7 +50,7 @@ const formFields = allFieldSets.flatMap(({ step: stepId, entries, conditions }) 
  */
 export function replayAnswers(
   userState: FormState,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): { readonly result: FormState; readonly rows: readonly SummaryRow[] } {
   let replayState = buildFormState(resetToStartingPoint(userState.config), charts)
   const rows: SummaryRow[] = []
@@ -76,7 +76,7 @@ function resetToStartingPoint(config: Config): Config {
 function applyChanges(
   initialState: FormState,
   changes: readonly ReplayChange[],
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): FormState {
   let state = initialState
   for (const change of changes) {
@@ -96,7 +96,7 @@ function isRepeatOfStepRow({ summaryOptions, isCode }: SummaryRow): boolean {
   return summaryOptions?.isShownInStepRow === true && !isFieldRow
 }
 
-function listAnswerActions(userState: FormState, charts: LoadedCharts): readonly ReplayAction[] {
+function listAnswerActions(userState: FormState, charts: ActionEnvironment): readonly ReplayAction[] {
   const askedQuestions = questions.filter(
     (question) => !question.summary?.isStartingPointQuestion && question.isAsked(userState),
   )
@@ -125,7 +125,7 @@ function buildAnswerRow(question: Question, userState: FormState): SummaryRow {
 function listAnswerChanges(
   question: Question,
   userState: FormState,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): readonly ReplayChange[] {
   const { read: readAnswer, summary: summaryOptions, textInputs = [] } = question
   const answer = readAnswer(userState)
@@ -175,7 +175,7 @@ function buildLensAction(
   const repeatFieldValue: ReplayChange = (replayState) => {
     const replayedValue = lens.read(getDottedValue(replayState.config.overrides, path))
     if (isSameJson(replayedValue, fieldValue)) return replayState.config
-    return applyEditsToConfig(replayState, buildLensEdits(field, replayState, fieldValue))
+    return applyEditsToConfig(replayState, buildLensOverrideEdits(field, replayState, fieldValue))
   }
   const row = {
     id: getEntryElementId(field),

@@ -7,7 +7,7 @@ import {
   type Config,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import { type LoadedCharts, buildFormState } from '../actions/question-input.ts'
+import { type ActionEnvironment, buildFormState } from '../actions/question-input.ts'
 import type { FormState } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 import { splitSettingIntoItems } from '../set-ups/items.ts'
@@ -57,7 +57,7 @@ const installationStepIds: ReadonlySet<string> = new Set(['start', 'host', 'inst
  */
 export function summariseConfig(
   fullConfig: Config,
-  { getCatalog, renderManifests }: LoadedCharts,
+  { getCatalog, renderManifests }: ActionEnvironment,
 ): ConfigSummary {
   const charts = { getCatalog, renderManifests: memoizePerObject(renderManifests) }
   const config = withoutDraftsAndSecrets(fullConfig)

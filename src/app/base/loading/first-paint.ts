@@ -28,7 +28,7 @@ export function reportFirstPaint(): void {
 export const waitForFormChunks = (): Promise<void> => whenFormLoaded.then(yieldToEventLoop)
 
 /** Like `waitForFormChunks`, for code that imports rules or templates. */
-export const waitForRulesAndTemplates = (): Promise<void> => whenRulesLoaded.then(yieldToEventLoop)
+export const waitForRuleChunks = (): Promise<void> => whenRulesLoaded.then(yieldToEventLoop)
 
 /** Returns the files that the build (`scripts/build/late-chunks.ts`) has listed in a `<meta>` element. */
 function listChunkUrls(part: 'form' | 'rules'): readonly string[] {

@@ -21,7 +21,7 @@ const chartVersionStepId = 'distro'
  * Opens the input for the part of the config that a finding is about. Returns false, and does nothing, if the
  * finding is about values, the platform or the licence, which have ordinary fields in the form.
  */
-export function openConfigFieldOfFinding({ configField }: Finding): boolean {
+export function tryOpenInputOutsideValues({ configField }: Finding): boolean {
   if (configField === undefined) return false
   const hasOrdinaryField = configField === 'cluster.platform' || configField === 'cluster.licence'
   if (hasOrdinaryField) return false

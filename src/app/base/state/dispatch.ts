@@ -10,7 +10,7 @@ import {
 } from '../../../core/index.ts'
 import { holdExportsDuringLoad } from '../../../ui/pending-loads.ts'
 import { type Action, type AnswerAction, getQuestionId } from '../../../wizard/actions/action.ts'
-import type { LoadedCharts } from '../../../wizard/actions/question-input.ts'
+import type { ActionEnvironment } from '../../../wizard/actions/question-input.ts'
 import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
@@ -53,7 +53,7 @@ export let loadedActionsModule: typeof import('../../../wizard/actions/perform.t
 
 /** Charts other than the current one, which earlier or queued actions need. */
 const otherChartsById = new Map<string, LoadedChart | null>()
-const manifestsByConfig = new WeakMap<Config, ReturnType<LoadedCharts['renderManifests']>>()
+const manifestsByConfig = new WeakMap<Config, ReturnType<ActionEnvironment['renderManifests']>>()
 
 /** The unfinished requests. There is more than one only while something loads. */
 let queue: readonly ChangeRequest[] = []
@@ -67,7 +67,7 @@ let lastUndoGroup: string | undefined
 let isProcessingQueue = false
 
 /** Gives actions access to the catalogs and manifests of the loaded charts. */
-export const loadedChartAccess: LoadedCharts = {
+export const loadedChartAccess: ActionEnvironment = {
   getCatalog: getChartCatalog,
   renderManifests: getConfigManifests,
 }
@@ -127,7 +127,7 @@ export function computeConfigAfterAnswer(
   answer: string,
   config: Config,
 ): Config {
-  const chartsWithoutManifests: LoadedCharts = {
+  const chartsWithoutManifests: ActionEnvironment = {
     ...loadedChartAccess,
     renderManifests: () => [],
     skipsSavedAnswerUpdate: true,
@@ -282,7 +282,7 @@ function getChartCatalog(chartId: string): Catalog {
   return otherChartsById.get(chartId)?.catalog ?? currentCatalog
 }
 
-function getConfigManifests(config: Config): ReturnType<LoadedCharts['renderManifests']> {
+function getConfigManifests(config: Config): ReturnType<ActionEnvironment['renderManifests']> {
   const state = getWizardState()
   // A chart package of the user renders asynchronously in a worker, so the manifests that are shown now are
   // used instead.

@@ -16,7 +16,7 @@ const requiredAntiAffinityPath =
   'scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution'
 
 /** Returns the number of replicas of the control plane or of deployed etcd, whichever has more. */
-export function findMaxReplicas(effectiveValues: JsonObject): number {
+export function findLargestReplicaCountInValues(effectiveValues: JsonObject): number {
   return findLargestReplicaCountAmong(effectiveValues, listStatefulSetPaths(effectiveValues))
 }
 

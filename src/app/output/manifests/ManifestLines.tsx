@@ -50,7 +50,7 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
   } = props
   // After an edit, `upToDateExplanation` is null until the new text is explained, and `lastExplanation` is
   // still that of the old text.
-  const { upToDate: upToDateExplanation, lastComputed: lastExplanation } = explanationState
+  const { currentExplanation: upToDateExplanation, lastExplanation } = explanationState
   // The user has put the cursor on a visible row, but any other position may be inside a fold.
   const canPositionBeFolded = position.kind !== 'cursor'
   const shouldRevealPosition = canPositionBeFolded && upToDateExplanation !== null
@@ -163,7 +163,7 @@ function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
     )
   }
 
-  const explanation = explanationState.upToDate
+  const explanation = explanationState.currentExplanation
   const { currentLine } = positionLines
   const explainedLine = currentLine === undefined ? undefined : explanation?.lines[currentLine - 1]
   // The user's values are traced first, so their lines can be explained before all others.

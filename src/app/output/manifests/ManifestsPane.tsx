@@ -43,7 +43,7 @@ export default function ManifestsPane(): React.JSX.Element {
   const { objects, objectsBeforeEdit, changes } = useObjectsAndChanges(view)
   const explanationState = useExplanation(objects)
   // The explanation is computed after each edit, and is null until it describes the current objects.
-  const currentExplanation = explanationState.upToDate
+  const currentExplanation = explanationState.currentExplanation
   const findings = useFindingsAtLines(view, explanationState)
   const [position, setPosition] = useManifestPosition(objects, changes)
   const positionLines = useMemo(
@@ -135,7 +135,7 @@ function useObjectsAndChanges({ manifests }: DerivedView): ObjectsAndChanges {
  */
 function useFindingsAtLines(
   { findings }: DerivedView,
-  { upToDate: currentExplanation }: ExplanationState,
+  { currentExplanation }: ExplanationState,
 ): readonly FindingAtLine[] {
   return useMemo(
     () => (currentExplanation?.areDefaultsTraced ? placeFindingsAtLines(currentExplanation, findings) : []),

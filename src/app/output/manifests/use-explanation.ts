@@ -31,12 +31,12 @@ type TracingResult = ManifestExplanation | 'too-large'
 
 export interface ExplanationState {
   /** The explanation of the objects that are rendered now; null until it is computed. */
-  readonly upToDate: ManifestExplanation | null
+  readonly currentExplanation: ManifestExplanation | null
   /**
    * The explanation that was computed last. Just after an edit, it still describes the objects before that
    * edit.
    */
-  readonly lastComputed: ManifestExplanation | null
+  readonly lastExplanation: ManifestExplanation | null
   readonly areValuesTooLarge: boolean
 }
 
@@ -53,9 +53,14 @@ export function useExplanation(objects: readonly DisplayedManifest[]): Explanati
       abortController.abort()
     }
   }, [objects])
-  if (lastResult === 'too-large') return { upToDate: null, lastComputed: null, areValuesTooLarge: true }
+  if (lastResult === 'too-large')
+    return { currentExplanation: null, lastExplanation: null, areValuesTooLarge: true }
   const isUpToDate = lastResult?.objects === objects
-  return { upToDate: isUpToDate ? lastResult : null, lastComputed: lastResult, areValuesTooLarge: false }
+  return {
+    currentExplanation: isUpToDate ? lastResult : null,
+    lastExplanation: lastResult,
+    areValuesTooLarge: false,
+  }
 }
 
 /**

@@ -1,5 +1,5 @@
 import { Button } from '../../../ui/Button.tsx'
-import { fillReceivedWithLocalSecrets } from '../../../wizard/summary/keep-secrets.ts'
+import { fillSecretPlaceholdersInConfig } from '../../../wizard/summary/keep-secrets.ts'
 import { reportLoadFailure } from '../../base/loading/load-failure.ts'
 import { setReceivedLink } from '../../base/routing/received-link.ts'
 import { navigate } from '../../base/routing/route.ts'
@@ -23,7 +23,7 @@ export default function SharedLinkFooter({ userDraft }: DraftProps): React.JSX.E
   function continueWithLinkVersion(): void {
     const linkConfig = getWizardState().config
     // A link has placeholders instead of secrets, so the secrets are taken from the draft.
-    const linkConfigWithSecrets = fillReceivedWithLocalSecrets(linkConfig, userDraft)
+    const linkConfigWithSecrets = fillSecretPlaceholdersInConfig(linkConfig, userDraft)
     continueWithConfig(linkConfigWithSecrets, { stepId: 'install' })
   }
 

@@ -9,7 +9,7 @@ import {
   type Config,
 } from '../../../core/index.ts'
 import { StatusText } from '../../../ui/Panel.tsx'
-import { fillReceivedWithLocalSecrets } from '../../../wizard/summary/keep-secrets.ts'
+import { fillSecretPlaceholdersInConfig } from '../../../wizard/summary/keep-secrets.ts'
 import { listReleaseNames } from '../../../wizard/summary/installation-rows.ts'
 import { FindingCard, buildFindingKey } from '../../base/components/FindingCard.tsx'
 import { type ReceivedLink, findUneditedLink, useReceivedLink } from '../../base/routing/received-link.ts'
@@ -114,7 +114,7 @@ function isNoticeOnlyAboutSecrets(link: ReceivedLink, linkConfig: Config): boole
 function describeDraftSecrets(linkConfig: Config, userDraft: Config): string | null {
   const { redactedSecrets: draftSecrets } = redact(userDraft.overrides, userDraft.notSecret)
   if (draftSecrets.length === 0) return null
-  const mergedOverrides = fillReceivedWithLocalSecrets(linkConfig, userDraft).overrides
+  const mergedOverrides = fillSecretPlaceholdersInConfig(linkConfig, userDraft).overrides
   const lostPaths = draftSecrets
     .map(({ path }) => path)
     .filter((path) => getAtPath(mergedOverrides, path) !== getAtPath(userDraft.overrides, path))
@@ -188,7 +188,7 @@ function chooseComparisonSides(
   return {
     baseline: 'yours',
     from: { title: messages.draftSideTitle(), config: userDraft },
-    to: { title: messages.linkSideTitle(), config: fillReceivedWithLocalSecrets(config, userDraft) },
+    to: { title: messages.linkSideTitle(), config: fillSecretPlaceholdersInConfig(config, userDraft) },
   }
 }
 

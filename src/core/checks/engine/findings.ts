@@ -28,7 +28,7 @@ import { requireConfirmationIfUnsafe } from './fix-safety.ts'
 const factBasedRules = rules.filter(({ skipsGuessingRules }) => skipsGuessingRules)
 
 const backingStoreRuleIds = new Set(
-  rules.filter(({ isSkippedIfStoreUnknown }) => isSkippedIfStoreUnknown).map(({ id }) => id),
+  rules.filter(({ isSkippedIfPlatformChoosesStore }) => isSkippedIfPlatformChoosesStore).map(({ id }) => id),
 )
 
 /** Matches a character that suggests a placeholder, as in `${NAME}` or `{{ name }}`. */

@@ -37,7 +37,7 @@ export const resolveRuleId = (id: string): string => findSuccessor(id)?.id ?? id
  * Checks whether a finding is accepted if the user has accepted the rule with this ID. An old ID covers only
  * the findings in the section that the old rule checked.
  */
-export function doesAcceptedRuleIdCoverFinding(
+export function doesRuleIdCoverFinding(
   id: string,
   { rule, paths }: Pick<Finding, 'rule' | 'paths'>,
 ): boolean {

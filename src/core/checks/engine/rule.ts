@@ -59,7 +59,7 @@ export interface Rule {
    * The rule judges the backing store or its storage class. Its findings are hidden for a vCluster Platform
    * instance without values, which gets its store from a template that we cannot see.
    */
-  readonly isSkippedIfStoreUnknown?: true
+  readonly isSkippedIfPlatformChoosesStore?: true
   /**
    * The rule must know which backing store or distribution is used, so its findings are hidden if several are
    * enabled.

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { compareSeverity } from '../../cluster/topology/severity.ts'
 import type { Path } from '../../text/json.ts'
-import { doesAcceptedRuleIdCoverFinding } from '../engine/renamed.ts'
+import { doesRuleIdCoverFinding } from '../engine/renamed.ts'
 import type { Finding, Rule } from '../engine/rule.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
 import { parseValuesPath } from '../../text/values/parse-path.ts'
@@ -106,7 +106,7 @@ function applySeveritiesAndEnforcement(
   const severityEntries = Object.entries(settings.severities)
   const keptFindings: Finding[] = []
   for (const finding of findings) {
-    const matchingEntry = severityEntries.find(([ruleId]) => doesAcceptedRuleIdCoverFinding(ruleId, finding))
+    const matchingEntry = severityEntries.find(([ruleId]) => doesRuleIdCoverFinding(ruleId, finding))
     const [, teamSeverity] = matchingEntry ?? []
     if (teamSeverity === 'ignore') continue
     const markedFinding = markIfEnforced(finding, settings)
@@ -119,7 +119,7 @@ function applySeveritiesAndEnforcement(
 
 /** Marks a finding that nobody may accept. */
 function markIfEnforced(finding: Finding, { neverAccept }: TeamSettings): Finding {
-  const isEnforcedByTeam = neverAccept.some((ruleId) => doesAcceptedRuleIdCoverFinding(ruleId, finding))
+  const isEnforcedByTeam = neverAccept.some((ruleId) => doesRuleIdCoverFinding(ruleId, finding))
   return isEnforcedByTeam ? { ...finding, isEnforcedByTeam } : finding
 }
 
@@ -176,7 +176,7 @@ function findCommentsInFile({ text, name: fileName }: FileWithValues): readonly 
 
 /** Checks whether a comment names the rule of a finding, and stands at one of the finding's settings. */
 function isCommentAtFinding(comment: CommentInFile, finding: Finding, locateSetting: LocateSetting): boolean {
-  if (!doesAcceptedRuleIdCoverFinding(comment.rule, finding)) return false
+  if (!doesRuleIdCoverFinding(comment.rule, finding)) return false
   const locations = finding.paths.map(locateSetting).filter((location) => location !== null)
   // A finding about a chart default has no line at which a comment could stand. The user accepts it with a
   // comment at the first setting of the file.
@@ -203,7 +203,7 @@ function findTeamAcceptance(
   today: string,
 ): AcceptedFinding | null {
   for (const { rule, path, reason, until = null } of accept) {
-    if (!doesAcceptedRuleIdCoverFinding(rule, finding) || hasExpired(until, today)) continue
+    if (!doesRuleIdCoverFinding(rule, finding) || hasExpired(until, today)) continue
     if (path === undefined || isFindingInSection(finding, path)) return { finding, reason, until, line: null }
   }
   return null

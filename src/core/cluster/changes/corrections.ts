@@ -84,7 +84,7 @@ const plainLinePattern = /^[^\n{]+$/
  * Corrects the new values one effect at a time, because each correction can change the remaining effects.
  * @param render renders the new chart with other overrides
  */
-export function applyValueCorrections(
+export function correctHarmfulEffects(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
   render: (overrides: JsonObject) => RenderedRelease,

@@ -5,8 +5,8 @@ import type { RenderedRelease } from './rendered-release.ts'
 import {
   readKubernetesTag,
   readEtcdTag,
-  isKubernetesVersionGuessed,
-  isKubernetesVersionChangeGuessed,
+  usesGuessedHostVersion,
+  doesOnlyOneUseGuessedHostVersion,
 } from './release-versions.ts'
 
 // Names the versions of Kubernetes and etcd that an upgrade brings, and says when we cannot know them. The
@@ -32,10 +32,10 @@ function readKubernetesTags(runningRelease: RenderedRelease, newRelease: Rendere
   // For example, the tag may go from v1.30.2 to v1.30.4 for the guessed version 1.30, but stay the same for
   // the real version.
   const isSameMinor = parseMinorNumber(before) === parseMinorNumber(after)
-  const isPatchChangeUnreliable = isKubernetesVersionGuessed(runningRelease) && isSameMinor
+  const isPatchChangeUnreliable = usesGuessedHostVersion(runningRelease) && isSameMinor
   if (isPatchChangeUnreliable) return null
   // A guessed tag cannot be compared with a tag that does not depend on the host cluster.
-  if (isKubernetesVersionChangeGuessed(runningRelease, newRelease)) return null
+  if (doesOnlyOneUseGuessedHostVersion(runningRelease, newRelease)) return null
   return pairTags(before, after)
 }
 

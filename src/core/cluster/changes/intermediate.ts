@@ -9,7 +9,7 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import { type Upgrade, analyseUpgrade, combineUpgradeEffects } from './upgrade.ts'
-import { type ValueCorrection, applyValueCorrections } from './corrections.ts'
+import { type ValueCorrection, correctHarmfulEffects } from './corrections.ts'
 import { buildIntermediateKubernetesEdit } from './kubernetes-upgrade-path.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import { estimateFirstInstalledMinor } from './stores.ts'
@@ -194,7 +194,7 @@ function planUpgrade(
   const releaseWithRightImages = renderWithCorrections(version.release, imageCorrections, render)
   const ruleCorrections = charts.listRuleCorrections?.(releaseWithRightImages) ?? []
   const releaseAfterRuleCorrections = renderWithCorrections(releaseWithRightImages, ruleCorrections, render)
-  const damagePrevention = applyValueCorrections(precedingRelease, releaseAfterRuleCorrections, render)
+  const damagePrevention = correctHarmfulEffects(precedingRelease, releaseAfterRuleCorrections, render)
 
   const upgrade = analyseUpgrade(precedingRelease, damagePrevention.release)
   const effects = [...listIntermediateOnlyEffects(version, precedingRelease), ...upgrade.effects]

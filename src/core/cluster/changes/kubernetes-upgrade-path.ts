@@ -6,7 +6,7 @@ import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 import { getReleaseDistro } from './distro-effects.ts'
 import {
-  isKubernetesVersionChangeGuessed,
+  doesOnlyOneUseGuessedHostVersion,
   readKubernetesTag,
   readKubernetesTagWithDigest,
 } from './release-versions.ts'
@@ -71,7 +71,7 @@ export function buildIntermediateKubernetesEdit(
 ): Edit | null {
   const usesK8sThroughout = [runningRelease, intermediateRelease, targetRelease].every(usesK8sDistro)
   if (!usesK8sThroughout || lacksImageTagSetting(intermediateRelease)) return null
-  if (isKubernetesVersionChangeGuessed(runningRelease, intermediateRelease)) return null
+  if (doesOnlyOneUseGuessedHostVersion(runningRelease, intermediateRelease)) return null
 
   const runningMinorNumber = readKubeMinorNumber(runningRelease)
   const intermediateMinorNumber = readKubeMinorNumber(intermediateRelease)

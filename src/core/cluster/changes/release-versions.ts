@@ -71,7 +71,7 @@ export function parseMinorAndPatch(tag: string): MinorAndPatch | null {
 /**
  * Checks whether the release uses the Kubernetes version of the host cluster, and that version is a guess.
  */
-export function isKubernetesVersionGuessed(release: RenderedRelease): boolean {
+export function usesGuessedHostVersion(release: RenderedRelease): boolean {
   return release.isKubeVersionAssumed === true && usesHostVersion(release)
 }
 
@@ -79,7 +79,7 @@ export function isKubernetesVersionGuessed(release: RenderedRelease): boolean {
  * Checks whether exactly one of the two releases uses the guessed version of the host cluster, so that the
  * difference between their Kubernetes versions is a guess, too.
  */
-export function isKubernetesVersionChangeGuessed(from: RenderedRelease, to: RenderedRelease): boolean {
+export function doesOnlyOneUseGuessedHostVersion(from: RenderedRelease, to: RenderedRelease): boolean {
   // Both releases run on the same host cluster, so `from` tells for both whether its version is a guess.
   return from.isKubeVersionAssumed === true && usesHostVersion(from) !== usesHostVersion(to)
 }
@@ -104,7 +104,7 @@ function readComparableVersion(
   release: RenderedRelease,
   otherRelease: RenderedRelease,
 ): MinorAndPatch | null {
-  const isOnlyThisReleaseGuessed = isKubernetesVersionGuessed(release) && !usesHostVersion(otherRelease)
+  const isOnlyThisReleaseGuessed = usesGuessedHostVersion(release) && !usesHostVersion(otherRelease)
   const tag = isOnlyThisReleaseGuessed ? readDefaultApiServerTag(release) : readKubernetesTag(release)
   return parseMinorAndPatch(tag)
 }

@@ -1,5 +1,5 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import { findRenderedClusterWorkloads } from '../topology/components.ts'
+import { findClusterComponentsInView } from '../topology/components.ts'
 import { isStoreInsideControlPlane } from '../topology/data-location.ts'
 import { valuePaths } from '../topology/paths.ts'
 import { findDisruptionBudget } from '../topology/disruption-budgets.ts'
@@ -87,7 +87,7 @@ export function buildInstallationModel(
   if (!findControlPlaneWorkload(manifests)) return null
   const { store } = deriveTopology(effectiveValues, chart)
   const dnsLocation = getDnsLocation(effectiveValues)
-  const components = findRenderedClusterWorkloads(chart, { effectiveValues, manifests })
+  const components = findClusterComponentsInView(chart, { effectiveValues, manifests })
   const { controlPlane, etcd } = components
   const coredns = dnsLocation === 'pods' ? components.coredns : null
   const presentWorkloads = [controlPlane, etcd, coredns].filter((workload) => workload !== null)
@@ -165,7 +165,7 @@ function modelWorkload(
     placementRules: isAffectedByTaintedNodes ? placementRules.map(accountForTaintedNodes) : placementRules,
     // Kubernetes spreads pods by default only if they have no spread constraint of their own.
     usesDefaultSpreading: read.list(workload.podSpec, ['topologySpreadConstraints']).length === 0,
-    canSpreadCountTaintedNodes: mayBeAffectedByTaintedNodes,
+    mayBeAffectedByTaintedNodes,
     ...findAllowedNodes(hostKnowledge, hostModel, workload),
     storesClusterData: isDataStoredInComponent(component, store),
     disruptionBudget: findDisruptionBudget(workload, manifests),

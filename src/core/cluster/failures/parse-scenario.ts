@@ -257,7 +257,7 @@ function buildSchedulingFields(vcluster: VirtualClusterInput, workloadName: 'cp'
     // Kubernetes spreads pods by default only if they have no spread constraint of their own.
     usesDefaultSpreading: placementRules.every(({ kind }) => kind !== 'spread'),
     // A scenario does not say whether the host cluster also has tainted nodes, so it may have some.
-    canSpreadCountTaintedNodes: true,
+    mayBeAffectedByTaintedNodes: true,
     disruptionBudget: minHealthyPods === null ? null : { name: workloadName, minHealthyPods },
     tolerationSeconds: defaultTolerationSeconds,
   }

@@ -46,7 +46,7 @@ export interface SimulatedWorkload {
    * Whether the host may have tainted nodes that the pods do not exclude. The pods cannot run there, but a
    * spread constraint still counts such a node as an empty one.
    */
-  readonly canSpreadCountTaintedNodes: boolean
+  readonly mayBeAffectedByTaintedNodes: boolean
   /** Limits evictions during a drain. */
   readonly disruptionBudget: DisruptionBudgetSummary | null
   /** Makes `placePods` put its pods as close together as the required rules allow. */

@@ -158,10 +158,10 @@ function listRulesHoldingDuringUpgrades(
  * constraint counts such a node as empty, although no pod can go there.
  */
 export function isBlockedByTaintedNodes(
-  { placementRules, replicaCount, canSpreadCountTaintedNodes }: SimulatedWorkload,
+  { placementRules, replicaCount, mayBeAffectedByTaintedNodes }: SimulatedWorkload,
   nodes: readonly SchedulableNode[],
 ): boolean {
-  if (!canSpreadCountTaintedNodes) return false
+  if (!mayBeAffectedByTaintedNodes) return false
   return placementRules.some(({ kind, domainKind, isRequired, skew, honorsTaints }) => {
     const isStrictNodeSpread = kind === 'spread' && domainKind === 'node' && isRequired
     // Beside an empty node, each usable node can take only `skew` pods.

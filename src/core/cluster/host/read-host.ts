@@ -10,7 +10,7 @@ import type { HostFacts } from './host-facts.ts'
 import { findHostKind, type HostKind, isNamespacedKind } from './kinds.ts'
 import { readHostObject } from './read-object.ts'
 import { createRowReader } from './read-row.ts'
-import { readTable, type PrintedTable, isTableHeader } from './read-table.ts'
+import { readTable, type PrintedTable, isKubectlTableHeading } from './read-table.ts'
 import { readTableRow } from './read-table-row.ts'
 import { splitOutputs, type OutputPart } from './split-outputs.ts'
 import { findCutWidth } from './repair-wrapped-tables.ts'
@@ -146,7 +146,7 @@ function findCompletelyListedKinds({ text, nextLine }: LinePart): readonly HostK
   const { kinds: kindsArgument = '', options = '' } = kubectlGetPattern.exec(text)?.groups ?? {}
   if (filteringOptionPattern.test(options)) return []
   const isResultEmpty = nextLine.startsWith('No resources found')
-  const hasTablesOfSeveralKinds = kindsArgument.includes(',') && isTableHeader(nextLine)
+  const hasTablesOfSeveralKinds = kindsArgument.includes(',') && isKubectlTableHeading(nextLine)
   if (!isResultEmpty && !hasTablesOfSeveralKinds) return []
   const hasAllNamespaces = allNamespacesOptionPattern.test(options)
   return parseKindsArgument(kindsArgument).filter((kind) => hasAllNamespaces || !isNamespacedKind(kind))

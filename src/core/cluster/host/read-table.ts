@@ -48,7 +48,7 @@ export function readTable(lines: readonly string[], cutWidth: number): PrintedTa
 }
 
 /** Checks whether a line starts with KIND, NAMESPACE or NAME, and has no lower-case letters. */
-export function isTableHeader(line: string): boolean {
+export function isKubectlTableHeading(line: string): boolean {
   return firstTitlePattern.test(line) && !/[a-z]/.test(line)
 }
 

@@ -1,7 +1,7 @@
 import { createClosingFenceTest } from '../../text/paste/code-block.ts'
 import { normalizeOutputLine, splitLinesWithoutPasteMarks } from '../../text/paste/clean-output.ts'
 import { startsWithPrompt } from '../../text/paste/terminal.ts'
-import { isTableHeader } from './read-table.ts'
+import { isKubectlTableHeading } from './read-table.ts'
 import { countWrappedHeaderLines } from './repair-wrapped-tables.ts'
 
 // Splits a text that was copied from a terminal into its parts: tables, JSON, YAML, and single lines such as
@@ -94,7 +94,7 @@ function scanPart(lines: readonly string[], startIndex: number): ScannedPart {
     return { part: { kind: 'json', text: firstLine }, endIndex: startIndex + 1 }
   }
   if (yamlStartPattern.test(firstLine)) return scanYaml(lines, startIndex)
-  if (isTableHeader(normalizeOutputLine(firstLine))) return scanTable(lines, startIndex)
+  if (isKubectlTableHeading(normalizeOutputLine(firstLine))) return scanTable(lines, startIndex)
   return scanSingleLine(lines, startIndex)
 }
 
@@ -161,7 +161,7 @@ function endsWrappedTable(line: string): boolean {
 function startsOtherPart(line: string): boolean {
   const isCommand = startsWithPrompt(line) || listCommandPattern.test(line)
   const isCodeFence = createClosingFenceTest(line) !== null
-  return isTableHeader(line) || messagePattern.test(line) || isCommand || isCodeFence
+  return isKubectlTableHeading(line) || messagePattern.test(line) || isCommand || isCodeFence
 }
 
 function isBlank(line: string): boolean {

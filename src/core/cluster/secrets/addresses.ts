@@ -76,7 +76,7 @@ const unusualLoginPatterns = [
  * Finds the secrets of all URLs and connection strings in a text, whether they are a line, a quoted text or a
  * word.
  */
-export function scanTextForUrlSecrets(text: string): readonly SecretSpan[] {
+export function findUrlSecretsInText(text: string): readonly SecretSpan[] {
   if (!urlSeparatorPattern.test(text)) return []
   return [
     ...findSecretsInEachMatch(text, trimmedLinePattern, findSecretsInUrlValue),
@@ -87,7 +87,7 @@ export function scanTextForUrlSecrets(text: string): readonly SecretSpan[] {
 }
 
 function findSecretsInUrlList(urlList: string): SecretSpan[] {
-  return searchEachListedUrl(urlList, findUrlSecrets)
+  return findSecretsInEachListedUrl(urlList, findUrlSecrets)
 }
 
 /**
@@ -112,7 +112,7 @@ export function findSecretsInUrlValue(value: string): SecretSpan[] {
 }
 
 /** Searches each URL of a list such as `https://a,https://b`, and returns the positions in the whole list. */
-export function searchEachListedUrl(list: string, findSecrets: SecretFinder): SecretSpan[] {
+export function findSecretsInEachListedUrl(list: string, findSecrets: SecretFinder): SecretSpan[] {
   const separatorLength = 1
   let nextStart = 0
   return list.split(listSeparatorPattern).flatMap((url) => {
@@ -152,7 +152,7 @@ function findSecretsBetweenQuotes(quotedText: string): SecretSpan[] {
 /** Reads the whole text as a list of URLs, as a connection string, and as an unusual login. */
 function findSecretsInAllFormats(text: string): SecretSpan[] {
   const startsLikeUrl = leadingSchemeOrUserPattern.test(text)
-  const urlSpans = startsLikeUrl ? searchEachListedUrl(text, findSecretsIfUrlHasCredentials) : []
+  const urlSpans = startsLikeUrl ? findSecretsInEachListedUrl(text, findSecretsIfUrlHasCredentials) : []
   return [...urlSpans, ...findConnectionStringSecrets(text), ...findUnusualLoginSecrets(text)]
 }
 
@@ -181,7 +181,7 @@ function findUnusualLoginSecrets(text: string): SecretSpan[] {
 
 /** Searches a word in which other characters may precede the URL, login or connection string. */
 function findSecretsInWord(word: string): SecretSpan[] {
-  if (word.includes('://')) return searchEachListedUrl(word, findSecretsFromScheme)
+  if (word.includes('://')) return findSecretsInEachListedUrl(word, findSecretsFromScheme)
   const mayHaveLogin = word.includes('@')
   const mayHaveUnusualLogin = /[:@%]/.test(word)
   const mayHaveConnectionString = word.includes(';')

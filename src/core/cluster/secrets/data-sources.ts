@@ -1,4 +1,4 @@
-import { parseUrlHostsAndPath, searchEachListedUrl } from './addresses.ts'
+import { parseUrlHostsAndPath, findSecretsInEachListedUrl } from './addresses.ts'
 import { readSchemeWithSlashes, findUrlSecrets } from './logins.ts'
 import { couldBeLiteralSecret } from './names.ts'
 import { findParameterSecrets } from './parameters.ts'
@@ -61,7 +61,7 @@ function findSecretsByParsing(value: string): readonly SecretSpan[] | null {
   if (!endpoints.every(isCompleteUrl)) return null
   // Even with `https://`, this is no web address, so every query parameter counts unless it is known to be
   // harmless.
-  return searchEachListedUrl(value, (url) => findUrlSecrets(url, { isWeb: false }))
+  return findSecretsInEachListedUrl(value, (url) => findUrlSecrets(url, { isWeb: false }))
 }
 
 /** Whether the text is a URL, or has Go's MySQL format, and does not stop in the middle of its login. */

@@ -1,6 +1,6 @@
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { scanTextForUrlSecrets, findSecretsInUrlValue } from './addresses.ts'
+import { findUrlSecretsInText, findSecretsInUrlValue } from './addresses.ts'
 import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
 import { findSecretsInComments, findTrailingCommentSecrets } from './in-comments.ts'
 import {
@@ -89,7 +89,7 @@ export function findSecretsInDocument(document: string, depth = 0): readonly Sec
  * Finds the secrets in a scalar: the whole value, a part of a URL or connection string, or secrets in a
  * document embedded in it. The positions are relative to the scalar's text.
  */
-export function findScalarSecrets(
+export function findSecretsInScalarText(
   { text, name, secretReason }: ClassifiedScalar<unknown>,
   depth = 0,
 ): readonly SecretSpan[] {
@@ -214,7 +214,7 @@ function searchScalarByStyle(document: string, scalar: DocumentScalar, depth: nu
   let spans: readonly SecretSpan[]
   if (node.quote !== '') {
     spans = findSecretsInQuotedString(scalar.text, node.quote, (text) =>
-      findScalarSecrets({ ...scalar, text }, depth),
+      findSecretsInScalarText({ ...scalar, text }, depth),
     )
   } else if (node.blockIndicatorOffset === undefined) {
     spans = searchPlainScalar(scalar, depth)
@@ -225,7 +225,7 @@ function searchScalarByStyle(document: string, scalar: DocumentScalar, depth: nu
 }
 
 function searchPlainScalar(scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
-  const spans = findScalarSecrets(scalar, depth)
+  const spans = findSecretsInScalarText(scalar, depth)
   if (!scalar.text.includes('\n')) return spans
   // YAML joins the lines of a plain scalar, so a URL may continue on the next line.
   const joinedLines = scalar.text.replaceAll(/\s/g, ' ')
@@ -239,9 +239,9 @@ function searchBlockScalar(
   { isFolded }: { readonly isFolded: boolean },
 ): readonly SecretSpan[] {
   return findSecretsInJoinedParts(scalar.text, listUnindentedLines(scalar.text), (text) => {
-    const spans = findScalarSecrets({ ...scalar, text }, depth)
+    const spans = findSecretsInScalarText({ ...scalar, text }, depth)
     if (!isFolded) return spans
-    return [...spans, ...scanTextForUrlSecrets(text.replaceAll(foldedLineBreakPattern, ' '))]
+    return [...spans, ...findUrlSecretsInText(text.replaceAll(foldedLineBreakPattern, ' '))]
   })
 }
 

@@ -44,10 +44,7 @@ export const buildIncompleteSettingComment = (dottedPath: string): string =>
 /**
  * Lists the settings that the comments of a values file name as left out, and that are still not filled in.
  */
-export function listSettingsMissingFromUrl(
-  valuesText: string,
-  overrides: JsonObject,
-): readonly LeftOutSetting[] {
+export function listLeftOutSettings(valuesText: string, overrides: JsonObject): readonly LeftOutSetting[] {
   const settings: LeftOutSetting[] = []
   for (const { path, description } of findTodoComments(valuesText)) {
     const isStillLeftOut = description === leftOutTodoText && getAtPath(overrides, path) === undefined
@@ -69,5 +66,5 @@ export function isChangeImpactUnknown(config: Config): boolean {
   const hasRunningRelease = cluster.previous !== null
   if (!hasRunningRelease) return false
   const areOldValuesIncomplete = confirmedChecks.includes(incompletePreviousValuesMarker)
-  return areOldValuesIncomplete || listSettingsMissingFromUrl(valuesText, overrides).length > 0
+  return areOldValuesIncomplete || listLeftOutSettings(valuesText, overrides).length > 0
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { scanTextForUrlSecrets, findSecretsInUrlValue } from './addresses.ts'
+import { findUrlSecretsInText, findSecretsInUrlValue } from './addresses.ts'
 import { findArgumentSecrets } from './arguments.ts'
 import { readSchemeWithSlashes, findUrlSecrets, maskVariablesKeepingLength } from './logins.ts'
 import { findConnectionStringSecrets, findParameterSecrets } from './parameters.ts'
@@ -17,7 +17,7 @@ const searches: Record<string, (text: string) => readonly SecretSpan[]> = {
   web: (text) => findParameterSecrets(text, 'web-query'),
   keywords: findConnectionStringSecrets,
   value: findSecretsInUrlValue,
-  'text with addresses': scanTextForUrlSecrets,
+  'text with addresses': findUrlSecretsInText,
   'data source': findDatabaseConnectionSecrets,
   argument: (text) => findArgumentSecrets('extraArgs', text),
   text: findSecretsInPlainText,

@@ -2,7 +2,7 @@ import type { Config, MuteReasonsByRuleId, NotSecretMark } from '../../config.ts
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
-import { findScalarSecrets } from './in-text.ts'
+import { findSecretsInScalarText } from './in-text.ts'
 import { listValidNotSecretMarks, redactNotSecretMarks } from './marks.ts'
 import { isObjectNameField, doesNameSuggestPassword, looksLikeRandomPassword } from './names.ts'
 import {
@@ -203,7 +203,7 @@ function redactFoundSecrets(text: string, findCopies: SecretSearch): string {
 
 function redactScalar({ scalar, spans, exemptParts }: ScalarSecrets): RedactedText | null {
   const findMoreSecrets: SecretSearch = (text) =>
-    dropExemptSpans(text, findScalarSecrets({ ...scalar, text }), exemptParts)
+    dropExemptSpans(text, findSecretsInScalarText({ ...scalar, text }), exemptParts)
   return redactInRounds(scalar.text, spans, findMoreSecrets)
 }
 
@@ -251,7 +251,7 @@ function findSecretsInTree(root: ValueNode, marks: readonly NotSecretMark[] = []
     const isWholeValueExempt = nodeMarks.some(({ part }) => part === undefined)
     if (isWholeValueExempt || isHarmlessNumber(scalar)) continue
     const exemptParts = nodeMarks.map(({ part }) => part).filter((part) => part !== undefined)
-    const spans = dropExemptSpans(scalar.text, findScalarSecrets(scalar), exemptParts)
+    const spans = dropExemptSpans(scalar.text, findSecretsInScalarText(scalar), exemptParts)
     allSecrets.push({ scalar, exemptParts, spans })
   }
   return allSecrets

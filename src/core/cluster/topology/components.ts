@@ -50,7 +50,7 @@ export function findClusterComponents(
  * Does the same as `findClusterComponents`, but derives the topology itself. `chartVersion` is a text such as
  * `0.36`.
  */
-export function findRenderedClusterWorkloads(
+export function findClusterComponentsInView(
   chartVersion: string,
   {
     effectiveValues,
@@ -111,7 +111,7 @@ export interface DataVolumes {
   readonly storageClass: string
 }
 
-export function getDataVolumeFacts({ controlPlane, etcd }: ClusterComponents): DataVolumes {
+export function readClusterDataVolumes({ controlPlane, etcd }: ClusterComponents): DataVolumes {
   const workload = etcd ?? controlPlane
   const location = findDataLocation(workload)
   const claim =

@@ -12,7 +12,7 @@ import { getDnsLocation, readAsWorkload } from './workloads.ts'
 // for example in an air-gapped cluster.
 
 /** If this is set, all images of vCluster come from this registry instead of their own. */
-export const privateImageRegistryPath = splitDottedPath('controlPlane.advanced.defaultImageRegistry')
+export const defaultRegistrySettingPath = splitDottedPath('controlPlane.advanced.defaultImageRegistry')
 
 /** Settings with registry, repository and tag that the chart renders. Not every version has all of them. */
 export const imagePaths: readonly Path[] = [
@@ -71,7 +71,7 @@ interface RenderedInstallation {
  */
 export function listMirroredImages(installation: RenderedInstallation): readonly MirroredImage[] {
   const { values, catalog, manifests } = installation
-  const privateRegistry = read.string(values, privateImageRegistryPath)
+  const privateRegistry = read.string(values, defaultRegistrySettingPath)
   if (privateRegistry === '' || manifests.length === 0) return []
 
   const registryPrefix = `${privateRegistry}/`

@@ -1,7 +1,7 @@
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
-import { isPolicyRendered, policyEnabledPaths, computeResourceNames } from './resources.ts'
+import { isPolicyRendered, policyEnabledPaths, containerResourceNames } from './resources.ts'
 import { findCorednsSyncedToHost, readAsWorkload, type Workload } from './workloads.ts'
 import { listBackupVolumeClaims } from './host-manifests.ts'
 import { computeEffectivePodAmount } from './pod-peak.ts'
@@ -104,7 +104,7 @@ function listWorkloadCharges(workload: Workload, values: JsonObject): readonly Q
     charges.push(...listClaimCharges(claimTemplate, workload.replicas))
   }
   for (const field of ['requests', 'limits'] as const) {
-    for (const resource of computeResourceNames) {
+    for (const resource of containerResourceNames) {
       const amountPerPod = computeEffectivePodAmount(workload, (container) =>
         computeContainerQuotaUsage(values, container, field, resource),
       )

@@ -25,7 +25,7 @@ interface ResourceSetting {
 }
 
 type ResourceName = 'cpu' | 'memory' | 'ephemeral-storage'
-export const computeResourceNames: readonly ResourceName[] = ['cpu', 'memory', 'ephemeral-storage']
+export const containerResourceNames: readonly ResourceName[] = ['cpu', 'memory', 'ephemeral-storage']
 
 export const policyEnabledPaths = {
   resourceQuota: splitDottedPath('policies.resourceQuota.enabled'),

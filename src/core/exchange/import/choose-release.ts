@@ -4,7 +4,7 @@ import { isObject } from '../../text/json.ts'
 import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
-import { splitChartArchiveName, isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
+import { resolveChartOfArchive, isLoftChartRepository, isVclusterChart } from './vcluster-chart-name.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
 import { findVclusterSubchartValues } from './subchart-values.ts'
 import { detectValuesFormat } from './values-format.ts'
@@ -42,7 +42,7 @@ export function chooseRelease(
   const selectedRelease = soleRelease ?? findRequestedRelease(releasesByLabel, options.release)
   if (!selectedRelease) return createSeveralReleasesFailure(releasesByLabel)
   // The chart may be named by its archive, whose file name contains both the chart's name and its version.
-  return splitChartArchiveName(selectedRelease)
+  return resolveChartOfArchive(selectedRelease)
 }
 
 function rateCertainty(release: FoundRelease, knownSettings: KnownSettingsTree): number {

@@ -37,7 +37,7 @@ interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
 
 export interface CommandRelease extends FoundRelease {
   /** The texts that the script writes into the command's values files. */
-  readonly usedFileContents: readonly InlineFileContent[]
+  readonly usedWrites: readonly InlineFileContent[]
   /** The failure to report if all of the command's values are in files outside the text. */
   readonly externalValuesFailure: ImportFailure | null
 }
@@ -93,7 +93,7 @@ export function buildCommandRelease(
       firstLine: command.firstLineIndex,
       lastLine: command.lastLineIndex,
     },
-    usedFileContents: usedWrites,
+    usedWrites,
     externalValuesFailure: createFailureIfValuesAreExternal(command, usedWrites),
   }
 }

@@ -3,7 +3,7 @@ import { inputLimits } from '../../text/values/limits.ts'
 import type { FoundRelease, ReleaseInputs } from './found-release.ts'
 import { readDocuments } from './read-documents.ts'
 import { applyDefaultChartVersion } from './default-chart-version.ts'
-import { splitChartArchiveName, isVclusterChart } from './vcluster-chart-name.ts'
+import { resolveChartOfArchive, isVclusterChart } from './vcluster-chart-name.ts'
 import { findReleasesThatScriptInstalls } from './script.ts'
 import { unrollLoops } from './shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform.ts'
@@ -29,7 +29,7 @@ export function findInstallationsInFile(text: string, options: FileOptions): rea
   if (text.length > inputLimits.textCharacters) return []
   const vclusterReleases = findReleasesOfAnyChart(text, options).filter(isVclusterRelease)
   // Without an explicit version, it may come from a default, or from a name such as `vcluster-0.36.1.tgz`.
-  const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(splitChartArchiveName)
+  const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(resolveChartOfArchive)
   return versionedReleases.filter(hasUnmergedInputs)
 }
 

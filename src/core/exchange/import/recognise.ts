@@ -96,7 +96,7 @@ function createReaderInput(
   return {
     wholeText,
     text,
-    settingLifetimes: knownSettings,
+    knownSettings,
     options,
     getDocuments,
     getParsedYaml,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { updateInstallerFile } from './rewrite.ts'
-import { patchEmbeddedValues } from './write-values-back.ts'
+import { patchAndVerifyEmbeddedValues } from './write-values-back.ts'
 
 const wanted = (values: string, version = '0.36.1') => ({ release: 'team', values, version })
 
@@ -150,7 +150,8 @@ const script = (server: string): string =>
   `cat > v.yaml <<EOF\nexportKubeConfig:\n  server: ${server}\nEOF\nhelm install x loft/vcluster -f v.yaml\n`
 
 test('values in a script get no signs that the shell replaces', async () => {
-  const to = (server: string) => patchEmbeddedValues(script('a'), { exportKubeConfig: { server } }, {})
+  const to = (server: string) =>
+    patchAndVerifyEmbeddedValues(script('a'), { exportKubeConfig: { server } }, {})
   expect(await to('b')).toBe(script('b'))
   expect(await to('$b')).toBeNull()
 })

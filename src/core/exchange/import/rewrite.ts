@@ -3,7 +3,7 @@ import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { importText } from './import-text.ts'
 import type { ImportedRelease } from './result.ts'
-import { addsExpandableSyntax, swapValuesText, writeValueDifferences } from './write-values-back.ts'
+import { addsExpandableSyntax, replaceWholeValuesText, patchChangedValues } from './write-values-back.ts'
 
 // Updates the values and the chart version in an installer's file: a Flux HelmRelease, an Argo CD Application
 // or Terraform. Each edit is verified by importing the edited text again.
@@ -140,8 +140,8 @@ async function writeValues(file: InstallerFile, { values, valuesText }: NewValue
   const hasNewText = valuesText !== null && valuesText.trim() !== ''
   const canSwapText = hasNewText && valuesFileText !== null && valuesOrigin !== null
   const editedTexts = [
-    canSwapText ? swapValuesText(file.text, valuesOrigin, valuesText) : null,
-    writeValueDifferences(file.text, file.importedRelease, values),
+    canSwapText ? replaceWholeValuesText(file.text, valuesOrigin, valuesText) : null,
+    patchChangedValues(file.text, file.importedRelease, values),
   ]
   for (const editedText of editedTexts) {
     if (editedText === null) continue

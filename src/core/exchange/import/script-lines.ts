@@ -8,12 +8,12 @@
 export interface IndentedBlock {
   readonly indent: number
   /** The index of the line just above the block; 0 for the block of the whole script. */
-  readonly lineBefore: number
+  readonly lineIndexAbove: number
   /**
    * The index of the line just below the block. The scan fills it in when it reaches that line, which is
    * after it has yielded the block's lines. Until then, and at the end of the script, it is Infinity.
    */
-  lineAfter: number
+  lineIndexBelow: number
 }
 
 export interface ScriptLine {
@@ -48,7 +48,7 @@ const variableMapKeyPattern =
 
 /** Yields the lines that are neither blank nor comments. */
 export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
-  const rootBlock: IndentedBlock = { indent: 0, lineBefore: 0, lineAfter: Infinity }
+  const rootBlock: IndentedBlock = { indent: 0, lineIndexAbove: 0, lineIndexBelow: Infinity }
   const openBlocks: IndentedBlock[] = []
   let variableMap: VariableMap | null = null
   let nextLineOffset = 0
@@ -88,12 +88,13 @@ function continueVariableMap(variableMap: VariableMap | null, indent: number): V
 function closeAndOpenBlocks(openBlocks: IndentedBlock[], lineIndex: number, indent: number): void {
   let innermostBlock = openBlocks.at(-1)
   while (innermostBlock && innermostBlock.indent > indent) {
-    innermostBlock.lineAfter = lineIndex
+    innermostBlock.lineIndexBelow = lineIndex
     openBlocks.pop()
     innermostBlock = openBlocks.at(-1)
   }
   const enclosingIndent = innermostBlock?.indent ?? 0
-  if (indent > enclosingIndent) openBlocks.push({ indent, lineBefore: lineIndex - 1, lineAfter: Infinity })
+  if (indent > enclosingIndent)
+    openBlocks.push({ indent, lineIndexAbove: lineIndex - 1, lineIndexBelow: Infinity })
 }
 
 /** Returns the map of variables that a line starts, or null for other lines. */

@@ -90,13 +90,13 @@ function findApplicableAssignment(
   const nextIndex = countLeadingMatches(assignments, (assignment) => assignment.lineIndex <= lineIndex)
   const previousAssignment = assignments[nextIndex - 1]
   const isInBlockOfPrevious =
-    previousAssignment !== undefined && lineIndex < previousAssignment.block.lineAfter
+    previousAssignment !== undefined && lineIndex < previousAssignment.block.lineIndexBelow
   if (isInBlockOfPrevious) return previousAssignment
 
   // In a pipeline, the variables of a step can follow its command.
   const nextAssignment = assignments[nextIndex]
   const isSetLaterInSameStep =
-    nextAssignment?.value?.isSetBeforeShellRuns && nextAssignment.block.lineBefore <= lineIndex
+    nextAssignment?.value?.isSetBeforeShellRuns && nextAssignment.block.lineIndexAbove <= lineIndex
   if (isSetLaterInSameStep) return nextAssignment
 
   // Outside the blocks of its assignments, a variable is only known if it always has the same value.

@@ -30,7 +30,7 @@ export function isLoftChartRepository(address: string): boolean {
  * If the chart of a release is an archive such as `vcluster-0.36.1.tgz`, splits that into the chart's name
  * and version. A version that the release already has is kept.
  */
-export function splitChartArchiveName(release: FoundRelease): FoundRelease {
+export function resolveChartOfArchive(release: FoundRelease): FoundRelease {
   const { name, version } = archiveNamePattern.exec(release.chart.name ?? '')?.groups ?? {}
   if (name === undefined || version === undefined) return release
   return { ...release, chart: { ...release.chart, name, version: release.chart.version ?? version } }

@@ -39,7 +39,7 @@ export async function writeValuesBackOrExtract(
   options: ImportOptions,
 ): Promise<TextWithNewValues> {
   if (!isValuesFile) {
-    const patchedFileText = await patchEmbeddedValues(fileText, newValues, options)
+    const patchedFileText = await patchAndVerifyEmbeddedValues(fileText, newValues, options)
     if (patchedFileText !== null) return { text: patchedFileText, isWholeFile: true }
   }
   // Values that were converted from the format before 0.20 have no `valuesFileText`, so the original file is
@@ -56,14 +56,14 @@ export async function writeValuesBackOrExtract(
  * Returns null if the file does not contain the values as YAML, or if something else in it overrides them.
  * @param newValues the new values, as `importText` returns them
  */
-export async function patchEmbeddedValues(
+export async function patchAndVerifyEmbeddedValues(
   fileText: string,
   newValues: JsonObject,
   options: ImportOptions,
 ): Promise<string | null> {
   const oldRelease = await importText(fileText, options)
   if (!oldRelease.ok) return null
-  const newFileText = writeValueDifferences(fileText, oldRelease, newValues)
+  const newFileText = patchChangedValues(fileText, oldRelease, newValues)
   if (newFileText === null || addsExpandableSyntax(fileText, newFileText)) return null
 
   const newRelease = await importText(newFileText, options)
@@ -75,7 +75,7 @@ export async function patchEmbeddedValues(
  * Returns the file with only the differing values changed, so that values from elsewhere (`set`, parameters,
  * `valuesFrom`) are not duplicated. Returns null if the values cannot be edited. The result is not verified.
  */
-export function writeValueDifferences(
+export function patchChangedValues(
   fileText: string,
   { values: oldValues, valuesOrigin }: ImportedRelease,
   newValues: JsonObject,
@@ -104,7 +104,7 @@ export function writeValueDifferences(
  * Returns the file with the whole text of its values, including comments, replaced with `valuesText`. Returns
  * null if the values cannot be edited. The result is not verified.
  */
-export function swapValuesText(
+export function replaceWholeValuesText(
   fileText: string,
   valuesOrigin: TextOrigin,
   valuesText: string,

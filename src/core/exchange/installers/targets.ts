@@ -9,7 +9,7 @@ import {
   addGitignoreToSecretsFolder,
 } from './shared/private-files.ts'
 import { type DownloadFormat, type DownloadInput, type DownloadResult } from './shared/target.ts'
-import { helmTool } from './helm/index.ts'
+import { helmInstaller } from './helm/index.ts'
 import { installerSupportById } from './tools.ts'
 import { listInstallWarnings } from './shared/install-warnings.ts'
 import { buildDownloadValues } from './shared/download-values.ts'
@@ -21,7 +21,7 @@ const formatsWithoutInstaller = {
   values: {
     // A plain values file is installed with Helm's commands, so only its texts and files differ from Helm's
     // format.
-    ...helmTool,
+    ...helmInstaller,
     // The title is a getter, so that it is translated when it is shown and not when this module loads.
     get title() {
       return t`Values file`
@@ -55,7 +55,7 @@ export const downloadFormatIds: readonly DownloadFormatId[] = [
 export function getDownloadFormat(id: DownloadFormatId): DownloadFormat {
   if (!isInstallerId(id)) return formatsWithoutInstaller[id]
   const installerSupport = installerSupportById[id]
-  return { ...installerSupport, title: installerSupport.names.title }
+  return { ...installerSupport, title: installerSupport.traits.title }
 }
 
 /** Returns the functions that write a fleet in this format, or null if the format has no fleets. */

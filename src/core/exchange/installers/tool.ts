@@ -9,7 +9,7 @@ import type { DownloadFormat } from './shared/target.ts'
  * that parses the files of one installer asks for its ID.
  */
 export interface InstallerSupport extends Omit<DownloadFormat, 'title'> {
-  readonly names: InstallerTraits
+  readonly traits: InstallerTraits
   /**
    * The tool cannot read values from a second file or a Secret, so its whole file is private if the values
    * contain a password.

@@ -8,7 +8,7 @@ test('the names for the first page are those of the tools (npm run generate:tool
   const names = Object.entries(installerSupportById).map(([id, tool]) => [
     id,
     {
-      ...tool.names,
+      ...tool.traits,
       hasFleet: tool.fleetSupport !== null,
       needsRepository: tool.fleetSupport?.needsRepositoryUrl,
     },

@@ -11,9 +11,9 @@ import { secretsFolder } from './shared/private-files.ts'
 import { argoCdInstaller } from './argo-cd/index.ts'
 import { clusterApiInstaller } from './cluster-api/index.ts'
 import { dockerDriverInstaller } from './docker/index.ts'
-import { fluxTool } from './flux/index.ts'
-import { helmTool } from './helm/index.ts'
-import { platformTool } from './platform/index.ts'
+import { fluxInstaller } from './flux/index.ts'
+import { helmInstaller } from './helm/index.ts'
+import { platformInstaller } from './platform/index.ts'
 import { standaloneInstaller } from './standalone/index.ts'
 import { terraformInstaller } from './terraform/index.ts'
 import type { InstallerSupport } from './tool.ts'
@@ -26,13 +26,13 @@ import { vclusterCliInstaller } from './vcluster/index.ts'
 
 /** After a change of this list or of an installer's `traits`, run `npm run generate:tools`. */
 export const installerSupportById: Readonly<Record<InstallerId, InstallerSupport>> = {
-  helm: helmTool,
+  helm: helmInstaller,
   vcluster: vclusterCliInstaller,
   'argo-cd': argoCdInstaller,
-  flux: fluxTool,
+  flux: fluxInstaller,
   terraform: terraformInstaller,
   'cluster-api': clusterApiInstaller,
-  platform: platformTool,
+  platform: platformInstaller,
   standalone: standaloneInstaller,
   docker: dockerDriverInstaller,
 }
@@ -64,7 +64,7 @@ export function findHelmRecordNamespace(
   const support = installerSupportById[installer.tool]
   const { operations } = support
   // Argo CD never does more than render the chart. With another installer, Kustomize may render this release.
-  const isOnlyRendered = support.names.onlyRenders || installer.isRendered
+  const isOnlyRendered = support.traits.onlyRenders || installer.isRendered
   if (isOnlyRendered) return null
   const defaultNamespace = operations.storesHelmRecordInObjectNamespace
     ? installer.namespace

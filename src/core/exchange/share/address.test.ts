@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findValuesToFillFromComments } from '../../checks/values-to-fill.ts'
-import { isChangeImpactUnknown, listSettingsMissingFromUrl } from '../../cluster/secrets/left-out.ts'
+import { isChangeImpactUnknown, listLeftOutSettings } from '../../cluster/secrets/left-out.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import {
@@ -9,7 +9,7 @@ import {
   recordOmittedContent,
   type OmittedContent,
   omitFreeTextForUrl,
-  findUnrestoredContent,
+  findStillOmittedContent,
 } from './address.ts'
 import { writeFragment } from './codecs.ts'
 import { decodeLink, encodeAddressBarFragment, encodeLink } from './index.ts'
@@ -140,13 +140,13 @@ describe.each<[OmittedContent, 'values' | 'other text' | 'remarks']>([
 
 test('a configuration is complete again when its missing setting is filled in', () => {
   const marked = recordOmittedContent(running, { settings: [env], parts: [] })
-  expect(findUnrestoredContent(marked)).toEqual({ settings: [env], parts: [] })
-  expect(findUnrestoredContent({ ...marked, overrides: config.overrides })).toBeNull()
+  expect(findStillOmittedContent(marked)).toEqual({ settings: [env], parts: [] })
+  expect(findStillOmittedContent({ ...marked, overrides: config.overrides })).toBeNull()
 })
 
 test('running values are no longer missing when the running cluster is removed', () => {
   const marked = recordOmittedContent(running, { settings: [], parts: ['running'] })
-  expect(findUnrestoredContent({ ...marked, cluster: defaultConfig.cluster })).toBeNull()
+  expect(findStillOmittedContent({ ...marked, cluster: defaultConfig.cluster })).toBeNull()
 })
 
 test('the next address adds new gaps to the earlier ones', () => {
@@ -169,7 +169,7 @@ test("the comments begin on a new line after the user's text", () => {
 test('beyond 20 missing settings, the others are still named, without a to-do comment', () => {
   const settings = Array.from({ length: 22 }, (_, index) => `s${index}`)
   const { text } = recordOmittedContent(defaultConfig, { settings, parts: [] })
-  expect(listSettingsMissingFromUrl(text, {}).map(({ path, isPartial }) => [path[0], isPartial])).toEqual(
+  expect(listLeftOutSettings(text, {}).map(({ path, isPartial }) => [path[0], isPartial])).toEqual(
     settings.map((setting, index) => [setting, index >= 20]),
   )
   expect(text.split('\n').filter((line) => !line.startsWith('#'))).toEqual([''])

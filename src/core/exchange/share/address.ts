@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { separatePossibleSecrets } from '../../cluster/secrets/possible-secrets.ts'
 import {
-  listSettingsMissingFromUrl,
+  listLeftOutSettings,
   leftOutTodoText,
   buildIncompleteSettingComment,
   incompletePreviousValuesMarker,
@@ -67,7 +67,7 @@ export function omitFreeTextForUrl(config: Config): ConfigForUrl {
     possibleSecrets,
     omittedSettings: newlyOmittedSettings,
   } = separatePossibleSecrets(config)
-  const earlierOmittedContent = findUnrestoredContent(config)
+  const earlierOmittedContent = findStillOmittedContent(config)
   if (possibleSecrets.length === 0) return { safeConfig, omittedContent: earlierOmittedContent }
 
   const newlyOmittedParts = new Set(possibleSecrets.map(({ path }) => findPartName(path)))
@@ -94,13 +94,13 @@ function findPartName([configField, nestedField]: Path): PartName | undefined {
  * For a config that was opened from an incomplete URL, returns what the user has not filled in yet. Returns
  * null if the config is complete.
  */
-export function findUnrestoredContent({
+export function findStillOmittedContent({
   text,
   overrides,
   confirmedChecks,
   cluster,
 }: Config): OmittedContent | null {
-  const settings = listSettingsMissingFromUrl(text, overrides).map(({ path }) => path.join('.'))
+  const settings = listLeftOutSettings(text, overrides).map(({ path }) => path.join('.'))
   const hasRunningRelease = cluster.previous !== null
   // The marker is stored among the confirmed checks, although it is not a check, so that it outlasts edits of
   // the file.
@@ -201,7 +201,7 @@ function listUncommentedPaths(
   valuesText: string,
   overrides: JsonObject,
 ): readonly Path[] {
-  const comments = [...findTodoComments(valuesText), ...listSettingsMissingFromUrl(valuesText, overrides)]
+  const comments = [...findTodoComments(valuesText), ...listLeftOutSettings(valuesText, overrides)]
   const commentedPaths = new Set(comments.map(({ path }) => path.join('.')))
   return dottedPaths
     .filter((dottedPath) => !commentedPaths.has(dottedPath))

@@ -7,7 +7,7 @@ import { writeOverridesIntoText } from '../../revise-text.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { linkLimits, writeFragment, type LinkBase, type LinkPlace, type LinkContent } from './codecs.ts'
-import { omitFreeTextForUrl, findUnrestoredContent } from './address.ts'
+import { omitFreeTextForUrl, findStillOmittedContent } from './address.ts'
 import { senderTextLimits, linkContentSchema } from './config-schema.ts'
 import {
   redactTextAndCopies,
@@ -77,7 +77,7 @@ export function encodeLink(
   const note = redactedNote.text.slice(0, senderTextLimits.note)
   const fileText = withComments ? buildSharedFile(config, safeConfig.overrides) : null
   // A config that was opened from an incomplete URL may still lack settings, and so does its link.
-  const omittedContent = findUnrestoredContent(config)
+  const omittedContent = findStillOmittedContent(config)
 
   const senderTexts: Record<string, string> = {}
   if (note !== '') senderTexts['note'] = note

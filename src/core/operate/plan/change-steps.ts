@@ -3,7 +3,7 @@ import { describeRestartAfterOrphaning } from '../../cluster/changes/rows.ts'
 import { type RemedyStepId, remedyStepIds } from '../../cluster/changes/remedy-steps.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
-import type { AppliedChange } from '../runbook/installers.ts'
+import type { ChangeToApply } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { effectStepWriters, type UpgradeContext } from './effect-steps.ts'
 import { canPlanPassValuesFile } from './files.ts'
@@ -28,7 +28,7 @@ import { buildHostlessApplyBlocks } from './without-host.ts'
  * Shell variables that replace the versions and the file in commands, so that several upgrades can share
  * them.
  */
-export type CommandVariables = Pick<AppliedChange, 'chartVersionVariable' | 'kubernetesTag' | 'valuesFile'>
+export type CommandVariables = Pick<ChangeToApply, 'chartVersionVariable' | 'kubernetesTag' | 'valuesFile'>
 
 /** Writes the commands of an upgrade. Without variables, they have the real version and file. */
 export type UpgradeCommandBuilder = (variables: CommandVariables) => readonly RunbookBlock[]
@@ -74,7 +74,7 @@ export function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): rea
 /** Standalone and the Docker driver have no manual steps. */
 function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   const change = { oldRelease: upgrade.from, newRelease: upgrade.to }
-  const files: Pick<AppliedChange, 'valuesFile' | 'overridingValuesFiles'> = {
+  const files: Pick<ChangeToApply, 'valuesFile' | 'overridingValuesFiles'> = {
     valuesFile: upgrade.file,
     overridingValuesFiles: listSecretValuesFiles(input, upgrade),
   }

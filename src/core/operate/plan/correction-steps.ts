@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { applyEditToValues } from '../../apply.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
-import { applyValueCorrections, type CorrectedRelease } from '../../cluster/changes/corrections.ts'
+import { correctHarmfulEffects, type CorrectedRelease } from '../../cluster/changes/corrections.ts'
 import { summariseEffect } from '../../cluster/changes/effect.ts'
 import { migrateRunningOverrides, correctPinnedImageTag } from '../../cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
@@ -49,7 +49,7 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
     versionCorrections.push(...findAutomaticCorrections(input, newRelease, isVersionError))
   const releaseForNewVersion = renderWithCorrections(input, versionCorrections)
 
-  const lastUpgrade = applyValueCorrections(precedingRelease, releaseForNewVersion, renderNewChart)
+  const lastUpgrade = correctHarmfulEffects(precedingRelease, releaseForNewVersion, renderNewChart)
   const effectCorrections = lastUpgrade.corrections.map((correction) => ({
     ...correction,
     reason: summariseEffect(correction.effect.name),

@@ -10,7 +10,7 @@ import {
 import { buildConnectCommand } from '../../exchange/installers/shared/commands.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { read } from '../../text/values/tree.ts'
-import { type AppliedChange, buildApplyAndVerifyBlocks, getUpgradeTitle } from '../runbook/installers.ts'
+import { type ChangeToApply, buildApplyAndVerifyBlocks, getUpgradeTitle } from '../runbook/installers.ts'
 import {
   listVolumeClaimRefs,
   isEffectiveSettingTrue,
@@ -30,7 +30,7 @@ import { buildDeleteCopiesBlocks } from './synced-copies.ts'
  * Input for the steps of one upgrade, which leads from the installation `before` to the inherited
  * `contextAfterChange`.
  */
-export interface UpgradeContext extends AppliedChange {
+export interface UpgradeContext extends ChangeToApply {
   /** The installation that runs before the upgrade. */
   readonly before: RunbookContext
   readonly effects: readonly ChangeEffect[]

@@ -4,7 +4,7 @@ import type { Config } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Path } from '../../text/json.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
-import { findChartOfState, type PlanInput } from './input.ts'
+import { findChartOfRelease, type PlanInput } from './input.ts'
 
 // Lints the releases that an upgrade plan passes through (each a chart version with its values), and compares
 // their findings to learn which ones an upgrade adds. The steps of the plan compare findings by rule, because
@@ -138,7 +138,7 @@ function lintRelease(input: FindingsInput, release: RenderedRelease): readonly F
   const lintOptions = { ...speedOptions, ...input.getLintEnvironment?.(release) }
   const { findings } = derive(
     buildNewInstallationConfig(input, release),
-    findChartOfState(input, release),
+    findChartOfRelease(input, release),
     lintOptions,
   )
   const errorsAndWarnings = findings.filter(({ severity }) => severity !== 'info')

@@ -3,7 +3,7 @@ import { canRenderChartExactly } from '../../chart/catalog/seen-releases.ts'
 import { listApproximatedChartVersions } from '../../cluster/changes/image-versions.ts'
 import { migrateRunningOverrides } from '../../cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
-import { imagePaths, listMirroredImages, privateImageRegistryPath } from '../../cluster/topology/images.ts'
+import { imagePaths, listMirroredImages, defaultRegistrySettingPath } from '../../cluster/topology/images.ts'
 import { valuePaths } from '../../cluster/topology/paths.ts'
 import { formatMirrorCommands } from '../../exchange/installers/shared/own-registry.ts'
 import type { Path } from '../../text/json.ts'
@@ -127,7 +127,7 @@ function buildMirrorBlocks(
 
 /** Checks whether the values take all images, or one of them, from another registry than the chart does. */
 function usesOwnRegistry({ effectiveValues, catalog }: RenderedRelease): boolean {
-  const registryPaths = [privateImageRegistryPath, ...imagePaths.map((path) => [...path, 'registry'])]
+  const registryPaths = [defaultRegistrySettingPath, ...imagePaths.map((path) => [...path, 'registry'])]
   return registryPaths.some(
     (path) => read.string(effectiveValues, path) !== read.string(catalog.defaults, path),
   )

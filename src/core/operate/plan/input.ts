@@ -141,7 +141,7 @@ export const listRequiredStepIds = ({ effects }: Upgrade): ReadonlySet<RemedySte
   new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ remedySteps }) => remedySteps))
 
 /** Returns the loaded chart that belongs to a state of the plan. */
-export function findChartOfState(
+export function findChartOfRelease(
   { chart }: Pick<PlanInput, 'chart'>,
   { catalog }: RenderedRelease,
 ): LoadedChart {
@@ -171,7 +171,7 @@ export const renderWithOverrides = (
   input: PlanInput,
   state: RenderedRelease,
   overrides: JsonObject,
-): RenderedRelease => renderChartForPlan(input, findChartOfState(input, state), overrides)
+): RenderedRelease => renderChartForPlan(input, findChartOfRelease(input, state), overrides)
 
 /**
  * Returns the release for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could
@@ -212,7 +212,7 @@ export function renderStateForCommands(
   const hasSameNames = release.name === name && release.namespace === namespace
   return hasSameNames
     ? state
-    : renderChartForPlan(input, findChartOfState(input, state), state.overrides, release)
+    : renderChartForPlan(input, findChartOfRelease(input, state), state.overrides, release)
 }
 
 /**

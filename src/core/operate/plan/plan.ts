@@ -16,7 +16,7 @@ import {
   findErrorsNotInRunningRelease,
   collectFindingsForReport,
 } from './findings.ts'
-import { planChartUpgrades, planKubernetesStages } from './upgrades.ts'
+import { planChartUpgrades, planKubernetesMinorUpgrades } from './upgrades.ts'
 import {
   type PlanFile,
   type PlanInput,
@@ -43,7 +43,7 @@ import { buildDigestReplacementSteps } from './image-steps.ts'
 import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
 import { findAutomaticCorrections } from './automatic-corrections.ts'
-import { isKubernetesVersionChangeGuessed } from '../../cluster/changes/release-versions.ts'
+import { doesOnlyOneUseGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
 
 export { renderReleaseWithGivenPatchVersion } from '../../cluster/running-changes.ts'
 export { listMutatingCommands } from '../../text/shell/excerpt.ts'
@@ -131,8 +131,8 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
   const intermediateUpgrades = listIntermediateUpgrades(input)
   const intermediateStates = intermediateUpgrades.map((upgrade) => upgrade.to)
   const dependsOnHostVersion =
-    intermediateUpgrades.some((upgrade) => isKubernetesVersionChangeGuessed(upgrade.from, upgrade.to)) ||
-    isKubernetesVersionChangeGuessed(getStateBeforeLastUpgrade(input, intermediateUpgrades), input.newRelease)
+    intermediateUpgrades.some((upgrade) => doesOnlyOneUseGuessedHostVersion(upgrade.from, upgrade.to)) ||
+    doesOnlyOneUseGuessedHostVersion(getStateBeforeLastUpgrade(input, intermediateUpgrades), input.newRelease)
   return {
     intermediateUpgrades,
     upgrades: [],
@@ -311,7 +311,7 @@ function planLaterKubernetesUpgrades(
       isTestedKubernetesVersion,
     )
   }
-  const upgrades = planKubernetesStages(input, lastUpgrade.release, kubernetesStages, file)
+  const upgrades = planKubernetesMinorUpgrades(input, lastUpgrade.release, kubernetesStages, file)
   // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
   // changed its pinned version, or changed nothing else.
   const didUserAskForUpgrades =

@@ -66,8 +66,8 @@ function buildRunningCheckStep(input: PlanInput): PlanStep {
     ...buildPatchCheckBlocks(input),
     ...checkBlocks,
   ]
-  const { timeoutAdvice } = getInstallerOperations(input.installer)
-  if (timeoutAdvice) blocks.push(runbookBlock.text(timeoutAdvice()))
+  const { getTimeoutAdvice } = getInstallerOperations(input.installer)
+  if (getTimeoutAdvice) blocks.push(runbookBlock.text(getTimeoutAdvice()))
   blocks.push(...buildKnownDefectWarnings(input))
   return { id: 'check', title: t`Check what runs`, blocks }
 }

@@ -14,12 +14,12 @@ import {
 import { type Upgrade, analyseUpgrade, analyseRollback } from '../../cluster/changes/upgrade.ts'
 import type { Edit } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
-import type { AppliedChange } from '../runbook/installers.ts'
+import type { ChangeToApply } from '../runbook/installers.ts'
 import { type StateFiles, getNewStateFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, renderWithOverrides } from './input.ts'
 import {
   readKubernetesTag,
-  isKubernetesVersionChangeGuessed,
+  doesOnlyOneUseGuessedHostVersion,
 } from '../../cluster/changes/release-versions.ts'
 
 // Lists the upgrades of a plan, each with the version label, notes and file that its step shows. An upgrade
@@ -84,7 +84,7 @@ export function planChartUpgrades(
  * Lists upgrades of Kubernetes by one minor version each, which keep the chart of `startRelease`.
  * @param fileName the file with the values of `startRelease`, which the user edits for each upgrade
  */
-export function planKubernetesStages(
+export function planKubernetesMinorUpgrades(
   input: PlanInput,
   startRelease: RenderedRelease,
   minorUpgrades: readonly KubernetesMinorUpgrade[],
@@ -188,13 +188,13 @@ export function formatPlanEdit({ installer }: PlanInput, edit: Edit): string {
 export function chooseDeploymentEvidence(
   from: RenderedRelease,
   to: RenderedRelease,
-): Pick<AppliedChange, 'isPatchUpgrade' | 'kubernetesTag' | 'shouldCheckPodAge'> {
+): Pick<ChangeToApply, 'isPatchUpgrade' | 'kubernetesTag' | 'shouldCheckPodAge'> {
   const changesChart = from.catalog.chartVersion !== to.catalog.chartVersion
   if (changesChart) return { isPatchUpgrade: from.catalog.minor === to.catalog.minor }
 
   const newTag = readKubernetesTag(to)
   const changesKubernetes = newTag !== '' && newTag !== readKubernetesTag(from)
-  if (changesKubernetes && !isKubernetesVersionChangeGuessed(from, to)) return { kubernetesTag: newTag }
+  if (changesKubernetes && !doesOnlyOneUseGuessedHostVersion(from, to)) return { kubernetesTag: newTag }
 
   const replacesPods = hasPodTemplateChanged(
     findReleaseObjects(from).controlPlane,

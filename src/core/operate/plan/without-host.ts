@@ -2,14 +2,14 @@ import { t } from '../../../i18n/index.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { buildDockerDriverCommand } from '../../exchange/installers/docker/commands.ts'
 import {
-  mergeStandaloneValuesFiles,
+  planStandaloneValuesFile,
   buildSystemctlCommand,
 } from '../../exchange/installers/standalone/commands.ts'
 import { installerSupportById } from '../../exchange/installers/tools.ts'
 import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
 import { buildShellCommand, type PrintedCommand } from '../../text/shell/command.ts'
 import { planMachines } from '../../cluster/assumptions/machines.ts'
-import type { AppliedChange } from '../runbook/installers.ts'
+import type { ChangeToApply } from '../runbook/installers.ts'
 import { type PlanInput, getInstallerForCommands, getReleaseForCommands } from './input.ts'
 import { buildUntestedUpgradeWarning } from '../runbook/without-host.ts'
 import { type RunbookBlock, convertInstallerStepsToBlocks, runbookBlock } from '../runbook/write.ts'
@@ -22,7 +22,7 @@ import {
 // The commands of an upgrade plan for virtual clusters without a host cluster ("hostless"): Standalone, which
 // runs as a service on Linux machines, and the Docker driver.
 
-type FilesAndVersion = Pick<AppliedChange, 'valuesFile' | 'overridingValuesFiles' | 'chartVersionVariable'>
+type FilesAndVersion = Pick<ChangeToApply, 'valuesFile' | 'overridingValuesFiles' | 'chartVersionVariable'>
 
 /** A chart version with its values, and the one that replaces it. */
 interface ReleaseChange {
@@ -110,7 +110,7 @@ function buildInstallerBlocks(
   const isStandalone = installer.tool === 'standalone'
   const standaloneInstaller = isStandalone ? findHostlessInstaller(installerSupportById.standalone) : null
   if (standaloneInstaller && changesVersion(change)) {
-    const { steps: mergeSteps, file: mergedFile } = mergeStandaloneValuesFiles(
+    const { steps: mergeSteps, file: mergedFile } = planStandaloneValuesFile(
       valuesFile,
       overridingValuesFiles,
     )

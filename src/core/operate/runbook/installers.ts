@@ -24,7 +24,7 @@ import {
  * A change of the chart or the values that is to be applied. It inherits the installer, the runbook context
  * after the change, and the expected versions.
  */
-export interface AppliedChange extends DeploymentGoal {
+export interface ChangeToApply extends DeploymentGoal {
   /** An earlier step has paused Flux or Argo CD. */
   readonly isInstallerPaused: boolean
   /** The default is `values.yaml`. */
@@ -41,7 +41,7 @@ export interface AppliedChange extends DeploymentGoal {
 }
 
 /** Returns the instructions that apply a change, and prove that the expected version runs and works. */
-export function buildApplyAndVerifyBlocks(change: AppliedChange): readonly RunbookBlock[] {
+export function buildApplyAndVerifyBlocks(change: ChangeToApply): readonly RunbookBlock[] {
   // A rejected upgrade may have changed the workload, but not all other objects, and so can look healthy. The
   // user is therefore also told to continue only if the deployment had no error.
   const expectedResult = change.shouldCheckPodAge
@@ -57,7 +57,7 @@ export function buildApplyAndVerifyBlocks(change: AppliedChange): readonly Runbo
  * Returns the instructions that apply a change with the installer and delete obsolete objects, without
  * verifying the result.
  */
-export function buildInstallerApplyBlocks(change: AppliedChange): readonly RunbookBlock[] {
+export function buildInstallerApplyBlocks(change: ChangeToApply): readonly RunbookBlock[] {
   const { installer } = change
   const { config, catalog } = change.contextAfterChange
   const operations = getInstallerOperations(installer)
@@ -70,7 +70,7 @@ export function buildInstallerApplyBlocks(change: AppliedChange): readonly Runbo
     overridingValuesFiles: change.overridingValuesFiles ?? [],
     isPaused: change.isInstallerPaused,
   })
-  const applyBlocks = applySteps.flatMap((step) => buildApplyStepBlocks(step, operations.upgradeNote?.()))
+  const applyBlocks = applySteps.flatMap((step) => buildApplyStepBlocks(step, operations.getUpgradeNote?.()))
   const pruneSteps = operations.prune?.(installer, change.obsoleteObjects ?? []) ?? []
   return [...applyBlocks, ...convertInstallerStepsToBlocks(pruneSteps)]
 }
@@ -93,11 +93,11 @@ function buildApplyStepBlocks(step: InstallerStep, defaultNote: string | undefin
  * Builds commands that wait for the deployment, and then list the namespaces of the virtual cluster to prove
  * that its backing store works.
  */
-function buildHealthCheckCommands(change: AppliedChange): readonly PrintedCommand[] {
+function buildHealthCheckCommands(change: ChangeToApply): readonly PrintedCommand[] {
   const { installer } = change
   const { config, controlPlane } = change.contextAfterChange
   const commands: PrintedCommand[] = []
-  const waitCommand = getInstallerOperations(installer).waitForUpgrade?.({
+  const waitCommand = getInstallerOperations(installer).buildUpgradeWaitCommand?.({
     installer,
     release: config.release,
   })
@@ -123,8 +123,8 @@ export function listWorkloadsInStartOrder({
   return deployedEtcd ? [deployedEtcd, controlPlane] : [controlPlane]
 }
 
-export function getUpgradeTitle(change: Pick<AppliedChange, 'installer' | 'isInstallerPaused'>): string {
-  return getInstallerOperations(change.installer).upgradeTitle?.(change.isInstallerPaused) ?? t`Upgrade`
+export function getUpgradeTitle(change: Pick<ChangeToApply, 'installer' | 'isInstallerPaused'>): string {
+  return getInstallerOperations(change.installer).getUpgradeTitle?.(change.isInstallerPaused) ?? t`Upgrade`
 }
 
 /**

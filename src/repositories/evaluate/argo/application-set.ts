@@ -6,7 +6,7 @@ import {
   getTracedValue,
   walkTracedLeaves,
   getTracedMap,
-  getTracedMaps,
+  getTracedMapItems,
   mergeTraced,
   getStringOrEmpty,
   getTracedString,
@@ -65,7 +65,7 @@ export function generateApplications(
     applicationByName: new Map(),
     reportProblem: (problem) => void problems.push(problem),
   }
-  for (const generator of getTracedMaps(applicationSet, ['spec', 'generators'])) {
+  for (const generator of getTracedMapItems(applicationSet, ['spec', 'generators'])) {
     tryEvaluating(expansion.reportProblem, () => addGeneratorApplications(generator, expansion))
   }
 

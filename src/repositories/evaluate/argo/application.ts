@@ -20,7 +20,7 @@ import {
   pickTracedEntries,
   walkTracedLeaves,
   getTracedMap,
-  getTracedMaps,
+  getTracedMapItems,
   getStringOrEmpty,
   getTracedString,
   type TracedMap,
@@ -90,7 +90,7 @@ export function evaluateApplication(
 }
 
 export function listApplicationSources(application: TracedMap): readonly TracedMap[] {
-  const sources = getTracedMaps(application, ['spec', 'sources'])
+  const sources = getTracedMapItems(application, ['spec', 'sources'])
   if (sources.length > 0) return sources
   const singleSource =
     getTracedMap(application, ['spec', 'source']) ??

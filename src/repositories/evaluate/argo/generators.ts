@@ -4,11 +4,11 @@ import {
   type FileLine,
   getTracedValue,
   getTracedMap,
-  getTracedMaps,
+  getTracedMapItems,
   mergeTraced,
   toPlainJson,
   setInTracedMap,
-  getStringList,
+  getPlainStringList,
   type TracedMap,
 } from '../traced.ts'
 import { runArgoGitGenerator } from './git-generator.ts'
@@ -63,7 +63,7 @@ function runGenerator(generator: TracedMap, context: ArgoGeneratorContext): read
 }
 
 function runListGenerator(settings: TracedMap, { renderer }: ArgoGeneratorContext): readonly TracedMap[] {
-  const elements = getTracedMaps(settings, ['elements'])
+  const elements = getTracedMapItems(settings, ['elements'])
   const elementsFromYaml = parseElementsYaml(settings)
   const allElements = [...elements, ...elementsFromYaml]
   if (renderer.usesGoTemplates) return allElements
@@ -83,7 +83,7 @@ function parseElementsYaml(settings: TracedMap): readonly TracedMap[] {
   const result = parseTracedYaml(String(field.value), locateLine)
   if (!result.ok)
     throw new NotEvaluatedError(t`elementsYaml is not valid YAML: ${result.message}`, result.location)
-  return getTracedMaps(result.documents[0], [])
+  return getTracedMapItems(result.documents[0], [])
 }
 
 /** Without Go templates, a list element may only have strings, and a map of strings called `values`. */
@@ -104,7 +104,7 @@ function requireStringParameters(element: TracedMap): void {
  * the first wins.
  */
 function runMatrixGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
-  const [firstGenerator, secondGenerator, ...extraGenerators] = getTracedMaps(settings, ['generators'])
+  const [firstGenerator, secondGenerator, ...extraGenerators] = getTracedMapItems(settings, ['generators'])
   if (!firstGenerator || !secondGenerator || extraGenerators.length > 0) {
     throw new NotEvaluatedError(t`A matrix must have 2 generators.`, settings.location)
   }
@@ -160,8 +160,8 @@ function requireNoConflict(
  * have the same values for `mergeKeys`, and later generators win.
  */
 function runMergeGenerator(settings: TracedMap, context: ArgoGeneratorContext): readonly TracedMap[] {
-  const mergeKeys = getStringList(settings, ['mergeKeys'])
-  const generators = getTracedMaps(settings, ['generators'])
+  const mergeKeys = getPlainStringList(settings, ['mergeKeys'])
+  const generators = getTracedMapItems(settings, ['generators'])
   const [baseSetsById, ...laterSetsOfEachGenerator] = generators.map((generator) =>
     runAndIndexGenerator(generator, mergeKeys, context),
   )

@@ -6,7 +6,7 @@ import {
   walkTracedLeaves,
   mapScalarsAndKeys,
   getStringOrEmpty,
-  getStringList,
+  getPlainStringList,
   type FileLine,
   type TracedValue,
   type TracedMap,
@@ -89,7 +89,7 @@ function getEditableLocation(parameter: TracedValue | undefined): FileLine | und
 
 /** Reads how a Go template treats a missing key. The last option wins. */
 function readMissingKeyOption(applicationSet: TracedMap): MissingKeyMode {
-  const option = getStringList(applicationSet, ['spec', 'goTemplateOptions']).at(-1)
+  const option = getPlainStringList(applicationSet, ['spec', 'goTemplateOptions']).at(-1)
   if (option === 'missingkey=error') return 'error'
   if (option === 'missingkey=zero') return 'zero'
   // This includes `missingkey=invalid`, which is Go's other name for the default.

@@ -6,7 +6,7 @@ import {
   getTracedMap,
   getStringOrEmpty,
   getTracedString,
-  getStringList,
+  getPlainStringList,
   type TracedMap,
 } from '../traced.ts'
 import { listApplicationSources } from './application.ts'
@@ -100,7 +100,7 @@ function addSubchartFolders(folders: readonly string[], repository: Repository):
 
 function guessValuesFiles(source: TracedMap, repository: Repository): readonly string[] {
   const chartFolder = getTracedString(source, ['path'])?.value
-  return getStringList(source, ['helm', 'valueFiles']).flatMap((entry) => {
+  return getPlainStringList(source, ['helm', 'valueFiles']).flatMap((entry) => {
     // `$values/team.yaml` starts at the root of another source, so it becomes `/team.yaml`.
     const filePath = entry.replace(sourceRefPrefixPattern, '/')
     const isRelative = !filePath.startsWith('/')

@@ -5,7 +5,7 @@ import { type ChartDependency, type ParsedChart, readChart } from '../../../core
 import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
 import {
-  getTracedMaps,
+  getTracedMapItems,
   getTracedValue,
   isTracedMap,
   mergeTraced,
@@ -110,7 +110,7 @@ export function readDependencyEntries(
 ): readonly TracedMap[] {
   return fileNames.flatMap((fileName) => {
     const [document] = repository.readDocuments(toNormalizedPath(folder, fileName))
-    return getTracedMaps(document, ['dependencies'])
+    return getTracedMapItems(document, ['dependencies'])
   })
 }
 

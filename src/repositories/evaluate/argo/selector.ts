@@ -3,7 +3,7 @@ import {
   getTracedItems,
   getTracedMap,
   getStringOrEmpty,
-  getStringList,
+  getPlainStringList,
   type TracedMap,
   type TracedValue,
 } from '../traced.ts'
@@ -49,7 +49,7 @@ function compileEqualityTest(key: string, requiredValue: string): LabelTest {
 function compileExpression(expression: TracedValue): LabelTest {
   const key = getStringOrEmpty(expression, ['key'])
   const operatorName = getStringOrEmpty(expression, ['operator'])
-  const listedValues = getStringList(expression, ['values'])
+  const listedValues = getPlainStringList(expression, ['values'])
   const operator = operatorsByName.get(operatorName)
   if (!operator)
     throw new NotEvaluatedError(t`The selector has an unknown operator ${operatorName}.`, expression.location)

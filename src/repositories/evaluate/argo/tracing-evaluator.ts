@@ -14,7 +14,7 @@ import {
   type MarkedValueFactory,
   markSerializedValue,
   unmarkDeeply,
-  unmarkScalar,
+  unwrapAndStripMarkers,
   unwrapMarkedValue,
 } from './marked-values.ts'
 import {
@@ -210,7 +210,7 @@ function callSortAlpha(call: FunctionCall): GoValue {
  */
 function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
   const marker = findLastArgumentMarker(args)
-  const unmark = shallowFunctions.has(name) ? unmarkScalar : unmarkDeeply
+  const unmark = shallowFunctions.has(name) ? unwrapAndStripMarkers : unmarkDeeply
   const result = invoke(args.map((argument) => unmark(argument)))
   return marker === noMarker ? result : markAllScalars(result, marker)
 }

@@ -6,7 +6,7 @@ import { toNormalizedPath, type Repository } from '../repository.ts'
 import type { TracedCluster } from '../traced-cluster.ts'
 import {
   createTracedMap,
-  getStringList,
+  getPlainStringList,
   getStringOrEmpty,
   getTracedMap,
   getTracedString,
@@ -141,7 +141,7 @@ function isDependencyEnabled(
     ? setInTracedMap(parentValues, [valuesKey], localSubchart.values)
     : parentValues
   const condition = getStringOrEmpty(declaration, ['condition'])
-  const tags = getStringList(declaration, ['tags'])
+  const tags = getPlainStringList(declaration, ['tags'])
   // Only the values that can decide are converted to JSON, for speed: a chart may have a dependency and
   // values for each of many tenants.
   const decidingEntries = pickTracedEntries(allValues, ['tags', ...listTopLevelKeys(condition)])

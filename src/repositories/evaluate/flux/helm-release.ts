@@ -17,7 +17,7 @@ import {
 import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import { isKind, type Repository, toNormalizedPath } from '../repository.ts'
 import {
-  getStringList,
+  getPlainStringList,
   getStringOrEmpty,
   isTracedTrue,
   getTracedValue,
@@ -182,7 +182,7 @@ function evaluateLocalChart(
   { chartSpec }: RequestedChart,
   repository: Repository,
 ): InstalledContent {
-  const valuesFilePaths = getStringList(chartSpec, ['valuesFiles']).map((filePath) =>
+  const valuesFilePaths = getPlainStringList(chartSpec, ['valuesFiles']).map((filePath) =>
     toNormalizedPath(filePath),
   )
   if (valuesFilePaths.length === 0) return evaluateRepositoryChart(repository, folder, cluster)

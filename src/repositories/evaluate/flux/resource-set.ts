@@ -10,7 +10,7 @@ import {
   isTracedMap,
   getTracedItems,
   mapScalarsAndKeys,
-  getTracedMaps,
+  getTracedMapItems,
   measureTracedSize,
   getTracedString,
   type TracedValue,
@@ -50,7 +50,7 @@ export function expandResourceSet(resourceSet: TracedMap, repository: Repository
     const reason = t`${formatObjectTitle(resourceSet)} is not fully evaluated. ${message}`
     repository.reportGap({ ...resourceSet.location, reason, isOurLimitation })
   }
-  const inputs = getTracedMaps(resourceSet, ['spec', 'inputs'])
+  const inputs = getTracedMapItems(resourceSet, ['spec', 'inputs'])
   const isPermuted = getTracedString(resourceSet, ['spec', 'inputStrategy', 'name'])?.value === 'Permute'
   const hasInputProviders = getTracedItems(resourceSet, ['spec', 'inputsFrom']).length > 0
   if (isPermuted || hasInputProviders) {

@@ -11,7 +11,7 @@ import {
 import { reportExternalChartIfRelevant } from '../external-charts.ts'
 import { type EvaluationContext, metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
-  getStringList,
+  getPlainStringList,
   getTracedItems,
   getTracedMap,
   getTracedString,
@@ -54,7 +54,7 @@ export function evaluateChartPlaceholder(
 }
 
 function createCluster(placeholder: TracedMap, releaseName: TracedString): TracedCluster {
-  const valuesFilePaths = getStringList(placeholder, ['files'])
+  const valuesFilePaths = getPlainStringList(placeholder, ['files'])
   return {
     tool: 'helm',
     installerObject: { isRendered: true },

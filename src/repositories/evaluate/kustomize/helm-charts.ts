@@ -5,7 +5,7 @@ import { parseEmbeddedValues } from '../read-traced.ts'
 import {
   getTracedStringList,
   getTracedMap,
-  getTracedMaps,
+  getTracedMapItems,
   mergeTraced,
   getStringOrEmpty,
   getTracedString,
@@ -42,7 +42,7 @@ export function addChartPlaceholders(
   kustomization: TracedMap,
   build: Build,
 ): Build {
-  const charts = getTracedMaps(kustomization, ['helmCharts'])
+  const charts = getTracedMapItems(kustomization, ['helmCharts'])
   if (charts.length === 0) return build
   const relativeChartHome = getTracedString(kustomization, ['helmGlobals', 'chartHome'])?.value ?? 'charts'
   const chartHome = toNormalizedPath(context.folder, relativeChartHome)

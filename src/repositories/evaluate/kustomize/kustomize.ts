@@ -3,7 +3,7 @@ import { memoizePerObject } from '../../../core/text/memoize-per-object.ts'
 import type { RepositoryGap } from '../traced-cluster.ts'
 import { toNormalizedPath, readFileObjects, type Repository } from '../repository.ts'
 import {
-  getStringList,
+  getPlainStringList,
   getTracedItems,
   setInTracedMap,
   getTracedString,
@@ -169,7 +169,7 @@ function readConfigurationFiles(
   { repository, folder }: BuildContext,
   kustomization: TracedMap,
 ): readonly TransformerConfiguration[] {
-  return getStringList(kustomization, ['configurations'])
+  return getPlainStringList(kustomization, ['configurations'])
     .flatMap((relativePath) => repository.readDocuments(toNormalizedPath(folder, relativePath)))
     .map(readConfiguration)
 }

@@ -8,7 +8,7 @@ import {
   getTracedString,
   type TracedValue,
   createTracedMap,
-  getStringList,
+  getPlainStringList,
   type TracedScalar,
 } from '../traced.ts'
 import { changeAtFieldPath, getAtFieldPath, splitFieldPath } from './field-path.ts'
@@ -17,7 +17,7 @@ import {
   type Build,
   BuildError,
   updateResource,
-  returnIfWithinSizeLimit,
+  enforceObjectSizeLimit,
   parseKustomizeSelector,
 } from './resource.ts'
 import { ResourceList } from './resource-list.ts'
@@ -118,7 +118,7 @@ function copyToTarget(resourceList: ResourceList, target: TracedValue, sourceVal
   const rejectSelectors = getTracedItems(target, ['reject']).map((rejection) =>
     parseKustomizeSelector(rejection, 'replacement'),
   )
-  const declaredFieldPaths = getStringList(target, ['fieldPaths'])
+  const declaredFieldPaths = getPlainStringList(target, ['fieldPaths'])
   const paths = (declaredFieldPaths.length > 0 ? declaredFieldPaths : [defaultFieldPath]).map(splitFieldPath)
   const fieldUpdate = {
     change: (oldField: TracedValue | undefined) => computeNewField(oldField, sourceValue, target),
@@ -129,7 +129,7 @@ function copyToTarget(resourceList: ResourceList, target: TracedValue, sourceVal
     const isRejected = rejectSelectors.some((selector) => selector.matches(resource))
     if (isRejected) continue
     let object: TracedValue = resource.object
-    for (const path of paths) object = returnIfWithinSizeLimit(changeAtFieldPath(object, path, fieldUpdate))
+    for (const path of paths) object = enforceObjectSizeLimit(changeAtFieldPath(object, path, fieldUpdate))
     if (object.kind === 'map') resourceList.set(position, updateResource(resource, object))
   }
 }

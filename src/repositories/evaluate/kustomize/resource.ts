@@ -77,7 +77,7 @@ export const getResourceIdentity = (object: TracedMap): Identity => ({
  * Returns the object, or throws if it is larger than a file may be. This stops replacements that copy a field
  * into itself, each of which can double the size of the object.
  */
-export function returnIfWithinSizeLimit<T extends TracedValue>(object: T): T {
+export function enforceObjectSizeLimit<T extends TracedValue>(object: T): T {
   if (measureTracedSize(object) > inputLimits.textCharacters)
     throw new BuildError('an object is larger than 1 MiB')
   return object

@@ -2,7 +2,7 @@ import { buildIgnoreDifferences } from '../../../core/exchange/installers/argo-c
 import { read } from '../../../core/text/values/tree.ts'
 import {
   getStringOrEmpty,
-  getStringList,
+  getPlainStringList,
   type TracedValue,
   listTracedChildren,
 } from '../../evaluate/traced.ts'
@@ -51,7 +51,9 @@ function classifyIgnoreDifferences(list: TracedValue): FieldRole {
   const harmlessExpressions = listWizardIgnoreExpressions()
   const isHarmless = (item: TracedValue): boolean =>
     hasOnlyKeys(item, ['group', 'kind', 'name', 'jqPathExpressions']) &&
-    getStringList(item, ['jqPathExpressions']).every((expression) => harmlessExpressions.includes(expression))
+    getPlainStringList(item, ['jqPathExpressions']).every((expression) =>
+      harmlessExpressions.includes(expression),
+    )
   return list.items.every(isHarmless) ? 'harmless' : 'unchecked'
 }
 

@@ -6,7 +6,7 @@ import {
   type ConfigPatch,
   type Config,
 } from '../../../core/index.ts'
-import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
+import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/change-answer.ts'
 import { getReplicasPath } from '../../form/pod-components.ts'
 import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
@@ -38,7 +38,7 @@ const oneFailureAnswer = 'one'
 export function answerQuestionsImpliedByFix(
   config: Config,
   patch: ConfigPatch,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): PreparedFix {
   const oldTopology = readTopology(config, charts)
   // A change of the chart is left out, so that both topologies are for the same version.
@@ -61,7 +61,7 @@ export function answerQuestionsImpliedByFix(
   return answerStoreQuestion(config, patch, newTopology, charts)
 }
 
-function readTopology(config: Config, charts: LoadedCharts): Topology {
+function readTopology(config: Config, charts: ActionEnvironment): Topology {
   const { view } = buildFormState(config, charts)
   return deriveTopology(view.effectiveValues, config.chart)
 }
@@ -78,7 +78,7 @@ function scalesUpControlPlaneAndEtcd(oldTopology: Topology, newTopology: Topolog
 }
 
 /** Switches from SQLite to another store, and answers "One node may fail". */
-function replaceSqlite(config: Config, newStore: Store, charts: LoadedCharts): Config {
+function replaceSqlite(config: Config, newStore: Store, charts: ActionEnvironment): Config {
   // SQLite with several replicas matches no answer about node failures, so start from the default of one
   // replica.
   const unsetReplicas = buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined)
@@ -99,7 +99,7 @@ function answerStoreQuestion(
   config: Config,
   patch: ConfigPatch,
   newTopology: Topology,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): PreparedFix {
   const answeredConfig = changeAnswer(config, backingStoreQuestion, newTopology.declaredStore, charts)
   // `changeAnswer` returns the same object if the question already has that answer.

@@ -40,7 +40,7 @@ const fipsSwitch = defineSwitch(
   buildFipsSwitchEdits,
 )
 
-export const fipsImagesSection: FormRow = {
+export const fipsImagesRow: FormRow = {
   title: 'FIPS images',
   when: (config, view) => usesFipsImages(config, view) || canOfferFips(config, view.effectiveValues),
   summarise: (config, view) => (usesFipsImages(config, view) ? t`on` : t`off`),

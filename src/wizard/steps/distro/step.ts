@@ -10,7 +10,7 @@ import {
   getDottedValue,
 } from '../../form/conditions.ts'
 import { distributionQuestion, readKubernetesTag } from './distribution.ts'
-import { fipsImagesSection, needsFipsTag } from './fips.ts'
+import { fipsImagesRow, needsFipsTag } from './fips.ts'
 import { toRow } from '../../form/field.ts'
 import { buildImageFields } from '../../form/images.ts'
 import { kubernetesComponentFields } from './kubernetes-components.ts'
@@ -217,7 +217,7 @@ export const distroStep: Step = {
       customComponent: 'own-chart',
       collapsibleSections: [
         exactVersionSection,
-        fipsImagesSection,
+        fipsImagesRow,
         {
           title: 'Kubernetes components',
           when: isK8sDistroSelected,

@@ -16,7 +16,7 @@ import { readDistroId, distros } from '../../form/conditions.ts'
 import { distributionQuestion } from './distribution.ts'
 import { hasDisruptionBudgets, withoutDisruptionBudgets } from '../high-availability/budgets.ts'
 import { patchAndRegeneratePreset } from '../start/regenerate-preset.ts'
-import type { LoadedCharts, Question } from '../../actions/question-input.ts'
+import type { ActionEnvironment, Question } from '../../actions/question-input.ts'
 import { listSavedAnswers, rewriteSavedValues } from '../../actions/saved-answers.ts'
 import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/access-question.ts'
 import type { FormState } from '../../form/step.ts'
@@ -158,7 +158,7 @@ function buildDistroEdits(state: FormState, distro: string): readonly Edit[] {
 function buildRemoveUnsupportedAccessEdits(
   { config, view }: FormState,
   targetChart: string,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): readonly Edit[] {
   const accessMethod = findAccessMethod(view.effectiveValues)
   if (!isNewCluster(config) || !accessMethod) return []

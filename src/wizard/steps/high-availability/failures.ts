@@ -23,7 +23,7 @@ function buildModelWithEnoughNodes({ config, view }: ConfigWithView): Installati
  * Returns how many failed nodes the API and DNS survive if there are enough nodes; null if the chart is not
  * rendered.
  */
-export function countToleratedFailures(state: ConfigWithView): number | null {
+export function computeActualTolerance(state: ConfigWithView): number | null {
   const installation = buildModelWithEnoughNodes(state)
   return installation ? judgeWorstCaseSurvival(installation).toleratedNodeFailures : null
 }
@@ -51,7 +51,7 @@ function computeIntendedTolerance(installation: InstallationModel): number | nul
  * Returns the answer that matches the replica counts. Returns null if they are higher than for any answer, or
  * if the control plane cannot run, because it has no replicas or several with SQLite.
  */
-export function readToleratedFailuresAnswer(state: ConfigWithView): string | null {
+export function readIntendedToleranceAnswer(state: ConfigWithView): string | null {
   const installation = buildModelWithEnoughNodes(state)
   if (!installation) return null
   const intendedTolerance = computeIntendedTolerance(installation)

@@ -14,7 +14,7 @@ import { t } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import { listSavedAnswers } from '../../actions/saved-answers.ts'
 import {
-  type LoadedCharts,
+  type ActionEnvironment,
   type Question,
   buildFormState,
   applyEditsToConfig,
@@ -28,7 +28,7 @@ import { withDataClaimAllowed } from '../backing-store/with-store.ts'
 import { disruptionBudgetsSwitch, withoutDisruptionBudgets } from './budgets.ts'
 import {
   describeMissedFailureTolerance,
-  readToleratedFailuresAnswer,
+  readIntendedToleranceAnswer,
   toleratedFailuresAnswers,
   findMissedFailureTolerance,
   isFailureToleranceMissed,
@@ -48,7 +48,7 @@ const noneWithSqliteAnswer = 'sqlite'
 export const nodeFailuresQuestion: Question = {
   id: 'failures',
   read: (state) => {
-    const answer = readToleratedFailuresAnswer(state)
+    const answer = readIntendedToleranceAnswer(state)
     const isNoneWithSqlite = answer === 'none' && readStoreId(state.view.effectiveValues) === 'sqlite'
     return isNoneWithSqlite ? noneWithSqliteAnswer : answer
   },
@@ -144,7 +144,7 @@ function withClaimPerPod(values: JsonObject): JsonObject {
   return withDataClaimAllowed(valuesWithoutExistingVolume)
 }
 
-function turnOnBudgets(config: Config, charts: LoadedCharts): Config {
+function turnOnBudgets(config: Config, charts: ActionEnvironment): Config {
   const state = buildFormState(config, charts)
   const budgetEdits = disruptionBudgetsSwitch.applyAnswer(state, 'on')
   return applyEditsToConfig(state, budgetEdits)

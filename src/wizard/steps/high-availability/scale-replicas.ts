@@ -10,7 +10,7 @@ import {
   toSetOrUnsetEdit,
   type Config,
 } from '../../../core/index.ts'
-import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
+import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import {
   podComponentPaths,
   nodeSpreadQuestions,
@@ -54,7 +54,7 @@ const preferredSpreadAnswer = 'if-possible'
 export function scaleToSurviveFailures(
   oldConfig: Config,
   toleratedFailures: number,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): Config {
   let config = oldConfig
   for (const size of listComponentSizes(buildFormState(oldConfig, charts), toleratedFailures)) {
@@ -95,12 +95,12 @@ function countControlPlaneReplicas({ config, view }: FormState, toleratedFailure
   return toleratedFailures > 0 && hasOtherPodsOnHost ? presetControlPlaneReplicas : toleratedFailures + 1
 }
 
-function scaleToOnePod(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
+function scaleToOnePod(config: Config, size: ComponentSize, charts: ActionEnvironment): Config {
   const overrides = withoutPresetSpreadRules(config, size.component)
   return setReplicaCount(applyPatch(config, { overrides }), size, charts)
 }
 
-function scaleToSeveralPods(config: Config, size: ComponentSize, charts: LoadedCharts): Config {
+function scaleToSeveralPods(config: Config, size: ComponentSize, charts: ActionEnvironment): Config {
   const overrides = mergeOverridesWithPreset(config, size.component, charts)
   const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, charts)
   return requireDifferentNodes(scaledConfig, size.component, charts)
@@ -109,13 +109,13 @@ function scaleToSeveralPods(config: Config, size: ComponentSize, charts: LoadedC
 function setReplicaCount(
   config: Config,
   { component, replicaCount }: ComponentSize,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): Config {
   const edit = buildSetOrUnsetEdit(getReplicasPath(component), replicaCount)
   return applyEditsToConfig(buildFormState(config, charts), [edit])
 }
 
-function requireDifferentNodes(config: Config, component: PodComponentId, charts: LoadedCharts): Config {
+function requireDifferentNodes(config: Config, component: PodComponentId, charts: ActionEnvironment): Config {
   const state = buildFormState(config, charts)
   const spreadQuestion = nodeSpreadQuestions[component]
   if (spreadQuestion.read(state) === requiredSpreadAnswer) return config
@@ -129,7 +129,7 @@ function requireDifferentNodes(config: Config, component: PodComponentId, charts
 function mergeOverridesWithPreset(
   config: Config,
   component: PodComponentId,
-  charts: LoadedCharts,
+  charts: ActionEnvironment,
 ): JsonObject {
   const state = buildFormState(config, charts)
   const hasSeveralPods = countComponentReplicas(state.view.effectiveValues, component) > 1

@@ -1,6 +1,6 @@
 import {
   buildQuestionFromEntry,
-  type LoadedCharts,
+  type ActionEnvironment,
   type Question,
   buildFormState,
   applyEditsToConfig,
@@ -51,7 +51,7 @@ export const hardeningQuestion: Question = {
   },
 }
 
-function giveHardenedAnswers(oldConfig: Config, charts: LoadedCharts): Config {
+function giveHardenedAnswers(oldConfig: Config, charts: ActionEnvironment): Config {
   let config = oldConfig
   for (const { question, hardenedAnswer } of isolationQuestions) {
     config = changeAnswer(config, buildQuestionFromEntry(question), hardenedAnswer, charts)
@@ -60,7 +60,7 @@ function giveHardenedAnswers(oldConfig: Config, charts: LoadedCharts): Config {
 }
 
 /** Undoes the hardened answers from last to first, which also turns the slow quota off early. */
-function restoreDefaultAnswers(oldConfig: Config, charts: LoadedCharts): Config {
+function restoreDefaultAnswers(oldConfig: Config, charts: ActionEnvironment): Config {
   let config = oldConfig
   for (const { question, defaultAnswer } of isolationQuestions.toReversed()) {
     config = changeAnswer(config, buildQuestionFromEntry(question), defaultAnswer, charts)
@@ -71,7 +71,11 @@ function restoreDefaultAnswers(oldConfig: Config, charts: LoadedCharts): Config 
 /**
  * Turns features off through their switches, because that saves their settings so that they can be restored.
  */
-function turnOffFeatures(oldConfig: Config, featurePaths: readonly string[], charts: LoadedCharts): Config {
+function turnOffFeatures(
+  oldConfig: Config,
+  featurePaths: readonly string[],
+  charts: ActionEnvironment,
+): Config {
   let config = oldConfig
   for (const featurePath of featurePaths) {
     config = changeAnswer(config, buildQuestionFromEntry(getFeatureSwitch(featurePath)), 'off', charts)

@@ -15,7 +15,7 @@ import type { SetUp } from '../../set-ups/set-up.ts'
 import { differsFromStartingPoint } from '../start/starting-point-diff.ts'
 import {
   computeNodeServiceQuotaUsage,
-  computeControlPlaneQuotaUsage,
+  computeOwnQuotaUsage,
   computeNodePortQuotaUsage,
   buildRaisedQuota,
 } from './quota.ts'
@@ -75,7 +75,7 @@ export const limitRangeSwitch = defineSwitch(
   buildLimitRangeSwitchEdits,
 )
 
-export const containerLimitsSetUp: SetUp = {
+export const limitRangeSetUp: SetUp = {
   question: limitRangeSwitch,
   ownedPaths: [limitRangePath],
   updateAfterChange: createRequiredValuesUpdater(computeAddedContainerLimits),
@@ -190,7 +190,7 @@ function buildNetworkSwitchEdits(_: FormState, isOn: boolean): readonly Edit[] {
 function buildQuotaForPods({ config, view }: FormState): JsonObject | null {
   if (!hasQuota(config, view)) return {}
   if (view.manifests.length === 0) return null
-  return buildRaisedQuota(computeControlPlaneQuotaUsage({ config, view }))
+  return buildRaisedQuota(computeOwnQuotaUsage({ config, view }))
 }
 
 /** Returns the values that make room in the quota for the Services of nodes, and for node ports. */

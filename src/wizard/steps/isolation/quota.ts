@@ -75,7 +75,7 @@ export const buildQuotaAmountLens = (key: QuotaKey): Lens => ({
 })
 
 /** Returns the amounts of the quota that the virtual cluster's own pods and volumes use. */
-export function computeControlPlaneQuotaUsage({ config, view }: ConfigWithView): ReadonlyMap<string, number> {
+export function computeOwnQuotaUsage({ config, view }: ConfigWithView): ReadonlyMap<string, number> {
   const renderedObjects = view.manifests.map(({ object }) => object).filter((object) => !!object)
   return computeQuotaUsage(renderedObjects, view.effectiveValues, config.release.namespace)
 }

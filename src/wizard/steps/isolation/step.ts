@@ -17,12 +17,7 @@ import {
 import { syncsWorkloadsToHost } from '../../form/field.ts'
 import { buildNamespacesLens } from './namespace-rules.ts'
 import { networkPolicyPath } from './network.ts'
-import {
-  computeControlPlaneQuotaUsage,
-  buildQuotaAmountLens,
-  quotaAmountsPath,
-  type QuotaKey,
-} from './quota.ts'
+import { computeOwnQuotaUsage, buildQuotaAmountLens, quotaAmountsPath, type QuotaKey } from './quota.ts'
 import {
   hasLimitRangePolicy,
   hasNetworkIsolation,
@@ -87,7 +82,7 @@ const quotaRow: FormRow = {
   ]),
   note: (config, view) => {
     if (!hasQuota(config, view) || view.manifests.length === 0) return null
-    const controlPlaneUsage = computeControlPlaneQuotaUsage({ config, view })
+    const controlPlaneUsage = computeOwnQuotaUsage({ config, view })
     const cpu = roundToTenths(controlPlaneUsage.get('requests.cpu') ?? 0)
     const memory = roundToTenths((controlPlaneUsage.get('requests.memory') ?? 0) / bytesPerGi)
     const podCount = controlPlaneUsage.get('count/pods') ?? 0

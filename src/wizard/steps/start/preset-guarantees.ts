@@ -2,7 +2,7 @@ import { type Store, type Topology, deriveTopology, type Config } from '../../..
 import { listSavedAnswers, hasSavedValues } from '../../actions/saved-answers.ts'
 import { whenSettingIsTrue } from '../../form/conditions.ts'
 import type { ConfigWithView } from '../../form/step.ts'
-import { countToleratedFailures } from '../high-availability/failures.ts'
+import { computeActualTolerance } from '../high-availability/failures.ts'
 import { allPresets, type PresetId } from './presets.ts'
 
 // Decides which preset's card is selected on the form's Start step. Each preset (a ready-made configuration)
@@ -19,7 +19,7 @@ export interface PresetCardAnswers {
 
 const survivesNodeFailure: GuaranteeCheck = ({ controlPlaneReplicas, store }, state) => {
   if (store === 'sqlite' || controlPlaneReplicas <= 1) return false
-  const toleratedFailures = countToleratedFailures(state)
+  const toleratedFailures = computeActualTolerance(state)
   // The count is null if the chart cannot be rendered. That is reported elsewhere, and breaks no guarantee.
   return toleratedFailures === null || toleratedFailures > 0
 }

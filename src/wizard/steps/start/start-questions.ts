@@ -11,7 +11,7 @@ import {
 } from '../../../core/index.ts'
 import { listSavedAnswers } from '../../actions/saved-answers.ts'
 import {
-  type LoadedCharts,
+  type ActionEnvironment,
   buildFormState,
   type Question,
   applyEditsToConfig,
@@ -94,7 +94,7 @@ export function buildOptionQuestion(questionId: string): Question {
  * Switches to Docker, to Standalone or, for any other answer, to a host cluster. It selects the preset that
  * was last used in that mode, or else the mode's default.
  */
-export function switchDeploymentMode(config: Config, answer: string, charts: LoadedCharts): Config {
+export function switchDeploymentMode(config: Config, answer: string, charts: ActionEnvironment): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
   if (mode === resolveHostlessMode(config)) return config
   const platform = mode ? platformByDeploymentMode[mode] : config.cluster.platform
@@ -111,7 +111,7 @@ export function switchDeploymentMode(config: Config, answer: string, charts: Loa
 }
 
 /** Selects a platform. That implies a host cluster, so Standalone or Docker is left first. */
-export function switchPlatform(config: Config, answer: string, charts: LoadedCharts): Config {
+export function switchPlatform(config: Config, answer: string, charts: ActionEnvironment): Config {
   const configOnHost = switchDeploymentMode(config, hostClusterModeAnswer, charts)
   return changeAnswer(configOnHost, platformQuestion, answer, charts)
 }
@@ -121,7 +121,7 @@ export function switchPlatform(config: Config, answer: string, charts: LoadedCha
  * so the user could no longer turn it off. In that case, the switch is turned off before the preset is
  * applied.
  */
-function selectPreset(config: Config, presetId: string, charts: LoadedCharts): Config {
+function selectPreset(config: Config, presetId: string, charts: ActionEnvironment): Config {
   const presetChange = planPresetChange(config, presetId)
   const oldState = buildFormState(config, charts)
   const newState = buildFormState(applyPresetChange(config, presetChange, charts), charts)
@@ -148,7 +148,7 @@ function planPresetChange(config: Config, presetId: string): PresetChange {
   }
 }
 
-function applyPresetChange(config: Config, change: PresetChange, charts: LoadedCharts): Config {
+function applyPresetChange(config: Config, change: PresetChange, charts: ActionEnvironment): Config {
   // Node count, zones and installer (`tool`) do not carry over between a host cluster, Standalone and Docker.
   const clusterReset = change.keepsDeploymentMode ? {} : { nodes: null, zones: null, tool: undefined }
   const resetConfig = applyPatch(config, { cluster: clusterReset })

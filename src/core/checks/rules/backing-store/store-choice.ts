@@ -20,7 +20,7 @@ const schemePattern = /^(?<scheme>[a-z0-9+.-]+):\/\//i
 export const storeChoiceRules: readonly Rule[] = [
   {
     id: 'store-default-sqlite',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     skipIfAmbiguous: 'store',
@@ -39,7 +39,7 @@ export const storeChoiceRules: readonly Rule[] = [
   },
   {
     id: 'store-embedded-datasource-foreign',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'This database is treated as SQLite',
     why: 'The control plane passes the address to kine, so it may work. But vCluster treats it as SQLite, and rejects more than one replica.',
@@ -61,7 +61,7 @@ export const storeChoiceRules: readonly Rule[] = [
   {
     id: 'store-external-values-without-switch',
     hidesSameSettingFindingsOf: ['options-without-switch'],
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'warning',
     title: 'The external database is disabled',
     why: 'Unless it is enabled, the whole section is ignored, and the data is in SQLite in the pod.',
@@ -95,7 +95,7 @@ export const storeChoiceRules: readonly Rule[] = [
   },
   {
     id: 'store-multiple',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     hidesSameSettingFindingsOf: ['chart-refuses'],
@@ -120,7 +120,7 @@ export const storeChoiceRules: readonly Rule[] = [
   },
   {
     id: 'store-sqlite-production',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'warning',
     skipIfAmbiguous: 'store',
     hidesAllFindingsOf: ['store-default-sqlite'],

@@ -4,7 +4,7 @@ import {
   type ContainerWithResources,
   listContainersWithResources,
   readResourceAmount,
-  computeResourceNames,
+  containerResourceNames,
 } from '../../../cluster/topology/resources.ts'
 import { recommendedMemoryRequest } from '../../../chart/facts/control-plane-memory.ts'
 import type { Edit } from '../../../config.ts'
@@ -193,7 +193,7 @@ export function checkProductionLimits(context: RuleContext): readonly RawFinding
 
 export function checkRequestsAboveLimits(context: RuleContext): readonly RawFinding[] {
   return listContainersWithResources(context).flatMap((container) =>
-    computeResourceNames.flatMap((resource) => checkRequestAboveLimit(context, container, resource)),
+    containerResourceNames.flatMap((resource) => checkRequestAboveLimit(context, container, resource)),
   )
 }
 

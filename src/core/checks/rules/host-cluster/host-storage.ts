@@ -47,7 +47,7 @@ const n4HostFacts = {
 export const hostStorageRules: readonly Rule[] = [
   {
     id: 'storageclass-missing',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'error',
     requiredHostFacts: ['storageClasses'],
     skipsGuessingRules: [
@@ -75,7 +75,7 @@ export const hostStorageRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-driver-missing',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'error',
     requiredHostFacts: ['storageClasses', 'csiDrivers'],
     skipsGuessingRules: ['storageclass-eks-driver'],
@@ -92,7 +92,7 @@ export const hostStorageRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-disk-unsupported',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: (context) =>
       findIncompatibleClaims(context).some(({ affectsAllNodes }) => affectsAllNodes) ? 'error' : 'warning',
     requiredHostFacts: ['storageClasses', 'nodes'],

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import {
   isPolicyRendered,
   policyEnabledPaths,
-  computeResourceNames,
+  containerResourceNames,
 } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
@@ -146,7 +146,7 @@ function reportLowerEquivalentKey(context: RuleContext, { shortKey, longKey }: E
 export function checkRequestQuotasAboveLimits(context: RuleContext): readonly RawFinding[] {
   const quota = readEnabledQuota(context)
   const findings: RawFinding[] = []
-  for (const resource of computeResourceNames) {
+  for (const resource of containerResourceNames) {
     const limitKey = `limits.${resource}`
     // `cpu` means the same as `requests.cpu`. The lower of the two applies, so both must be too high.
     const requestKeys = [`requests.${resource}`, resource].filter(

@@ -4,7 +4,7 @@ import {
   type ContainerWithResources,
   readResourceAmount,
   listContainersWithResources,
-  computeResourceNames,
+  containerResourceNames,
 } from '../../../cluster/topology/resources.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json } from '../../../text/json.ts'
@@ -216,7 +216,7 @@ function checkLimitAgainstMax(
 /** Lists CPU, memory and ephemeral storage for each container of the virtual cluster itself. */
 function listEachResourceOfEachContainer(context: RuleContext): readonly ContainerResource[] {
   return listContainersWithResources(context).flatMap((container) =>
-    computeResourceNames.map((resource) => ({ container, resource })),
+    containerResourceNames.map((resource) => ({ container, resource })),
   )
 }
 

@@ -42,7 +42,7 @@ const gkeWithoutDynamicClass = { platform: 'gke', kubeVersion: '1.34' } as const
 export const cloudDiskRules: readonly Rule[] = [
   {
     id: 'storageclass-azure-small',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'Small Premium SSD volumes are slow',
     why: 'Their size sets their speed, and bursts last about 30 minutes. A busy backing store needs more.',
@@ -56,7 +56,7 @@ export const cloudDiskRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-disk-type',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'warning',
     hidesSameSettingFindingsOf: ['storageclass-not-builtin', 'storageclass-hdd'],
     title: 'A disk type instead of a storage class',
@@ -79,7 +79,7 @@ export const cloudDiskRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-eks-driver',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'EKS needs the right driver for these volumes',
     why: 'Otherwise they stay Pending. The add-on needs an IAM role, and its setting defaultStorageClass.enabled creates a default class. Fargate cannot mount EBS volumes.',
@@ -89,7 +89,7 @@ export const cloudDiskRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-machine-type',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'Newer machines cannot attach these disks',
     why: 'Their pods stay in ContainerCreating. Since 1.35.3, GKE includes dynamic-rwo, which chooses a disk type that fits the node.',
@@ -106,7 +106,7 @@ export const cloudDiskRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-newer-platform',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'warning',
     title: 'The host cluster is too old for this storage class',
     why: 'The volume stays Pending, unless you have created a class with this name.',

@@ -49,7 +49,7 @@ const customClassNames: ReadonlySet<string> = new Set([
 export const storageClassRules: readonly Rule[] = [
   {
     id: 'storageclass-gp2',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'Small gp2 volumes are slow',
     why: 'gp2 has 3 IOPS per GiB, at least 100, and its burst credits run out. gp3 has 3000 at any size, but you must create its storage class first.',
@@ -69,7 +69,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-hdd',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'warning',
     hidesSameSettingFindingsOf: ['storageclass-machine-type', 'storageclass-standard-ambiguous'],
     title: 'HDD storage for etcd',
@@ -96,7 +96,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-network-block',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'Each write is replicated over the network',
     why: 'On SSD pools, that is usually fast enough. etcd replicates its data itself, so a single copy in the storage layer is enough.',
@@ -110,7 +110,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-network-file',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'warning',
     title: 'File storage can corrupt the database',
     why: 'Network file systems write slowly, and their locks are a known cause of corrupt SQLite and etcd databases.',
@@ -130,7 +130,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-node-local',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'The volume ties its pod to one node',
     why: 'Local disks are fast, but if the node is lost, so is its data: SQLite loses everything, and an etcd member must be rebuilt.',
@@ -143,7 +143,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-not-builtin',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'The storage class may not exist',
     why: 'Names such as gp3 or pd-ssd are disk types, not storage classes. Without a class of that name, the volume stays Pending.',
@@ -162,7 +162,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-standard-ambiguous',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: 'info',
     title: 'This storage class differs by platform',
     why: '"standard" means hard disks on GKE, but a directory on the node in kind and minikube. "default" means Standard SSD on AKS.',
@@ -183,7 +183,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-unset',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     severity: ({ cluster }) => (cluster.platform === 'eks' ? 'warning' : 'info'),
     title: 'No storage class',
     why: 'The default class of the host cluster is used. New clusters of EKS, RKE2 and Talos have none.',

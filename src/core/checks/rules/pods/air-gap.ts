@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { privateImageRegistryPath, rewriteHostsPath } from '../../../cluster/topology/images.ts'
+import { defaultRegistrySettingPath, rewriteHostsPath } from '../../../cluster/topology/images.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read, isSameJson, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -64,7 +64,7 @@ function checkRewriteHostsImage({ values, catalog }: RuleContext): readonly RawF
 
 /** A common registry for all images is the only sign in the values that a cluster has no internet access. */
 function isAirGapped(values: JsonObject): boolean {
-  return read.string(values, privateImageRegistryPath) !== ''
+  return read.string(values, defaultRegistrySettingPath) !== ''
 }
 
 /** Returns the full name of an image whose setting is either that name, or a map of its parts. */

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { getLatestPatchVersion } from '../../../chart/catalog/later-patches.ts'
-import { imagePaths, privateImageRegistryPath } from '../../../cluster/topology/images.ts'
+import { imagePaths, defaultRegistrySettingPath } from '../../../cluster/topology/images.ts'
 import { valuePaths } from '../../../cluster/topology/paths.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
@@ -167,10 +167,10 @@ export const imageRules: readonly Rule[] = [
     why: 'Names that end in .example are reserved for documentation and never exist (RFC 2606).',
     docs: ['https://www.rfc-editor.org/rfc/rfc2606'],
     check({ values }) {
-      const registry = read.string(values, privateImageRegistryPath)
+      const registry = read.string(values, defaultRegistrySettingPath)
       if (!exampleRegistryPattern.test(registry)) return []
       const message = t`No image can be pulled from ${registry}: enter the address of your own registry.`
-      return [{ paths: [privateImageRegistryPath], message }]
+      return [{ paths: [defaultRegistrySettingPath], message }]
     },
     examples: {
       bad: [ruleExample.controlPlane({ advanced: { defaultImageRegistry: 'registry.internal.example' } })],
@@ -187,11 +187,11 @@ export const imageRules: readonly Rule[] = [
       'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/air-gapped.mdx',
     ],
     check({ values }) {
-      const registry = read.string(values, privateImageRegistryPath)
+      const registry = read.string(values, defaultRegistrySettingPath)
       if (registry === '') return []
       return [
         {
-          paths: [privateImageRegistryPath],
+          paths: [defaultRegistrySettingPath],
           message: t`etcd, for example, is pulled from ${registry}/etcd.`,
         },
       ]
@@ -210,7 +210,7 @@ export const imageRules: readonly Rule[] = [
     docs: [chartHelpersSource],
     check({ values }) {
       const allRegistryPaths = [
-        privateImageRegistryPath,
+        defaultRegistrySettingPath,
         ...imagePaths.map((imagePath) => [...imagePath, 'registry']),
       ]
       return allRegistryPaths.flatMap((path) => checkRegistryFormat(values, path))
@@ -248,8 +248,8 @@ function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonl
   const [firstPart = '', ...otherParts] = repository.split('/')
   const hasDotOrPort = /[.:]/.test(firstPart)
   const startsWithRegistry = otherParts.length > 0 && hasDotOrPort
-  const hasDefaultRegistry = read.string(values, privateImageRegistryPath) !== ''
-  const usedRegistryPath = hasDefaultRegistry ? privateImageRegistryPath : [...imagePath, 'registry']
+  const hasDefaultRegistry = read.string(values, defaultRegistrySettingPath) !== ''
+  const usedRegistryPath = hasDefaultRegistry ? defaultRegistrySettingPath : [...imagePath, 'registry']
   const usedRegistry = read.string(values, usedRegistryPath)
   if (!startsWithRegistry || usedRegistry === '') return []
 
@@ -308,7 +308,7 @@ function isPublishedPatchOfChart(version: string, catalog: RuleContext['catalog'
 }
 
 function checkPullSecrets({ values, release }: RuleContext): readonly RawFinding[] {
-  const defaultRegistry = read.string(values, privateImageRegistryPath)
+  const defaultRegistry = read.string(values, defaultRegistrySettingPath)
   const pullSecretPaths = ['serviceAccount', 'workloadServiceAccount'].map((accountKey) =>
     splitDottedPath(`controlPlane.advanced.${accountKey}.imagePullSecrets`),
   )
@@ -317,7 +317,7 @@ function checkPullSecrets({ values, release }: RuleContext): readonly RawFinding
   const edits = pullSecretPaths.map((path) => editValue.set(path, [{ name: `${release.name}-registry` }]))
   return [
     {
-      paths: [privateImageRegistryPath, ...pullSecretPaths],
+      paths: [defaultRegistrySettingPath, ...pullSecretPaths],
       message: t`No pull secret is set: if ${defaultRegistry} requires a login, no image can be pulled.`,
       fix: fix.toConfirm(t`Use the Secret ${release.name}-registry`, ...edits),
     },

@@ -10,7 +10,7 @@ import { fix, editValue } from '../../engine/fixes.ts'
 
 export const unusedMigrationFlagRule: Rule = {
   id: 'store-migrate-flag-alone',
-  isSkippedIfStoreUnknown: true,
+  isSkippedIfPlatformChoosesStore: true,
   // With SQLite, the user probably meant to move the data, and it does not move. With any other store, the
   // flag is only a leftover.
   severity: ({ topology }) => (topology.store === 'sqlite' ? 'warning' : 'info'),

@@ -38,7 +38,7 @@ const cliSource = `${vclusterRepository} pkg/cli/create_helm.go@v0.36.1`
 const effectRules: readonly EffectRule[] = [
   {
     id: 'store-change',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['store-refused', 'store-unchecked', 'store-perhaps-unchecked', 'store-copy-unsupported'],
     // The running store, and not the new one, decides whether the number of replicas is valid.
@@ -57,7 +57,7 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'store-change-empty',
-    isSkippedIfStoreUnknown: true,
+    isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['tenant-emptied', 'tenant-scrambled'],
     // As above, the running store decides about the replicas. `store-change` is hidden because this rule also

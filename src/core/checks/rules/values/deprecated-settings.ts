@@ -38,7 +38,7 @@ export const deprecatedSettingRule: Rule = {
 
 export const k3sDatastoreRule: Rule = {
   id: 'store-by-variable',
-  isSkippedIfStoreUnknown: true,
+  isSkippedIfPlatformChoosesStore: true,
   severity: 'info',
   versions: { to: '0.32' },
   title: 'The store is configured outside backingStore',

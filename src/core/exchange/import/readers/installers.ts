@@ -31,9 +31,9 @@ export const readInstallInstructions: ImportReader = (input) => {
 
   // 2. A command in the whole text. It comes before step 3, because a command may use files and variables
   //    from other code blocks.
-  const scriptResult = readPastedScriptOrGuide(text, input.settingLifetimes, looksLikeYaml(parsedDocuments))
+  const scriptResult = readPastedScriptOrGuide(text, input.knownSettings, looksLikeYaml(parsedDocuments))
   if (scriptResult.ok && scriptResult.releases.length > 0)
-    return chooseRelease(scriptResult.releases, input.settingLifetimes, input.options)
+    return chooseRelease(scriptResult.releases, input.knownSettings, input.options)
 
   // 3. A command within a here-document or code block.
   if (inlineResult) return inlineResult
@@ -47,10 +47,10 @@ export const readInstallInstructions: ImportReader = (input) => {
  * chart, such as `deploy` in GitLab.
  */
 export const readInstructionsResemblingValues: ImportReader = (input) => {
-  const { selectedPlainValues, firstFailure } = input.getParsedYaml()
-  if (!selectedPlainValues) return null
+  const { selectedPlainValuesRelease, firstFailure } = input.getParsedYaml()
+  if (!selectedPlainValuesRelease) return null
   const isRealValuesFile =
-    firstFailure === null && hasMostlyKnownKeys(selectedPlainValues.values, input.settingLifetimes)
+    firstFailure === null && hasMostlyKnownKeys(selectedPlainValuesRelease.values, input.knownSettings)
   if (isRealValuesFile) return null
   const result = readInstallInstructions(input)
   return result && hasFoundReleases(result) ? result : null
@@ -83,7 +83,7 @@ function readUnknownToolFile(documents: readonly ParsedDocument[], input: Reader
   )
   const releases = results.filter((result) => result.ok)
   if (releases.length > 0) {
-    const selection = chooseRelease(releases, input.settingLifetimes, input.options)
+    const selection = chooseRelease(releases, input.knownSettings, input.options)
     if (hasFoundReleases(selection)) return selection
   }
   return results.find((result) => !result.ok) ?? null

@@ -30,7 +30,7 @@ export interface ParsedYaml extends DocumentContents {
    */
   readonly selectedRelease: FoundRelease | ImportFailure | null
   /** The selected release if it consists of plain values without an object around them; otherwise null. */
-  readonly selectedPlainValues: FoundRelease | null
+  readonly selectedPlainValuesRelease: FoundRelease | null
 }
 
 const readDocumentsCached = memoizeRecent(
@@ -68,7 +68,7 @@ export function parseYamlReleases(
     releasesInObjects,
     canBeValuesFile,
     selectedRelease,
-    selectedPlainValues: arePlainValuesSelected ? plainValuesRelease : null,
+    selectedPlainValuesRelease: arePlainValuesSelected ? plainValuesRelease : null,
   }
 }
 

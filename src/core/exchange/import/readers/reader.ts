@@ -21,7 +21,7 @@ export interface ReaderInput {
   /** Usually the whole text. For the output of `helm install --dry-run`, it is only the manifests. */
   readonly text: string
   /** All settings of the chart, with the versions that have each. */
-  readonly settingLifetimes: KnownSettingsTree
+  readonly knownSettings: KnownSettingsTree
   readonly options: ImportOptions
   /** The YAML documents of `text`, not parsed. */
   readonly getDocuments: () => readonly SourceDocument[]

@@ -32,7 +32,7 @@ export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
 /** Reads a values file with settings of the chart. */
 export const readPlainValuesRelease: ImportReader = (input) => {
   const {
-    selectedPlainValues: release,
+    selectedPlainValuesRelease: release,
     firstFailure: syntaxFailure,
     plainMaps,
     parsedDocuments,

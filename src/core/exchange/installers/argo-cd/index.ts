@@ -16,7 +16,7 @@ import { buildArgoNamedFleet } from './named-fleet.ts'
 // or a fleet of several.
 
 export const argoCdInstaller: InstallerSupport = {
-  names: {
+  traits: {
     title: 'Argo CD',
     objectNamespace: 'argocd',
     // `NAME` stands for the name of the Application.
@@ -46,7 +46,7 @@ export const argoCdInstaller: InstallerSupport = {
   }),
   // The licence is not a Helm value: the control plane reads it from a Secret.
   licenceDelivery: 'secret',
-  writeWorkloadDeployment: (access) => ({
+  writeClusterRegistration: (access) => ({
     title: t`Let Argo CD deploy into the virtual cluster`,
     note: t`In an Application, set spec.destination.name to ${access.registeredName}.`,
     secret: formatClusterSecret(access),

@@ -32,7 +32,7 @@ export const argoOperations: InstallerOperations = {
   buildStatusCommand: (application) => buildArgoCommand(application, 'get'),
   describeRenaming: () =>
     t`Argo CD treats this as another installation. If it prunes or deletes the old one, all workloads are deleted.`,
-  upgradeTitle: () => t`Commit the new Application, then sync it`,
+  getUpgradeTitle: () => t`Commit the new Application, then sync it`,
   // These steps keep automatic syncs off while a plan commits and applies changed files.
   automaticRollbackOrSync: {
     setting: 'spec.syncPolicy.automated',

@@ -8,7 +8,7 @@ import { clusterApiOperations } from './operate.ts'
  * Describes Cluster API as an installer: the file that we write for it, and how the user installs that file.
  */
 export const clusterApiInstaller: InstallerSupport = {
-  names: { title: 'Cluster API' },
+  traits: { title: 'Cluster API' },
   description: () => t`A Cluster and a VCluster for the vCluster provider of Cluster API.`,
   buildFiles: buildClusterApiFiles,
   folderInZip: 'cluster-api/',

@@ -13,11 +13,11 @@ import {
 export const clusterApiOperations: InstallerOperations = {
   takesValuesFile: false,
   pauseAndResume: null,
-  upgradeTitle: () => t`Apply the new VCluster`,
-  upgradeNote: () => t`Do not use helm upgrade: the next change of the VCluster would undo it.`,
+  getUpgradeTitle: () => t`Apply the new VCluster`,
+  getUpgradeNote: () => t`Do not use helm upgrade: the next change of the VCluster would undo it.`,
   // The provider upgrades the release when the VCluster changes (loft-sh/cluster-api-provider-vcluster
   // controllers/vcluster_controller.go).
-  waitForUpgrade: ({ installer: vcluster, release }) =>
+  buildUpgradeWaitCommand: ({ installer: vcluster, release }) =>
     buildShellCommand(
       'kubectl wait',
       `vcluster.infrastructure.cluster.x-k8s.io/${vcluster.name}`,

@@ -20,7 +20,7 @@ const installCommands: HostlessInstaller = {
  * without a host cluster.
  */
 export const dockerDriverInstaller: InstallerSupport = {
-  names: { title: 'Docker' },
+  traits: { title: 'Docker' },
   description: () =>
     t`One command of the vCluster CLI, which runs the cluster in containers on your computer.`,
   buildFiles: (input) =>

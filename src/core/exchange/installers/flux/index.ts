@@ -11,8 +11,8 @@ import { writeFluxFleet } from './fleet.ts'
 // Describes Flux as an installer: the files that we write for it, and how it installs one virtual cluster or
 // a fleet of several.
 
-export const fluxTool: InstallerSupport = {
-  names: {
+export const fluxInstaller: InstallerSupport = {
+  traits: {
     title: 'Flux',
     defaultsToObjectNamespace: true,
     mainFile: 'NAME.yaml',
@@ -36,7 +36,7 @@ export const fluxTool: InstallerSupport = {
     commands: formatCommandText('kubectl apply', ['--filename', secretObjectsFile]),
   }),
   licenceDelivery: 'secret', // The user creates a Secret with the access key of vCluster Platform.
-  writeWorkloadDeployment: (access) => ({
+  writeClusterRegistration: (access) => ({
     title: t`Let Flux deploy into the virtual cluster`,
     note: describeKubeconfigUse(access),
     secret: formatKubeconfigSecret(access),

@@ -29,9 +29,9 @@ export const fluxOperations: InstallerOperations = {
   storesHelmRecordInObjectNamespace: true,
   describeRenaming: () =>
     t`Flux uninstalls the release, which deletes all workloads, and installs a new one.`,
-  upgradeTitle: (isPaused) =>
+  getUpgradeTitle: (isPaused) =>
     isPaused ? t`Commit the new HelmRelease, then resume Flux` : t`Commit the new HelmRelease`,
-  timeoutAdvice: () =>
+  getTimeoutAdvice: () =>
     t`By default, Flux gives up after 5 minutes. Set spec.timeout of the HelmRelease to 10m or more.`,
   // Source: fluxcd/helm-controller docs/spec/v2, "Upgrade remediation".
   automaticRollbackOrSync: {

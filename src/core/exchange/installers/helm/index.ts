@@ -60,8 +60,8 @@ const fleetScriptCommands: InstallerScriptCommands = {
   isPreinstalledOnGitHubRunners: true,
 }
 
-export const helmTool: InstallerSupport = {
-  names: { title: 'Helm', isCommand: true },
+export const helmInstaller: InstallerSupport = {
+  traits: { title: 'Helm', isCommand: true },
   description: () => t`One command that installs or upgrades the release, with the values file.`,
   buildFiles: (input) => ({
     ok: true,

@@ -24,7 +24,7 @@ export const helmOperations: InstallerOperations = {
   // Runbooks show this note with the upgrade command. The conflict arises because whatever scales a workload
   // becomes the field manager of `.spec.replicas`, and Helm 4 uses server-side apply (loft-sh/vcluster
   // pkg/lifecycle/lifecycle.go).
-  upgradeNote: () =>
+  getUpgradeNote: () =>
     t`If Helm 4 reports a conflict over .spec.replicas, the workload was scaled manually, paused or restored: add --force-conflicts.`,
   remove: ({ release: { name, namespace } }) => [
     {

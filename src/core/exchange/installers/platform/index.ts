@@ -24,7 +24,7 @@ import { listInstallWarnings } from '../shared/install-warnings.ts'
 const platformDriverOption: ShellOption = ['--driver', 'platform']
 
 const operations: InstallerOperations = {
-  upgradeNote: () => t`Do not use helm upgrade: the next change in vCluster Platform would undo it.`,
+  getUpgradeNote: () => t`Do not use helm upgrade: the next change in vCluster Platform would undo it.`,
   ...createValuesFileOperations(buildUpgradeCommand),
   // The CLI finds the virtual cluster in the projects of the platform, not in a namespace (loft-sh/vcluster
   // pkg/cli/delete_platform.go).
@@ -49,8 +49,8 @@ const installCommands: InstallCommands = {
   connectsAfterInstall: true,
 }
 
-export const platformTool: InstallerSupport = {
-  names: { title: 'vCluster Platform', cliDriver: 'platform', managesMachines: true },
+export const platformInstaller: InstallerSupport = {
+  traits: { title: 'vCluster Platform', cliDriver: 'platform', managesMachines: true },
   description: () => t`One command of the vCluster CLI, which lets the platform install the release.`,
   folderInZip: null, // The zip with the files of all installers leaves this one out.
   install: installCommands,

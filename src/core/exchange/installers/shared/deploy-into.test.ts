@@ -11,7 +11,7 @@ const { config } = await targetInput({ release: { name: 'dev', namespace: 'team'
 /** The data of the Secret, with the name of each exported key in place of its value. */
 function secretData(target: DownloadFormatId, effective: JsonObject): Record<string, string> {
   const [step] = buildGitOpsRegistrationSteps(
-    getDownloadFormat(target).writeWorkloadDeployment,
+    getDownloadFormat(target).writeClusterRegistration,
     { config, effectiveValues: effective },
     'posix',
   )
@@ -58,7 +58,7 @@ test.each([
 test('Flux is said to need a CA only if the exported kubeconfig has none', () => {
   const noteFor = (effective: JsonObject) =>
     buildGitOpsRegistrationSteps(
-      getDownloadFormat('flux').writeWorkloadDeployment,
+      getDownloadFormat('flux').writeClusterRegistration,
       { config, effectiveValues: effective },
       'posix',
     )[0]?.note
@@ -69,7 +69,7 @@ test('Flux is said to need a CA only if the exported kubeconfig has none', () =>
 test('several virtual clusters each get a whole command', () => {
   const probed = { ...config, release: { ...config.release, ...placeholderRelease } }
   const single = buildGitOpsRegistrationSteps(
-    getDownloadFormat('argo-cd').writeWorkloadDeployment,
+    getDownloadFormat('argo-cd').writeClusterRegistration,
     { config: probed, effectiveValues: {} },
     'posix',
   )

@@ -37,7 +37,7 @@ export function buildHostlessInstallSteps(
     name: config.release.name,
     chart,
     machines,
-    isLicensed: needsLicence,
+    needsLicence,
     isFips,
     valuesFileName,
   })

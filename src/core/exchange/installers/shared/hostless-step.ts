@@ -14,7 +14,7 @@ export interface HostlessInstallInput {
   readonly chart: ChartVersionOrDetails
   readonly machines: MachinePlan
   /** Whether any setting needs a licence. */
-  readonly isLicensed: boolean
+  readonly needsLicence: boolean
   readonly isFips: boolean
   /** The values file; null if an earlier command has saved the pasted values on the server. */
   readonly valuesFileName: string | null

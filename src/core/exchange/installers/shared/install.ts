@@ -85,7 +85,7 @@ export function buildInstallSteps(
     buildConnectStep(request, shell),
     ...buildJoinNodesSteps(request, shell),
     ...buildSetUpSteps(request, shell, { isInVirtualCluster: true }),
-    ...buildGitOpsRegistrationSteps(format.writeWorkloadDeployment, request, shell),
+    ...buildGitOpsRegistrationSteps(format.writeClusterRegistration, request, shell),
   ]
 }
 

@@ -97,19 +97,19 @@ export interface InstallerOperations {
   /** Prints the version and state of a release that Helm has no record of. */
   readonly buildStatusCommand?: (installer: InstallerDetails) => PrintedCommand
   /** Returns the title of an upgrade in a plan. */
-  readonly upgradeTitle?: (isPaused: boolean) => string
+  readonly getUpgradeTitle?: (isPaused: boolean) => string
   /** Returns a note on an upgrade in a plan. */
-  readonly upgradeNote?: () => string
+  readonly getUpgradeNote?: () => string
   /**
    * A command that waits after `apply` until the tool has upgraded the release. It runs before the wait for
    * the new pods.
    */
-  readonly waitForUpgrade?: (installed: InstalledRelease) => PrintedCommand
+  readonly buildUpgradeWaitCommand?: (installed: InstalledRelease) => PrintedCommand
   readonly apply: (changed: ChangedRelease) => readonly InstallerStep[]
   /** Deletes the objects that are no longer rendered, if `apply` leaves them. */
   readonly prune?: (installer: InstallerDetails, obsolete: readonly JsonObject[]) => readonly InstallerStep[]
   /** Tells the user how to make the tool wait for the pods as long as our own commands do. */
-  readonly timeoutAdvice?: () => string
+  readonly getTimeoutAdvice?: () => string
   /**
    * Removes the release so that the tool does not install it again. Its pods are still terminating
    * afterwards.

@@ -8,7 +8,7 @@ import { helmYamlOptions } from '../../../text/go/yaml-schema.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { argoCdInstaller } from '../argo-cd/index.ts'
 import { clusterApiInstaller } from '../cluster-api/index.ts'
-import { fluxTool } from '../flux/index.ts'
+import { fluxInstaller } from '../flux/index.ts'
 import { terraformInstaller } from '../terraform/index.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { kustomizeFormat } from './manifests.ts'
@@ -77,13 +77,13 @@ describe('Flux', () => {
     [overrides, true, ['Namespace', 'HelmRepository', 'HelmRelease']],
     [withNull, true, ['Namespace', 'HelmRepository', 'ConfigMap', 'HelmRelease']],
   ])('%j, upgrade %s', async (values, isUpgrade, kinds) => {
-    const files = madeFiles(fluxTool, await targetInput({ overrides: values, release: { isUpgrade } }))
+    const files = madeFiles(fluxInstaller, await targetInput({ overrides: values, release: { isUpgrade } }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual(kinds.map((kind) => [kind, []]))
   })
 
   test('a chart in an OCI registry', async () => {
     const input = await targetInput({ overrides, ociChart: 'oci://registry.example/charts/vcluster' })
-    const text = madeFiles(fluxTool, input)['my-vcluster.yaml'] ?? ''
+    const text = madeFiles(fluxInstaller, input)['my-vcluster.yaml'] ?? ''
     expect(judge(text)).toEqual([
       ['Namespace', []],
       ['HelmRepository', []],
@@ -94,12 +94,12 @@ describe('Flux', () => {
 
   test('variables of a Kustomization do not replace parts of a value', async () => {
     const values = { controlPlane: { statefulSet: { env: [{ name: 'A', value: 'a${b}$$c' }] } } }
-    const text = madeFiles(fluxTool, await targetInput({ overrides: values }))['my-vcluster.yaml'] ?? ''
+    const text = madeFiles(fluxInstaller, await targetInput({ overrides: values }))['my-vcluster.yaml'] ?? ''
     expect(text.match(/kustomize\.toolkit\.fluxcd\.io\/substitute: disabled/g)).toHaveLength(1)
   })
 
   test('separate secrets', async () => {
-    const files = madeFiles(fluxTool, await targetInput({ overrides: withSecret, split: true }))
+    const files = madeFiles(fluxInstaller, await targetInput({ overrides: withSecret, split: true }))
     expect(judge(files['my-vcluster.yaml'] ?? '').flatMap(([, errors]) => errors)).toEqual([])
     expect(files['my-vcluster.yaml']).not.toContain('s3cret')
     expect(judge(files['do-not-commit/secrets.yaml'] ?? '')).toEqual([

@@ -15,7 +15,7 @@ import { dumpValuesYaml } from '../../../text/values/write-yaml.ts'
 import { readValues } from '../../../text/values/yaml.ts'
 import { argoCdInstaller } from '../argo-cd/index.ts'
 import { clusterApiInstaller } from '../cluster-api/index.ts'
-import { fluxTool } from '../flux/index.ts'
+import { fluxInstaller } from '../flux/index.ts'
 import { getDownloadFormat } from '../targets.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { targetInput } from './target-input.fixture.ts'
@@ -44,7 +44,7 @@ function delivered(input: DownloadInput): Record<string, Json> {
   const source = getAtPath(application, ['spec', 'source', 'helm'])
   const text = (value: Json | undefined): JsonObject | null =>
     typeof value === 'string' ? asHelm(value) : null
-  const release = madeFiles(fluxTool, input)['my-vcluster.yaml']
+  const release = madeFiles(fluxInstaller, input)['my-vcluster.yaml']
   const configMap = ofKind(release, 'ConfigMap')
   const vcluster = ofKind(madeFiles(clusterApiInstaller, input)['my-vcluster.yaml'], 'VCluster')
   return {
@@ -105,7 +105,7 @@ test('a null is never where Argo CD or Flux would drop it', async () => {
     overrides: { logging: null, sync: { toHost: { pods: { enabled: null } } } },
   })
   expect(madeFiles(argoCdInstaller, input)['my-vcluster.yaml']).not.toContain('valuesObject')
-  const release = ofKind(madeFiles(fluxTool, input)['my-vcluster.yaml'], 'HelmRelease')
+  const release = ofKind(madeFiles(fluxInstaller, input)['my-vcluster.yaml'], 'HelmRelease')
   expect(getAtPath(release ?? {}, ['spec', 'values'])).toBeUndefined()
   const plain = await targetInput({ overrides: { logging: { encoding: 'json' } } })
   expect(madeFiles(argoCdInstaller, plain)['my-vcluster.yaml']).toContain('valuesObject')

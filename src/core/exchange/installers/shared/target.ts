@@ -80,7 +80,7 @@ export interface DownloadFormat {
    * Writes the step that registers the virtual cluster with the installer, which can then deploy workloads
    * into it. Only some installers can do that.
    */
-  readonly writeWorkloadDeployment?: ClusterRegistrationWriter
+  readonly writeClusterRegistration?: ClusterRegistrationWriter
   /** Its commands run the Helm CLI. */
   readonly runsHelm?: true
   /** Its files can name a chart in an OCI registry of the user's choice. */

@@ -83,16 +83,16 @@ const licenceOptions = ['--platform-host', 'PLATFORM_URL', '--platform-access-ke
 const nothingToSee = ''
 
 function buildInstallStep(input: HostlessInstallInput): HostlessStep {
-  const { name, chart, machines: machinePlan, isLicensed, isFips, valuesFileName } = input
+  const { name, chart, machines: machinePlan, needsLicence, isFips, valuesFileName } = input
   const scriptArguments = ['--vcluster-name', name]
   if (isFips) scriptArguments.push('--fips')
-  if (isLicensed) scriptArguments.push(...licenceOptions)
+  if (needsLicence) scriptArguments.push(...licenceOptions)
 
   // Without a file, an earlier command has already saved the values on the machine.
   const copyCommands =
     valuesFileName === null ? [] : [createValuesFolderCommand, buildCopyValuesCommand(valuesFileName)]
   const notes = [t`The cluster has no load balancer, Ingress controller or metrics until you add them.`]
-  if (isLicensed) {
+  if (needsLicence) {
     notes.unshift(
       t`Replace PLATFORM_URL and ACCESS_KEY: these settings need a licence from vCluster Platform.`,
     )
@@ -213,7 +213,7 @@ export const buildStandaloneUpgradeCommand = (
  * Standalone reads only one values file. Returns the name of that file and, if the values are in several
  * files, a step that asks the user to merge them.
  */
-export function mergeStandaloneValuesFiles(
+export function planStandaloneValuesFile(
   file: ShellWord,
   overridingFiles: readonly string[],
 ): { readonly file: ShellWord; readonly steps: ReturnType<InstallerOperations['apply']> } {
@@ -226,7 +226,7 @@ export const standaloneOperations: InstallerOperations = {
   pauseAndResume: null,
   takesValuesFile: true,
   apply({ file, overridingValuesFiles = [] }) {
-    const valuesFilePlan = mergeStandaloneValuesFiles(file, overridingValuesFiles)
+    const valuesFilePlan = planStandaloneValuesFile(file, overridingValuesFiles)
     return [
       ...valuesFilePlan.steps,
       {

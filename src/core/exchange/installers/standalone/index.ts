@@ -26,7 +26,7 @@ const installCommands: HostlessInstaller = {
  * machine, without a host cluster.
  */
 export const standaloneInstaller: InstallerSupport = {
-  names: { title: 'Standalone' },
+  traits: { title: 'Standalone' },
   description: () => t`A script that runs vCluster directly on Linux machines, without a host cluster.`,
   buildFiles(input) {
     const usageNote = t`Run it as root on the machine, which keeps the values in ${standaloneValuesFilePath}.`

@@ -11,7 +11,7 @@ import { writeTerraformFleet } from './fleet.ts'
  * cluster or a fleet of several.
  */
 export const terraformInstaller: InstallerSupport = {
-  names: { title: 'Terraform', mainFile: terraformFileName },
+  traits: { title: 'Terraform', mainFile: terraformFileName },
   description: () => t`A helm_release resource that reads the values file.`,
   buildFiles: buildTerraformFiles,
   folderInZip: 'terraform/',

@@ -47,8 +47,8 @@ export const terraformOperations: InstallerOperations = {
   pauseAndResume: null,
   describeRenaming: () =>
     t`Terraform uninstalls the release, which deletes all workloads, and installs a new one.`,
-  upgradeTitle: () => t`Apply the new configuration`,
-  timeoutAdvice: () =>
+  getUpgradeTitle: () => t`Apply the new configuration`,
+  getTimeoutAdvice: () =>
     t`By default, Terraform gives up after 5 minutes. Set timeout of the helm_release to 600 or more.`,
   // Source: hashicorp/terraform-provider-helm docs/resources/release.md.
   automaticRollbackOrSync: {

@@ -68,7 +68,7 @@ const formatVersionNote = (chartMinor: string): string =>
 
 /** `vcluster create` with a values file. Source of the notes: loft-sh/vcluster pkg/cli/create_helm.go. */
 export const vclusterCliInstaller: InstallerSupport = {
-  names: { title: 'vCluster CLI', isCommand: true, validatesValues: true },
+  traits: { title: 'vCluster CLI', isCommand: true, validatesValues: true },
   description: () => t`One command of the vCluster CLI, with the values file.`,
   folderInZip: '', // The files are at the top level of the zip with all download formats.
   install: installCommands,
