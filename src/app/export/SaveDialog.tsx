@@ -94,6 +94,7 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
 
 /** Says what the errors in the values mean for the user. Returns null if there are none. */
 function describeErrorConsequence(readiness: Readiness, config: Config): string | null {
+  if (readiness.state === 'refused') return messages.helmWillReject()
   const hasRuleError = readiness.state === 'broken'
   if (!hasRuleError) return null
   const runningRelease = config.cluster.previous
