@@ -60,7 +60,9 @@ export function formatLintTextReport(
   const uncheckedPartsText = formatUncheckedPartCount(allFindings)
   if (uncheckedPartsText !== null) summaryParts.push(uncheckedPartsText)
 
-  // The hint may be about findings that are hidden. So if any are, it joins the summary, which counts them.
+  // The hint names options, such as `--nodes`, that would make findings more precise. If all findings are
+  // printed, it gets its own section below them. Otherwise it may concern hidden findings, so it goes into
+  // the summary line, which counts them.
   const missingFlagsHint = formatMissingFlagsHint(configurations)
   if (missingFlagsHint !== null) {
     if (hiddenCount === 0) sections.push(`${missingFlagsHint}\n`)
@@ -145,6 +147,7 @@ function formatMissingFlagsHint(configurations: readonly LocatedConfiguration[])
     for (const { finding } of locatedFindings) {
       const { missingFact } = finding
       if (!missingFact) continue
+      // In a config, `cluster` holds the facts that the user has stated about the host cluster.
       const isFactUnstated = verdict.config?.cluster[missingFact] === null
       if (isFactUnstated) missingFlags.add(flagsByHostFact[missingFact])
     }
@@ -155,10 +158,10 @@ function formatMissingFlagsHint(configurations: readonly LocatedConfiguration[])
 
 function describeMissingInstallers(configurations: readonly LocatedConfiguration[]): string {
   let text = ''
-  for (const { mainFileName, cluster } of configurations) {
-    const isInstallerMissing = cluster?.isInstallerFound === false
+  for (const { mainFileName, cluster: virtualCluster } of configurations) {
+    const isInstallerMissing = virtualCluster?.isInstallerFound === false
     if (!isInstallerMissing) continue
-    text += `${toPrintableLine(mainFileName)}: ${toPrintableLine(cluster.uniqueLabel)} is checked, but we did not find what installs it\n`
+    text += `${toPrintableLine(mainFileName)}: ${toPrintableLine(virtualCluster.uniqueLabel)} is checked, but we did not find what installs it\n`
   }
   return text
 }

@@ -20,7 +20,8 @@ interface ResolvedSides {
 }
 
 /**
- * Removes from both sides what their header comments say, wherever better information exists.
+ * Drops the chart version in the header comment of each side if better information exists. If the running
+ * side is a plain values file, `--name` and `--namespace` also replace the names from its header comment.
  * @param options the options of the command, including the defaults of the team
  */
 export function dropOverruledHeaderComments(
@@ -28,7 +29,7 @@ export function dropOverruledHeaderComments(
   runningSideAsRead: PlanSide,
   newSideAsRead: PlanSide,
 ): ResolvedSides {
-  const runningSide = dropOverruledRunningHeader(runningSideAsRead, options)
+  const runningSide = applyOptionsToRunningSide(runningSideAsRead, options)
   const runningVersion =
     options.fromChart ?? runningSide.exactChartVersion ?? runningSide.declaredChart?.minor
 
@@ -46,7 +47,7 @@ export function dropOverruledHeaderComments(
 }
 
 /** Lets `--name`, `--namespace` and `--from-chart` win over the header comment of the running side. */
-function dropOverruledRunningHeader(runningSide: PlanSide, options: PlanChangeOptions): PlanSide {
+function applyOptionsToRunningSide(runningSide: PlanSide, options: PlanChangeOptions): PlanSide {
   // A plain values file without an installer can have its names only from the header comment.
   const isPlainValuesFile = runningSide.kind === 'values' && runningSide.installer === null
   const namedSide = isPlainValuesFile ? applyNameOptions(runningSide, options) : runningSide

@@ -36,6 +36,8 @@ export function findSymptomMatches(
   const matches = collector.matches.filter(
     ({ symptom }) => fitsDeploymentMode(symptom, deploymentMode) && hasRequiredContext(symptom, lines),
   )
+  // A message that repeats for long enough escalates, which adds the fault that it then shows. After that,
+  // matches are dropped as irrelevant if they are resolved, too rare, or explained by other symptoms.
   return keepRelevantMatches(addEscalatedSymptoms(matches, lines), output)
 }
 
@@ -62,7 +64,10 @@ function searchSingleLines(
 function searchWrappedLines(lines: readonly string[], collector: MatchCollector): void {
   const hasSpecificFault = collector.matches.some(({ symptom }) => isSpecificFault(symptom))
   const shouldTry = ({ symptom, pattern, isPlainText }: PatternAlternative): boolean => {
+    // A symptom that is already found needs no second search. One that depends on the values is skipped,
+    // because only the search of single lines checks them.
     if (collector.hasSymptom(symptom) || symptom.countsOnlyIfValuesFit) return false
+    // In the joined text, `^` no longer matches the start of each line.
     const needsStartOfLine = pattern.source.startsWith('^')
     return !needsStartOfLine && (isPlainText || !hasSpecificFault)
   }
@@ -108,8 +113,8 @@ function searchJoinedText(
 }
 
 /**
- * The group `consequence` and all groups after it name no fault of their own: they say, for example, that
- * something waits.
+ * The group 'effect-of-another-fault' and all groups after it name no fault of their own: they say, for
+ * example, that something waits.
  */
 function isSpecificFault({ rankedAs }: Symptom): boolean {
   return isRankedBefore(rankedAs, 'effect-of-another-fault')
@@ -124,6 +129,10 @@ function fitsValues({ countsOnlyIfValuesFit, causes = [] }: Symptom, values: Jso
   )
 }
 
+/**
+ * A symptom with `needsEvidenceOfMode` has a message that other programs also write, so it counts only if the
+ * cluster is known to be in its deployment mode. All other symptoms pass this check.
+ */
 function fitsDeploymentMode(symptom: Symptom, deploymentMode: DeploymentMode | null): boolean {
   return !symptom.needsEvidenceOfMode || symptom.onlyInDeploymentMode === deploymentMode
 }

@@ -42,7 +42,7 @@ export function parseEventLine(line: string): EventDetails | null {
   return {
     isWarning: type === 'Warning',
     reason,
-    ageSeconds: parseRelativeAgeSeconds(textFromAgeColumn),
+    ageSeconds: parseAgeSeconds(textFromAgeColumn),
     message: textFromAgeColumn,
   }
 }
@@ -55,13 +55,13 @@ export function convertRowToEvent(row: PastedObject): PastedEvent {
     object: { kind: involvedKind, name, namespace, kubeContext },
     isWarning: cellsByColumn['TYPE'] === 'Warning',
     reason: cellsByColumn['REASON'] ?? '',
-    ageSeconds: parseRelativeAgeSeconds(cellsByColumn['LAST SEEN'] ?? ''),
+    ageSeconds: parseAgeSeconds(cellsByColumn['LAST SEEN'] ?? ''),
     message: cellsByColumn['MESSAGE'] ?? '',
   }
 }
 
-/** Reads the age or date at the start of a text, for `relativeAgeSeconds`. `3m20s (x4 over 9m)` gives 200. */
-function parseRelativeAgeSeconds(text: string): number {
+/** Reads the age or date at the start of a text, for `ageSeconds`. `3m20s (x4 over 9m)` gives 200. */
+function parseAgeSeconds(text: string): number {
   if (datePattern.test(text)) return -Date.parse(text) / millisecondsPerSecond
   const { amount, unit = '', extraAmount, extraUnit = '' } = agePattern.exec(text)?.groups ?? {}
   if (amount === undefined) return Number.NaN

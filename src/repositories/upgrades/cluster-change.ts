@@ -113,15 +113,16 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
     unreadableValuesNotes: blockersWithUnreadableValues.map(({ text }) => text),
     installerReport: cluster.installerReport,
   }
-  // The pull request must not show values from a Secret, so the files of such a release are marked.
+  // The pull request must not show values from a Secret. If the release has any, its changed files are marked
+  // so that their lines are left out. The mark is either true or undefined, so false becomes undefined.
   const hasValuesFromSecret = cluster.importedRelease.hasValuesFromSecret || undefined
   const changedFiles = editResult.changedFiles.map((file) => ({ ...file, hasValuesFromSecret }))
   return formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
 }
 
 /**
- * Lists the notes on a doubtful chart version, on edits that the user has to make, and on other releases that
- * the edits change.
+ * Lists the notes for the pull request. They say that the chart version comes only from a header comment,
+ * which edits the user must make by hand, and which other releases the edits also change.
  */
 function listMarkdownNotes(
   { importedRelease, versionFromComment }: UpgradableCluster,
@@ -129,8 +130,9 @@ function listMarkdownNotes(
 ): readonly string[] {
   const notes: string[] = []
   if (versionFromComment) notes.push(describeHeaderVersion(versionFromComment))
-  // `formatPullRequestComment` adds the note about a Secret only if it gets a changed file. Without one, the
-  // note is added here, in place of the instructions, which could show values from the Secret.
+  // If values come from a Secret and no file changes, the instructions for manual edits are left out, because
+  // they could show those values. A note says so instead. If a file does change, the instructions stay, and
+  // `formatPullRequestComment` adds that note itself.
   if (importedRelease.hasValuesFromSecret && changedFiles.length === 0) {
     notes.push(t`The changed lines are left out, because some values come from a Secret.`)
   } else {

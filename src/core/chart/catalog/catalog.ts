@@ -109,8 +109,9 @@ export function getLatestPatchCatalog(catalog: Catalog): Catalog {
 }
 
 /**
- * Returns the catalog of a patch release of the same minor version, such as `0.36.0`. If the version is not
- * known, it returns that of the latest patch release.
+ * Returns the catalog of a patch release of the same minor version, such as `0.36.0`. If `chartVersion` is
+ * undefined, it returns that of the latest patch release. The version is not validated: any other string
+ * gives a catalog with that string as its `chartVersion`.
  */
 export function getCatalogOfExactVersion(catalog: Catalog, chartVersion: string | undefined): Catalog {
   const latestCatalog = getLatestPatchCatalog(catalog)
@@ -135,6 +136,7 @@ export function getCatalogToInstall({ cluster }: Pick<Config, 'cluster'>, catalo
   const runningRelease = cluster.previous
   const keepsMinor = runningRelease?.chart === catalog.minor
   if (!keepsMinor) return catalog
-  const hasChosenLatestPatch = runningRelease.isPatched === true
-  return hasChosenLatestPatch ? catalog : getCatalogOfExactVersion(catalog, runningRelease.version)
+  // `isPatched` is the user's wish to install the latest patch release. It does not describe what runs now.
+  const wantsLatestPatch = runningRelease.isPatched === true
+  return wantsLatestPatch ? catalog : getCatalogOfExactVersion(catalog, runningRelease.version)
 }

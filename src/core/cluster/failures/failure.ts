@@ -29,9 +29,10 @@ import { countPodsNeededToServe } from '../topology/availability.ts'
 // Predicts what a failure in the host cluster does to a virtual cluster: to its API, syncing, DNS and tenant
 // pods, and when each recovers. Tenant pods are those that users run in the virtual cluster.
 
-// A `Failure` has one field, which names its kind. For example, `nodes` means that nodes stop responding,
-// `removed` that nodes are deleted, `store` that the backing store is unavailable, and `host` that the API
-// server of the host cluster is unavailable.
+// A `Failure` has one field, which names its kind. `restart` means that pods restart, `disks` that pods lose
+// their volumes, `nodes` that nodes stop responding, and `removed` that nodes are deleted. `store` means that
+// the backing store is unavailable, and `host` that the API server of the host cluster is. Planned
+// maintenance also counts: `drain` drains one node, and `upgrade` drains all nodes, one after the other.
 
 /**
  * The state of one function of the virtual cluster. Unless it works, `until` says what ends the outage
@@ -202,7 +203,8 @@ function predictApiWithUnreachableNodes(
 }
 
 /**
- * Syncing needs the API and a leader. The failed pod may not have been the leader, so there may be no outage.
+ * Syncing needs the API and a leader among the control-plane pods. If one of these pods fails while the API
+ * stays up, the outage can be as short as 0 seconds, because that pod may not have been the leader.
  */
 function predictSync(
   { installation, failure }: FailureContext,
@@ -212,12 +214,14 @@ function predictSync(
   if (api.state === 'down') return api
   if ('host' in failure) return toFailureEffect('down', { until: 'host' })
   if (controlPlane.failedCount === 0) return api
-  const isStateful = installation.workloads.some(
+  const isControlPlaneStatefulSet = installation.workloads.some(
     (workload) => workload.component === 'controlPlane' && workload.isStateful,
   )
-  // A StatefulSet pod comes back with the same name and can reclaim its Lease at once.
+  // A StatefulSet pod comes back with the same name and can reclaim its Lease without waiting for it to
+  // expire. The outage ends then, or when another pod takes over, whichever is sooner. `recoveries` is sorted
+  // from the easiest and soonest recovery to the hardest.
   const [earliestRecovery] = controlPlane.recoveries
-  const reclaimSeconds = isStateful ? getMaxRecoverySeconds(earliestRecovery) : undefined
+  const reclaimSeconds = isControlPlaneStatefulSet ? getMaxRecoverySeconds(earliestRecovery) : undefined
   const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
   const maxOutageSeconds = Math.min(maxFailoverSeconds, reclaimSeconds ?? Infinity)
   return toFailureEffect('down', buildRecoveryAfterDelays([0, maxOutageSeconds]))
@@ -252,7 +256,7 @@ function predictDns(
 
 /**
  * The virtual cluster replaces tenant pods on failed nodes once the host has evicted them, and needs its API
- * for that.
+ * for that. Here, `isStateful` selects the tenant pods that belong to a StatefulSet or have a volume.
  */
 function predictTenantPods(
   context: FailureContext,
@@ -273,13 +277,13 @@ function predictTenantPods(
  */
 function predictTenantPodEviction(
   { installation, failure, failedNodeNames, evictions }: FailureContext,
-  isStateful: boolean,
+  areTenantPodsStateful: boolean,
 ): Recovery {
   const noDelaySeconds = 0
   if ('drain' in failure) return buildRecoveryAfterDelays([noDelaySeconds, noDelaySeconds])
   if ('removed' in failure) {
     const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
-    const volumeDelays = isStateful ? [forcedDetachSecondsRange, recoverySecondsRanges.attach] : []
+    const volumeDelays = areTenantPodsStateful ? [forcedDetachSecondsRange, recoverySecondsRanges.attach] : []
     return buildRecoveryAfterDelays(detectionSeconds, podCleanupSecondsRange, ...volumeDelays)
   }
   // Kubernetes evicts nothing in a zone in which most nodes are unreachable, because it suspects the network.
@@ -289,7 +293,7 @@ function predictTenantPodEviction(
   if (areEvictionsSuspended) return { until: 'node' }
   // The old pod stays on the host cluster until someone acts, so the syncer does not delete it in the virtual
   // cluster either (vcluster pkg/controllers/resources/pods).
-  if (isStateful) return { until: 'hand' }
+  if (areTenantPodsStateful) return { until: 'hand' }
   return buildRecoveryAfterDelays(evictions.detectionSeconds, [
     defaultTolerationSeconds,
     defaultTolerationSeconds,

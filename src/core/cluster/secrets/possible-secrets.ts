@@ -12,8 +12,8 @@ import { isSafeName, isValueSafeInPlace } from './safe-values.ts'
 /** Text in a setting or field that could hold a secret. */
 export interface PossibleSecret {
   /**
-   * A path in the values. Other text has a path that begins with `comments`, `mutes`, `unread`, `release` or
-   * `cluster`.
+   * A path in the values. Other text has a path that begins with `comments`, `mutes` (the user's reasons for
+   * accepting findings), `unread` (YAML that could not be parsed), `release` or `cluster`.
    */
   readonly path: Path
   readonly text: string
@@ -47,15 +47,19 @@ interface FilterState {
 interface ValueContext {
   /** For example, `controlPlane.statefulSet.env.0.name`. */
   readonly path: Path
-  /** For example, `controlPlane.statefulSet.env.name`. */
+  /**
+   * The path within the values without the positions in lists, such as `controlPlane.statefulSet.env.name`.
+   * It lets a value that the wizard wrote be recognised at any position of its list.
+   */
   readonly pathWithoutIndices: Path
   /** What the chart's schema or Kubernetes says about this path. It is null if neither knows the path. */
   readonly place: KnownPlace | null
   /** The setting to report if the value is omitted, such as `controlPlane.statefulSet.env`. */
   readonly settingName: string
   /**
-   * Whether the path has entered a list or a key that the schema does not name. `settingName` then stays as
-   * it is.
+   * Whether the value is part of the content of a setting, and not a setting itself. That is so once the path
+   * has entered a list or a key that the schema does not name. Deeper keys are then not added to
+   * `settingName`.
    */
   readonly isInsideSetting: boolean
 }
@@ -107,8 +111,8 @@ function filterConfig(config: Config, state: FilterState): Config {
       previous: cluster.previous && filterRunningRelease(cluster.previous, state),
     },
     // The remaining fields may hold any text, so they are emptied. This includes `aside`, the answers that
-    // the user has switched away from. Of an accepted finding, only the ID is kept, without the user's
-    // reason.
+    // the user has switched away from. `mutes` maps the rule ID of each accepted finding to the user's
+    // reason, and only the IDs are kept.
     host: null,
     text: '',
     invalidText: null,
@@ -129,7 +133,8 @@ function listTextsOutsideValues(config: Config, wizardText: string): readonly Po
     path: ['mutes', ruleId],
     text,
   }))
-  // URLs store the name `unread` in their list of missing parts, so it must not change.
+  // `unread` stands for the YAML that could not be parsed. URLs store this name in their list of missing
+  // parts, so it must not change.
   const invalidYaml = { path: ['unread'], text: config.invalidText ?? '' }
   return [...comments, ...acceptanceReasons, invalidYaml].filter(({ text }) => text !== '')
 }

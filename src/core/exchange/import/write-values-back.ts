@@ -42,13 +42,14 @@ export async function writeValuesBackOrExtract(
     const patchedFileText = await patchAndVerifyEmbeddedValues(fileText, newValues, options)
     if (patchedFileText !== null) return { text: patchedFileText, isWholeFile: true }
   }
-  // Values that were converted from the format before 0.20 have no `valuesFileText`, so the original file is
-  // patched.
+  // The new values are patched into an existing text, to keep its comments and order. That text is normally
+  // `valuesFileText`, or empty if there is none. Values that were converted from the format before 0.20 have
+  // no such text, so the imported file is used for them.
   const isConverted = convertedFromDistro !== null
-  const oldValuesText = isConverted ? fileText : (valuesFileText ?? '')
-  const newValuesText = patchValuesText(oldValuesText, newValues)
+  const textToPatch = isConverted ? fileText : (valuesFileText ?? '')
+  const patchedText = patchValuesText(textToPatch, newValues)
   // A values file has nothing around its values, so its new text is the whole file.
-  return { text: newValuesText, isWholeFile: isValuesFile }
+  return { text: patchedText, isWholeFile: isValuesFile }
 }
 
 /**
@@ -84,20 +85,20 @@ export function patchChangedValues(
   const { text: yamlText, valuesPath } = valuesOrigin
   const parsedYaml = readValues(yamlText)
   // The YAML text may have only some of the release's values, so the changes are applied to what it has.
-  const valuesInText = parsedYaml.ok ? getAtPath(parsedYaml.values, valuesPath) : undefined
-  let newValuesInText = (valuesInText ?? {}) as JsonObject
+  const oldValuesInYaml = parsedYaml.ok ? getAtPath(parsedYaml.values, valuesPath) : undefined
+  let editedValuesInYaml = (oldValuesInYaml ?? {}) as JsonObject
   for (const { path, after: newValue } of diffValues(oldValues, newValues)) {
     const isRemoved = newValue === undefined
-    newValuesInText = isRemoved
-      ? unsetAtPath(newValuesInText, path)
-      : setAtPath(newValuesInText, path, newValue)
+    editedValuesInYaml = isRemoved
+      ? unsetAtPath(editedValuesInYaml, path)
+      : setAtPath(editedValuesInYaml, path, newValue)
   }
   // In a HelmRelease, for example, the values are below `spec.values`, and the other keys must stay.
   const hasKeysAroundValues = parsedYaml.ok && valuesPath.length > 0
-  const newYamlContent = hasKeysAroundValues
-    ? setAtPath(parsedYaml.values, valuesPath, newValuesInText)
-    : newValuesInText
-  return replaceEmbeddedText(fileText, valuesOrigin, patchValuesText(yamlText, newYamlContent))
+  const wholeYamlDocument = hasKeysAroundValues
+    ? setAtPath(parsedYaml.values, valuesPath, editedValuesInYaml)
+    : editedValuesInYaml
+  return replaceEmbeddedText(fileText, valuesOrigin, patchValuesText(yamlText, wholeYamlDocument))
 }
 
 /**

@@ -17,12 +17,17 @@ import type { FleetOutput, FleetStep } from './writer.ts'
 // cluster are written for the made-up name of `placeholderRelease`, which this file replaces with the real
 // names.
 
-/** The steps of a single cluster that the fleet's deployment steps replace. */
+/**
+ * The steps of a single cluster that the fleet's deployment steps replace. The step 'join' adds the other
+ * etcd members after the installation.
+ */
 const replacedStepIds = new Set(['commit', 'install', 'join'])
 
 const waitForPodsStepId = 'see'
 /**
  * The steps that are repeated for all names. The other steps, such as connecting, show only the first name.
+ * The step 'deploy' is not one of the fleet's deployment steps: it registers a running virtual cluster with
+ * Argo CD or Flux.
  */
 const repeatedStepIds = new Set(['check', 'prepare', 'licence', waitForPodsStepId, 'deploy'])
 
@@ -149,8 +154,8 @@ function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): Checkli
 
 function adaptRemedy(remedy: Remedy, names: readonly string[]): Remedy {
   const alternatives = remedy.alternatives.map(({ note, script }) => {
-    // Repeating a script would merge the text for its standard input, such as a manifest, into the commands.
-    // So such a script is shown once, unchanged.
+    // `repeatScript` merges the text for standard input, such as a manifest, into the commands. A remedy
+    // keeps that text separate, so a script that has any is shown once, unchanged.
     const hasStandardInput = script.input !== ''
     return { note: insertGenericName(note), script: hasStandardInput ? script : repeatScript(script, names) }
   })
@@ -169,8 +174,8 @@ function repeatScript(script: Script, names: readonly string[]): Script {
     const commands = isFirstName ? allCommands : nameDependentCommands
     return commands.map((command) => replacePlaceholderReleaseName(command, name))
   })
-  // The repeated commands include any text on standard input, so the other two parts of the script stay
-  // empty.
+  // `joinScriptParts` has merged any text for standard input into the commands, so the other two parts of the
+  // script stay empty. A caller that needs that text separately must not repeat the script.
   return { ...script, textBeforeInput: repeatedCommands.join('\n'), input: '', textAfterInput: '' }
 }
 

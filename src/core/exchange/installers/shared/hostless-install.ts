@@ -23,8 +23,9 @@ export function buildHostlessInstallSteps(
   chart: ChartVersionOrDetails,
   valuesFileName: string | null,
 ): readonly HostlessStep[] {
-  // Each deployment mode is also the ID of an installer (`tool`). A running release (`previous`) would take
-  // precedence over that ID, so it is left out.
+  // `planMachines` works out the deployment mode from the config, so it gets a copy that forces this mode.
+  // The installer (`tool`) is set to the one that has the name of the mode. The running release (`previous`)
+  // is cleared, because it would take precedence over the installer.
   const clusterInThisMode = { ...config.cluster, previous: null, tool: deploymentMode }
   const machines = planMachines({ ...config, cluster: clusterInThisMode })
   // Only a config with a host cluster has no machines, so this test merely narrows the type.
@@ -53,7 +54,7 @@ export function buildHostlessFiles(
   input: DownloadInput,
   usageNote: string,
 ): ReturnType<DownloadFormat['buildFiles']> {
-  // Without a list of secrets to move into private files, they stay in the values file.
+  // `secrets` lists the settings to move into a private file. With null, they all stay in the values file.
   const [valuesFile] = buildDownloadValues({ ...input, secrets: null }).files
   const script = formatInstallOrUpgrade(installer, input, valuesFile.name)
   const notes: string[] = []
@@ -78,6 +79,8 @@ function formatInstallOrUpgrade(
     return installer.buildUpgradeCommand(config.release.name, chart, valuesFileName, config.overrides).text
   }
   const steps = buildHostlessInstallSteps(installer, config, chart, valuesFileName)
+  // The script only installs the cluster on one machine. The other steps, such as checking that machine,
+  // adding more machines and connecting, are left to the user.
   const installStep = steps.find(({ id }) => id === 'install')
   return installStep?.commands.text ?? ''
 }
