@@ -13,7 +13,7 @@ import { slips } from './slips.ts'
 
 const workSince = await countWork()
 const { tryRun } = await import('../../src/cli/try-run.fixture.ts')
-const { derive: derive, buildExampleConfig, rules } = await import('../../src/core/derive.ts')
+const { derive, buildExampleConfig, rules } = await import('../../src/core/derive.ts')
 const { loadChartOfMinor: loadVersion } = await import('../../src/core/chart/load-version.ts')
 
 /** From this length on, reports and fixes have reached their limits. */

@@ -121,7 +121,7 @@ function describePassedOption(optionKey: OptionKey, options: object): Row | null
   const formerKey = formerKeysByOption[optionKey]
   const spellings = formerKey === undefined ? [optionKey] : [formerKey, optionKey]
   for (const spelling of spellings) {
-    const value = (options as UntypedObject)[spelling]
+    const value = (options as Readonly<Record<string, string | number | boolean | undefined>>)[spelling]
     if (value !== undefined) {
       return { label: toOptionName(optionKey), value: String(value), source: toFlag(spelling) }
     }

@@ -1,23 +1,8 @@
 import { getAtPath, resolveHostlessMode } from '../../core/index.ts'
-import type { ConfigCondition, FieldEntry, FormRow, StepEntry } from './step.ts'
+import type { ConfigCondition, FormRow, StepEntry } from './step.ts'
 
 // Shorthands for declaring the fields and rows of a wizard step, and a condition that many of those rows
 // share.
-
-/** Declares a field that needs no format, options or suggestions. It is shown only if `when` holds. */
-export const defineField = (
-  path: string,
-  title: string,
-  help: string,
-  example?: string,
-  when?: ConfigCondition,
-): FieldEntry => ({
-  path,
-  title,
-  help,
-  ...(example !== undefined && { example }),
-  ...(when && { when }),
-})
 
 /** Builds a row of the form that contains a single field or question. */
 export const toRow = (entry: StepEntry): FormRow => ({ title: entry.title, entries: [entry] })

@@ -44,7 +44,7 @@ function validateSecretType(secret: ApiServerDecoded<Secret>, reporter: FaultRep
   const allData = { ...secret.data, ...secret.stringData }
   const hasKey = (key: string): boolean => Object.hasOwn(allData, key)
   const rejectMissingKey = (key: string): void => reporter.reject(explainValueIsRequired(), 'data', key)
-  switch (secret.type) {
+  switch (secret.type ?? 'Opaque') {
     case 'kubernetes.io/tls':
       if (!hasKey('tls.crt')) rejectMissingKey('tls.crt')
       if (!hasKey('tls.key')) rejectMissingKey('tls.key')

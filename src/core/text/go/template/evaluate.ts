@@ -270,8 +270,8 @@ export class Evaluator {
         return null
       case 'number':
         return expression.isWrittenAsFloat ? expression.float : new GoInt(expression.int ?? 0n, 'int')
-      default:
-        // Booleans and strings remain.
+      case 'bool':
+      case 'string':
         return expression.value
     }
   }
