@@ -2,6 +2,7 @@ import type { Worker } from 'node:worker_threads'
 import {
   type ChartRenderEncoders,
   type DeriveOptions,
+  type FileEncoding,
   defaultConfig,
   defaultKubeVersion,
 } from '../core/index.ts'
@@ -11,7 +12,6 @@ import type { ChartPackageFile } from '../core/chart/package/open-package.ts'
 import { setUps } from '../wizard/set-ups/index.ts'
 import type { OptionTable } from './options/table.ts'
 import type { KnownSecrets } from './secrets/known-secrets.ts'
-import type { FileEncoding } from '../core/text/values/decode-file.ts'
 
 // What every command of the command line implements (`CliCommand`), and what it gets from its surroundings:
 // input and output (`Io`), and the services of Node.js that the core lacks.

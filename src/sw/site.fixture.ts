@@ -47,7 +47,11 @@ export function makeSite(version: string, server: Map<string, string>, caches = 
   const fetched: string[] = []
   const site = {
     scope,
-    precache: { version, shell: ['./', 'assets/a-1.js'], rest: ['assets/b-1.js', 'icon.png'] },
+    precache: {
+      version,
+      firstScreenFiles: ['./', 'assets/a-1.js'],
+      otherFiles: ['assets/b-1.js', 'icon.png'],
+    },
     caches,
     fetch: async (request: Request | string) => {
       const url = typeof request === 'string' ? request : request.url

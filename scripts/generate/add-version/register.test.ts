@@ -25,7 +25,7 @@ test('a new minor version is added to the sources', () => {
     expect(read('chart/load-version.ts')).toContain("'0.99': () => import('./render/templates/index.ts')")
     expect(read('chart/load-version.ts')).toContain(`'${newest}': () => import('./render/v${newest}.ts')`)
     expect(read(`chart/render/v${newest}.ts`)).toContain("from './templates/index.ts'")
-    expect(read(`chart/render/v${second}.ts`)).toContain(`chart as newer } from './v${newest}.ts'`)
+    expect(read(`chart/render/v${second}.ts`)).toContain(`chart as newerChart } from './v${newest}.ts'`)
     expect(read('config.ts')).toContain("chart: '0.99'")
   } finally {
     rmSync(core, { recursive: true })

@@ -49,10 +49,10 @@ function addOverlay(minor: string, before: string, core: string): void {
   writeFileSync(
     file,
     `import { deriveOlderChart } from './context.ts'
-import { chart as newer } from './templates/index.ts'
+import { chart as newerChart } from './templates/index.ts'
 
 /** Chart ${before}, as changes to ${minor}. */
-export const chart = deriveOlderChart(newer, {})
+export const chart = deriveOlderChart(newerChart, {})
 `,
   )
   const [, next] = [
@@ -61,8 +61,8 @@ export const chart = deriveOlderChart(newer, {})
   if (next)
     replace(
       join(core, `chart/render/${next[1]}.ts`),
-      `chart as newer } from './templates/index.ts'`,
-      `chart as newer } from './v${before}.ts'`,
+      `chart as newerChart } from './templates/index.ts'`,
+      `chart as newerChart } from './v${before}.ts'`,
     )
 }
 

@@ -75,7 +75,7 @@ export function WideRow({ children }: { readonly children: React.ReactNode }): R
 }
 
 /** The name of a setting, linked to its field. A null path stands for the vCluster version. */
-export function SettingLink({ path }: { readonly path: Path | null }): React.JSX.Element {
+export function ChangedSettingLink({ path }: { readonly path: Path | null }): React.JSX.Element {
   if (!path) return <>{messages.vclusterVersionRow()}</>
   return (
     <button

@@ -18,7 +18,7 @@ import { navigate } from '../base/routing/route.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './Changes.module.css'
-import { ChangeRow, SettingLink, WideRow } from './ChangeTable.tsx'
+import { ChangeRow, ChangedSettingLink, WideRow } from './ChangeTable.tsx'
 import { messages } from './messages.ts'
 
 // The table of changes groups the changed settings by their effect, such as "restarts pods". This file
@@ -132,7 +132,12 @@ function SettingRow(props: SettingRowProps): React.JSX.Element {
   // row.
   if (row.isMigratedSetting) return <WideRow>{effect}</WideRow>
   return (
-    <ChangeRow name={<SettingLink path={row.path} />} before={row.before} after={row.after} effect={effect} />
+    <ChangeRow
+      name={<ChangedSettingLink path={row.path} />}
+      before={row.before}
+      after={row.after}
+      effect={effect}
+    />
   )
 }
 

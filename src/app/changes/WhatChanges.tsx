@@ -13,7 +13,7 @@ import { Panel, PanelRow, type Tone, StatusText } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openOutputTab } from '../base/state/output-view.ts'
 import styles from './Changes.module.css'
-import { ChangeRow, ChangeTable, SettingLink } from './ChangeTable.tsx'
+import { ChangeRow, ChangeTable, ChangedSettingLink } from './ChangeTable.tsx'
 import { EffectGroupRows, tonesByEffectGroup, isProblemGroup } from './EffectRows.tsx'
 import { chooseInstallerTone, InstallerFieldRows } from './InstallerFields.tsx'
 import { messages } from './messages.ts'
@@ -118,7 +118,7 @@ function ChangedDefaults({ analysis }: { readonly analysis: ChangeAnalysis }): R
     return (
       <ChangeRow
         key={path.join('.')}
-        name={<SettingLink path={path} />}
+        name={<ChangedSettingLink path={path} />}
         before={before}
         after={after}
         effect={keepButton}

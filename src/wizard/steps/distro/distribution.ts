@@ -43,7 +43,7 @@ export function findOlderChartObstacleId(chartMinor: string, config: Config): Ol
 /** Returns a text such as `k8s 1.36`. The version is left out if the host cluster decides it. */
 export function describeDistroAndVersion({ view }: ConfigWithView): string {
   const distro = readDistroId(view.effectiveValues)
-  const kubeMinor = kubeMinorPattern.exec(readKubernetesTag(view.effectiveValues, distro))?.[0]
+  const kubeMinor = kubeMinorPattern.exec(readDistroImageTag(view.effectiveValues, distro))?.[0]
   return kubeMinor === undefined ? distro : `${distro} ${kubeMinor}`
 }
 
@@ -51,7 +51,7 @@ export function describeDistroAndVersion({ view }: ConfigWithView): string {
  * Returns the Kubernetes image tag of a distro, or an empty text. The setting `version` overrides
  * `image.tag`.
  */
-export function readKubernetesTag(values: JsonObject, distro: string): string {
+export function readDistroImageTag(values: JsonObject, distro: string): string {
   const distroPath = `controlPlane.distro.${distro}`
   const imageTag = toNonEmptyTextOr(getDottedValue(values, `${distroPath}.image.tag`), '')
   return toNonEmptyTextOr(getDottedValue(values, `${distroPath}.version`), imageTag)

@@ -9,7 +9,7 @@ import {
   isK8sDistroSelected,
   getDottedValue,
 } from '../../form/conditions.ts'
-import { distributionQuestion, readKubernetesTag } from './distribution.ts'
+import { distributionQuestion, readDistroImageTag } from './distribution.ts'
 import { fipsImagesRow, needsFipsTag } from './fips.ts'
 import { toRow } from '../../form/field.ts'
 import { buildImageFields } from '../../form/images.ts'
@@ -67,7 +67,7 @@ const kubernetesMinorQuestion: QuestionEntry = {
 const exactVersionSection: FormRow = {
   title: 'Exact Kubernetes version',
   when: allOf(isK8sDistroSelected, sinceVersion('0.25')),
-  summarise: (_, { effectiveValues }) => readKubernetesTag(effectiveValues, 'k8s'),
+  summarise: (_, { effectiveValues }) => readDistroImageTag(effectiveValues, 'k8s'),
   entries: [
     {
       path: tagPath,

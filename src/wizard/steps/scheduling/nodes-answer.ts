@@ -209,7 +209,7 @@ function buildAffinity(
   oldAffinity: Json | undefined,
   { schedulingPath, answer, sourceConfig }: ComponentAnswer,
 ): Json | undefined {
-  // The answer replaces what the affinity required of node labels, such as an earlier exclusion of spot nodes.
+  // The answer replaces what the affinity required of node labels, such as an exclusion of spot nodes.
   let affinity = withoutNodeMatchExpressions(oldAffinity)
   if (answer === 'no-spot') affinity = excludeSpotNodes(affinity, sourceConfig)
   // Any affinity for etcd replaces the chart's default anti-affinity, which must then be spelled out.

@@ -304,10 +304,11 @@ export class Evaluator {
     }
     const method = receiver instanceof GoObject ? receiver.methods[name] : undefined
     if (method) return this.evaluateCall(dot, name, method, callArguments)
+    // This comes before the check of the arguments, because it reports an object that we do not support.
+    const objectFields = unwrapGoObject(receiver)
     if (countArguments(callArguments) > 0) throw createGoError(`${name} is not a method but has arguments`)
     if (isGoMap(receiver)) return readMapField(receiver, name, missingKey)
     // A `GoObject` keeps its fields in a map. Unlike a missing key of a map, a missing field always fails.
-    const objectFields = unwrapGoObject(receiver)
     if (isGoMap(objectFields) && Object.hasOwn(objectFields, name)) return objectFields[name]
     throw createGoError(`can't evaluate field ${name} in type ${getGoType(receiver)}`)
   }
