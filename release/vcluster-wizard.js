@@ -1,116 +1,148 @@
 #!/usr/bin/env node
-// The built program starts here. Compiling takes almost half of a short run, and Node 20 has no cache for it,
-// so this file loads the chunks with one. It is built by itself, and can import nothing of the project.
-// An import would run all getters of these modules, which load several others.
+// The executable of the built program, whose code is bundled into CommonJS files in `chunks/`. Compiling them
+// takes almost half of a short run, and Node 20 does not cache the result, so this file loads them with a
+// cache of its own. It is built separately, and therefore cannot import anything from the project.
+// `import` would be slower: it reads every export of a built-in module, and some of those load further
+// modules.
 const fs = process.getBuiltinModule("node:fs");
 const path = process.getBuiltinModule("node:path");
 const { Script } = process.getBuiltinModule("node:vm");
 const { tmpdir } = process.getBuiltinModule("node:os");
 const { crc32 } = process.getBuiltinModule("node:zlib");
-const [command = "", ...args] = process.argv.slice(2);
 const checksumBytes = 4;
+const ownerOnlyPermissions = 448;
 /** The permission bits of the group and of all other users. */
 const otherUsersPermissions = 63;
+/** 0 is success, and 1 means that the input has errors. Anything higher is a usage error. */
+const maxRegularExitCode = 1;
+const plainWordPattern = /^[a-z]+$/;
+/** Matches the name of a cache file, `COMMAND-CHUNK.bin`, such as `lint-terminal.cjs.bin`. */
+const cacheFilePattern = /^[^-]+-(?<chunkName>.+\.cjs)\.bin$/;
+const [command = "", ...args] = process.argv.slice(2);
+const nodeVersionChecksum = crc32(`${process.version} ${process.arch}`);
+const chunkFolder = path.join(import.meta.dirname, "chunks");
+const cacheFolder = canUseCache() ? prepareCacheFolder() : null;
+const loadedModulesByName = new Map();
+/** These run at exit, when V8 has compiled all functions that the command needs. */
+const pendingCacheWrites = [];
+process.on("exit", updateCache);
+const { finished } = requireChunk("./terminal.cjs");
+await finished;
+function canUseCache() {
+	// The MCP server promises to write no file.
+	if (command === "mcp") return false;
+	// The command becomes part of a file name.
+	if (!plainWordPattern.test(command)) return false;
+	return !process.env["NODE_DISABLE_COMPILE_CACHE"];
+}
 /**
-* Returns the folder for compiled code. Returns null in the first run, and if other users could write to the
-* folder.
+* Returns the path of the folder for compiled code. Returns null if this run has just created the folder, or
+* if other users have access to it.
 */
-function openCache() {
-	// The server for assistants promises to write no file. The command must be a plain word, because it becomes
-	// part of a file name.
-	if (command === "mcp" || !/^[a-z]+$/.test(command) || process.env["NODE_DISABLE_COMPILE_CACHE"]) return null;
-	// Windows has no user IDs, and a temporary folder for each user.
-	const user = process.getuid?.();
-	const folder = path.join(tmpdir(), `vcluster-wizard-cache-${user ?? "user"}`);
+function prepareCacheFolder() {
+	// Windows has no user IDs. There, each user already has a separate temporary folder.
+	const userId = process.getuid?.();
+	const folder = path.join(tmpdir(), `vcluster-wizard-cache-${userId ?? "user"}`);
 	try {
 		if (!fs.existsSync(folder)) {
-			fs.mkdirSync(folder, { mode: 448 });
-			// Saving the code adds a tenth to a run, and in CI the first run is often the only one.
+			fs.mkdirSync(folder, { mode: ownerOnlyPermissions });
+			// The first run saves nothing: that would add a tenth to its time, and in CI it is often the only run.
 			return null;
 		}
 		const stats = fs.lstatSync(folder);
-		const isPrivate = user === undefined || stats.uid === user && (stats.mode & otherUsersPermissions) === 0;
+		const isOwnerOnly = stats.uid === userId && (stats.mode & otherUsersPermissions) === 0;
+		const isPrivate = userId === undefined || isOwnerOnly;
 		return stats.isDirectory() && isPrivate ? folder : null;
 	} catch {
 		return null;
 	}
 }
-const runtimeChecksum = crc32(`${process.version} ${process.arch}`);
 /**
-* V8 compares only the length of the source, and crashes on damaged code. So each cache file starts with a
-* checksum of the source, the code and the version of Node.
+* Loads a chunk such as `./lint.cjs`, or a module of Node. The chunks get this function as their `require`.
 */
-const computeChecksum = (source, code) => crc32(code, crc32(source, runtimeChecksum));
-function readCachedCode(file, source) {
+function requireChunk(moduleName) {
+	if (!moduleName.startsWith("./")) return process.getBuiltinModule(moduleName);
+	const loadedModule = loadedModulesByName.get(moduleName);
+	if (loadedModule) return loadedModule.exports;
+	const chunkName = moduleName.slice("./".length);
+	const chunkPath = path.join(chunkFolder, chunkName);
+	const script = compileChunk(chunkName, chunkPath);
+	const module = { exports: {} };
+	loadedModulesByName.set(moduleName, module);
+	const runChunk = script.runInThisContext();
+	runChunk(module.exports, requireChunk, module, chunkPath);
+	return module.exports;
+}
+/** Compiles a chunk with its cached code. If there is no usable code, it schedules a write to the cache. */
+function compileChunk(chunkName, chunkPath) {
+	const source = fs.readFileSync(chunkPath);
+	const wrappedSource = `(function(exports,require,module,__filename){${source.toString()}\n})`;
+	if (!cacheFolder) return new Script(wrappedSource, { filename: chunkPath });
+	// Each command has its own cache file, because V8 compiles only the functions that are called. Another
+	// build overwrites the same file.
+	const cachePath = path.join(cacheFolder, `${command}-${chunkName}.bin`);
+	const cachedData = readCachedCode(cachePath, source);
+	const script = new Script(wrappedSource, {
+		filename: chunkPath,
+		cachedData
+	});
+	if (!cachedData || script.cachedDataRejected) {
+		pendingCacheWrites.push(() => writeCachedCode(cachePath, source, script.createCachedData()));
+	}
+	return script;
+}
+/** Returns undefined if the file is missing, damaged, or made for another source or version of Node. */
+function readCachedCode(cachePath, source) {
 	try {
-		const saved = fs.readFileSync(file);
-		const code = saved.subarray(checksumBytes);
-		return saved.readUInt32LE() === computeChecksum(source, code) ? code : undefined;
+		const fileBytes = fs.readFileSync(cachePath);
+		const savedChecksum = fileBytes.readUInt32LE();
+		const compiledCode = fileBytes.subarray(checksumBytes);
+		return savedChecksum === computeChecksum(source, compiledCode) ? compiledCode : undefined;
 	} catch {
 		return undefined;
 	}
 }
+/** An interrupted write is harmless, because the checksum is then wrong. */
+function writeCachedCode(cachePath, source, compiledCode) {
+	const checksum = Buffer.alloc(checksumBytes);
+	checksum.writeUInt32LE(computeChecksum(source, compiledCode));
+	fs.writeFileSync(cachePath, Buffer.concat([checksum, compiledCode]));
+}
 /**
-* Saves compiled code. An interrupted write is harmless, because the checksum is then wrong. @throws as
-* Node's file system does
+* V8 compares only the length of the source, and crashes on damaged code. So each cache file starts with a
+* checksum of the source, the compiled code and the version of Node.
 */
-function writeCachedCode(file, source, code) {
-	const head = Buffer.alloc(checksumBytes);
-	head.writeUInt32LE(computeChecksum(source, code));
-	fs.writeFileSync(file, Buffer.concat([head, code]));
+function computeChecksum(source, compiledCode) {
+	return crc32(compiledCode, crc32(source, nodeVersionChecksum));
 }
-const cacheFolder = openCache();
-const chunkFolder = path.join(import.meta.dirname, "chunks");
-const modules = new Map();
-const pendingWrites = [];
-/**
-* Loads a chunk of the program, with its cached code if there is any. The chunks get this function as their
-* `require`.
-*/
-function requireChunk(name) {
-	if (!name.startsWith("./")) return process.getBuiltinModule(name);
-	const loadedModule = modules.get(name);
-	if (loadedModule) return loadedModule.exports;
-	const filename = path.join(chunkFolder, name);
-	const source = fs.readFileSync(filename);
-	// Each command has its own cache file, because V8 compiles only the functions that are called. Another
-	// build overwrites the same file.
-	const file = cacheFolder && path.join(cacheFolder, `${command}-${name.slice("./".length)}.bin`);
-	const cachedData = file ? readCachedCode(file, source) : undefined;
-	const script = new Script(`(function(exports,require,module,__filename){${source.toString()}\n})`, {
-		filename,
-		cachedData
-	});
-	if (file && (!cachedData || script.cachedDataRejected)) pendingWrites.push(() => writeCachedCode(file, source, script.createCachedData()));
-	const module = { exports: {} };
-	modules.set(name, module);
-	const evaluate = script.runInThisContext();
-	evaluate(module.exports, requireChunk, module, filename);
-	return module.exports;
-}
-/** Removes the code of chunks that only other builds have. @throws as Node's file system does */
-function pruneCache(folder) {
-	const currentChunks = new Set(fs.readdirSync(chunkFolder));
-	for (const name of fs.readdirSync(folder)) {
-		// A cache file is named `COMMAND-CHUNK.cjs.bin`.
-		const chunk = /^[^-]+-(.+\.cjs)\.bin$/.exec(name)?.[1];
-		if (chunk !== undefined && !currentChunks.has(chunk)) fs.unlinkSync(path.join(folder, name));
-	}
-}
-process.on("exit", (code) => {
-	if (!cacheFolder || pendingWrites.length === 0) return;
-	// Help, usage errors and batches, which work in other threads, have compiled too little.
-	if (code > 1 || [
-		"-h",
-		"--help",
-		"--batch"
-	].some((flag) => args.includes(flag))) return;
+function updateCache(exitCode) {
+	if (!cacheFolder || pendingCacheWrites.length === 0 || !isTypicalRun(exitCode)) return;
 	try {
-		for (const write of pendingWrites) write();
-		pruneCache(cacheFolder);
+		for (const write of pendingCacheWrites) write();
+		removeObsoleteCacheFiles(cacheFolder);
 	} catch {
 		// The next run compiles again.
 	}
-});
-const { finished } = requireChunk("./terminal.cjs");
-await finished;
+}
+/**
+* Help and usage errors end early, and a batch does its work in other threads. Such a run has not compiled
+* the functions that later runs need, so its code is not worth saving.
+*/
+function isTypicalRun(exitCode) {
+	const isUsageError = exitCode > maxRegularExitCode;
+	const isHelpOrBatch = [
+		"-h",
+		"--help",
+		"--batch"
+	].some((flag) => args.includes(flag));
+	return !isUsageError && !isHelpOrBatch;
+}
+/** Removes the code of chunks that only other builds have. */
+function removeObsoleteCacheFiles(folder) {
+	const currentChunkNames = new Set(fs.readdirSync(chunkFolder));
+	for (const fileName of fs.readdirSync(folder)) {
+		const chunkName = cacheFilePattern.exec(fileName)?.groups?.["chunkName"];
+		const isObsolete = chunkName !== undefined && !currentChunkNames.has(chunkName);
+		if (isObsolete) fs.unlinkSync(path.join(folder, fileName));
+	}
+}

@@ -1,4 +1,4 @@
-"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./diagnosis-report.cjs"),t=require("./diagnosis-text.cjs"),n=require("./diagnose.cjs"),r=require("./cli-common.cjs"),i=require("./cli-messages.cjs"),a=require("./check-values.cjs");var o=r.n({usage:`Finds the cause of an error, and shows how to repair it without losing data.
+"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./diagnosis-report.cjs"),t=require("./diagnosis-text.cjs"),n=require("./diagnose.cjs"),r=require("./cli-common.cjs"),i=require("./cli-messages.cjs"),a=require("./config-without-values.cjs"),o=require("./team-options.cjs");var s=r.n({usage:`Finds the cause of an error, and shows how to repair it without losing data.
 
 Usage: vcluster-wizard diagnose [FILE] [options]
        kubectl describe pod POD | vcluster-wizard diagnose -f vcluster.yaml
@@ -9,5 +9,5 @@ and no steps. Commands that change something are printed only if the text shows 
 the command that confirms the cause. NAME, NAMESPACE and other words in capitals stand for what the text does not say.
 
 Exit codes: 0 healthy, or a failure in "helm history" is over; 1 a cause was found or is not known yet; 2 usage error, or
-the text is too long.`,allowPositionals:!0,run:async(r,o,[c=`-`,...l])=>{if(r.printConfig)return await a.h(o,`diagnose`,r,await a.m(o,r,r.file?.[0])),0;if(l.length>0)throw new i.t(`takes one file; values files follow -f`);let u=await n.r({...r,text:c},o);return await o.out(r.output===`json`?`${i.a(e.formatDiagnosisJson(u),2)}
-`:t.t(u)),s(u)}}),s=({diagnosis:e})=>e.kind===`healthy`||e.kind===`unknown`&&e.isResolved?0:1;exports.diagnoseCommand=o;
+the text is too long.`,allowPositionals:!0,run:async(r,s,[l=`-`,...u])=>{if(r.printConfig){let e=r.file?.[0],t=await a.a(s,r,e);return await o.n(s,`diagnose`,r,t),0}if(u.length>0)throw new i.t(`takes one file; values files follow -f`);let d=await n.r({...r,text:l},s);return await s.out(r.output===`json`?function(t){return`${i.i(e.toPublicDiagnosis(t),2)}
+`}(d):t.t(d)),c(d)}});function c({diagnosis:e}){let t=e.kind===`unknown`&&e.isResolved;return e.kind===`healthy`||t?0:1}exports.diagnoseCommand=s;

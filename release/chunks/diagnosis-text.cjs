@@ -1,21 +1,21 @@
-"use strict";const e=require("./core-yaml.cjs"),t=require("./cli-messages.cjs");var n=12,r=5,i=(e,t=2)=>e.split(`
-`).map(e=>`${` `.repeat(t)}${e}
-`).join(``),a=e=>e.map(e=>i(t.o(e))).join(``),o=(e,t)=>t===``?``:`
+"use strict";const e=require("./core-yaml.cjs"),t=require("./cli-messages.cjs");var n=12,r=5,i={"back-up":`Back up`,restore:`Restore`,failures:`When something fails`};function a(e){let{diagnosis:n}=e;return n.kind===`healthy`?t.a(function(e,t){return`Healthy, because:
+${_(e.proofSentences)}${g(`These lines are harmless:`,h(e.harmlessSymptoms,t))}`}(n,e)):n.kind===`cause`?t.a(function(e,n){var r;let{recognizedMessage:i,also:a}=e,{means:o,answers:s}=i,[_]=s;return[`${t.o(o)}
+${m(i,n)}`,_.title===o?``:c(_),..._.notes.map(e=>`${t.o(e)}
+`),p(e.state),function(e,n){let{condition:r}=e,i=function(e,t){let{setting:n,rule:r,isAssumed:i,condition:a}=e;return n?g(i&&!a?`Setting of a virtual cluster:`:`Setting:`,l({setting:n,ruleId:r},t)):``}(e,n),a=u(e.check);if(!r)return i+a;let o=`
+${t.o(r.text)}
+`;return r.includesCheck?o+i+a:a+o+i}(_,n),d(_),(r=_.steps,g(r.some(({changes:e})=>e)?`Steps, only if that confirms the cause:`:`Steps:`,r.map(f).join(``))),g(`Also seen:`,h(a,n))].join(``)}(n,e)):t.a(function(e,t){let{isResolved:n,reason:r,setting:i}=e,{next:a,choices:c,also:u}=e,f=e.recognizedMessage?.answers[0];return[n?``:`The cause is not known yet.
+`,o(e,t),_(f?.notes??[]),s(e,t),r===null?``:`${r}
+`,i?g(`Setting:`,l({setting:i,ruleId:null},t)):``,p(e.state),g(`Run this, and diagnose its output together with this text:`,v(a)),g(`Or is it one of these?`,_(c.map(({title:e})=>e))),f?d(f):``,g(`Also seen:`,h(u,t))].join(``)}(n,e))}function o({recognizedMessage:e},n){if(!e)return``;let r=t.o(e.means);return`${m(e,n)}  This only shows: ${r}
+`}function s({message:e},n){if(!e)return``;let r=e.from,i=r===null?``:`  From: ${r}
+`;return`
+  ${n.inputFileName}:${e.line}: ${t.o(e.text)}
+${i}`}function c({title:e,isShown:n}){return`
+${n?`Cause`:`Probably`}: ${t.o(e)}
+`}function l({setting:n,ruleId:r},i){let{path:a,value:o,versions:s}=n,c=i.lookUpSetting(n,r),l=[c.fileAndLine,s].filter(e=>e!==null),u=o===null?``:`: ${t.o(o)}`,d=l.length>0?` (${l.join(`; `)})`:``,f=[e.mt(a)+u+d];for(let e of c.findingTitles)f.push(`Found by "lint": ${e}`);return c.fixTitle!==null&&f.push(`Fix of "lint": ${c.fixTitle}`),_(f)}function u({command:e,expected:n}){let r=n===null?``:v(`Expected: ${t.o(n)}`);return g(`To confirm, run:`,v(e)+r)}function d({never:e}){return g(`Warning:`,_(e))}function f(e,n){let{text:a,commands:o,runbook:s,changes:c}=e,l=s!==void 0&&o.length===0?` (section "${i[s]}" of the runbook)`:``,u=c?`[changes the cluster] `:``,d=o.map(e=>v(e,r)).join(``);return`  ${n+1}. ${u}${t.o(a)}${l}
+${d}`}function p(e){return g(`State:`,_(e.slice(0,n)))}function m({excerpt:e},n){return e.text===``?``:`
+  ${n.inputFileName}:${e.line}: ${t.o(e.text)}
+`}function h(e,t){return _(e.map(({means:e,excerpt:n})=>`${t.inputFileName}:${n.line}: ${e}`))}function g(e,t){return t===``?``:`
 ${e}
-${t}`,s=({excerpt:e},{name:n})=>e.text===``?``:`
-  ${n}:${e.line}: ${t.o(e.text)}
-`,c=(e,{name:t})=>a(e.map(({means:e,excerpt:n})=>`${t}:${n.line}: ${e}`));function l(e){let{diagnosis:r}=e;return r.kind===`cause`?t.i(d(r,e)):t.i(r.kind===`healthy`?u(r,e):function(e,r){let{finding:l,message:u,setting:d,reason:f,next:p,choices:h,state:g,also:_}=e,v=l?.answers[0],y=u&&u.from!==null?`  From: ${u.from}
-`:``;return[e.isResolved?``:`The cause is not known yet.
-`,l?`${s(l,r)}  This only shows: ${t.o(l.means)}
-`:``,a(v?.notes??[]),u?`
-  ${r.name}:${u.line}: ${t.o(u.text)}
-${y}`:``,f===null?``:`${f}
-`,d?m(`Setting:`,d,null,r):``,o(`State:`,a(g.slice(0,n))),o(`Run this, and diagnose its output together with this text:`,i(p)),o(`Or is it one of these?`,a(h.map(({title:e})=>e))),o(`Warning:`,a(v?.never??[])),o(`Also seen:`,c(_,r))].join(``)}(r,e))}var u=({because:e,harmless:t},n)=>`Healthy, because:
-${a(e)}${o(`These lines are harmless:`,c(t,n))}`;function d({finding:e,state:r,also:l},u){let[d]=e.answers,p=d.isShown?`Cause`:`Probably`;return[`${t.o(e.means)}
-${s(e,u)}`,d.title===e.means?``:`
-${p}: ${t.o(d.title)}
-`,...d.notes.map(e=>`${t.o(e)}
-`),o(`State:`,a(r.slice(0,n))),function(e,n){let{isAssumed:r,condition:s,setting:c,rule:l,check:u,never:d,steps:p}=e,h=s?`
-${t.o(s.text)}
-`:``,g=c?m(r&&!s?`Setting of a virtual cluster:`:`Setting:`,c,l,n):``,_=u.expected===null?``:i(`Expected: ${t.o(u.expected)}`),v=o(`To confirm, run:`,`${i(u.command)}${_}`);return[...s&&!s.includesCheck?[v,h,g]:[h,g,v],o(`Warning:`,a(d)),o(p.some(({changes:e})=>e)?`Steps, only if that confirms the cause:`:`Steps:`,p.map(f).join(``))].join(``)}(d,u),o(`Also seen:`,c(l,u))].join(``)}function f({text:e,commands:n,runbook:a,changes:o},s){let c=a===void 0||n.length>0?``:` (section "${p[a]}" of the runbook)`,l=o?`[changes the cluster] `:``,u=n.map(e=>i(e,r)).join(``);return`  ${s+1}. ${l}${t.o(e)}${c}
-${u}`}var p={"back-up":`Back up`,restore:`Restore`,failures:`When something fails`};function m(n,r,i,s){let{path:c,value:l,versions:u}=r,{place:d,findings:f,fix:p}=s.describeSetting(r,i),m=[d,u].filter(e=>e!==null);return o(n,a([`${e.ct(c)}${l===null?``:`: ${t.o(l)}`}${m.length>0?` (${m.join(`; `)})`:``}`,...f.map(e=>`Found by "lint": ${e}`),...p===null?[]:[`Fix of "lint": ${p}`]]))}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return l}});
+${t}`}function _(e){return e.map(e=>v(t.o(e))).join(``)}function v(e,t=2){return e.split(`
+`).map(e=>`${` `.repeat(t)}${e}
+`).join(``)}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return a}});

@@ -1,4 +1,4 @@
-"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./core-render.cjs"),t=require("./explain.cjs"),n=require("./cli-common.cjs");var r={chart:{type:`string`,argument:`VERSION`,help:`chart version of the settings`,default:e.Y.chart}},i=n.n({usage:`Explains a rule or a setting, or finds the settings that answer a question.
+"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./core-render.cjs"),t=require("./explain.cjs"),n=require("./cli-common.cjs");var r={chart:{type:`string`,argument:`VERSION`,help:`chart version of the settings`,default:e.dt.chart}},i=n.n({usage:`Explains a rule or a setting, or finds the settings that answer a question.
 
 Usage: vcluster-wizard explain RULE | PATH | WORDS... [options]`,options:r,details:`Examples:
   vcluster-wizard explain etcd-replicas-even
@@ -7,4 +7,4 @@ Usage: vcluster-wizard explain RULE | PATH | WORDS... [options]`,options:r,detai
 
 A single word with hyphens is the ID of a rule. The command "rules" lists the IDs.
 
-Exit codes: 0 success, 2 usage error, unknown rule or setting, or no result.`,allowPositionals:!0,run:async({chart:e},n,r)=>(await n.out(await t.t(r,e)),0)});exports.explain=i;
+Exit codes: 0 success, 2 usage error, unknown rule or setting, or no result.`,allowPositionals:!0,run:async({chart:e},n,r)=>(await n.out(await t.t(r,e)),0)});exports.explainCommand=i;

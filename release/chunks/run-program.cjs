@@ -1,1 +1,1 @@
-"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});let e=require("node:child_process");var t=67108864,n=(n,r)=>new Promise((i,a)=>{(0,e.execFile)(n,r,{maxBuffer:t},(e,t,n)=>{e&&typeof e.code!=`number`?a(e):i({stdout:t,stderr:n})})});exports.runProgram=n;
+"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});let e=require("node:child_process");var t=67108864,n=(n,r)=>new Promise((i,a)=>{(0,e.execFile)(n,r,{maxBuffer:t},(e,t,n)=>{e!==null&&typeof e.code!=`number`?a(e):i({stdout:t,stderr:n})})});exports.runProgram=n;

@@ -1,4 +1,4 @@
-"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./cli-common.cjs"),t=require("./whatif.cjs"),n=require("./cli-messages.cjs"),r=require("./check-values.cjs"),i=require("./options3.cjs"),a=require("./report2.cjs");var o=e.n({usage:`Shows what still works when a pod, node, zone, volume or the host API server fails, for how long, and what to do.
+"use strict";Object.defineProperty(exports,Symbol.toStringTag,{value:`Module`});const e=require("./cli-common.cjs"),t=require("./whatif.cjs"),n=require("./cli-messages.cjs"),r=require("./config-without-values.cjs"),i=require("./options3.cjs"),a=require("./report2.cjs"),o=require("./team-options.cjs");var s=2,c=0,l=1,u=e.n({usage:`Shows what still works when a pod, node, zone, volume or the host API server fails, for how long, and what to do.
 
 Usage: vcluster-wizard whatif [options]
        vcluster-wizard whatif --batch < lines > answers`,options:i.n,details:`Without --nodes, there are as many nodes as the pods need. Placement and times were measured with the scheduler and
@@ -15,5 +15,5 @@ A line of a batch is {"id", "cluster": {"nodes": [[NAME, ZONE]], "kube": MINOR},
 drain, upgrade, nodes, removed, disks, store and host; pods are called cp-0, etcd-0 and dns-0. The answer is {"id", "api",
 "sync", "dns", "workloads", "statefulWorkloads", "pending", "back", "refused", "outlives"}, or {"id", "error"}.
 
-Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`,run:async(i,o)=>{if(i.batch)await e.C(o,`whatif`);else if(i.printConfig)await r.h(o,`whatif`,i,await r.m(o,i,i.file?.[0]));else{let e=await t.t(i,o);if(!e.ok)return 1;await o.out(i.output===`json`?`${n.a(e.report,2)}
-`:a.t(e))}return 0}});exports.whatifCommand=o;
+Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`,run:async(i,u)=>{if(i.batch)return await e.C(u,`whatif`),c;if(i.printConfig){let e=i.file?.[0],t=await r.a(u,i,e);return await o.n(u,`whatif`,i,t),c}let d=await t.t(i,u);return d.ok?(i.output===`json`?await u.out(`${n.i(d.report,s)}
+`):await u.out(a.t(d)),c):l}});exports.whatifCommand=u;

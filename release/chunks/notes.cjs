@@ -1,1 +1,0 @@
-"use strict";async function e(e,t){let n=[],r=t=>{n.push(t),e.err?.(t)};return{...await t({...e,err:r}),notes:n}}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return e}});

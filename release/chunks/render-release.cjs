@@ -1,0 +1,3 @@
+"use strict";const e=require("./template-errors.cjs"),t=require("./core-import.cjs"),n=require("./render-values.cjs"),r=require("./load-release.cjs");function i(i,a,{isUpgrade:o,kubeVersion:s,arePlaceholdersFilled:c=!0}){let{inputFiles:l,chart:u,release:d}=a,f=r.l(i,l,a.importResult);if(!f)return null;let{values:p,locateValue:m}=f,h=c?p:t.Dt(p),g=n.t(u,{textOrValues:h,release:{...d,isUpgrade:o},kubeVersion:s});if(g.ok)return{...g,values:p};let _=e.t(h,g),[v]=_.paths,y=g.kind===`render`&&v?{message:_.message,path:v}:g,b=r.u(l[0]?.name??``,y,m);return i.err(`${b.join(`
+`)}
+`),null}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return i}});

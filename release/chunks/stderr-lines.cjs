@@ -1,0 +1,1 @@
+"use strict";async function e(e,t){let n=[];return{...await t({...e,err(t){n.push(t),e.err?.(t)}}),stderrLines:n}}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return e}});
