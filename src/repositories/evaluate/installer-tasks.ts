@@ -15,7 +15,7 @@ export interface InstallerTask {
   readonly parent: InstallerTask | null
   /**
    * The Application that does the installing; set only while an Argo CD object installs something. It is
-   * `object` itself, or, if `object` is an ApplicationSet, one of the Applications that it has generated.
+   * `object` itself, or, if `object` is an ApplicationSet, an Application that it has generated.
    */
   readonly application?: TracedMap
 }

@@ -206,8 +206,9 @@ export function findDisabledMoveTarget(
     const section = findDisabledSection(editedContext, addedPath)
     if (!section) continue
     const comesFromSameSection = removedPaths.some((removedPath) => containsPath(section, removedPath))
+    if (comesFromSameSection) continue
     const isSwitchEdited = edits.some((edit) => isPathPrefix(edit.path, getSwitchPath(section)))
-    if (!comesFromSameSection && !isSwitchEdited) return section
+    if (!isSwitchEdited) return section
   }
   return undefined
 }

@@ -63,7 +63,7 @@ function joinDefaultTable(lines: readonly string[], width: number): readonly str
     const hasSignOfWrapping = isHeaderWrapped || lastCellRestPattern.test(line)
     return isPreviousLineFull && hasSignOfWrapping
   })
-  // A row is about as long as the header. If it has fewer lines, one of its line breaks was probably not
+  // A row is about as long as the header. If it has fewer lines, a line break in it was probably not
   // recognised.
   const headerLineCount = groups[0]?.length ?? 0
   const hasIncompleteRow = groups.some((group) => group.length < headerLineCount)

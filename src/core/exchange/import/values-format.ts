@@ -80,7 +80,7 @@ export function hasMostlyKnownKeys(values: JsonObject, knownSettings: KnownSetti
   return knownEntries.length >= entries.length / 2
 }
 
-/** The key must be known. If its value is a map with keys, one of these must be known too. */
+/** The key must be known. If its value is a map with keys, at least one must be known too. */
 function isKnownTopLevelEntry(key: string, value: Json, knownSettings: KnownSettingsTree): boolean {
   const currentSetting = findChildForSegment(knownSettings, key)
   if (!currentSetting && !isLegacySettingPath([key])) return false
