@@ -56,7 +56,7 @@ test.each([
   await typeSize(page, '50 GB')
   await page.user.click(screen.getByRole('button', { name }))
   await waitFor(() => expect(document.body.textContent).toMatch(message))
-  await page.user.click(screen.getByRole('button', { name: 'Go to the field' }))
+  await page.user.click(await screen.findByRole('button', { name: 'Go to the field' }))
   await waitFor(() => expect(document.activeElement).toHaveProperty('value', '50 GB'))
   expect(document.body.textContent).not.toMatch(message)
 })
