@@ -33,8 +33,8 @@ Exit codes: 0 success, 2 usage error.`
 const zshPreamble = 'autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n'
 
 /**
- * Creates the command `completion`. It takes a loader for the other commands, because their list imports this
- * file.
+ * Creates the command `completion`. The list of all commands is passed in, because importing that list here
+ * would create an import cycle.
  */
 export const createCompletionCommand = (loadCommands: () => Promise<readonly CommandSummary[]>): CliCommand =>
   defineCommand({
@@ -70,8 +70,9 @@ function listOptions({ options }: CommandSummary): readonly CompletedOption[] {
 }
 
 /**
- * The script offers the commands as the first word, a command's flags after a `-`, and an option's choices
- * after that option. Otherwise, bash completes file names.
+ * Returns the script for bash. As the first word, the script offers the commands. If the current word starts
+ * with `-`, it offers the command's flags. After an option with choices, it offers the choices. Otherwise
+ * `words` is empty, and bash completes file names.
  */
 function formatBashScript(commands: readonly CommandSummary[]): string {
   const commandNames = commands.map(({ name }) => name).join(' ')

@@ -33,6 +33,7 @@ const formatAccessibleName = (label: string, canWrite: boolean): string =>
 const bracketMarkingOff = { 'bracketPairColorization.enabled': false, matchBrackets: 'never' } as const
 
 const yamlEditorOptions: monaco.editor.IStandaloneEditorConstructionOptions = {
+  // Tab moves the focus out of the editor instead of indenting.
   tabFocusMode: true,
   renderValidationDecorations: 'on',
   automaticLayout: true,
@@ -93,7 +94,8 @@ export function createEditor(
   // The editor's height changes while the user types, as the diagram above it and the message below it do.
   // This keeps the cursor in view.
   editor.onDidLayoutChange(() => {
-    const cursor = editor.hasTextFocus() && editor.getPosition()
+    if (!editor.hasTextFocus()) return
+    const cursor = editor.getPosition()
     if (cursor) editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate)
   })
   editor.onDidDispose(() => popupLayer.remove())

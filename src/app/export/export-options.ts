@@ -15,8 +15,8 @@ import { exportOptionsStorageKey } from '../base/state/initial-config.ts'
 
 interface ExportOptions {
   /**
-   * The kind of files to export: those for an installer, such as Helm or Flux, or a format without one, such
-   * as plain manifests.
+   * The format to export: the files for an installer, such as Helm or Flux, or a format without an installer,
+   * such as plain manifests.
    */
   readonly target: DownloadFormatId
   readonly shell: Shell
@@ -64,9 +64,11 @@ export function setExportOptions(changes: Partial<SelectedOptions>): void {
 }
 
 /**
- * Returns the format to export, which is normally the installer that the config names or implies. The
- * selected format wins only if the config leaves the installer undecided and that format is not an installer,
- * as with plain manifests.
+ * Returns the format to export, which is normally the installer that the config names or implies. A selected
+ * format without an installer, such as plain manifests, wins only while the installer is undecided.
+ *
+ * The installer is decided if the release already runs, if the config names an installer, or if there is no
+ * host cluster. Standalone and Docker each have their own installer.
  */
 function resolveFormat({ config }: WizardState, selectedFormat: string | null): DownloadFormatId {
   const isNewRelease = config.cluster.previous === null
@@ -80,7 +82,8 @@ function resolveFormat({ config }: WizardState, selectedFormat: string | null): 
 }
 
 function hasHostCluster(config: WizardState['config']): boolean {
-  return resolveHostlessMode(config) === null
+  const modeWithoutHostCluster = resolveHostlessMode(config)
+  return modeWithoutHostCluster === null
 }
 
 /**

@@ -11,14 +11,16 @@ import type { ParsedImport } from './open-release.ts'
 import { showClusters } from './show-clusters.ts'
 
 // The state of the view "Open existing": the text that the user pasted or dropped, the result of parsing it,
-// and the user's answers to what the text leaves open.
+// and the user's answers to what the text leaves open. To "open" a release means to load its values into the
+// form and to leave this view.
 
 /** The user's answers to what the text does not specify. */
 interface ImportAnswers {
   /** A minor version of the chart, such as `0.36`. */
   readonly chart: string | null
+  /** The Kubernetes distribution, such as k3s, of values in the format before chart 0.20. */
   readonly distro: LegacyDistro | null
-  /** The virtual cluster that the user has selected, if the text contains several. */
+  /** The release that the user has selected, if the text contains several. */
   readonly release: string | null
 }
 
@@ -32,7 +34,7 @@ interface ParseState {
   readonly parsedRelease: ParsedImport | null
 }
 
-/** A text and its parsed content, which is not part of the configuration yet. */
+/** A text that is being imported. Its values are not in the form yet. */
 interface ImportState extends ImportAnswers, ParseState {
   readonly text: string
   /** The virtual clusters of the last `helm list` that was pasted. */
@@ -61,17 +63,16 @@ export const useImportState = create<ImportState>()(() => ({
 /** Replaces the text while the user types, and parses it without opening the release. */
 export function setTypedImportText(text: string): void {
   useImportState.setState({ text, ...noAnswers, ...emptyParseState })
-  if (text.trim() !== '') void parseAndShowResult()
+  if (text.trim() !== '') void processInput({ shouldOpen: false })
 }
 
 export function setImportAnswers(answers: Partial<ImportAnswers>): void {
   useImportState.setState(answers)
-  void parseAndShowResult()
+  void processInput({ shouldOpen: false })
 }
 
 /**
- * Opens the text of a file, drop or paste, or shows why there is none. After an error, the current text is
- * kept.
+ * Opens the release in the text of a source. If the source is an error, shows it and keeps the current text.
  */
 export function openImportSource(source: ImportSource): void {
   if (source.ok) return openImportText(source.text, source.file)
@@ -79,113 +80,130 @@ export function openImportSource(source: ImportSource): void {
   navigate('open')
 }
 
-/** Opens the release in a text that was pasted or dropped as a whole. Asks first if facts are missing. */
+/**
+ * Opens the release in a text that was pasted or dropped as a whole. If the text leaves questions open, the
+ * view asks them first.
+ */
 export function openImportText(text: string, file: NamedFile | null = null): void {
   const helmListReleases = parseHelmList(text)
   useImportState.setState({ text, ...noAnswers, ...emptyParseState, file })
   navigate('open')
   if (helmListReleases.length > 0) {
-    // The text area is emptied, so that the user can paste the output of the next commands.
+    // `helm list` only names releases. The text area is emptied, so that the user can paste the values next.
     useImportState.setState({ text: '', helmListReleases })
   } else if (text.trim() !== '') {
-    void parseAndShowResult({ shouldOpen: true })
+    void processInput({ shouldOpen: true })
   }
 }
 
 /**
- * Opens a row of the table of virtual clusters, with the values merged from all its files. Asks first if
- * facts are missing.
+ * Opens a release from the cluster table, which lists the virtual clusters found in a set of files. If the
+ * files leave questions open, the view asks them first.
  */
 export function openFromFiles(
   files: readonly NamedFile[],
   { importedRelease: imported, uniqueLabel }: ImportedCluster,
 ): void {
-  const minor = suggestImportMinor(imported, getWizardState().config.chart)
-  // The row is already parsed. It is stored with its label, by which `isFromClusterTable` recognises it.
+  const chartMinor = suggestImportMinor(imported, getWizardState().config.chart)
+  // The cluster table has already parsed the release, so the text is only for display.
   useImportState.setState({
     text: imported.valuesFileText ?? dumpYamlFragment(imported.values),
     ...noAnswers,
     ...emptyParseState,
-    parsedRelease: { imported, chartMinor: minor, files, label: uniqueLabel },
+    parsedRelease: { imported, chartMinor, files, label: uniqueLabel },
   })
   if (!canOpenWithoutQuestions(imported)) navigate('open')
-  void parseAndShowResult({ shouldOpen: true })
+  void processInput({ shouldOpen: true })
+}
+
+/** Only a release from the cluster table has a label. */
+function isFromClusterTable(parsedRelease: ParsedImport): boolean {
+  return parsedRelease.label !== undefined
 }
 
 /**
- * Returns the running minor version if the text states it, or else null. A range of versions or a header
- * comment does not count.
+ * Returns the minor version of the chart if the text states an exact version, such as `0.36` for `0.36.1`.
+ * Returns null if the text has no version, only a range, or only a version in its header comment.
  */
 export function findStatedMinor({ declaredChart, exactChartVersion }: ImportedRelease): string | null {
-  if (!declaredChart || declaredChart.isFromHeader || exactChartVersion === null) return null
-  return declaredChart.minor
+  if (!declaredChart || declaredChart.isFromHeader) return null
+  const hasExactVersion = exactChartVersion !== null
+  return hasExactVersion ? declaredChart.minor : null
 }
 
 /**
- * Parses the current text and stores the result. The previous result stays until then, and the new one is
- * discarded if the input has changed meanwhile. With `shouldOpen`, it leaves this view if there is nothing to
- * ask, and shows the release or the table of virtual clusters instead.
+ * Parses the current text with the current answers, and stores the result for the view to show.
+ *
+ * With `shouldOpen`, two kinds of result leave the view instead. A release without open questions is opened.
+ * Several releases of Flux or Argo CD are listed in the cluster table.
  */
-async function parseAndShowResult({ shouldOpen = false } = {}): Promise<void> {
+async function processInput({ shouldOpen }: { readonly shouldOpen: boolean }): Promise<void> {
   const stateAtStart = useImportState.getState()
-  // The parser and `open-release.ts` are loaded over the network on first use, which may fail.
-  const loadResults = await Promise.all([parseText(stateAtStart), import('./open-release.ts')]).catch(
-    () => null,
-  )
+  const attempt = await tryLoadCodeAndParse(stateAtStart)
   const hasInputChanged = !hasSameInput(useImportState.getState(), stateAtStart)
   if (hasInputChanged) return
-  if (!loadResults)
+  if (!attempt)
     return useImportState.setState({ ...emptyParseState, readError: messages.importCodeNotLoaded() })
 
-  const [outcome, { openRunningRelease }] = loadResults
-  if (shouldOpen && outcome.parsedRelease && canOpenWithoutQuestions(outcome.parsedRelease.imported)) {
+  const { parseResult, openRunningRelease } = attempt
+  const { parsedRelease, parseFailure } = parseResult
+  if (shouldOpen && parsedRelease && canOpenWithoutQuestions(parsedRelease.imported)) {
     clearImport()
-    openRunningRelease(outcome.parsedRelease)
+    openRunningRelease(parsedRelease)
     return
   }
-  const hasSeveralReleases = outcome.parseFailure?.reason === 'several'
-  const shouldShowClusterTable = shouldOpen && hasSeveralReleases && gitOpsKindPattern.test(stateAtStart.text)
-  if (shouldShowClusterTable) {
+  const hasSeveralReleases = parseFailure?.reason === 'several'
+  if (shouldOpen && hasSeveralReleases && gitOpsKindPattern.test(stateAtStart.text)) {
     clearImport()
     await openClusterTable(stateAtStart)
     return
   }
-  useImportState.setState(outcome)
-}
-
-/** Only a release that `openFromFiles` took from the table of virtual clusters has a label. */
-function isFromClusterTable(release: ParsedImport): boolean {
-  return release.label !== undefined
+  useImportState.setState(parseResult)
 }
 
 /**
- * Parses the text. A release from the table of virtual clusters is already parsed, and only gets the answered
- * version.
+ * Parses the text, and meanwhile loads the function that opens a release. Returns null if either fails. That
+ * can happen because the parser and that function are loaded over the network on first use.
  */
-async function parseText(state: ImportState): Promise<Partial<ParseState>> {
-  const { text, file, parsedRelease: storedRelease, chart: answeredMinor } = state
-  if (storedRelease && isFromClusterTable(storedRelease))
-    return { parsedRelease: { ...storedRelease, chartMinor: answeredMinor ?? storedRelease.chartMinor } }
+async function tryLoadCodeAndParse(state: ImportState) {
+  try {
+    const [parseResult, { openRunningRelease }] = await Promise.all([
+      parseInput(state),
+      import('./open-release.ts'),
+    ])
+    return { parseResult, openRunningRelease }
+  } catch {
+    return null
+  }
+}
+
+/** Parses the text. A release from the cluster table is already parsed, so only its version is updated. */
+async function parseInput(state: ImportState): Promise<Partial<ParseState>> {
+  const { text, file, parsedRelease } = state
+  if (parsedRelease && isFromClusterTable(parsedRelease))
+    return { parsedRelease: { ...parsedRelease, chartMinor: state.chart ?? parsedRelease.chartMinor } }
 
   const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = toImportOptions(state)
-  // The first attempt shows which chart version fits. If the attempt was made for another version, the text
-  // is parsed again.
+  // The first attempt shows which chart version fits the values. If the parser assumed a different version,
+  // the text is parsed again.
   const firstAttempt = await importText(text, options)
   if (!firstAttempt.ok) return { parseFailure: firstAttempt, parsedRelease: null }
-  const minor = answeredMinor ?? suggestImportMinor(firstAttempt, getWizardState().config.chart)
-  const isParsedForMinor = minor === firstAttempt.targetMinor
-  const imported = isParsedForMinor ? firstAttempt : await importText(text, { ...options, chart: minor })
+  const chartMinor = state.chart ?? suggestImportMinor(firstAttempt, getWizardState().config.chart)
+  const wasRightMinorAssumed = firstAttempt.targetMinor === chartMinor
+  const imported = wasRightMinorAssumed
+    ? firstAttempt
+    : await importText(text, { ...options, chart: chartMinor })
   if (!imported.ok) return { parseFailure: imported, parsedRelease: null }
-  return { parseFailure: null, parsedRelease: { imported, chartMinor: minor, files: file ? [file] : [] } }
+  return { parseFailure: null, parsedRelease: { imported, chartMinor, files: file ? [file] : [] } }
 }
 
 /** Leaves out what the user has not answered. */
-function toImportOptions({ chart, distro, release }: ImportAnswers) {
+function toImportOptions(answers: ImportAnswers) {
   const options: { chart?: string; distro?: LegacyDistro; release?: string } = {}
-  if (chart !== null) options.chart = chart
-  if (distro !== null) options.distro = distro
-  if (release !== null) options.release = release
+  if (answers.chart !== null) options.chart = answers.chart
+  if (answers.distro !== null) options.distro = answers.distro
+  if (answers.release !== null) options.release = answers.release
   return options
 }
 
@@ -196,7 +214,8 @@ function hasSameInput(a: ImportState, b: ImportState): boolean {
 function canOpenWithoutQuestions(imported: ImportedRelease): boolean {
   const hasVersion = findStatedMinor(imported) !== null
   const hasNames = Boolean(imported.release.name && imported.release.namespace)
-  // Notes about unknown settings need not be shown first, because they become findings.
+  // `notes` are the parser's remarks, which the user should read before the release opens. Remarks about
+  // unknown settings can wait, because the form reports these settings too.
   const hasOnlyUnknownSettingNotes = imported.notes.every(({ kind }) => kind === 'unknown')
   return hasVersion && hasNames && hasOnlyUnknownSettingNotes
 }
@@ -205,7 +224,7 @@ function clearImport(): void {
   setTypedImportText('')
 }
 
-/** Shows the table of virtual clusters for a text with several GitOps objects. */
+/** Shows the cluster table for a text with several releases of Flux or Argo CD. */
 async function openClusterTable({ text, file }: ImportState): Promise<void> {
   const noFolderName = ''
   await showClusters(noFolderName, [file ?? { name: 'clusters.yaml', text, encoding: 'utf-8' }])

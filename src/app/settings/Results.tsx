@@ -17,7 +17,8 @@ import type { FormState } from '../../wizard/form/step.ts'
 import { type SearchIndex, buildUserPathIndex, buildSearchIndex } from '../../wizard/search/search-index.ts'
 
 // The results of the settings search, grouped by where they lead. A result is a setting, or a "guide" that
-// leads to a feature, a view or a chapter of the runbook.
+// leads to a feature, a view or a chapter of the runbook. A setting has a `stepTitle` if a step of the form
+// has a field for it. Otherwise, only the view "All settings" shows the setting.
 
 // The list follows the listbox pattern of the ARIA Authoring Practices, because no native element supports
 // options with a title, a path and a value.
@@ -41,12 +42,12 @@ const resultGroups: readonly ResultGroup[] = [
   {
     id: 'all-settings',
     getTitle: messages.onlyInAllSettingsGroup,
-    accepts: ({ stepTitle, onlyInOtherVersions }) => stepTitle === null && !onlyInOtherVersions,
+    accepts: (result) => result.stepTitle === null && !isOnlyInOtherVersions(result),
   },
   {
     id: 'other-versions',
     getTitle: messages.otherChartVersionsGroup,
-    accepts: ({ onlyInOtherVersions }) => onlyInOtherVersions !== null,
+    accepts: isOnlyInOtherVersions,
   },
 ]
 
@@ -98,6 +99,7 @@ function useSearchIndexes(): readonly SearchIndex[] {
   const catalog = useWizard((state) => state.catalog)
   const overrides = useWizard((state) => state.view.minimalOverrides)
   const versionRanges = useSettingVersionRanges()
+  // `buildSearchIndex` caches its result, so it needs no `useMemo`.
   const chartIndex = buildSearchIndex(catalog, versionRanges.rangesOfAllSettings, listSearchGuides)
   return useMemo(
     () => [chartIndex, buildUserPathIndex(catalog, overrides, chartIndex)],
@@ -132,8 +134,13 @@ function isFieldInStep({ stepTitle, guide }: SearchEntry): boolean {
   return stepTitle !== null && !guide
 }
 
+function isOnlyInOtherVersions({ onlyInOtherVersions: versionRange }: SearchEntry): boolean {
+  return versionRange !== null
+}
+
 /**
- * Checks whether the result has exactly the path of the query, or meets the need that the query describes.
+ * Checks whether the query is exactly the result's path or key, or names a goal that the result achieves,
+ * such as "expose app".
  */
 function isBestMatch(result: FoundSetting): boolean {
   return result.isDirectMatch === true

@@ -9,6 +9,8 @@ import {
 // The help texts for the section `policies` of the values: admission webhooks, resource limits and network
 // policies. Each table maps the dotted path of a setting to its title and help. The key `''` stands for the
 // section itself, and `[]` for any item of a list. `nestHelp(path, table)` puts a table below a path.
+//
+// `annotationPrecedence: 'global'` makes the help say that global annotations override an object's own.
 
 /** Admission webhooks that tenants cannot change. */
 export const centralAdmissionHelp: HelpTable = nestHelp('policies.centralAdmission', {

@@ -59,7 +59,7 @@ interface WorkloadDetails {
   readonly installer?: 'flux' | 'argo-cd' | null | undefined
 }
 
-/** The Kubernetes kinds that contain facts, and the releases of `helm list`. */
+/** The Kubernetes kinds from which host facts are read, and the releases of `helm list`. */
 export type ParsedObjectKind = HostKind | 'Release'
 
 interface ObjectIdentity {
@@ -76,7 +76,8 @@ type KindDetails<Kind extends ParsedObjectKind> = Kind extends keyof DetailsByKi
 
 /**
  * An object in an output, with the fields of its kind. `ParsedHostObject<'Pod'>` is a pod. Without a type
- * argument, it is the union of all kinds, which `kind` tells apart.
+ * argument, it is the union of all kinds, which `kind` tells apart. The `extends` condition always holds. It
+ * only makes TypeScript build one member of the union for each kind.
  */
 export type ParsedHostObject<Kind extends ParsedObjectKind = ParsedObjectKind> = Kind extends ParsedObjectKind
   ? ObjectIdentity & { readonly kind: Kind } & KindDetails<Kind>

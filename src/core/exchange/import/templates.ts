@@ -46,6 +46,7 @@ const closingTagPattern = /^(?:\{\{-?\s*end\b|\{%-?\s*end|%\{~?\s*end|<%-?\s*end
 const linePartsPattern = new RegExp(
   [
     /^(?<indentAndDashes>\s*(?:- +)*)/.source,
+    // The key is optional. It is plain, in double quotes or in single quotes.
     /(?:(?<key>[^\s#'"[{-][^:#]*|"[^"]*"|'[^']*')(?<colon>\s*:(?:\s+|$)))?/.source,
     /(?<value>.*?)(?<comment>\s+#.*)?$/.source,
   ].join(''),
@@ -100,7 +101,8 @@ export function convertTemplateToYaml(text: string): string {
       yamlLines.push(line)
     } else {
       blockScalarHeaderIndent = blockScalarHeaderPattern.test(line) ? indent : null
-      isInMultilineTag = line.startsWith('{{', indent) && !line.includes('}}')
+      const startsWithGoTag = line.startsWith('{{', indent)
+      isInMultilineTag = startsWithGoTag && !line.includes('}}')
       yamlLines.push(isInMultilineTag ? commentOutLine(line, indent) : convertLine(line, indent))
     }
   }
@@ -186,16 +188,16 @@ function quoteKeyAndValue(line: string): string {
   const maskedParts = linePartsPattern.exec(maskTags(line))?.groups ?? {}
   // Masking keeps all lengths, so the original line is cut at the same offsets.
   let offset = 0
-  const takeNextPart = (maskedPart = ''): string => {
+  const takeNextOriginalPart = (maskedPart = ''): string => {
     const partStart = offset
     offset += maskedPart.length
     return line.slice(partStart, offset)
   }
-  const indentAndDashes = takeNextPart(maskedParts['indentAndDashes'])
-  const key = takeNextPart(maskedParts['key'])
-  const colon = takeNextPart(maskedParts['colon'])
-  const value = takeNextPart(maskedParts['value'])
-  const comment = takeNextPart(maskedParts['comment'])
+  const indentAndDashes = takeNextOriginalPart(maskedParts['indentAndDashes'])
+  const key = takeNextOriginalPart(maskedParts['key'])
+  const colon = takeNextOriginalPart(maskedParts['colon'])
+  const value = takeNextOriginalPart(maskedParts['value'])
+  const comment = takeNextOriginalPart(maskedParts['comment'])
   return indentAndDashes + quoteIfTagged(key) + colon + quoteIfTagged(value) + comment
 }
 
@@ -218,7 +220,7 @@ function quoteFlowScalars(collection: string, maskedCollection: string): string 
     const scalar = collection.slice(scalarMatch.index, scalarEnd)
     const shouldQuote = !openingQuotePattern.test(maskedScalar) && hasTag(scalar)
     quotedCollection += collection.slice(previousEnd, scalarMatch.index)
-    // The spaces before a scalar stay outside its quotes.
+    // Only the text after the leading spaces is wrapped, so the spaces stay outside the quotes.
     quotedCollection += shouldQuote ? scalar.replace(textAfterSpacesPattern, wrapInQuotes) : scalar
     previousEnd = scalarEnd
   }

@@ -17,13 +17,14 @@ import { snapshotRoleRules } from './volume-snapshots.ts'
 // The RBAC rules of the control plane's Role in the newest vCluster chart, ported from templates/role.yaml.
 // Each table maps a feature to a function that returns its rules, or none if the feature is disabled.
 // Features and verbs are in the order in which the chart prints them.
+// A `when…` value is a condition: a function that takes the template context and returns a boolean.
 
 type RulesByFeature = Readonly<Record<string, PolicyRulesBuilder>>
 
 const minKubeMinorForPodResize = 35
 const podResources = ['pods', 'pods/attach', 'pods/portforward', 'pods/exec']
 const eventVerbs = ['create', 'get', 'list', 'watch']
-/** These are the verbs of `rbacVerbs.all`, in the order that the rules for Kube-OVN use. */
+/** The same verbs as `rbacVerbs.all`. The chart prints them in a different order for Kube-OVN. */
 const kubeOvnVerbs = [...rbacVerbs.getListWatch, 'create', 'update', 'patch', 'delete']
 
 /** The rights that the control plane needs to run the tenants' pods on the host cluster. */
@@ -51,6 +52,8 @@ const whenBackendTlsPoliciesSynced = whenTruthy('sync.toHost.gatewayApi.backendT
 const whenIstioEnabled = whenTruthy('integrations.istio.enabled')
 const whenExternalSecretsEnabled = whenTruthy('integrations.externalSecrets.enabled')
 const whenCertManagerEnabled = whenTruthy('integrations.certManager.enabled')
+/** Without the name of a feature, the condition tests whether Kube-OVN itself is enabled. */
+const whenKubeOvnEnabled = whenKubeOvnFeatureEnabled()
 
 const whenRoutesOrTlsPoliciesSynced = whenAny(
   whenGatewayApiSynced,
@@ -178,7 +181,7 @@ export const roleRules: RulesByFeature = {
     buildPolicyRule('monitoring.coreos.com', ['servicemonitors'], rbacVerbs.all),
   ),
   kubeOvn: grantRulesWhen(
-    whenKubeOvnFeatureEnabled(),
+    whenKubeOvnEnabled,
     buildPolicyRule(coreApiGroup, ['services'], kubeOvnVerbs),
     buildPolicyRule('discovery.k8s.io', ['endpointslices'], [...kubeOvnVerbs, 'deletecollection']),
   ),
@@ -209,6 +212,7 @@ function chooseCoreResourceRules(context: TemplateContext): readonly PolicyRule[
 }
 
 function buildWorkloadRules(context: TemplateContext): PolicyRule[] {
+  // Older charts use this function too, and some of them grant only read access.
   const isReadOnly = hasOldBehaviour(context, 'read-only-workloads')
   const verbs = isReadOnly ? rbacVerbs.getListWatch : [...rbacVerbs.getListWatch, ...rbacVerbs.patchAndUpdate]
   return [buildPolicyRule('apps', ['statefulsets', 'replicasets', 'deployments'], verbs)]

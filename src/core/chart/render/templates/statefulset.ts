@@ -19,11 +19,11 @@ import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 
 // The workload of vCluster's control plane, which is a StatefulSet or a Deployment, ported from the chart's
 // templates/statefulset.yaml. The `emulate…` functions return the value that YAML would read from the text
-// that the chart prints.
+// that the chart prints. `Unquoted` stands for `{{ value }}`, and `ToYaml` for `{{ toYaml value }}`. With
+// `IfSet`, the result is an object with that one key, or `{}` if the value is empty.
 //
-// Functions that differ between chart versions are called through `context.versionSpecific`. Where this file
-// exports a function with the same name, such as `chooseWorkloadKind`, that export is the variant for the
-// newest chart.
+// `context.versionSpecific` holds the functions that differ between chart versions. For the newest chart, it
+// holds `chooseWorkloadKind` and `buildDeploymentStrategy` from this file.
 
 const minKubeMinorForRetentionPolicy = 27
 
