@@ -46,8 +46,11 @@ const maxSuggestedChoices = 3
 /** Matches everything between words: all characters except letters, digits and hyphens. */
 const wordSeparatorPattern = /[^\p{L}\d-]+/gu
 
-/** No output has been pasted yet, so the faulty object is unknown. */
-const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
+/**
+ * The subject of an error is the Kubernetes object that the error is about. No error has been pasted yet, so
+ * the subject is unknown.
+ */
+const unknownSubject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
 
 /** The groups are in the order of the page. */
 export const symptomChoiceGroups: readonly ChoiceGroup[] = [
@@ -196,8 +199,9 @@ export function listSymptomChoices(
   { name, namespace }: NonNullable<DiagnosisInput['release']> = {},
   deploymentMode: DeploymentMode | null = null,
 ): readonly SymptomChoice[] {
+  // The namespace is also passed on its own, because it may be known although the name is not.
   const cluster = name === undefined ? null : { name, namespace }
-  const names = resolvePlaceholderValues({ subject: unknownObject, cluster, namespace })
+  const names = resolvePlaceholderValues({ subject: unknownSubject, cluster, namespace })
   return symptomChoiceGroups.flatMap((group) =>
     group.choices
       .filter((choice) => isPossibleInMode(choice, deploymentMode))
@@ -256,6 +260,7 @@ function formatCommand(
   if (deploymentMode === null) return fillCommandTemplate(template, names).text
   const adaptedTemplate = adaptTemplateToDeploymentMode(template, {
     deploymentMode,
+    // No error has been pasted yet that could name a pod.
     isAboutWorkloadPod: false,
   })
   if (adaptedTemplate !== null) return fillCommandTemplate(adaptedTemplate, names).text

@@ -51,7 +51,7 @@ const keyTagRenderers = { key: (keyName: string) => <Kbd>{keyName}</Kbd> }
 
 export default function ValuesPane(): React.JSX.Element {
   const isFleet = useWizard(({ config }) => listFleetNames(config).length > 0)
-  // With this default view, no member is shown until the user selects one.
+  // Until the user selects a member, the tab shows the shared values, and the name is empty.
   const selectedMemberName = useShownMemberName('shared-values')
   const isMemberSelected = selectedMemberName !== ''
   return (
@@ -79,11 +79,12 @@ function FleetMemberValues(): React.JSX.Element {
 
 function EditableValues(): React.JSX.Element {
   const text = useValuesText()
-  // For a config from a share link, the text is computed only when the rules have loaded.
+  // The code that computes the text loads after the first paint, together with the rules. Until then, the
+  // editor shows a preliminary text, which may be empty.
   const isTextComputed = useWizard((state) => state.areRulesLoaded)
   const { pathLabel, removalExtent, ...highlightProps } = useEditorHighlight()
   const findingMarkers = useFindingMarkersOnPhone(text)
-  // Without a function that gets the text, the buttons Copy and Download are disabled.
+  // The buttons Copy and Download call the registered function to get their text. Null disables both buttons.
   const getTextToExport = isTextComputed ? buildCompleteFileText : null
   useRegisterTabText(getTextToExport)
   return (

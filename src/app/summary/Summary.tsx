@@ -27,10 +27,11 @@ const allSettingsViewId = 'settings'
  * Opens what changes a row: its field or question in a step, its setting, the host dialog, or else its step.
  */
 export function openSummaryRowControl({ id: rowId, stepId, path }: SummaryRow): void {
-  const sectionWithRow = allFieldSets.find(({ entries }) =>
+  // A row for a field or question has the same ID as the element of that field or question in the form.
+  const fieldSetWithControl = allFieldSets.find(({ entries }) =>
     entries.some((entry) => getEntryElementId(entry) === rowId),
   )
-  if (sectionWithRow) goToStepRow(stepId, rowId, sectionWithRow.id)
+  if (fieldSetWithControl) goToStepRow(stepId, rowId, fieldSetWithControl.id)
   else if (path) goToSettingField(path)
   else if (stepId === 'host') openDialog({ name: 'host' })
   else navigate(stepId)
@@ -107,6 +108,7 @@ export function CurrentSummary(): React.JSX.Element {
   const footprintTexts = formatTotalFootprint(view, clusterCount)
   const remarks: string[] = []
   if (footprintTexts.length > 0) remarks.push(messages.totalFootprint(footprintTexts.join(' · ')))
+  // These findings are about features that need a licence, which comes from vCluster Platform.
   if (view.licenceFindings.length > 0) remarks.push(messages.needsPlatform())
   return (
     <div className={styles['summary']}>

@@ -5,8 +5,11 @@ import { hostlessLogCommandMarker } from './commands.ts'
 // cannot join a cluster, each with its possible causes and their repair. The user fills in words in capitals,
 // such as MACHINE. Some patterns omit the first letter of a word, so that they match it in both cases.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// If several symptoms match, the one with the earliest `rankedAs` group is taken as the cause of the others.
+// The group only sets this order, and need not describe the symptom.
+//
+// Other programs also write some of these messages. Such a symptom has `needsEvidenceOfMode`, and counts only
+// if the values or other lines show that Standalone is in use.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 60
@@ -34,6 +37,7 @@ const restoreMentionPattern = /[Rr]estor/
 
 const rejectedSettingCause: Cause = {
   title: 'Usually, the control plane rejects a setting',
+  // The marker is later replaced with the command that shows the log of the control plane.
   checkCommand: hostlessLogCommandMarker,
   steps: [{ text: 'Read the first error after a start, and correct /etc/vcluster/vcluster.yaml.' }],
 }

@@ -3,41 +3,53 @@ import { read } from '../../core/text/values/tree.ts'
 import type { TracedCluster, GitOpsObject } from '../evaluate/traced-cluster.ts'
 
 // Decides whether Flux or Argo CD deletes ("prunes") an object that is removed from Git. The owner of an
-// object is the one that applies it, such as the Kustomization of a HelmRelease. Each `find…` function
-// returns the outcome that prevents or delays the deletion, or null if nothing does.
+// object is what applies the object. For example, a Kustomization is the owner of a HelmRelease in its
+// folder.
+//
+// An obstacle is a setting that prevents or delays a deletion. Each `findObstacle…` function returns the
+// `RemovalOutcome` that the obstacle causes, or null if there is no obstacle.
 //
 // Sources: argoproj/argo-cd applicationset/utils (utils.go, policy.go) and docs/user-guide/sync-options.md;
 // fluxcd/kustomize-controller docs/spec/v1 ("Prune", "Deletion policy"); fluxcd/helm-controller,
 // `reconcileDelete`.
 
-/** What happens to a virtual cluster that leaves the repository. */
+/** What happens to an object, such as the release of a virtual cluster, that is removed from Git. */
 export interface RemovalOutcome {
-  readonly kind:
-    | 'uninstalled'
-    | 'kept'
-    // It is deleted only after a manual sync or confirmation.
-    | 'by-hand'
-    // It is kept, unless the controller overrides the ApplicationSet's policy.
-    | 'by-policy'
-    // No known object deletes it.
-    | 'unowned'
+  /**
+   * - `uninstalled`: The object is deleted automatically.
+   * - `kept`: The object is not deleted.
+   * - `by-hand`: The object is deleted only after a manual sync or confirmation.
+   * - `by-policy`: The policy of an ApplicationSet keeps the object, but Argo CD can be set to ignore
+   *   policies.
+   * - `unowned`: No known owner is left that could delete the object.
+   */
+  readonly kind: 'uninstalled' | 'kept' | 'by-hand' | 'by-policy' | 'unowned'
   readonly decidingObject: GitOpsObject
-  /** Tells the user what decides it in that object, such as `prune: false` or `no resources-finalizer`. */
+  /** The setting of `decidingObject` that causes the outcome, as shown to the user: `prune: false`. */
   readonly settingText?: string
 }
 
 /**
- * Argo CD's words for the two ways to lose an object: it leaves the files of its owner (`Prune`), or its
- * owner is deleted (`Delete`).
+ * Argo CD's words for why an object is deleted. `Prune` means that the object was removed from Git. `Delete`
+ * means that its owner was deleted.
  */
 export type DeletionTrigger = 'Prune' | 'Delete'
+
+/** What an annotation or label does to the deletion of its object. */
+type Protection = { readonly kind: 'by-hand' } | { readonly kind: 'kept'; readonly settingText: string }
+
+/** Any Kubernetes object whose fields can be read. */
+type ObjectWithFields = Pick<GitOpsObject, 'fields'>
 
 interface MetadataEntry {
   readonly key: string
   readonly value: string
 }
 
-/** For each kind of Flux owner, the annotations or labels that stop it from deleting an object. */
+/**
+ * For each kind of Flux owner, the annotations or labels that protect an object from being deleted by that
+ * owner.
+ */
 const protectiveEntriesByOwnerKind: Partial<Record<GitOpsObject['kind'], readonly MetadataEntry[]>> = {
   Kustomization: [
     { key: 'kustomize.toolkit.fluxcd.io/prune', value: 'disabled' },
@@ -47,51 +59,64 @@ const protectiveEntriesByOwnerKind: Partial<Record<GitOpsObject['kind'], readonl
   HelmRelease: [{ key: 'helm.sh/resource-policy', value: 'keep' }],
 }
 
-/** Matches `kind: Namespace` in YAML or JSON, so that other files need not be parsed. */
+/** Matches `kind: Namespace` in YAML or JSON. Files without a match need not be parsed. */
 const namespaceKindPattern = /\bkind["']?:\s*["']?Namespace\b/
 
-/** Finds an annotation or label on an object that stops its owner from deleting it. */
+/** Finds an annotation or label that protects an object from being deleted by its owner. */
 export function findProtectiveMetadata(
   object: GitOpsObject,
   owner: GitOpsObject,
   trigger: DeletionTrigger,
 ): RemovalOutcome | null {
+  const protection = readProtection(object, owner, trigger)
+  if (!protection) return null
+  // The user confirms the deletion on the owner, so the outcome names the owner.
+  if (protection.kind === 'by-hand') return { kind: 'by-hand', decidingObject: owner }
+  return createKeptOutcome(object, protection.settingText)
+}
+
+function readProtection(
+  object: ObjectWithFields,
+  owner: GitOpsObject,
+  trigger: DeletionTrigger,
+): Protection | null {
   if (owner.kind === 'Application') {
     const annotation = readField(object, 'metadata', 'annotations', 'argocd.argoproj.io/sync-options')
     const syncOptions = annotation.split(/\s*,\s*/)
-    const needsConfirmation = syncOptions.includes(`${trigger}=confirm`)
-    // The user confirms the deletion on the Application, so the outcome names the Application.
-    if (needsConfirmation) return { kind: 'by-hand', decidingObject: owner }
+    if (syncOptions.includes(`${trigger}=confirm`)) return { kind: 'by-hand' }
     const isDeletionOff = syncOptions.includes(`${trigger}=false`)
-    return isDeletionOff ? createKeptOutcome(object, `${trigger}=false`) : null
+    return isDeletionOff ? { kind: 'kept', settingText: `${trigger}=false` } : null
   }
   const metadataFields = owner.kind === 'HelmRelease' ? ['annotations'] : ['annotations', 'labels']
   const entry = protectiveEntriesByOwnerKind[owner.kind]?.find(({ key, value }) =>
     metadataFields.some((field) => readField(object, 'metadata', field, key).toLowerCase() === value),
   )
-  return entry ? createKeptOutcome(object, `${entry.key}: ${entry.value}`) : null
+  return entry ? { kind: 'kept', settingText: `${entry.key}: ${entry.value}` } : null
 }
 
-/** Finds the reason why the things that an object has installed survive when the object itself is deleted. */
+/**
+ * Finds a setting that stops a deletion from cascading. A deletion cascades if everything that
+ * `deletedObject` has installed is deleted too.
+ */
 export function findReasonToOrphan(
   deletedObject: GitOpsObject,
   owner: GitOpsObject | undefined,
 ): RemovalOutcome | null {
-  if (deletedObject.kind === 'Application') return findReasonToOrphanInArgo(deletedObject, owner)
+  if (deletedObject.kind === 'Application') return findObstacleToCascadeInArgo(deletedObject, owner)
   const isSuspended = readField(deletedObject, 'spec', 'suspend') === 'true'
   if (isSuspended) return createKeptOutcome(deletedObject, 'suspend: true')
   if (deletedObject.kind !== 'Kustomization') return null
-  // With the default policy, deleting a Kustomization deletes its objects only if it prunes.
+  // The default policy, MirrorPrune, cascades only if the Kustomization has `prune: true`.
   const policy = readField(deletedObject, 'spec', 'deletionPolicy') || 'MirrorPrune'
   if (policy === 'Orphan') return createKeptOutcome(deletedObject, 'deletionPolicy: Orphan')
   return policy === 'MirrorPrune' ? findReasonNotToPrune(deletedObject) : null
 }
 
 /**
- * Argo CD deletes the objects of an Application only if it has the resources finalizer, either from its file
- * or from its ApplicationSet.
+ * Argo CD cascades the deletion of an Application only if the Application has the resources finalizer. The
+ * finalizer is either written in the Application's file, or added by an ApplicationSet.
  */
-function findReasonToOrphanInArgo(
+function findObstacleToCascadeInArgo(
   application: GitOpsObject,
   owner: GitOpsObject | undefined,
 ): RemovalOutcome | null {
@@ -103,8 +128,7 @@ function findReasonToOrphanInArgo(
     finalizer.startsWith('resources-finalizer.argocd.argoproj.io'),
   )
   if (hasResourcesFinalizer) return null
-  // An ApplicationSet adds the finalizer if its template has no finalizers, unless it is told to preserve
-  // resources.
+  // An ApplicationSet adds the finalizer only to Applications that have no finalizers at all.
   const mayGetFinalizer = owner?.kind === 'ApplicationSet' && finalizers.length === 0
   if (!mayGetFinalizer) return createKeptOutcome(application, 'no resources-finalizer')
   const settingName = 'preserveResourcesOnDeletion'
@@ -112,9 +136,7 @@ function findReasonToOrphanInArgo(
   return doesPreserveResources ? createKeptOutcome(owner, settingName) : null
 }
 
-/**
- * Finds the reason why an owner does not automatically delete the objects that are removed from its files.
- */
+/** Finds a setting that stops an owner from automatically deleting the objects that are removed from Git. */
 export function findReasonNotToPrune(owner: GitOpsObject): RemovalOutcome | null {
   if (owner.kind === 'Kustomization')
     return readField(owner, 'spec', 'prune') === 'true' ? null : createKeptOutcome(owner, 'prune: false')
@@ -126,7 +148,7 @@ export function findReasonNotToPrune(owner: GitOpsObject): RemovalOutcome | null
       readSyncPolicy('automated', 'prune') === 'true' && readSyncPolicy('automated', 'enabled') !== 'false'
     return isPrunedAutomatically ? null : { kind: 'by-hand', decidingObject: owner }
   }
-  // Of the other owners, only an ApplicationSet has such a policy.
+  // Only an ApplicationSet has `applicationsSync`. For any other owner, the policy is empty.
   const policy = readSyncPolicy('applicationsSync')
   const isDeletionForbidden = policy === 'create-only' || policy === 'create-update'
   return isDeletionForbidden
@@ -135,28 +157,30 @@ export function findReasonNotToPrune(owner: GitOpsObject): RemovalOutcome | null
 }
 
 /**
- * Checks whether the owner of a Namespace would delete it if it were removed from Git, automatically or after
- * a manual sync.
+ * Checks whether a Namespace would be deleted if it were removed from Git. A deletion that needs a manual
+ * sync or confirmation counts too.
  */
-export function isNamespaceObjectPrunable({
-  fields,
-  owner,
-}: NonNullable<TracedCluster['namespaceObject']>): boolean {
-  // A Namespace is no Flux or Argo CD object, so it borrows the kind, name and file of its owner. Only its
-  // own `fields` decide whether it is protected.
-  const namespaceObject = { ...owner, fields }
-  const isProtected = findProtectiveMetadata(namespaceObject, owner, 'Prune')?.kind === 'kept'
+export function isNamespaceObjectPrunable(
+  namespaceObject: NonNullable<TracedCluster['namespaceObject']>,
+): boolean {
+  const { owner } = namespaceObject
+  const isProtected = readProtection(namespaceObject, owner, 'Prune')?.kind === 'kept'
   const isPruningOff = findReasonNotToPrune(owner)?.kind === 'kept'
   return !isProtected && !isPruningOff
 }
 
 /**
- * Maps the name of each Namespace in some files to whether it would be deleted if it left Git. We do not know
- * what applies these files, so we assume a Kustomization that prunes.
+ * Returns, for the name of each Namespace in the files, whether the Namespace would be deleted if it were
+ * removed from Git. The owner is unknown, so we assume a Kustomization that prunes.
  */
 export function mapNamespacesToPrunability(fileTexts: readonly string[]): ReadonlyMap<string, boolean> {
-  const fields = createJsonFieldReader({ spec: { prune: true } })
-  const owner: GitOpsObject = { kind: 'Kustomization', name: '', namespace: '', file: '', fields }
+  const owner: GitOpsObject = {
+    kind: 'Kustomization',
+    name: '',
+    namespace: '',
+    file: '',
+    fields: createJsonFieldReader({ spec: { prune: true } }),
+  }
   const namespaceObjects = fileTexts
     .filter((text) => namespaceKindPattern.test(text))
     .flatMap((text) => parseKubernetesObjects(text))
@@ -170,7 +194,7 @@ export function mapNamespacesToPrunability(fileTexts: readonly string[]): Readon
 }
 
 /** Returns a scalar field as text, which is empty if the field is missing. */
-function readField({ fields }: GitOpsObject, ...path: readonly string[]): string {
+function readField({ fields }: ObjectWithFields, ...path: readonly string[]): string {
   return fields.findScalarField(...path)?.value ?? ''
 }
 

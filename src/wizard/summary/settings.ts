@@ -62,8 +62,8 @@ export function listDifferingSettingsAndManifests(
   return diffValues(expected, actual).flatMap(({ path, before: expectedValue, after: actualValue }) => {
     const actualSetting = { path, value: actualValue }
     const differences = listDifferingEntries({ path, value: expectedValue }, actualSetting)
-    // The values differ although no entry does if the same manifests are merely in another order. The whole
-    // setting is then listed.
+    // If the same manifests are merely in another order, no single manifest differs. The whole setting is
+    // then listed.
     return differences.length > 0 ? differences : [actualSetting]
   })
 }
@@ -110,6 +110,7 @@ function splitIntoManifests({ path, value }: SettingOrManifest): readonly Settin
     .replace(leadingDocumentMarkerPattern, '')
     .replace(optionalFinalLineBreakPattern, '\n')
   if (!areKeysUnique || joinItems(path.join('.'), manifests) !== normalisedText) return []
+  // The item for a manifest has exactly one element, which is the text of the manifest.
   return manifests.map(({ key, elements: [manifestText] }) => ({
     path,
     manifestKey: key,
@@ -128,11 +129,11 @@ interface FormField {
  * edit only part of a value.
  */
 function findFormField(settingPath: Path): FormField | null {
-  for (const { entry, stepId } of findFormLocations(settingPath)) {
-    const isField = entry && 'path' in entry
-    if (!isField || entry.lens) continue
-    const path = entry.path.split('.')
-    if (isPathPrefix(path, settingPath)) return { title: entry.title, path, stepId }
+  for (const { entry: formElement, stepId } of findFormLocations(settingPath)) {
+    const isField = formElement && 'path' in formElement
+    if (!isField || formElement.lens) continue
+    const path = formElement.path.split('.')
+    if (isPathPrefix(path, settingPath)) return { title: formElement.title, path, stepId }
   }
   return null
 }

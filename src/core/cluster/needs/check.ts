@@ -11,8 +11,8 @@ export interface LabelRequirement {
   readonly values: readonly string[]
 }
 
-/** All of these requirements must match. */
-type LabelRequirements = readonly LabelRequirement[]
+/** A selector matches if all of its requirements match. */
+type LabelSelector = readonly LabelRequirement[]
 
 /** The object that a check requires, in a form that can be compared with the host cluster's facts. */
 export interface RequiredHostObject {
@@ -31,13 +31,16 @@ export interface RequiredHostObject {
   readonly keys?: readonly string[]
   /** The service account that a RoleBinding must name. */
   readonly subject?: string
-  /** The labels that the node or the listed object must have. One of the alternatives must match. */
-  readonly labels?: readonly LabelRequirements[]
-  /** Whether all nodes must have the labels, not only one. */
+  /**
+   * For the kind `Node` or a `…List` kind: an object counts only if at least one of these selectors matches
+   * its labels.
+   */
+  readonly labels?: readonly LabelSelector[]
+  /** Whether all nodes must match `labels`, not only one node. */
   readonly isForAll?: boolean
-  /** How many nodes must have the labels, if one is not enough. */
+  /** How many nodes must match `labels`, if one is not enough. */
   readonly count?: number
-  /** Nodes in the same zone count once. */
+  /** If set, `count` is a number of zones: matching nodes in the same zone count once. */
   readonly isByZone?: true
 }
 
@@ -64,7 +67,10 @@ export interface HostCheck {
   readonly id: string
   readonly requiredObject: RequiredHostObject
   readonly title: string
-  /** The name of the EBS driver of EKS Auto Mode, if the cluster may use that one instead. */
+  /**
+   * Only for the check of the EBS CSI driver. EKS Auto Mode has its own driver with this name, which the
+   * cluster may use instead.
+   */
   readonly autoModeDriverName?: string
   /** The command that shows whether the object exists. It changes nothing. */
   readonly command: string
@@ -147,7 +153,7 @@ export function buildNamespacedObjectCheck(
   }
 }
 
-/** Builds the help of a check from the commands that create the required object. */
+/** Builds the help for an object that the user must always create first, with the given commands. */
 export const buildHowToCreateHelp = (commands: string): HostCheckHelp => ({
   label: t`How to create it`,
   kind: 'preparation',

@@ -116,11 +116,12 @@ function buildStandaloneRestoreScript(releaseName: string): PrintedCommand {
   // The snapshot is looked up only if the service runs: `snapshot get` needs the API, and an interrupted
   // restore leaves the service stopped. Source: loft-sh/vcluster pkg/snapshot/request.go,
   // pkg/cli/restore_helm.go at v0.36.1.
-  const lookUpIfServiceRuns = shellCode`! ${buildSystemctlCommand('is-active')} || ${buildSnapshotExistsCheck(cli)}`
+  const checkSnapshotUnlessServiceIsStopped = shellCode`! ${buildSystemctlCommand('is-active')} || ${buildSnapshotExistsCheck(cli)}`
   return buildFailFastSubshell(
-    // Without a host cluster, there is no syncer.
+    // The syncer records the objects that it has synced ("mappings"), and a snapshot usually contains these
+    // records. Without a host cluster, there is no syncer.
     ...buildArchiveCheckCommands({ expectsSyncerMappings: false }),
-    lookUpIfServiceRuns,
+    checkSnapshotUnlessServiceIsStopped,
     cli.buildCommand('restore', backupToRestoreVariable),
   )
 }

@@ -7,8 +7,8 @@ import { isBlankLine, type PasteRepairResult, repairMatchingLines } from './past
 /** Zero-width spaces, the byte order mark, the soft hyphen, and the marks for the direction of text. */
 const invisibleCharacter = String.raw`[\u200b\u2060\ufeff\u00ad\u200e\u200f\u202a-\u202e\u2066-\u2069]`
 /**
- * The zero-width joiner and non-joiner are part of some languages. So they only count at the start of a word,
- * or after another one.
+ * Matches a zero-width joiner or non-joiner at the start of a word, or directly after another joiner or
+ * non-joiner. Within a word, some languages need these characters.
  */
 const strayJoiner = String.raw`(?<=^|[\s\u200c\u200d])[\u200c\u200d]`
 const invisibleCharacterPattern = new RegExp(`${invisibleCharacter}|${strayJoiner}`, 'g')
@@ -20,6 +20,7 @@ const specialSpacePattern = new RegExp(`[${specialSpaces}]`)
 const allSpecialSpacesPattern = new RegExp(`[${specialSpaces}]`, 'g')
 const indentation = `^${anySpace}+`
 const spacesAfterColonOrDash = `(?<=[:-])${anySpace}+`
+/** The lookbehind lets a match start only at the first of several spaces, which keeps the search fast. */
 const trailingSpaces = `(?<!${anySpace})${anySpace}+$`
 /** Matches the spaces that are part of YAML's syntax, and so must be regular ones. */
 const yamlSyntaxSpacesPattern = new RegExp(`${indentation}|${spacesAfterColonOrDash}|${trailingSpaces}`, 'g')
@@ -34,6 +35,7 @@ const commandPattern = /^\s*(?:[$>#]\s+)?(?:sudo\s+)?(?:\S*[/\\])?(?:helm|vclust
 /** Matches the single backslash that continues a command on the next line. */
 const lineContinuationPattern = /[^\\]\\$/
 
+/** Matches any line that may need straight quotes or `-`. It is only a quick test before the repair. */
 const curlyQuoteOrDashPattern = /[‘’‚‛′“”„‟″]|^\s*[–—•]\s/
 /** Matches a long dash or a bullet that starts a list item. */
 const listBulletPattern = /^(?<indentation>\s*)[–—•](?=\s)/
@@ -50,7 +52,7 @@ const valueAndCommentPattern = /^(?<value>.*?)(?<comment>[ \t]+#.*)?$/s
 const doubleQuotes = '“”„‟″"'
 /**
  * Matches a whole key or value in double or single quotes. Either quote may be a straight one, as in
- * `“text"`.
+ * `“text"`. The low quotes `„` and `‚` can only open a text.
  */
 const quotedScalarPattern = /^[“”„‟″"][^“”„‟″"]*[“”‟″"]$|^[‘’‚‛′'][^‘’‚‛′']*[‘’‛′']$/
 /**

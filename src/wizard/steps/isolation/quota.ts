@@ -43,12 +43,6 @@ const bytesPerGi = 2 ** 30
 /** An amount is raised if the virtual cluster itself uses more than this fraction of its default. */
 const maxOwnUsageFraction = 0.7
 
-/**
- * The default memory limit of a container, 512Mi, fits 80 times into the default quota of 40Gi, but that
- * quota allows only 20 pods. So the number of pods can grow by this factor before the memory runs out.
- */
-const memoryHeadroomFactor = 4
-
 /** Matches a whole number that is small enough to be exact in JavaScript, such as `50`. */
 const exactIntegerPattern = /^\d{1,15}$/
 
@@ -60,7 +54,7 @@ const limitKeyByRequestKey: ReadonlyMap<QuotaKey, QuotaKey> = new Map([
 
 /**
  * Lets a form field edit one amount of the quota. A dotted path cannot address an amount, because keys such
- * as `requests.cpu` contain dots or slashes.
+ * as `requests.cpu` contain dots themselves.
  */
 export const buildQuotaAmountLens = (key: QuotaKey): Lens => ({
   partName: key,
@@ -69,7 +63,11 @@ export const buildQuotaAmountLens = (key: QuotaKey): Lens => ({
   read: (quota) => asMap(quota)[key] ?? undefined,
   write: (quota, enteredAmount) => {
     const isInteger = typeof enteredAmount === 'string' && exactIntegerPattern.test(enteredAmount)
-    const newQuota = withAmount(asMap(quota), key, isInteger ? Number(enteredAmount) : enteredAmount)
+    const newQuota = setAmountAndDependents(
+      asMap(quota),
+      key,
+      isInteger ? Number(enteredAmount) : enteredAmount,
+    )
     return Object.keys(newQuota).length > 0 ? newQuota : undefined
   },
 })
@@ -100,9 +98,8 @@ export function computeNodeServiceQuotaUsage(
 }
 
 /**
- * Returns the number of node ports for the API, and for the load balancers that the quota allows tenants. The
- * load balancers of EKS and AKS send their traffic or their health probes to node ports, so they cannot do
- * without them.
+ * Returns how many node ports the API and the tenants' load balancers need. On EKS and AKS, a load balancer
+ * needs node ports, because it sends its traffic or its health probes to them.
  */
 export function computeNodePortQuotaUsage(values: JsonObject): ReadonlyMap<QuotaKey, number> {
   const quota = asMap(getDottedValue(values, quotaAmountsPath))
@@ -112,8 +109,9 @@ export function computeNodePortQuotaUsage(values: JsonObject): ReadonlyMap<Quota
 }
 
 /**
- * Returns the values that add the virtual cluster's own usage to each amount of which it uses more than 70%.
- * For example, a usage of 8 CPUs raises `requests.cpu` from 10 to 18.
+ * Returns Helm values that raise the quota where too little would be left for tenants. If the virtual cluster
+ * itself uses more than 70% of a default amount, that usage is added to the amount. For example, a usage of 8
+ * CPUs raises `requests.cpu` from 10 to 18.
  */
 export function buildRaisedQuota(ownUsage: ReadonlyMap<string, number>): JsonObject {
   const raisedAmounts = new Map<QuotaKey, number>()
@@ -122,7 +120,7 @@ export function buildRaisedQuota(ownUsage: ReadonlyMap<string, number>): JsonObj
     const defaultAmount = getDefaultAmount(key)
     if (usedAmount > maxOwnUsageFraction * defaultAmount) raisedAmounts.set(key, defaultAmount + usedAmount)
   }
-  // The quota for limits must not stay below that for requests, because it would cap them.
+  // A quota for limits that is below the quota for requests would cap the requests, so it is raised too.
   for (const [requestKey, limitKey] of limitKeyByRequestKey) {
     const requestAmount = raisedAmounts.get(requestKey) ?? 0
     const limitAmount = raisedAmounts.get(limitKey) ?? getDefaultAmount(limitKey)
@@ -136,44 +134,17 @@ export function buildRaisedQuota(ownUsage: ReadonlyMap<string, number>): JsonObj
 }
 
 /**
- * Sets one amount, or removes it if `changedAmount` is undefined, and updates the amounts that depend on it.
- * A dependent amount that the user has set stays, unless it is a limit below the changed request.
- */
-function withAmount(oldQuota: JsonObject, changedKey: QuotaKey, changedAmount: Json | undefined): JsonObject {
-  const newQuota: Record<string, Json> = { ...oldQuota }
-  const setOrRemoveAmount = (key: QuotaKey, amount: Json | undefined): void => {
-    if (amount === undefined) delete newQuota[key]
-    else newQuota[key] = amount
-  }
-  setOrRemoveAmount(changedKey, changedAmount)
-
-  const oldCalculatedAmounts = computeDependentAmounts(oldQuota)
-  const newCalculatedAmounts = computeDependentAmounts(newQuota)
-  for (const [key, calculatedAmount] of newCalculatedAmounts) {
-    const storedAmount = oldQuota[key]
-    const isSetByUser = storedAmount !== undefined && !isSameJson(storedAmount, oldCalculatedAmounts.get(key))
-    const isLimitOfChangedRequest = key === limitKeyByRequestKey.get(changedKey)
-    const wouldCapChangedRequest = isLimitOfChangedRequest && isLimitBelowRequest(storedAmount, changedAmount)
-    if (!isSetByUser || wouldCapChangedRequest) setOrRemoveAmount(key, calculatedAmount)
-  }
-  return newQuota
-}
-
-function isLimitBelowRequest(limit: Json | undefined, request: Json | undefined): boolean {
-  // In Helm values, null removes a key from the chart's quota.
-  const isUnlimited = limit === null
-  return !isUnlimited && toNumberOrZero(limit) < toNumberOrZero(request)
-}
-
-/**
- * Returns the amounts that must grow when the user raises another one, because they would run out first. For
- * example, more pods need more Services, and each pod gets default limits and ephemeral storage. Undefined
- * means that the default is enough.
+ * Calculates the dependent amounts, which must grow when the user raises the pods, CPU or memory. For
+ * example, more pods need more Services, and each pod gets default limits and ephemeral storage. An amount in
+ * the result is undefined if its default is enough.
  */
 function computeDependentAmounts(quota: JsonObject): ReadonlyMap<QuotaKey, Json | undefined> {
   // 60 pods instead of the default 20 give the factor 3. A key that is not set gives 0, and raises nothing.
   const getGrowthFactor = (key: QuotaKey): number => toNumberOrZero(quota[key]) / getDefaultAmount(key)
   const podGrowth = getGrowthFactor('count/pods')
+  // A container's default memory limit is 512Mi. So the default 40Gi are enough for 80 pods, which is 4 times
+  // the default of 20 pods.
+  const memoryHeadroomFactor = 4
   const factorByKey = new Map<QuotaKey, number>([
     ['limits.cpu', Math.max(getGrowthFactor('requests.cpu'), podGrowth)],
     ['limits.memory', Math.max(getGrowthFactor('requests.memory'), podGrowth / memoryHeadroomFactor)],
@@ -187,6 +158,46 @@ function computeDependentAmounts(quota: JsonObject): ReadonlyMap<QuotaKey, Json 
     amounts.set(key, factor > 1 ? formatAmount(key, factor * getDefaultAmount(key)) : undefined)
   }
   return amounts
+}
+
+/**
+ * Returns the quota with one amount changed, and with the dependent amounts recalculated. An undefined amount
+ * is removed, so that the chart default applies. `changedKey` is never a dependent amount, because the form
+ * has no fields for those.
+ */
+function setAmountAndDependents(
+  oldQuota: JsonObject,
+  changedKey: QuotaKey,
+  changedAmount: Json | undefined,
+): JsonObject {
+  const newQuota: Record<string, Json> = { ...oldQuota }
+  const setOrRemoveAmount = (key: QuotaKey, amount: Json | undefined): void => {
+    if (amount === undefined) delete newQuota[key]
+    else newQuota[key] = amount
+  }
+  setOrRemoveAmount(changedKey, changedAmount)
+
+  for (const [key, calculatedAmount] of computeDependentAmounts(newQuota)) {
+    // An amount that the user has set stays. The exception is a limit below the request that has just
+    // changed.
+    const isLimitOfChangedRequest = key === limitKeyByRequestKey.get(changedKey)
+    const wouldCapChangedRequest =
+      isLimitOfChangedRequest && isLimitBelowRequest(oldQuota[key], changedAmount)
+    if (wouldCapChangedRequest || !isSetByUser(oldQuota, key)) setOrRemoveAmount(key, calculatedAmount)
+  }
+  return newQuota
+}
+
+/** A dependent amount counts as set by the user if it differs from what the wizard would calculate. */
+function isSetByUser(quota: JsonObject, dependentKey: QuotaKey): boolean {
+  const amount = quota[dependentKey]
+  return amount !== undefined && !isSameJson(amount, computeDependentAmounts(quota).get(dependentKey))
+}
+
+function isLimitBelowRequest(limit: Json | undefined, request: Json | undefined): boolean {
+  // In Helm values, null removes the chart's default, so that the quota has no such limit at all.
+  const isUnlimited = limit === null
+  return !isUnlimited && toNumberOrZero(limit) < toNumberOrZero(request)
 }
 
 /** Rounds up to a whole number, or to whole Gi for memory and storage. */
