@@ -66,6 +66,7 @@ async function printManifests(options: OptionValues<typeof renderCommandOptions>
   const result = await renderObjects(options, io)
   if (!result.ok) return 1
   if (format === 'json') {
+    // "Log-safe" JSON escapes control characters and CI commands. It still contains the secrets.
     await printUnredacted(io, `${toLogSafeJson(result.output, 2)}\n`)
     return 0
   }
@@ -88,8 +89,9 @@ async function loadOriginsFormatter() {
 }
 
 /**
- * First replaces what looks like a secret in the object itself, such as the data of a Secret. Then it
- * replaces the secrets of the input files, which the chart may have copied to any place.
+ * Hides the secrets of a manifest in two passes. The first pass replaces what looks like a secret in the
+ * object itself, such as the data of a Secret. The second pass replaces the secrets that `Io` collected from
+ * the input files, because the chart may have copied them to any place.
  */
 function redactManifest(manifest: Manifest, { secrets: inputSecrets }: Io): Manifest {
   if (!manifest.object) return manifest
@@ -127,6 +129,7 @@ async function printMinimalValues(
   const result = renderRelease(io, loadedRelease, {
     isUpgrade: false,
     kubeVersion,
+    // The values may still contain placeholders such as `${NAME}`.
     arePlaceholdersFilled: false,
   })
   if (!result) return 1

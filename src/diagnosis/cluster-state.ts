@@ -5,6 +5,7 @@ import type { OutputWithClusters } from './causes/problems.ts'
 // Summarises which pods, nodes and releases in the pasted output are ready, in lines such as "Control plane
 // of lab: 1 of 1 ready".
 
+/** A `release` is a row of `helm list`, and a `vcluster` is a row of `vcluster list`. */
 const countedKinds = ['pod', 'node', 'release', 'vcluster'] as const
 type CountedKind = (typeof countedKinds)[number]
 
@@ -131,8 +132,8 @@ function formatQuorumRemark({ kind, readyNames, unreadyNames }: Group): string {
 }
 
 /**
- * Names the first objects that are not ready: " (not: a, b)". If all are ready, it names a single object, or
- * a short list of releases or virtual clusters: " (a, b)".
+ * Names the first objects that are not ready: " (not: a, b)". If all are ready, it names the objects only in
+ * a small group: " (a, b)". A small group has one object, or up to five releases or virtual clusters.
  */
 function formatNamesInParentheses({ kind, readyNames, unreadyNames }: Group): string {
   if (unreadyNames.size > 0) {

@@ -14,7 +14,10 @@ export interface SettingAtFault {
   readonly path: Path
   /** Its value, without secrets; null if the values do not set it, it is a section, or no file is open. */
   readonly value: string | null
-  /** A remark such as "from 0.24 on"; null if all chart versions have the setting, or none. */
+  /**
+   * A remark on the chart versions that have the setting, such as "from 0.24 on"; null if all have it, or
+   * none.
+   */
   readonly versions: string | null
 }
 
@@ -47,8 +50,8 @@ export const settingPathPattern =
 /** Matches names that only look like settings, such as `rbac.authorization.k8s.io` and `deploy.yaml`. */
 const nonSettingPattern = /\.k8s\b|\.(?:ya?ml|json|txt|sh|go)$/
 /**
- * Matches Helm's `- at '/sync': additional properties 'x'`, and `- sync: Additional property x` of older
- * versions.
+ * Matches Helm's `- at '/sync': additional properties 'x'`. Older versions of Helm write
+ * `- sync: Additional property x`, with `(root)` as the parent of a top-level key.
  */
 const additionalPropertyPattern =
   /- ?(?:at ')?\/?(?<parent>[\w./()]*?)'?: [Aa]dditional propert(?:y|ies) '?(?<key>[\w-]+)/
@@ -112,6 +115,7 @@ export function findPathOfUnknownField(
 ): Path | null {
   const key = unknownFieldPattern.exec(message)?.groups?.['key']
   const matchingKeys = [...walkSettingKeys(values, settingTree)].filter(({ path }) => path.at(-1) === key)
+  // `knownSetting` is the key's node in `settingTree`, which has the settings of all chart versions.
   const keyInNoChart = matchingKeys.find(({ knownSetting }) => knownSetting === null)
   const onlyKey = matchingKeys.length === 1 ? matchingKeys[0] : undefined
   return (keyInNoChart ?? onlyKey)?.path ?? null

@@ -25,18 +25,26 @@ import { getLintExitCode, type ReportOptions } from './options.ts'
 
 // `lint --fix` for a single file. It applies the safe fixes, prints the result or saves it (`--write`), and
 // reports the findings that remain.
+//
+// The file may be a plain values file, or a manifest that contains values, such as a HelmRelease. It may also
+// be the values file of a wrapper chart, which has vCluster as a dependency. For a wrapper chart, this code
+// works only on the vCluster section, and adds the other sections again before it prints or saves.
 
-/** The file to fix, with its findings and the options of the command. */
+/**
+ * The file to fix, and the options of the command. `FixInputs` adds the imported values (`importResult`), the
+ * configuration with its findings (`verdict`), the chart and the team's rules.
+ */
 interface FixRequest extends FixInputs {
+  /** For a wrapper chart, the text is only the vCluster section of the file. */
   readonly originalFile: NamedText
   /** The file to overwrite with `--write`; null to print the result instead. */
   readonly filePathToOverwrite: string | null
   readonly options: ReportOptions & FindingFilterOptions
   /** The chart version in the header comment of the file. */
   readonly versionFromComment: string | undefined
-  /** Returns the text with new values in it; null if that would add a secret to it. */
+  /** Returns the text of `originalFile` with new values; null if the new values would add a secret. */
   readonly rewriteValuesInFile: LoadedRelease['rewriteValuesInFile']
-  /** For a wrapper chart, puts the text of the vCluster part back between the other values. */
+  /** For a wrapper chart, adds the other sections to a vCluster section. Any other text stays as it is. */
   readonly insertIntoWrapperValues: LoadedRelease['insertIntoWrapperValues']
 }
 
@@ -45,9 +53,12 @@ interface FixedFile {
   readonly fixResult: SafeFixesResult
   readonly hasChanges: boolean
   readonly text: string
-  /** If false, the text has only the values, without the HelmRelease or other file around them. */
-  readonly isRestOfFileKept: boolean
-  /** The result of reading the new text again. */
+  /**
+   * False if the values could not be replaced where they are, such as inside a HelmRelease. `text` then has
+   * only the values, and must not overwrite the file.
+   */
+  readonly isWholeFile: boolean
+  /** The result of importing `text`. */
   readonly reimportResult: ImportResult
 }
 
@@ -59,8 +70,9 @@ export async function fixValuesFile(request: FixRequest, io: Io): Promise<ExitCo
   if (!fixedFile) return reportWithoutFixing(request, io, 'a fix would copy a secret into it')
 
   const filePathToOverwrite = request.filePathToOverwrite
+  // The import converts values from before chart 0.20, and then records their distribution, such as k3s.
   const isLegacyFormat = request.importResult.convertedFromDistro !== null
-  // A file in the old format is never overwritten, but its fixed values can still be printed.
+  // A file in the legacy format is never overwritten, but its fixed values can still be printed.
   if (isLegacyFormat) {
     io.err(
       `${request.originalFile.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
@@ -84,19 +96,21 @@ async function fixInMemory(request: FixRequest): Promise<FixedFile | null> {
     : { text: request.originalFile.text, isWholeFile: true }
   if (!newFile) return null
 
+  // The import takes the number of a built-in chart version, such as `0.36`, and not a loaded chart.
+  const chartMinor = findBuiltInMinorOrNewest(chart)
   const reimportResult = await importFileText(newFile.text, {
     release: originalConfig.release.name,
-    chart: findBuiltInMinorOrNewest(chart),
+    chart: chartMinor,
     shouldReadLikeHelm: true,
   })
-  return { fixResult, hasChanges, text: newFile.text, isRestOfFileKept: newFile.isWholeFile, reimportResult }
+  return { fixResult, hasChanges, text: newFile.text, isWholeFile: newFile.isWholeFile, reimportResult }
 }
 
 /** Prints the fixed file on standard output, and everything else on standard error. */
 async function printFixedFile(request: FixRequest, fixedFile: FixedFile, io: Io): Promise<ExitCode> {
   printAppliedFixes(request, fixedFile.fixResult, io)
   const { report, exitCode } = lintFixedFile(request, fixedFile)
-  if (!fixedFile.isRestOfFileKept) {
+  if (!fixedFile.isWholeFile) {
     io.err(`${request.originalFile.name}: only the values are printed, not the file around them.\n`)
   }
   io.err(report)
@@ -104,16 +118,19 @@ async function printFixedFile(request: FixRequest, fixedFile: FixedFile, io: Io)
   return exitCode
 }
 
-/** Saves the file only if it reads back as the fixed values, and everything around them stays as it is. */
+/**
+ * Saves the fixed file. Refuses if the new text lacks the rest of the file, or if importing the new text does
+ * not give the fixed values.
+ */
 async function overwriteFile(
   request: FixRequest,
   fixedFile: FixedFile,
   filePath: string,
   io: Io,
 ): Promise<ExitCode> {
-  const { fixResult, reimportResult, isRestOfFileKept } = fixedFile
+  const { fixResult, reimportResult, isWholeFile } = fixedFile
   const canSave =
-    isRestOfFileKept && reimportResult.ok && isSameJson(reimportResult.values, fixResult.config.overrides)
+    isWholeFile && reimportResult.ok && isSameJson(reimportResult.values, fixResult.config.overrides)
   if (!canSave) {
     const reason =
       'its values cannot be replaced where they are. To print the fixed values, leave out --write'
@@ -159,7 +176,7 @@ function lintFixedFile(
   fixedFile: FixedFile,
 ): { readonly report: string; readonly exitCode: ExitCode } {
   const { fixResult, reimportResult } = fixedFile
-  const deriveOptions = buildOptionsForFixedFile(request, fixedFile)
+  const deriveOptions = buildRuleOptionsForFixedFile(request, fixedFile)
   const ruleResults = runRulesHidingAssumedNamespace(
     fixResult.config,
     request.chart,
@@ -182,8 +199,15 @@ function lintFixedFile(
   }
 }
 
-/** Takes the format of the values and the team's check from the new text, if that can be read. */
-function buildOptionsForFixedFile(request: FixRequest, { text, reimportResult }: FixedFile): DeriveOptions {
+/**
+ * Returns the options with which the rules check the fixed file. Two options depend on the text of the file,
+ * so they are read again from the fixed text: `convertedFromDistro` (set for the legacy format) and `team`
+ * (which includes the comments that accept findings).
+ */
+function buildRuleOptionsForFixedFile(
+  request: FixRequest,
+  { text, reimportResult }: FixedFile,
+): DeriveOptions {
   const originalOptions = buildFixDeriveOptions(request)
   if (!reimportResult.ok) return { ...originalOptions, convertedFromDistro: null }
   const files = [{ ...request.originalFile, text }]

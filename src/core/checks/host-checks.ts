@@ -61,7 +61,7 @@ interface CheckInput extends Pick<Config, 'cluster' | 'release'> {
    * Checks whether the user has to provide the object of a check. The user need not provide an object that
    * the installation or Kubernetes itself creates.
    */
-  readonly isProvidedByUser: (check: HostCheck) => boolean
+  readonly needsObjectFromUser: (check: HostCheck) => boolean
 }
 
 /** Objects that every Kubernetes cluster has. */
@@ -89,7 +89,7 @@ export function listHostChecks(
   // Facts that were read from a virtual cluster say nothing about the host cluster.
   const hostFacts = config.host?.isVirtual ? null : config.host
   const workloads = renderedObjects.map(readAsWorkload).filter(hasPodTemplate)
-  const isProvidedByUser = createUserProvidedFilter(renderedObjects, release.name)
+  const needsObjectFromUser = createNeedsObjectFilter(renderedObjects, release.name)
   const input = {
     cluster,
     release,
@@ -97,7 +97,7 @@ export function listHostChecks(
     hostFacts,
     renderedObjects,
     workloads,
-    isProvidedByUser,
+    needsObjectFromUser,
   }
 
   const uniqueChecksById = new Map(collectChecks(input, imageCopyCommands).map((check) => [check.id, check]))
@@ -109,14 +109,14 @@ export function listHostChecks(
 
 /** Collects the checks in the order in which they are shown. Some may appear twice. */
 function collectChecks(input: CheckInput, imageCopyCommands: string): readonly HostCheck[] {
-  const { cluster, release, installation, hostFacts, renderedObjects, workloads, isProvidedByUser } = input
+  const { cluster, release, installation, hostFacts, renderedObjects, workloads, needsObjectFromUser } = input
   const privateRegistries = findPrivateRegistries(workloads)
   // The example command that creates a pull secret can name only one registry.
   const exampleRegistryAddress = privateRegistries[0]?.address
   const podChecks = listPodChecks(input, exampleRegistryAddress)
   const settingChecks = listChecksForSettings(input)
   return [
-    ...listStorageChecks(renderedObjects, { cluster, host: hostFacts }).filter(isProvidedByUser),
+    ...listStorageChecks(renderedObjects, { cluster, host: hostFacts }).filter(needsObjectFromUser),
     ...privateRegistries.map((registry) => buildRegistryCheck(registry, imageCopyCommands)),
     ...listNamespaceChecks(release, [...podChecks, ...settingChecks]),
     ...podChecks,
@@ -151,7 +151,7 @@ function hasPodTemplate({ kind, podSpec }: Workload): boolean {
 /**
  * Creates a filter that keeps a check unless the chart, Kubernetes or the control plane creates its object.
  */
-function createUserProvidedFilter(
+function createNeedsObjectFilter(
   renderedObjects: readonly JsonObject[],
   releaseName: string,
 ): (check: HostCheck) => boolean {
@@ -165,13 +165,13 @@ function createUserProvidedFilter(
 
 /** Requires what the pods refer to, such as service accounts, pull secrets and priority classes. */
 function listPodChecks(input: CheckInput, exampleRegistryAddress: string | undefined): readonly HostCheck[] {
-  const { release, installation, renderedObjects, workloads, isProvidedByUser } = input
+  const { release, installation, renderedObjects, workloads, needsObjectFromUser } = input
   const releaseAndRegistry = { release, registry: exampleRegistryAddress }
   return [
     ...listTenantAccountChecks(installation.effectiveValues, release),
     ...workloads.flatMap((workload) => listPodReferenceChecks(workload, releaseAndRegistry)),
     ...renderedObjects.flatMap((object) => listAccountPullSecretChecks(object, releaseAndRegistry)),
-  ].filter(isProvidedByUser)
+  ].filter(needsObjectFromUser)
 }
 
 /**
@@ -198,7 +198,7 @@ function listChecksForSettings({
   cluster,
   release,
   installation,
-  isProvidedByUser,
+  needsObjectFromUser,
 }: CheckInput): readonly HostCheck[] {
   const { effectiveValues, setUps = [] } = installation
   const checks = [
@@ -206,7 +206,7 @@ function listChecksForSettings({
     ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effectiveValues, { cluster, release }) ?? []),
   ]
   // The installation creates objects only in the namespace of the release, so checks elsewhere always stay.
-  return checks.filter((check) => !isInReleaseNamespace(check, release) || isProvidedByUser(check))
+  return checks.filter((check) => !isInReleaseNamespace(check, release) || needsObjectFromUser(check))
 }
 
 /**
@@ -245,27 +245,29 @@ function listIngressClassChecks({
   cluster,
   hostFacts,
   renderedObjects,
-  isProvidedByUser,
+  needsObjectFromUser,
 }: CheckInput): readonly HostCheck[] {
   // If the host facts do not list the IngressClasses, the built-in class of the platform is assumed to exist.
-  const assumedPlatform = hostFacts?.ingressClasses ? null : cluster.platform
-  const assumedClassName = getPlatformFacts(assumedPlatform).builtInIngressClass
+  const areClassesListed = Boolean(hostFacts?.ingressClasses)
+  const assumedClassName = areClassesListed
+    ? undefined
+    : getPlatformFacts(cluster.platform).builtInIngressClass
   return renderedObjects
     .filter((object) => object['kind'] === 'Ingress')
     .map((ingress) => read.string(ingress, ['spec', 'ingressClassName']))
     .filter((className) => className !== '' && className !== assumedClassName)
     .map((className) => buildClusterObjectCheck('IngressClass', className))
-    .filter(isProvidedByUser)
+    .filter(needsObjectFromUser)
 }
 
 /**
  * Requires what the tenants' workloads need, except for cluster-scoped objects that the installation
  * provides.
  */
-function listTenantChecks({ cluster, installation, isProvidedByUser }: CheckInput): readonly HostCheck[] {
+function listTenantChecks({ cluster, installation, needsObjectFromUser }: CheckInput): readonly HostCheck[] {
   return listTenantWorkloadChecks(installation.effectiveValues, cluster.platform).filter((check) => {
     const isClusterScoped = check.requiredObject.namespace === null
-    return !isClusterScoped || isProvidedByUser(check)
+    return !isClusterScoped || needsObjectFromUser(check)
   })
 }
 
@@ -274,10 +276,10 @@ export function needsUserAttention({ isMet, requiredObject, help }: AnsweredChec
   const isUnverified = isMet === null
   if (isUnverified) return true
   if (isMet) return false
-  // A lint rule already reports a missing class or driver that the values name. Such a check counts only if
-  // it offers a manifest for the missing object, which the rule would not show.
-  const offersManifest = help?.kind === 'manifest'
-  return offersManifest || !isNamedClassOrDriver(requiredObject)
+  // A lint rule already reports a missing class or driver that the values name. Such a check needs attention
+  // only if it offers a manifest for the missing object, because the rule does not show that manifest.
+  if (isNamedClassOrDriver(requiredObject)) return help?.kind === 'manifest'
+  return true
 }
 
 /**

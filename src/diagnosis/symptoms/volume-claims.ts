@@ -9,31 +9,46 @@ import {
 import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when a volume claim gets no volume, each with its possible causes and their
-// repair. `$NS` is replaced by the namespace of the virtual cluster, `$MEMBER` by a pod of the control plane
-// or of etcd, and `$STS` and `$PVC` by the StatefulSet and volume claim of that pod. The user fills in
-// VOLUME. Among equally likely causes, the earlier one is shown first.
+// repair. Among equally likely causes, the earlier one is shown first.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// Placeholders: `$NS` is the namespace of the virtual cluster. `$MEMBER` is a pod of the control plane or of
+// etcd. `$STS` and `$PVC` are the StatefulSet and the volume claim of that pod. The user fills in VOLUME.
+//
+// Fields of a symptom:
+// - `rankedAs` only decides which symptom wins if several match. The ranks in this file are, from first to
+//   last: rejected-input, invalid-object-name, rejected-object, pod-without-node-or-volume,
+//   container-cannot-start. A symptom may borrow a rank whose name does not describe it.
+// - `alsoOccursWithoutVcluster`: the message does not prove that a virtual cluster is involved.
+// - `needsEvidenceToPickCause`: the cause counts as unknown until other evidence points to one.
+//
+// Fields of a cause:
+// - `appliesToComponents` limits the cause to these components. The default is every component of a virtual
+//   cluster: control-plane, etcd, coredns and workload.
+// - `requiredConditions` must hold in the values. `supportingConditions` and `supportingPatterns` only make
+//   the cause more likely.
+// - `proofRequiredForRepairCommands` hides commands that change something, until the user pastes output that
+//   matches this pattern.
+//
+// The causes name settings below `controlPlane.statefulSet`. If deployed etcd is at fault, the diagnosis
+// shows the same settings of etcd instead.
 
 /** Matches a row of `kubectl get pvc`: `data-dev-0  Terminating`. */
 const terminatingClaimRowPattern = /^ *(?:persistentvolumeclaim\/)?data-\S+-\d+\s+Terminating\b/m
 
 /**
- * Matches a row of `kubectl get pvc` once `$PVC` is filled in: `data-dev-0  Pending`. It shows that the claim
- * has no data and may be deleted.
+ * Matches a row of `kubectl get pvc`: `data-dev-0  Pending`. A pending claim has no data and may be deleted.
+ * The pattern is a string, because `$PVC` is filled in before use.
  */
-const pendingClaimRowSource = '(?:^|[ /])$PVC\\s+Pending\\b'
+const pendingClaimRowPatternText = '(?:^|[ /])$PVC\\s+Pending\\b'
 
 /**
- * Matches a text that has both, in any order: a claim that waits for the provisioner of the EBS add-on, and
- * the driver of EKS Auto Mode.
+ * Matches a text that names two things, in any order: the provisioner of the EBS add-on (`ebs.csi.aws.com`),
+ * and the driver of EKS Auto Mode (`ebs.csi.eks.amazonaws.com`).
  */
 const addOnClassInAutoModePattern =
   /^(?=[^]*provisioner ['"]ebs\.csi\.aws\.com)(?=[^]*ebs\.csi\.eks\.amazonaws\.com)/
 
+/** "The next step" in this text applies the edited values. The diagnosis adds that step by itself. */
 const deletePendingClaimStep: RepairStep = {
   text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod. Repeat the last two commands for each other member whose claim is Pending: the next step recreates them.',
   commands: [
@@ -51,7 +66,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Kubernetes, storage object in use protection.
   {
     id: 'claim-terminating',
-    // No input was rejected. The symptom gets the very first rank because data is at risk.
+    // This symptom borrows the very first rank, because data is at risk.
     rankedAs: 'rejected-input',
     alsoOccursWithoutVcluster: true,
     patterns: [terminatingClaimRowPattern],
@@ -91,7 +106,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         title: 'The host cluster has no default storage class',
         appliesToComponents: ['control-plane', 'etcd'],
         requiredConditions: [settingIsEmpty('controlPlane.statefulSet.persistence.volumeClaim.storageClass')],
-        proofRequiredForRepairCommands: pendingClaimRowSource,
+        proofRequiredForRepairCommands: pendingClaimRowPatternText,
         lintRuleId: 'storageclass-unset',
         checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
         outputIfConfirmed:
@@ -137,7 +152,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         title: 'The storage class in the values does not exist',
         appliesToComponents: ['control-plane', 'etcd'],
         requiredConditions: [settingIsSet('controlPlane.statefulSet.persistence.volumeClaim.storageClass')],
-        proofRequiredForRepairCommands: pendingClaimRowSource,
+        proofRequiredForRepairCommands: pendingClaimRowPatternText,
         lintRuleId: 'storageclass-not-builtin',
         checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
         outputIfConfirmed:
@@ -181,8 +196,8 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      // A missing storage class is listed again, now for the objects of vCluster. It comes last, so that more
-      // specific causes are shown first.
+      // This repeats the first cause, now for the components of a virtual cluster. It comes last, so that
+      // more specific causes are shown first.
       {
         title: 'The volume claim names a storage class that does not exist',
         appliesToComponents: ['control-plane', 'etcd', 'workload'],
@@ -195,8 +210,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go in Kubernetes.
   {
     id: 'provisioner-silent',
-    // Kubernetes writes this message about every new claim, so it gets a later rank than the faults of a
-    // volume.
+    // Kubernetes writes this message about every new claim, so the symptom borrows a late rank.
     rankedAs: 'container-cannot-start',
     alsoOccursWithoutVcluster: true,
     patterns: [
@@ -379,8 +393,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: the scheduler plugin `volumebinding`.
   {
     id: 'volume-unbound',
-    // The message does not say why the volume is missing, so it gets a later rank than messages that give a
-    // reason.
+    // The message does not say why the volume is missing, so the symptom borrows a late rank.
     rankedAs: 'container-cannot-start',
     alsoOccursWithoutVcluster: true,
     patterns: [
@@ -408,8 +421,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Amazon EKS user guide, storage/ebs-csi.adoc.
   {
     id: 'fargate-no-volume',
-    // No name is invalid. This early rank puts the symptom before the faults of the volume claim, whose
-    // repair would not help on Fargate.
+    // This symptom borrows an early rank, because the repairs for a volume claim would not help on Fargate.
     rankedAs: 'invalid-object-name',
     alsoOccursWithoutVcluster: true,
     patterns: [/not supported on Fargate: volumes not supported/],

@@ -3,7 +3,8 @@
 
 /**
  * Maps the dotted paths of settings to Kubernetes types. In a path, `*` is any key and `[]` a list item. In a
- * type, `[]X` is a list of X, `{}X` a map whose values are X, and `X.y` the type of the field y in X.
+ * type, `[]X` is a list of X, `{}X` a map whose values are X, and `X.y` the type of the field y in X. Types
+ * in lower case are scalars: `string`, `quantity` (such as `2Gi`) and `intOrString` (such as 1 or `50%`).
  */
 type TypesByPath = Readonly<Record<string, string>>
 
@@ -111,6 +112,7 @@ export const kubernetesTypesBySetting: TypesByPath = {
   ...repeatUnderPrefixes(['deploy.cni.flannel', 'deploy.localPathProvisioner'], {
     imagePullPolicy: 'Container.imagePullPolicy',
   }),
+  // The chart has two sections for plugins: `plugin` and `plugins`.
   ...repeatUnderPrefixes(['plugin.*', 'plugins.*'], {
     ...plugin,
     'rbac.clusterRole.extraRules': '[]PolicyRule',

@@ -27,6 +27,7 @@ const fastFailoverTimings: Timings = { leaseDuration: 15, renewDeadline: 10, ret
 const leaseToDeadlineRatio = 1.5
 const minAdvisedLeaseSeconds = 10
 const maxAdvisedLeaseSeconds = 120
+/** The slack is the time between the latest possible retry and the renew deadline. */
 const minAdvisedSlackSeconds = 2
 
 /** Matches seconds that are written as a string: `60` or `60s`. */
@@ -68,6 +69,7 @@ export const leaderElectionRules: readonly Rule[] = [
     check({ values, topology }) {
       if (topology.controlPlaneReplicas <= 1) return []
       const invalidPaths = timingPaths.filter((path) => {
+        // Null counts as 0. A string such as `60s` is left to the rule `ha-lease-type`.
         const value = getAtPath(values, path) ?? 0
         return typeof value === 'number' && value < 1
       })
@@ -312,8 +314,7 @@ function buildTimingsFix({ leaseDuration, renewDeadline, retryPeriod }: Timings)
  */
 function buildElectionExample(settings: JsonObject): RuleExample {
   const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } }
-  return ruleExample.storeAndStatefulSet(
-    { etcd: { deploy } },
-    { highAvailability: { replicas: 3, ...settings } },
-  )
+  const backingStore = { etcd: { deploy } }
+  const controlPlaneStatefulSet = { highAvailability: { replicas: 3, ...settings } }
+  return ruleExample.storeAndStatefulSet(backingStore, controlPlaneStatefulSet)
 }

@@ -13,23 +13,28 @@ import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
 import type { FleetOutput, FleetStep } from './writer.ts'
 
 // Turns the install steps of one virtual cluster into those of a fleet. A fleet is a group of virtual
-// clusters with shared values: either a list of names, or one for each pull request. The steps of the single
-// cluster are written for the made-up name of `placeholderRelease`, which this file replaces with the real
-// names.
+// clusters with shared values: either a list of names, or one for each pull request.
+//
+// The steps of the single cluster use a made-up name, `placeholderRelease.name`. The steps that install the
+// single cluster are replaced with the fleet's own steps. In the remaining steps, the made-up name is
+// replaced with the real names.
 
-/**
- * The steps of a single cluster that the fleet's deployment steps replace. The step 'join' adds the other
- * etcd members after the installation.
- */
-const replacedStepIds = new Set(['commit', 'install', 'join'])
+/** The steps that install a single cluster. The fleet's own steps replace them. */
+const replacedStepIds = new Set([
+  'commit',
+  'install',
+  'join', // adds the other etcd members
+])
 
 const waitForPodsStepId = 'see'
-/**
- * The steps that are repeated for all names. The other steps, such as connecting, show only the first name.
- * The step 'deploy' is not one of the fleet's deployment steps: it registers a running virtual cluster with
- * Argo CD or Flux.
- */
-const repeatedStepIds = new Set(['check', 'prepare', 'licence', waitForPodsStepId, 'deploy'])
+/** The steps that are repeated for all names. Any other step shows only the first name. */
+const repeatedStepIds = new Set([
+  'check',
+  'prepare',
+  'licence',
+  waitForPodsStepId,
+  'deploy', // registers a running virtual cluster with Argo CD or Flux
+])
 
 /** What the user sees instead of a name in a text that applies to every virtual cluster. */
 const genericName = 'NAME'
@@ -42,8 +47,11 @@ const examplePullRequestName = 'pr-1'
 const commandSeparatorPattern = /(?<![\\`|]|&&)\n(?=\S)/
 
 /**
- * Returns the install steps for all virtual clusters of a fleet. They keep the steps of a single cluster that
- * come before its deployment. A fleet with names also keeps the later steps.
+ * Returns the install steps for all virtual clusters of a fleet, in this order:
+ * 1. The steps of a single cluster that come before its installation.
+ * 2. The fleet's own steps: committing the generated files, then the steps in `output`.
+ * 3. The steps of a single cluster that come after its installation. Pull requests do not get these.
+ * @param singleClusterSteps are the steps for Helm, which include the step `install`
  */
 export function buildFleetInstallSteps(
   fleet: Fleet,
@@ -51,18 +59,17 @@ export function buildFleetInstallSteps(
   singleClusterSteps: readonly InstallStep[],
   shell: Shell,
 ): readonly InstallStep[] {
-  const deploymentSteps = [
+  const fleetSteps = [
     buildCommitStep(output, shell),
     ...output.steps.map((step) => toInstallStep(step, shell)),
   ]
-  const deploymentIndex = singleClusterSteps.findIndex(({ id }) => replacedStepIds.has(id))
-  const earlierSteps = singleClusterSteps.slice(0, deploymentIndex)
-  if (fleet.kind === 'pull-requests')
-    return [...earlierSteps.map(adaptStepForPullRequests), ...deploymentSteps]
+  const firstReplacedIndex = singleClusterSteps.findIndex(({ id }) => replacedStepIds.has(id))
+  const earlierSteps = singleClusterSteps.slice(0, firstReplacedIndex)
+  if (fleet.kind === 'pull-requests') return [...earlierSteps.map(adaptStepForPullRequests), ...fleetSteps]
 
-  const laterSteps = singleClusterSteps.slice(deploymentIndex).filter(({ id }) => !replacedStepIds.has(id))
+  const laterSteps = singleClusterSteps.slice(firstReplacedIndex).filter(({ id }) => !replacedStepIds.has(id))
   const adaptStep = (step: InstallStep): InstallStep => adaptStepForNames(step, fleet.names)
-  return [...earlierSteps.map(adaptStep), ...deploymentSteps, ...laterSteps.map(adaptStep)]
+  return [...earlierSteps.map(adaptStep), ...fleetSteps, ...laterSteps.map(adaptStep)]
 }
 
 function toInstallStep({ commands, ...fields }: FleetStep, shell: Shell): InstallStep {
@@ -119,16 +126,17 @@ function adaptStepForNames(step: InstallStep, names: readonly string[]): Install
 }
 
 function repeatStep(step: InstallStep, names: readonly string[]): InstallStep {
-  const statesExpectedOutput = step.result !== ''
-  const expectsPods = step.id === waitForPodsStepId && statesExpectedOutput
+  // `result` tells the user what the commands should print. It is empty if the step does not say.
+  const doesResultDescribePods = step.id === waitForPodsStepId && step.result !== ''
   return {
     ...step,
-    result: expectsPods ? t`${step.result}, in each namespace` : step.result,
+    result: doesResultDescribePods ? t`${step.result}, in each namespace` : step.result,
     script: repeatScript(step.script, names),
     note: insertGenericName(step.note),
   }
 }
 
+/** Shows a step for the first name only. The added hint is written for the step that connects. */
 function showStepForFirstName(step: InstallStep, names: readonly string[]): InstallStep {
   const [firstName = '', ...otherNames] = names
   const script = repeatScript(step.script, [firstName])
@@ -152,10 +160,11 @@ function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): Checkli
   }
 }
 
+/** Adapts a remedy, which tells the user how to meet a requirement of the checklist. */
 function adaptRemedy(remedy: Remedy, names: readonly string[]): Remedy {
   const alternatives = remedy.alternatives.map(({ note, script }) => {
-    // `repeatScript` merges the text for standard input, such as a manifest, into the commands. A remedy
-    // keeps that text separate, so a script that has any is shown once, unchanged.
+    // A script can have a text for standard input, such as a manifest. A remedy must keep that text apart
+    // from the commands. Repeating would merge the two, so such a script stays unchanged.
     const hasStandardInput = script.input !== ''
     return { note: insertGenericName(note), script: hasStandardInput ? script : repeatScript(script, names) }
   })
@@ -163,8 +172,9 @@ function adaptRemedy(remedy: Remedy, names: readonly string[]): Remedy {
 }
 
 /**
- * Repeats the commands of a script for each name. A command without the name runs only once, with the first
- * name.
+ * Repeats the commands of a script for each name. A command without the made-up name appears only once. A
+ * script has three parts: `textBeforeInput`, `input` (for standard input) and `textAfterInput`. The result
+ * has all its text in the first part.
  */
 function repeatScript(script: Script, names: readonly string[]): Script {
   const allCommands = joinScriptParts(script).split(commandSeparatorPattern)
@@ -174,8 +184,6 @@ function repeatScript(script: Script, names: readonly string[]): Script {
     const commands = isFirstName ? allCommands : nameDependentCommands
     return commands.map((command) => replacePlaceholderReleaseName(command, name))
   })
-  // `joinScriptParts` has merged any text for standard input into the commands, so the other two parts of the
-  // script stay empty. A caller that needs that text separately must not repeat the script.
   return { ...script, textBeforeInput: repeatedCommands.join('\n'), input: '', textAfterInput: '' }
 }
 

@@ -25,12 +25,16 @@ interface Search {
   readonly text: string
   /** The current offset in the text. */
   offset: number
-  /** Holds, for each instruction, the offset at which a thread last reached it. */
+  /**
+   * Holds, for each instruction, the offset at which a thread last reached it. A second thread that reaches
+   * the instruction at the same offset is dropped.
+   */
   readonly visitOffsetsByAddress: Int32Array
 }
 
 const initialThread: Thread = { address: 0, groupOffsets: [] }
 const neverVisited = -1
+/** Reading a character costs one step, plus one step for every 4 threads that read it. */
 const threadsPerChargedStep = 4
 const maxSingleUnitCodePoint = 0xffff
 const wordCharacterPattern = /^[0-9A-Za-z_]$/
