@@ -10,6 +10,7 @@ import styles from '../../ui/Cards.module.css'
 /** The card "This computer" is stored as the platform kind, a tool for local clusters. */
 const thisComputer = 'kind'
 const bareMetal = 'bare-metal'
+/** The answer of a user who has not chosen a platform. */
 const undecidedPlatform = ''
 
 const platformAnswers = [
@@ -23,7 +24,7 @@ const platformAnswers = [
   undecidedPlatform,
 ] as const
 
-/** The answer for the usual deployment mode, in which vCluster runs as pods in a host cluster. */
+/** The answer to the second question if vCluster runs as usual: as pods in a host cluster. */
 const hostClusterAnswer = ''
 
 export function PlatformQuestion({ config }: { readonly config: Config }): React.JSX.Element {
@@ -77,13 +78,14 @@ interface DeploymentModeQuestionProps {
  */
 function DeploymentModeQuestion({ config, platform }: DeploymentModeQuestionProps): React.JSX.Element {
   const currentMode = resolveHostlessMode(config)
-  const hostlessMode = platform === thisComputer ? 'docker' : 'standalone'
-  const hostlessPreset = hostlessPresets.find(({ deploymentMode }) => deploymentMode === hostlessMode)
+  const offeredMode = platform === thisComputer ? 'docker' : 'standalone'
+  const hostlessPreset = hostlessPresets.find(({ deploymentMode }) => deploymentMode === offeredMode)
   const minChartMinor = hostlessPreset?.minChartMinor ?? ''
   const isChartTooOld = !isMinorAtLeast(config.chart, minChartMinor)
-  // The text for running in a host cluster depends on the platform.
+  // The texts of the host cluster's card are stored under the platform, and those of the second card under
+  // its deployment mode.
   const hostClusterTexts = messages.deploymentAnswers[platform]()
-  const hostlessTexts = messages.deploymentAnswers[hostlessMode]()
+  const hostlessTexts = messages.deploymentAnswers[offeredMode]()
   return (
     <fieldset className={styles['cards']}>
       <legend>{messages.deploymentQuestion()}</legend>
@@ -94,11 +96,11 @@ function DeploymentModeQuestion({ config, platform }: DeploymentModeQuestionProp
         isChosen={currentMode === null}
       />
       <DeploymentModeCard
-        key={hostlessMode}
-        answer={hostlessMode}
+        key={offeredMode}
+        answer={offeredMode}
         title={hostlessTexts.title}
         note={isChartTooOld ? messages.needsChartVersion(minChartMinor) : hostlessTexts.note}
-        isChosen={currentMode === hostlessMode}
+        isChosen={currentMode === offeredMode}
         isDisabled={isChartTooOld}
       />
     </fieldset>

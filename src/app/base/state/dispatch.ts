@@ -51,29 +51,30 @@ interface Outcome {
 /** The code that performs actions. It is null until it has loaded, after the first paint. */
 export let loadedActionsModule: typeof import('../../../wizard/actions/perform.ts') | null = null
 
-/** Charts other than the current one, which earlier or queued actions need. */
+/** The charts that actions have needed besides the current one. A chart that is not offered is null. */
 const otherChartsById = new Map<string, LoadedChart | null>()
 const manifestsByConfig = new WeakMap<Config, ReturnType<ActionEnvironment['renderManifests']>>()
 
 /** The unfinished requests. There is more than one only while something loads. */
 let queue: readonly ChangeRequest[] = []
 /**
- * A copy of `queue` for components. It is filled only while something loads, so most requests cause no extra
- * rendering.
+ * A copy of `queue` that components can subscribe to. The copy stays empty unless something loads, so that
+ * most requests cause no extra rendering.
  */
 const useWaitingRequests = create<readonly ChangeRequest[]>()(() => [])
 /** The undo group of the last request that changed the config. */
 let lastUndoGroup: string | undefined
 let isProcessingQueue = false
 
-/** Gives actions access to the catalogs and manifests of the loaded charts. */
+/** The usual environment of an action: it provides the catalogs and manifests of the loaded charts. */
 export const loadedChartAccess: ActionEnvironment = {
   getCatalog: getChartCatalog,
   renderManifests: getConfigManifests,
 }
 
 /**
- * The only way to change the config. Several actions are one undo step. While a chart loads, they are queued.
+ * Applies actions to the config, as one undo step. All edits of the config go through this function. While a
+ * chart loads, the actions wait in the queue.
  */
 export const dispatch = (actions: Action | readonly Action[], options: DispatchOptions = {}): void =>
   enqueueRequest({ ...options, actions: [actions].flat() })
@@ -92,12 +93,12 @@ export const dispatchAnswer = (
 export const undo = (): void => enqueueRequest({ actions: 'undo' })
 export const redo = (): void => enqueueRequest({ actions: 'redo' })
 
-/** Whether the config lacks actions that the user has already taken. */
+/** Checks whether the user has taken actions that are not applied to the config yet. */
 export const hasPendingActions = (): boolean => queue.length > 0
 
 /**
- * Returns the answer to a question that is still queued; null if there is none. The form shows it as
- * selected, so that the next click is a change.
+ * Returns the last queued answer to a question, or null if there is none. The form shows that answer as
+ * selected, so that the user can click the old answer to change back.
  */
 export const useQueuedAnswer = (question: AnswerAction['question']): string | null =>
   useWaitingRequests((requests) => {
@@ -115,24 +116,27 @@ export const useQueuedAnswer = (question: AnswerAction['question']): string | nu
 export const computeConfigAfterAction = (
   action: Action,
   config = getWizardState().config,
-  charts = loadedChartAccess,
-): Config => loadedActionsModule?.performAction(config, action, charts) ?? config
+  environment = loadedChartAccess,
+): Config => loadedActionsModule?.performAction(config, action, environment) ?? config
 
 /**
- * Like `computeConfigAfterAction` for an answer, but faster: it renders no manifests and keeps no history.
- * The size of a resource quota is computed from the manifests, so it may differ from the real result.
+ * Returns a quick preview of the config after an answer, without storing it. To be fast, it renders no
+ * manifests. The size of a resource quota is computed from the manifests, so that size may differ from the
+ * real result.
  */
 export function computeConfigAfterAnswer(
   question: AnswerAction['question'],
   answer: string,
   config: Config,
 ): Config {
-  const chartsWithoutManifests: ActionEnvironment = {
+  const fastEnvironment: ActionEnvironment = {
     ...loadedChartAccess,
     renderManifests: () => [],
+    // The config remembers the values of earlier answers, in case the user returns to one. A preview need not
+    // update those values.
     skipsSavedAnswerUpdate: true,
   }
-  return computeConfigAfterAction({ type: 'answer', question, answer }, config, chartsWithoutManifests)
+  return computeConfigAfterAction({ type: 'answer', question, answer }, config, fastEnvironment)
 }
 
 /** Replaces the state and its history. Resolves once a form can be shown; findings and outputs follow. */
@@ -158,6 +162,7 @@ export async function loadActionsModule(): Promise<void> {
 }
 
 function enqueueRequest(request: ChangeRequest): void {
+  // Until now, the page may show findings that the build computed for the initial config.
   discardPrecomputedResults()
   // If the user changes one control several times in a row, only the last request counts.
   const repeatsLastControl = request.controlId !== undefined && queue.at(-1)?.controlId === request.controlId
@@ -167,29 +172,40 @@ function enqueueRequest(request: ChangeRequest): void {
   else void processQueue()
 }
 
-/** Performs the queued requests in order. It is synchronous unless something must be loaded. */
+/**
+ * Performs the queued requests in order. It is synchronous unless something must be loaded. Each request
+ * takes four steps:
+ * 1. Load what the actions need in order to run: their code, and the charts that they read.
+ * 2. Compute the next config.
+ * 3. If the next config uses other charts, load what the page needs to show that config.
+ * 4. Remove the request from the queue, and show the next config.
+ */
 async function processQueue(): Promise<void> {
   isProcessingQueue = true
   try {
     while (queue[0]) {
       const request = queue[0]
-      const pendingLoad = startMissingLoads(request)
-      if (pendingLoad) {
+      const loadForActions = startLoadForActions(request)
+      if (loadForActions) {
         // The queue can change during the wait, so the loop starts again with whatever is first by then.
-        await awaitLoad(request, pendingLoad)
+        await awaitLoad(request, loadForActions)
         continue
       }
+
       const outcome = computeOutcome(request)
-      const chartLoad = outcome.nextConfig && loadConfigCharts(outcome.nextConfig)
-      if (!chartLoad) {
+      const loadForNextConfig = outcome.nextConfig ? loadConfigCharts(outcome.nextConfig) : null
+      if (!loadForNextConfig) {
         finishRequest(request, outcome, getWizardState().catalog)
         continue
       }
-      // Loading does not yet change the current chart. The resulting function does, and returns its catalog.
-      const switchToLoadedChart = await awaitLoad(request, chartLoad)
-      // During the wait, a later request for the same control may have replaced this one.
-      const isStillFirst = queue[0] === request
-      if (isStillFirst) finishRequest(request, outcome, switchToLoadedChart?.() ?? getWizardState().catalog)
+
+      // The load yields a function that makes the loaded chart the current one, and returns its catalog.
+      const switchToLoadedChart = await awaitLoad(request, loadForNextConfig)
+      // The request has left the queue if the load failed, or if the user changed the same control again.
+      const wasRequestDropped = queue[0] !== request
+      if (wasRequestDropped) continue
+      const catalog = switchToLoadedChart?.() ?? getWizardState().catalog
+      finishRequest(request, outcome, catalog)
     }
   } finally {
     queue = []
@@ -198,8 +214,10 @@ async function processQueue(): Promise<void> {
   }
 }
 
-/** Starts loading the code or charts that a request needs. Returns null if all of them are loaded. */
-function startMissingLoads(request: ChangeRequest): Promise<unknown> | null {
+/**
+ * Starts loading the code or charts that the actions of a request need. Returns null if nothing is missing.
+ */
+function startLoadForActions(request: ChangeRequest): Promise<unknown> | null {
   if (!loadedActionsModule) return loadActionsModule()
   const { listRequiredCharts } = loadedActionsModule
   const missingChartIds = listActions(request)
@@ -252,13 +270,14 @@ function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome,
   queue = queue.slice(1)
   if (nextConfig) {
     lastUndoGroup = request.undoGroup
-    // Changed lines are marked only after an edit. After an undo, or after the whole values text was
-    // replaced, the user has already seen them.
+    // The page marks the lines of the values file that differ from `viewBeforeEdit`. With null, it marks
+    // none. The user needs no marks while stepping through the undo history, or after replacing the whole
+    // text.
     const isInsideUndoHistory = history.redoStack.length > 0
     const isTextReplaced = nextConfig.text !== stateBefore.config.text
     const viewBeforeEdit = isInsideUndoHistory || isTextReplaced ? null : stateBefore.view
-    // After a keystroke, the field and the values file are painted first. Rules and templates run after that
-    // frame.
+    // To keep typing fast, the field and the values file are shown early. The findings and manifests follow
+    // one frame later.
     const isFieldInput = listActions(request)[0]?.type === 'field'
     const wasShownEarly = isFieldInput && showValuesEarlyIfPossible(nextConfig, history)
     if (!wasShownEarly) showConfig(nextConfig, catalog, { ...history, viewBeforeEdit })
@@ -273,7 +292,9 @@ function listActions({ actions }: ChangeRequest): readonly Action[] {
   return typeof actions === 'string' ? [] : actions
 }
 
-/** Falls back to the catalog of the current chart if the requested one is not loaded. */
+/**
+ * Returns the catalog of a chart. If that chart is not loaded, it returns the catalog of the current chart.
+ */
 function getChartCatalog(chartId: string): Catalog {
   const { catalog: currentCatalog } = getWizardState()
   // The field `minor` of a catalog holds the ID of its chart, even for a chart package of the user.
@@ -282,13 +303,17 @@ function getChartCatalog(chartId: string): Catalog {
   return otherChartsById.get(chartId)?.catalog ?? currentCatalog
 }
 
+/**
+ * Returns the manifests of a config. It renders them only if they are neither shown on the page nor cached.
+ */
 function getConfigManifests(config: Config): ReturnType<ActionEnvironment['renderManifests']> {
   const state = getWizardState()
   // A chart package of the user renders asynchronously in a worker, so the manifests that are shown now are
   // used instead.
   if (isUploadedChartId(config.chart)) return state.view.manifests
-  const isViewLagging = Boolean(state.stateBeforePendingEdit)
-  if (config === state.config && !isViewLagging) return state.view.manifests
+  // For one frame after a keystroke, the view still has the manifests from before that edit.
+  const areShownManifestsOutdated = Boolean(state.stateBeforePendingEdit)
+  if (config === state.config && !areShownManifestsOutdated) return state.view.manifests
 
   const otherChart = otherChartsById.get(config.chart) ?? undefined
   const manifests = manifestsByConfig.get(config) ?? renderConfigManifests(config, otherChart)

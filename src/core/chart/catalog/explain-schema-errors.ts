@@ -29,11 +29,11 @@ interface ErrorContext {
   /** The path of the invalid value. */
   readonly path: Path
   /**
-   * An unknown key causes two errors in a row. Only the first, which is this one, points to the schema of the
-   * map that contains the key.
+   * The error before `error` in the library's list. For an unknown key, `previousError` points to the schema
+   * of the map that contains the key.
    */
   readonly previousError: SchemaError | undefined
-  /** This is undefined if the schema may not be that of vCluster. */
+  /** The minor version of the vCluster chart. Undefined for other schemas, such as that of a user's chart. */
   readonly chartMinor: string | undefined
 }
 
@@ -61,9 +61,9 @@ const wordsByType: Readonly<Record<string, () => readonly string[]>> = {
 const missingKeyPattern = /"(?<key>.*)"\.$/s
 
 /**
- * Matches the end of the location of a format error: `/format` or `/allOf/1/format`. Before the validation,
- * each `pattern` is turned into a format, and into the second item of an `allOf` if there already is a
- * format.
+ * Matches the end of the location of a format error: `/format` or `/allOf/1/format`. Helm's patterns have
+ * Go's syntax, so our validator gives each `pattern` to the library as a custom `format`. If a setting
+ * already has a format, the custom format becomes the second item of an `allOf`.
  */
 const formatSuffixPattern = /(\/allOf\/1)?\/format$/
 

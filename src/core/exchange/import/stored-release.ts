@@ -70,6 +70,7 @@ function detectInstaller(object: JsonObject): Pick<FoundRelease, 'installer'> {
     return { installer: { tool: 'flux', ...toNameAndNamespace(fluxName, readFluxLabel('namespace')) } }
   }
   const trackingId = readNonEmptyText(object, ['metadata', 'annotations', 'argocd.argoproj.io/tracking-id'])
+  // A tracking ID omits the namespace if the Application is in Argo CD's own, which is usually `argocd`.
   const { namespace = 'argocd', name } = argoTrackingIdPattern.exec(trackingId ?? '')?.groups ?? {}
   if (name === undefined) return {}
   return { installer: { tool: 'argo-cd', ...toNameAndNamespace(name, namespace) } }
@@ -150,6 +151,7 @@ export const readHelmReleaseSecret: ReleaseReader = (objectInDocument) => {
 }
 
 function exceedsInputLimits(values: Json): boolean {
+  // The count is Infinity if the values are nested too deeply.
   return countValuesWithinLimits(values, inputLimits.depth) > inputLimits.expandedValues
 }
 

@@ -29,7 +29,9 @@ import { readTerraformValuesList, type TerraformFile, type TerraformValuesList }
 import { findHclEntry } from './hcl-positions.ts'
 import type { Heredoc } from './hcl-scanner.ts'
 
-// Builds a release from the arguments of one `helm_release` in Terraform: its values, chart and names.
+// Builds a release from the arguments of one `helm_release` in Terraform: its values, chart and names. Our
+// HCL parser has already turned `yamlencode({ … })` into a plain map, and each expression that it cannot
+// evaluate into a string such as `${var.name}`.
 
 /** A Terraform block that installs a chart. */
 export interface ReleaseBlock {
@@ -38,18 +40,21 @@ export interface ReleaseBlock {
   readonly body: HclBody
   readonly heredocs: readonly Heredoc[]
   readonly span: LineSpan
-  /** Which item of a `for_each` or `count` loop this copy of the block stands for. */
+  /**
+   * A block with `for_each` or `count` is copied for each item of the loop. This field says whether the loop
+   * could be evaluated, and which item this copy is for.
+   */
   readonly iteration?: Pick<ReleaseInputs, 'loopState' | 'loopItem'>
 }
 
-/** The values of a release: its `values` list, with `set` and its variants applied. */
-interface ReleaseValues {
+/** The result of reading the argument `values`, and `set` with its variants such as `set_sensitive`. */
+interface ReleaseValues extends Pick<TerraformValuesList, 'layers' | 'lastHeredoc'> {
   readonly ok: true
+  /** The items of `values` before they are parsed. An item such as `local.base` is replaced by its value. */
+  readonly unparsedItems: readonly Json[]
+  /** The values of all items, merged in order, with the `set` options applied. */
   readonly mergedValues: JsonObject
-  /** The items of the argument `values` as written, with references to whole variables resolved. */
-  readonly listItems: readonly Json[]
-  /** The result of reading those items: the layers of values that Helm merges, and notes about them. */
-  readonly valuesList: TerraformValuesList
+  readonly valuesNotes: readonly ImportNote[]
   readonly setOptions: readonly SetOption[]
   readonly setNotes: readonly ImportNote[]
 }
@@ -63,13 +68,12 @@ export function buildTerraformRelease(
   file: TerraformFile,
 ): FoundRelease | ImportFailure {
   const { type, label, body, span, iteration } = block
-  // The readers below add to this set the names of the variables and locals that they fill in. A note lists
-  // them.
+  // Each function that fills in a variable or a local adds the name to this set. A note then lists the names.
   const usedVariables = new Set<string>()
   const releaseValues = readReleaseValues(block, file, usedVariables)
   if (!releaseValues.ok) return releaseValues
-  // A release has only one text to show and edit. It is the last YAML text in `values`, if that is a heredoc.
-  const { layers, lastHeredoc, notes: valuesNotes } = releaseValues.valuesList
+  const { unparsedItems, mergedValues, layers, lastHeredoc, valuesNotes, setOptions, setNotes } =
+    releaseValues
 
   const chartName = readTextArgument(body, 'chart', file, usedVariables)
   const version = readTextArgument(body, 'version', file, usedVariables)
@@ -78,7 +82,7 @@ export function buildTerraformRelease(
   const repository = readTextArgument(body, 'repository', file, usedVariables)
   const unevaluatedExpressions = [
     ...listExpressionLines([name, namespace, version]),
-    ...listExpressionLines(releaseValues.listItems),
+    ...listExpressionLines(unparsedItems),
     ...listExpressionLines(listSetArgumentsAndBlocks(body)),
   ]
 
@@ -86,7 +90,8 @@ export function buildTerraformRelease(
     ok: true,
     kind: 'terraform',
     title: `Terraform helm_release ${label}`.trim(),
-    values: releaseValues.mergedValues,
+    values: mergedValues,
+    // The wizard can show and edit only one YAML text: the last one in `values`, if that is a heredoc.
     valuesText: lastHeredoc?.text ?? null,
     chart: { name: chartName, version, repository, versionSource: t`version of the helm_release` },
     installer: readInstallerSettings(body),
@@ -98,7 +103,7 @@ export function buildTerraformRelease(
       ...valuesNotes,
       ...listUnknownInputNotes(body),
       ...listUsedVariableNotes(usedVariables),
-      ...releaseValues.setNotes,
+      ...setNotes,
     ],
     document: { text: file.text, linesBefore: 0 },
     unmergedInputs: {
@@ -106,7 +111,7 @@ export function buildTerraformRelease(
       ...iteration,
       tool: 'terraform',
       layers,
-      setOptions: releaseValues.setOptions,
+      setOptions,
       unevaluatedExpressions,
     },
   }
@@ -122,17 +127,19 @@ function readReleaseValues(
     file.getVariablesAndLocals,
     usedVariables,
   )
-  const listItems = toListOfOneOrMany(valuesArgument)
-  const valuesList = readTerraformValuesList(listItems, heredocs, file)
-  if (!valuesList.ok) return valuesList
+  const unparsedItems = toListOfOneOrMany(valuesArgument)
+  const parsed = readTerraformValuesList(unparsedItems, heredocs, file)
+  if (!parsed.ok) return parsed
+  const { layers, lastHeredoc, notes: valuesNotes } = parsed
 
-  const inlineValues = valuesList.layers.filter((layer) => 'values' in layer).map((layer) => layer.values)
+  // A layer is a parsed item. It has either values, or only the path of a file that we cannot read here.
+  const knownValues = layers.filter((layer) => 'values' in layer).map((layer) => layer.values)
   const setOptions = listSetEntries(body).map(convertSetEntry)
   const { values: mergedValues, notes: setNotes } = applySetOptions(
-    mergeValuesInOrder(inlineValues),
+    mergeValuesInOrder(knownValues),
     setOptions,
   )
-  return { ok: true, mergedValues, listItems, valuesList, setOptions, setNotes }
+  return { ok: true, unparsedItems, mergedValues, layers, lastHeredoc, valuesNotes, setOptions, setNotes }
 }
 
 /** Reads an argument with its known variables filled in, and adds their names to `usedVariables`. */
@@ -162,7 +169,7 @@ function listExpressionLines(value: unknown): readonly string[] {
   return Object.values(value).flatMap(listExpressionLines)
 }
 
-/** An expression counts as enabled, because it may be true. */
+/** Checks whether a boolean argument is set and not `false`. An unevaluated expression may be true. */
 const mayBeEnabled = (argument: Json | undefined): boolean => (argument ?? false) !== false
 
 function readInstallerSettings({ attributes, blocks }: HclBody): InstalledBy {
@@ -172,28 +179,31 @@ function readInstallerSettings({ attributes, blocks }: HclBody): InstalledBy {
   const rollsBackOnFailure = mayBeEnabled(attributes['atomic'])
   return {
     tool: 'terraform',
-    // Automatic rollbacks are Terraform's only automation.
+    // `isAutomatic` means that the installer changes the release without being asked, here by a rollback.
     ...(rollsBackOnFailure && { isAutomatic: true }),
     ...(preventsDestroy && { isProtected: true }),
   }
 }
 
-/** The whole heredoc consists of values, so their path in it is empty. */
+/** Returns where a heredoc is in the file. `valuesPath` is empty, because the whole heredoc is the values. */
 function locateHeredoc(heredoc: Heredoc, file: TerraformFile): TextOrigin {
   const linesBeforeHeredoc = file.getLineNumber(heredoc.start) - 1
   return { text: heredoc.text, valuesPath: [], lineOffset: linesBeforeHeredoc, columnOffset: heredoc.indent }
 }
 
 /**
- * Creates a function that finds where a setting is written: in a map of `yamlencode`, or in an entry of
- * `set`. The match with the most keys of the path wins, and among equals the last one.
+ * Creates a function that finds the position of a setting in the file. It searches the maps in `values` and
+ * the `set` entries, whose offsets the parser has recorded.
+ *
+ * A map may have only the start of the path, such as `sync` of `sync.toHost.pods`. The match with the most
+ * keys wins. Among equal matches, the last one wins.
  */
 function createHclLocator(fileText: string, body: HclBody): Locator {
-  const yamlencodeMaps = toListOfOneOrMany(body.attributes['values'] ?? []).filter(isObject)
+  const valuesMaps = toListOfOneOrMany(body.attributes['values'] ?? []).filter(isObject)
   const setEntries = listSetEntries(body)
   return (path) => {
     const allMatches = [
-      ...yamlencodeMaps.map((map) => findHclEntry(map, path)),
+      ...valuesMaps.map((map) => findHclEntry(map, path)),
       findSetEntryMatch(setEntries, path),
     ]
     const matches = allMatches.filter((match) => match !== null)
@@ -204,21 +214,19 @@ function createHclLocator(fileText: string, body: HclBody): Locator {
   }
 }
 
-/**
- * Finds the `name` of the last entry that sets a value at or below a path. Such a match has all keys of the
- * path.
- */
+/** Finds the position of the `name` of the last `set` entry that sets a value at or below a path. */
 function findSetEntryMatch(setEntries: readonly JsonObject[], path: Path): ReturnType<typeof findHclEntry> {
   if (path.length === 0) return null
   const setEntry = setEntries.findLast((entry) => setsValueWithinPath(entry, path))
   if (!setEntry) return null
   const nameMatch = findHclEntry(setEntry, ['name'])
+  // The entry's name, such as `a.b.c`, contains the whole path, so all keys count as found.
   return nameMatch ? { ...nameMatch, matchedKeyCount: path.length } : null
 }
 
 /** Checks whether the name of a `set` entry, such as `a.b[0].c`, starts with the keys of a path. */
 function setsValueWithinPath(setEntry: JsonObject, path: Path): boolean {
-  // The parser only reads whole options, so the name gets an empty value.
+  // `parseSetOption` expects `name=value`, as in Helm's `--set`, so the name gets an empty value.
   const optionText = `${readNonEmptyText(setEntry, ['name'])}=`
   const [assignment] = parseSetOption(optionText).assignments
   return path.every((key, index) => key === assignment?.pathSegments[index]?.toString())

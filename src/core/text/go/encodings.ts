@@ -31,8 +31,9 @@ const minCodePointByByteCount: Readonly<Record<number, number>> = { 2: 0x80, 3: 
 const maxCodePoint = 0x10ffff
 
 /**
- * A "Go string" is a JavaScript string that can hold any bytes. An invalid byte is stored as this code plus
- * the byte, which gives an unpaired surrogate: 0xff becomes `\udcff`.
+ * A "Go string" is a JavaScript string that can hold any bytes, as strings in Go can. A byte that is not
+ * valid UTF-8 is escaped by adding 0xdc00 to it: 0xff becomes `\udcff`. The result is an unpaired surrogate,
+ * which valid text never has.
  */
 const escapedByteBase = 0xdc00
 /** Captures an invalid byte in a Go string: a low surrogate that does not follow a high one. */
@@ -107,9 +108,8 @@ export function isValidCodePoint(codePoint: number): boolean {
 }
 
 /**
- * Go strings contain arbitrary bytes, JavaScript strings UTF-16. An invalid byte becomes an unpaired
- * surrogate, which no other string has, so that binary files survive `.Files.Get` and `b64enc`. The bytes of
- * a real replacement character are stored in the same way.
+ * Decodes UTF-8 and escapes each invalid byte, so that binary files survive Helm's `.Files.Get` and `b64enc`.
+ * A replacement character in the input looks like a decoding error, so its three bytes are escaped too.
  */
 export function bytesToGoString(bytes: Uint8Array): string {
   const text = decodeUtf8(bytes)
@@ -190,7 +190,8 @@ export function isBase64(text: string): boolean {
 }
 
 /**
- * Decodes standard base64 to text, and ignores newlines. Returns null if the base64 or its UTF-8 is invalid.
+ * Decodes standard base64 to text, and ignores newlines. Returns null if the base64 is invalid, or if the
+ * text has a replacement character, which is the sign of invalid UTF-8.
  */
 export function decodeBase64(encoded: string): string | null {
   const bytes = decodeBase64Bytes(encoded)

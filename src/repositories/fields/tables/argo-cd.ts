@@ -16,19 +16,26 @@ import {
 } from './field-table.ts'
 import { createObjectTableFromSpec, syncOptions } from './metadata.ts'
 
-// Gives each field of Argo CD's objects a role, which says what a change of the field means for a release:
-// - `input`, `version`: we compute the release's name, values or chart version from it, and compare the
-//   result.
-// - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
-// - `origin`: it leads to the files or the chart, so a change has an unknown effect.
-// - `policy`: it decides removals or syncs, so a change is mentioned.
+// Gives each field of Argo CD's objects a role. When the user changes a field, the role decides what the
+// upgrade plan says about the release:
+// - `input`: we compute the release's name or values from the field, and compare those instead of the field.
+// - `version`: like `input`, for the chart version.
+// - `origin`: the field says where the chart or the files come from or go to. A change has an unknown effect.
+// - `folder-input`: the field refers to other files. It counts as `input` if the user has opened the whole
+//   folder with those files, and otherwise as `origin`.
+// - `policy`: the field decides about removals or syncs, so the plan mentions a change.
 // - `harmless`: a change is ignored.
-// - `unchecked`: its effect is unknown. This is the role of a field that is not listed, and the default of
-//   the second argument of `harmlessIfOneOfElse`.
+// - `unchecked`: we know nothing about the field. This is also the role of all fields that are not listed.
+//
+// Some roles depend on the field's value:
+// - `harmlessIfOneOfElse(values, role)` is `harmless` for the listed values. For any other value it is
+//   `role`, which defaults to `unchecked`.
+// - `roleUnlessPlaceholder(role)` is `role`, unless another tool fills in the value, as in `${NAME}`. Then it
+//   is `origin`.
 
 /**
- * Lists the jq expressions in the `ignoreDifferences` of an Application that this wizard generates. They only
- * ignore fields that Kubernetes fills in.
+ * Lists all jq expressions that this wizard can write into the `ignoreDifferences` of an Application. The
+ * expressions only ignore fields that Kubernetes fills in.
  */
 function listWizardIgnoreExpressions(): readonly unknown[] {
   const anyName = ''
@@ -72,7 +79,7 @@ function classifyFinalizer(finalizer: TracedValue): FieldRole {
 }
 
 const applicationSpecFields: FieldTable = {
-  // The fields of each source are classified separately, by `chartSource` or `gitSource` below.
+  // The fields inside each source get their own roles, from `chartSource` or `gitSource` below.
   source: 'input',
   sources: 'input',
   project: 'origin',
@@ -92,13 +99,14 @@ const applicationSpecFields: FieldTable = {
 }
 
 const applicationSetSpecFields: FieldTable = {
-  // Instead of the template, the Applications that it generates are compared before and after the change.
+  // We generate the Applications from the template, and compare those before and after the change.
   template: 'input',
   ...assignRoleToFields('folder-input', ['generators', 'goTemplate', 'goTemplateOptions', 'templatePatch']),
   syncPolicy: assignRoleToFields('policy', ['applicationsSync', 'preserveResourcesOnDeletion']),
   strategy: { type: harmlessIfOneOfElse(['AllAtOnce']) },
 }
 
+/** The key `*` stands for every item of the list. */
 const argoMetadataFields: FieldTable = { finalizers: { '*': classifyFinalizer } }
 
 const commonSourceFields: FieldTable = {
@@ -133,7 +141,7 @@ const commonSourceFields: FieldTable = {
  * @checked 2026-12-29
  */
 export const argoFieldRoles = {
-  // These two keys are Kubernetes kinds.
+  // The tables for whole objects, by Kubernetes kind. Each has the `spec` and the usual `metadata`.
   Application: createObjectTableFromSpec(applicationSpecFields, argoMetadataFields),
   ApplicationSet: createObjectTableFromSpec(applicationSetSpecFields, argoMetadataFields),
   // A source of an Application has either a chart, or files from Git.

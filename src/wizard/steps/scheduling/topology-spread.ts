@@ -32,7 +32,10 @@ interface SpreadOptions {
   /** The dotted path of the list `topologySpreadConstraints`. */
   readonly constraintsPath: string
   readonly spreadAcross: 'nodes' | 'zones'
-  /** With the answer "Required", these fields replace those of the user's constraint. */
+  /**
+   * If this is set, the answer "Required" builds the constraint from these fields, and not from the old
+   * constraint.
+   */
   readonly fieldsWhenRequired?: JsonObject
   readonly help: string
 }
@@ -45,6 +48,7 @@ export function defineSpreadQuestion(options: SpreadOptions): QuestionEntry {
   const question: QuestionEntry = {
     questionId: options.questionId,
     paths: [options.constraintsPath],
+    // A spread across nodes has the purpose of pod anti-affinity, so the form uses that name.
     title: isAcrossNodes ? 'Anti-affinity' : 'Topology spread',
     help: options.help,
     answers: listSpreadAnswers,
@@ -93,9 +97,9 @@ function buildConstraint(
   config: Config,
 ): JsonObject {
   const isRequired = answer === spreadRequired
-  const inheritedFields =
+  const baseFields =
     isRequired && options.fieldsWhenRequired ? options.fieldsWhenRequired : asMap(oldConstraint)
-  const { minDomains = getDefaultMinDomains(options, config), ...otherFields } = inheritedFields
+  const { minDomains = getDefaultMinDomains(options, config), ...otherFields } = baseFields
   const fields: Record<string, Json> = { maxSkew: 1, ...otherFields }
   // Kubernetes accepts `minDomains` only with DoNotSchedule, so any other answer drops it.
   if (isRequired && minDomains !== undefined) fields['minDomains'] = minDomains
@@ -122,6 +126,7 @@ function isManagedConstraint(constraint: Json, options: SpreadOptions, config: C
   const selectedLabels = asMap(asMap(constraint['labelSelector'])['matchLabels'])
   const { appLabel } = options
   const isForCoredns = appLabel === null
+  // Only the keys are compared, because the value of CoreDNS's label differs between chart versions.
   if (isForCoredns) return hasExactlyKeys(selectedLabels, Object.keys(getDnsPodLabels(config)))
   return doLabelsSelectApp(selectedLabels, appLabel)
 }

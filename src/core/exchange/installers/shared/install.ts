@@ -22,9 +22,13 @@ import { buildHostlessInstallSteps } from './hostless-install.ts'
 import type { DownloadFormat } from './target.ts'
 
 // Puts together the instructions for installing a virtual cluster from one download format, such as the files
-// for Helm or Flux, or plain manifests.
+// for Helm or Flux, or plain manifests. The instructions are a list of steps, each with a title and commands.
 
-/** The virtual cluster to install. */
+/**
+ * The virtual cluster to install. The inherited field `delivery` says how a command such as `helm install`
+ * gets the values: from files, or pasted into its standard input. `delivery` is unset if the values are part
+ * of a manifest, such as a HelmRelease.
+ */
 export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'chart'> {
   readonly config: InstallContext['config'] & Pick<Config, 'chart' | 'confirmedChecks'>
   readonly effectiveValues: JsonObject
@@ -35,8 +39,8 @@ export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'ch
   /** Pods that will wait for a node. */
   readonly nodeShortage?: NodeShortage | null
   /**
-   * Whether the virtual cluster is part of a fleet whose tool would upgrade an existing release of the same
-   * name.
+   * Whether the virtual cluster is one of several in a fleet. It is only set if the fleet's installer would
+   * overwrite an existing release of the same name.
    */
   readonly isOneOfSeveral?: boolean
 }
@@ -63,17 +67,18 @@ export function buildInstallSteps(
     return steps.toSpliced(installIndex, 0, ...licenceSteps)
   }
 
+  // Most installations have one stage. Embedded etcd with several members needs two: the first stage installs
+  // one member, and the second upgrades the release to add the other members.
   const stages = buildInstallStages(
     installer,
     buildInstallContext(request, platformConnection),
     canInstallFromGit(format),
   )
-  const requestWithoutLicenceCheck = omitLicenceSecretCheck(request, platformConnection)
-  const isOverwrittenByFleetTool = request.isOneOfSeveral === true
-  // A second stage is an upgrade, which would also change an existing release of the same name.
   const hasUpgradeStage = stages.length > 1
+  // If the commands could overwrite a release of the same name, the user must first check that none exists.
   const canOverwriteRelease =
-    isOverwrittenByFleetTool || installer.takesOverExistingRelease(config.release) || hasUpgradeStage
+    request.isOneOfSeveral === true || installer.takesOverExistingRelease(config.release) || hasUpgradeStage
+  const requestWithoutLicenceCheck = omitLicenceSecretCheck(request, platformConnection)
   return [
     buildHostCheckInstallStep(requestWithoutLicenceCheck, shell, { canOverwriteRelease }),
     ...buildAddNodesSteps(request, shell),
@@ -90,20 +95,20 @@ export function buildInstallSteps(
 }
 
 /**
- * Adds what the install commands must know: whether an earlier step creates the namespace, and which options
- * pass the values.
+ * Returns the request with two more facts for the install commands: whether an earlier step creates the
+ * namespace, and which options pass the values, such as `--values -`.
  */
 function buildInstallContext(
   request: InstallRequest,
   platformConnection: PlatformConnection | null,
 ): InstallContext {
+  // If the licence Secret is in the release's namespace, the licence step creates that namespace.
   const isLicenceSecretInNamespace =
     platformConnection?.secret?.namespace === request.config.release.namespace
   const context = {
     ...request,
     isNamespaceCreated: mustCreateNamespaceFirst(request) || isLicenceSecretInNamespace,
   }
-  // Without `delivery`, the commands read the values from the downloaded files and need no further options.
   return request.delivery ? { ...context, valuesOptions: request.delivery.options } : context
 }
 
@@ -124,18 +129,19 @@ function omitLicenceSecretCheck(
 }
 
 /**
- * Standalone runs on a server: it always uses a POSIX shell, and accepts pasted values. Docker always uses a
- * values file, because every upgrade needs the file again.
+ * Returns the install steps for a virtual cluster without a host cluster. Standalone runs on a Linux server,
+ * so it always uses a POSIX shell, and the user can paste the values there. Docker always uses a values file,
+ * because every upgrade needs the file again.
  */
 function buildStandaloneOrDockerSteps(
   installer: HostlessInstaller,
-  { config, chart, delivery: valuesDelivery }: InstallRequest,
+  { config, chart, delivery }: InstallRequest,
   shell: Shell,
 ): readonly InstallStep[] {
-  // Only Standalone has a command that saves the values on a server.
   const { saveValuesOnServerCommand = '' } = installer
-  const runsOnServer = saveValuesOnServerCommand !== ''
-  const pastedValues = runsOnServer ? (valuesDelivery?.stdinText ?? '') : ''
+  // Only Standalone has a command that saves the values on a server.
+  const isStandalone = saveValuesOnServerCommand !== ''
+  const pastedValues = isStandalone ? (delivery?.stdinText ?? '') : ''
   const hasPastedValues = pastedValues !== ''
   const valuesFileName = hasPastedValues ? null : 'values.yaml'
   return buildHostlessInstallSteps(installer, config, chart, valuesFileName).map(
@@ -148,7 +154,7 @@ function buildStandaloneOrDockerSteps(
         )
         return { ...step, readsFiles: false, script }
       }
-      const script = buildShellScript(commands.text, runsOnServer ? 'posix' : shell)
+      const script = buildShellScript(commands.text, isStandalone ? 'posix' : shell)
       return { ...step, readsFiles: needsValues, script }
     },
   )
@@ -179,7 +185,7 @@ function buildLicenceStep(
   if (secret?.namespace === namespace && !doesNamespaceExist) {
     commands.unshift(formatCommandText('kubectl create namespace', namespace))
   }
-  // In place of an expected result, this step shows which features need the licence.
+  // `result` normally says what the user should see. Here it says which features need the licence.
   return createInstallStep({ id: 'licence', title, result: reason, note }, commands, shell)
 }
 
@@ -226,10 +232,10 @@ function buildWaitStep(installer: InstallCommands, request: InstallRequest, shel
     ? describePendingPods(podCount, nodeShortage)
     : describeRunningPods(podCount)
   const note = nodeShortage ? explainShortage(nodeShortage) : ''
-  // Values that Helm rejects render nothing to count.
+  // If Helm rejects the values, there are no manifests, and the number of pods is unknown.
   const result = manifests.length === 0 ? '' : t`after a few minutes, you should see ${expectedPods}`
   const commands: string[] = []
-  // The installer has pointed kubectl to the virtual cluster, but the pods are in the host cluster.
+  // Some installers switch kubectl to the new virtual cluster, but the pods are in the host cluster.
   if (installer.connectsAfterInstall) commands.push(formatCommandText('vcluster disconnect'))
   commands.push(formatCommandText('kubectl get', 'pods', ['--namespace', config.release.namespace]))
   return createInstallStep({ id: 'see', title: t`Wait until it runs`, result, note }, commands, shell)
