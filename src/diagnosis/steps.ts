@@ -11,9 +11,12 @@ import { fillNamePlaceholders } from './command-placeholders.ts'
 import { buildProcedureOfStep } from './repair-procedures.ts'
 import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words.ts'
 
-// The symptom tables list the repair steps for each cause of a known error, with command templates. This file
-// turns each step into one or more instructions for the user's installation, and adds the instructions that
-// the installer (such as Helm or Flux) needs.
+// Turns the repair steps for the cause of a known error into instructions for the user. A step comes from the
+// symptom tables, and has command templates. An instruction has real commands for the user's installation.
+//
+// 1. Each step is expanded to one or more instructions.
+// 2. If a command needs an unknown chart version, an instruction to look it up is inserted.
+// 3. If Flux or Argo CD would undo a command, instructions to pause and resume that installer are added.
 
 /** An instruction as the user sees it. The field names are part of the JSON output. */
 export interface PrintedRepairStep {
@@ -25,16 +28,16 @@ export interface PrintedRepairStep {
   readonly runbook?: RepairStep['runbook']
 }
 
-/** An instruction before it is printed. Its commands are still objects that know what they change. */
+/** An instruction whose commands are still objects, each with its text and with what it changes. */
 interface Instruction extends Pick<RepairStep, 'runbook'> {
   readonly text: string
   readonly commands: readonly PrintedCommand[]
 }
 
-/** The context of one repair, with the commands of its installer. */
+/** The context of one repair, with the operations of its installer, such as applying values or pausing. */
 interface RepairContext extends CommandContext {
   readonly installerOperations: ReturnType<typeof getInstallerOperations>
-  /** Flux or Argo CD would undo one of the repair steps. */
+  /** Whether Flux or Argo CD would undo a command of the repair steps. */
   readonly needsGitOpsPause: boolean
 }
 
@@ -52,8 +55,9 @@ export function buildRepairSteps(
 
 function buildRepairContext(steps: readonly RepairStep[], commandContext: CommandContext): RepairContext {
   const { installer, deploymentMode } = commandContext
-  // Standalone and the Docker driver have their own operations, in place of those of an installer.
-  const installerOperations = getInstallerOperations({ ...installer, tool: deploymentMode ?? installer.tool })
+  // Standalone and the Docker driver act as installers themselves, so their mode is also an installer ID.
+  const installerId = deploymentMode ?? installer.tool
+  const installerOperations = getInstallerOperations({ ...installer, tool: installerId })
   const templates = steps.flatMap(({ commands = [] }) => commands)
   const needsGitOpsPause = templates.some((template) =>
     isUndoneByGitOps(buildCommandForInstallation(template, commandContext)),
@@ -62,8 +66,9 @@ function buildRepairContext(steps: readonly RepairStep[], commandContext: Comman
 }
 
 /**
- * Turns all steps into instructions. If a step edits the values and no step applies them, instructions that
- * apply the values are added. Applying changes the cluster, so they are added only if the cause is proven.
+ * Turns all steps into instructions. If a step edits the values and no step applies them, this adds the
+ * instructions that apply the values. Applying changes the cluster, so it is added only if the cause is
+ * proven.
  */
 function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext): readonly Instruction[] {
   const applyInstructions = buildApplyInstructions(repairContext)
@@ -85,6 +90,9 @@ function editsValues(step: RepairStep): boolean {
   return step.editsValuesFile === true
 }
 
+/**
+ * Checks whether a step has the pseudo command `apply`, which means "apply the values with the installer".
+ */
 function appliesValues({ commands = [] }: RepairStep): boolean {
   return commands.includes(applyValuesPseudoCommand)
 }
@@ -93,35 +101,36 @@ function appliesValues({ commands = [] }: RepairStep): boolean {
 function buildApplyInstructions(repairContext: RepairContext): readonly Instruction[] {
   if (shouldOnlyCommit(repairContext)) return [{ text: t`Commit the changed values.`, commands: [] }]
   const { installer, names, installerOperations, needsGitOpsPause } = repairContext
-  const [file, ...overridingValuesFiles] = repairContext.valuesFileNames
-  const { VC: releaseName, NS: namespace, VERSION: chartVersion } = names
+  const [firstValuesFile, ...overridingValuesFiles] = repairContext.valuesFileNames
+  // `names` has the values of the placeholders in the templates, such as `$VC` for the release name.
   const installerSteps = installerOperations.apply({
     installer,
-    release: { name: releaseName, namespace },
-    chart: chartVersion,
-    file,
+    release: { name: names.VC, namespace: names.NS },
+    chart: names.VERSION,
+    file: firstValuesFile,
     overridingValuesFiles,
     isPaused: needsGitOpsPause,
   })
   return installerSteps.map(convertInstallerStep)
 }
 
-/**
- * Checks whether the user should only commit the values, without running commands for Flux or Argo CD. If we
- * have only inferred the HelmRelease or Application, such commands could hit the wrong one. Both tools follow
- * Git, so a commit is enough, unless they are paused.
- */
+/** Checks whether the user should only commit the values, without running commands for Flux or Argo CD. */
 function shouldOnlyCommit(repairContext: RepairContext): boolean {
   const { installer, deploymentMode, needsGitOpsPause, installerOperations } = repairContext
   if (deploymentMode || !isGitOps(installer)) return false
-  const canBePaused = installerOperations.pauseAndResume !== null
-  const isPausedByRepair = needsGitOpsPause && canBePaused
-  return !repairContext.isInstallerStatedByUser && !isPausedByRepair
+  // A paused installer does not pick up a commit, so it needs commands.
+  const isPausedByRepair = needsGitOpsPause && installerOperations.pauseAndResume !== null
+  if (isPausedByRepair) return false
+  // If the user did not name the HelmRelease or Application, we have guessed it from the pasted output. A
+  // command could then hit the wrong object, whereas a commit is safe and sufficient.
+  return !repairContext.isInstallerStatedByUser
 }
 
 /**
- * Turns one step into instructions. Their commands come from the installer, from a procedure of the runbook,
- * or from the step's own templates.
+ * Turns one step into instructions. The commands come from the first of these that fits:
+ * 1. `applyInstructions`, if the step applies the values.
+ * 2. A procedure of the runbook, if the step refers to one.
+ * 3. The step's own templates.
  */
 function expandStep(
   step: RepairStep,
@@ -131,8 +140,8 @@ function expandStep(
   const stepText = fillNamePlaceholders(translate(step.text), commandContext.names)
   const [firstApplyInstruction, ...laterApplyInstructions] = applyInstructions
   if (firstApplyInstruction && appliesValues(step)) {
-    // With Flux or Argo CD, the user must also be told how to apply the values, such as "Commit the changed
-    // values."
+    // The text of the step replaces the text of the first instruction. With Flux or Argo CD, both texts are
+    // kept, because the instruction says what to do by hand, such as "Commit the changed values."
     const text = isGitOps(commandContext.installer) ? `${stepText} ${firstApplyInstruction.text}` : stepText
     return [{ text, commands: firstApplyInstruction.commands }, ...laterApplyInstructions]
   }
@@ -157,7 +166,10 @@ function repeatPerVolumeClaim(template: string, { names }: CommandContext): read
   return names.volumeClaims.map((claimName) => template.replace('$PVC', claimName))
 }
 
-/** Makes one instruction of each command in a runbook and the texts before it. Tables are left out. */
+/**
+ * Makes one instruction for each command block of a runbook. The texts before the block become the text of
+ * the instruction. Tables are left out.
+ */
 function convertRunbookBlocks(introduction: string, blocks: readonly RunbookBlock[]): readonly Instruction[] {
   const instructions: Instruction[] = []
   let pendingTexts = [introduction]
@@ -177,8 +189,8 @@ function convertRunbookBlocks(introduction: string, blocks: readonly RunbookBloc
 }
 
 /**
- * A repair must not change the chart version, so an unknown version is looked up before the first command
- * that needs it.
+ * Inserts an instruction that looks up the chart version, if the version is unknown and a command installs
+ * the chart. A repair must not change the version.
  */
 function insertVersionLookup(
   instructions: readonly Instruction[],
@@ -205,7 +217,7 @@ function installsChart({ programCalls }: PrintedCommand): boolean {
   return programCalls.some((call) => matchesProgramCall(call, 'helm upgrade', 'vcluster create'))
 }
 
-/** Pauses Flux or Argo CD before the instructions if it would undo one of them, and resumes it at the end. */
+/** Adds instructions that pause and later resume Flux or Argo CD, if that installer would undo the repair. */
 function wrapInGitOpsPause(
   instructions: readonly Instruction[],
   steps: readonly RepairStep[],
@@ -214,9 +226,10 @@ function wrapInGitOpsPause(
   const { pauseAndResume } = installerOperations
   if (!needsGitOpsPause || !pauseAndResume) return instructions
   const pause = convertInstallerStep(pauseAndResume.pause(installer))
-  // The instructions that apply changed values also resume a paused tool.
-  const isResumedByApplyingValues = steps.some(appliesValues) || steps.some(editsValues)
-  if (isResumedByApplyingValues) return [pause, ...instructions]
+  // The instructions that apply changed values also resume the installer, so a repair that changes the values
+  // gets no separate instruction to resume.
+  const changesValues = steps.some(appliesValues) || steps.some(editsValues)
+  if (changesValues) return [pause, ...instructions]
   return [pause, ...instructions, convertInstallerStep(pauseAndResume.resume(installer))]
 }
 

@@ -51,8 +51,9 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unreadablePaths' | 'fi
   /** Whether the caller is the web page, where the user chooses the chart version from a list. */
   readonly isInWebPage?: boolean
   /**
-   * Whether the values may belong to a running virtual cluster although the config has none, as with a file
-   * on the command line.
+   * Whether the values may belong to a running virtual cluster, even if the config describes a new
+   * installation. For example, a values file on the command line does not say whether it is already
+   * installed.
    */
   readonly mayBeRunning?: boolean
   /**
@@ -73,7 +74,6 @@ export function buildRuleInput(
   renderedConfig: RenderedConfig = renderConfig(config, chart, environment.fastEncodings),
 ): RuleInput {
   const { catalog, effectiveValues } = renderedConfig
-  // The config stores the purpose under the name `intent`.
   const purpose = resolvePurpose(config)
   const fileText = environment.valuesFileText ?? config.text
   const pathsInSecretsFile = listPathsLeftInSecretsFile(fileText, config.overrides)
@@ -83,6 +83,7 @@ export function buildRuleInput(
     overridesAsWritten: config.overrides,
     release: config.release,
     confirmedRequirementIds: config.confirmedChecks,
+    // `intent` is the stored name of the purpose.
     cluster: { ...config.cluster, intent: purpose },
     assumedInputs: listAssumedInputs(config, purpose, environment),
     catalog,
@@ -98,18 +99,21 @@ export function buildRuleInput(
   }
 }
 
-/** Some of the optional fields of `RuleInput`, while they are being collected. */
+/** A part of `RuleInput` whose fields can be set one by one. */
 type OptionalFields = { -readonly [Key in keyof RuleInput]?: RuleInput[Key] }
 
+/** Lists which of the release name and the purpose are only assumed, because the user did not state them. */
 function listAssumedInputs(
   config: Config,
-  purpose: Config['cluster']['intent'],
+  resolvedPurpose: Config['cluster']['intent'],
   { isInWebPage }: RuleEnvironment,
 ): readonly ('name' | 'purpose')[] {
-  // `resolvePurpose` departs from the stored purpose only if it has guessed production from the replicas.
-  const isPurposeGuessed = purpose !== config.cluster.intent
+  // If the user chose no purpose, several replicas make us guess production. Only this guess makes the
+  // resolved purpose differ from the stored purpose.
+  const isPurposeGuessed = resolvedPurpose !== config.cluster.intent
+  const hasStartingPoint = config.start.presetId !== null
   // The page shows the purpose of a starting point in a field, where the user can correct it.
-  const isPurposeShown = isInWebPage === true && config.start.presetId !== null
+  const isPurposeShown = isInWebPage === true && hasStartingPoint
   const assumedInputs: ('name' | 'purpose')[] = []
   if (isReleaseNameAssumed(config)) assumedInputs.push('name')
   if (isPurposeGuessed && !isPurposeShown) assumedInputs.push('purpose')
@@ -129,8 +133,8 @@ function pickEnvironmentFields(environment: RuleEnvironment): OptionalFields {
 }
 
 /**
- * Provides the deployment mode if vCluster runs without a host cluster, and otherwise the host facts with the
- * requirements that the host does not meet.
+ * Returns the fields about where vCluster runs. Without a host cluster, that is the deployment mode. With a
+ * host cluster, these are the host facts and the requirements that the host cluster does not meet.
  */
 function buildHostFields(config: Config, { effectiveValues, renderResult }: RenderedConfig): OptionalFields {
   const deploymentMode = resolveHostlessMode(config)
@@ -139,15 +143,18 @@ function buildHostFields(config: Config, { effectiveValues, renderResult }: Rend
   // If kubectl was connected to a virtual cluster by mistake, the facts say nothing about the host cluster.
   if (!host || host.isVirtual) return {}
   const manifests = renderResult?.ok ? renderResult.manifests : []
-  const unmetChecks = listHostChecks(config, { manifests, effectiveValues }).filter(
-    ({ isMet }) => isMet === false,
-  )
-  return { host, unmetHostRequirements: unmetChecks.map(({ requiredObject }) => requiredObject) }
+  const requirements = listHostChecks(config, { manifests, effectiveValues })
+  // `isMet` is null if the host facts cannot tell.
+  const unmetRequirements = requirements.filter(({ isMet }) => isMet === false)
+  return { host, unmetHostRequirements: unmetRequirements.map(({ requiredObject }) => requiredObject) }
 }
 
 /**
- * Provides the rendered chart, its effects on a running virtual cluster, and the functions with which rules
- * try out other overrides.
+ * Returns the fields that need a render:
+ * - `renderedChart`: the objects that the config renders.
+ * - `renderObjectsForOverrides`: lets a rule see which objects other overrides would render.
+ * - `changes`: the effects of the config on the running virtual cluster.
+ * - `renderRelease`: lets a rule simulate a fix, and compare the result with the running release.
  */
 function buildRenderFields(
   config: Config,
@@ -157,8 +164,8 @@ function buildRenderFields(
 ): OptionalFields {
   const fields: OptionalFields = {}
   if (renderedConfig.renderResult) fields.renderedChart = summariseRendering(renderedConfig.renderResult)
-  const areValuesAccepted = renderedConfig.rejections.length === 0
-  if (areValuesAccepted) fields.renderObjectsForOverrides = createObjectRenderer(config, chart, fastEncodings)
+  const matchesSchema = renderedConfig.rejections.length === 0
+  if (matchesSchema) fields.renderObjectsForOverrides = createObjectRenderer(config, chart, fastEncodings)
   const changes = analyseRunningChanges(config, chart, fastEncodings, renderedConfig, followsUpgradePlan)
   if (changes) fields.changes = changes
   const mayAffectRunningCluster = config.release.isUpgrade || mayBeRunning === true

@@ -10,9 +10,12 @@ import type { Symptom } from './symptom.ts'
 // with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the
 // virtual cluster, and `$POD` and `$NODE` by the affected pod and its node.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it.
+// `rankedAs` names the group of a symptom. If several symptoms match, the earliest group wins. The groups
+// follow the start of a virtual cluster, so `container-cannot-start` comes before `startup-failure`.
+//
+// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
+// `needsEvidenceToPickCause` means that many faults produce the message, so the message alone proves no
+// cause.
 
 const maxInitContainerLines = 40
 
@@ -224,6 +227,7 @@ export const containerSymptoms: readonly Symptom[] = [
   {
     id: 'read-only-file-system',
     rankedAs: 'container-cannot-start',
+    // Any Kubernetes cluster can write this message, so it counts only in the logs of these two programs.
     onlyFromSources: ['control-plane', 'etcd'],
     alsoOccursWithoutVcluster: true,
     needsEvidenceToPickCause: true,
@@ -337,8 +341,7 @@ export const containerSymptoms: readonly Symptom[] = [
     rankedAs: 'waiting-or-restarting',
     alsoOccursWithoutVcluster: true,
     patterns: [unansweredProbePattern],
-    // A later crash of the container replaces this symptom, because the unanswered probe then no longer
-    // matters.
+    // If a later line shows a crash, the unanswered probe no longer matters, and so counts as resolved.
     resolvedPattern: /CrashLoopBackOff|Back-off restarting failed container/,
     meaning: 'The program does not answer yet. This is normal in the first minutes.',
     causes: [

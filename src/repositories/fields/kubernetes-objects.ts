@@ -17,14 +17,20 @@ import { argoFieldRoles } from './tables/argo-cd.ts'
 import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
 
 // Converts the Flux and Argo CD objects that install a release to `InstallerObject`s, so that they can be
-// compared field by field before and after a change. The `fieldRoles` of an object say what a change of each
-// field means. Its `pairingKey` finds its counterpart after the change:
+// compared field by field before and after a change. There are three sorts:
 //
-// - The release's own object, a HelmRelease or Application, has its kind as key: `HelmRelease`.
-// - An owner, which applies or generates that object, adds its name: `Kustomization flux-system/apps`.
-// - A source adds a word to the key of the object that uses it. A Flux source is an object of its own, and
-//   adds `chart` (a HelmChart) or `source` (a repository). An Argo CD source is a part of an Application, and
-//   adds `chart` or `files` (from Git).
+// - The release's own object is a HelmRelease or an Application.
+// - An owner, such as a Kustomization, applies or generates the release's own object or another owner.
+// - A source says where a chart or files come from. In Flux, a source is a separate object, such as a
+//   HelmRepository. In Argo CD, a source is a part of an Application.
+//
+// The `fieldRoles` of an object say what a change of each field means. The `pairingKey` of an object finds
+// its counterpart after the change. Examples of pairing keys:
+//
+// - `HelmRelease`, `Application`: the release's own object.
+// - `Kustomization flux-system/apps`: an owner.
+// - `HelmRelease chart`, `HelmRelease source`: the HelmChart and the repository of the HelmRelease.
+// - `Application chart`, `Application files`: a chart source and a Git source of the Application.
 
 /** An object without a namespace is assumed to be in the usual namespace of its tool. */
 const defaultArgoNamespace = 'argocd'
@@ -61,7 +67,9 @@ export function convertReleaseObjectAndOwners(
 
 /**
  * Converts a HelmRelease, Application or ApplicationSet that is read without its repository.
- * @param otherObjects the objects of the same files, among which its Flux sources are searched
+ * @param document the YAML document that is the object, or that contains the object
+ * @param objectPath the path of the object in `document`; empty if the object is the whole document
+ * @param otherObjects the objects of the same files, which may include the Flux sources of the object
  */
 export function convertObjectInDocument(
   document: TracedValue,
@@ -73,15 +81,15 @@ export function convertObjectInDocument(
   const objectStore = new ObjectStore()
   for (const otherObject of otherObjects) objectStore.add(otherObject)
 
-  // The object may be embedded in another one, such as a ResourceSet, which then owns it.
+  // If the object is embedded in a document such as a ResourceSet, that document is its owner.
   const isEmbedded = objectPath.length > 0 && isTracedMap(document) && isSupportedKind(document)
-  const embeddingOwners = isEmbedded ? convertOwnerWithoutFluxSources(document) : []
+  const ownerObjects = isEmbedded ? convertOwnerWithoutFluxSources(document) : []
 
   const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, applicationTemplatePath) : null
-  if (template) return [...convertApplicationSet(object, template), ...embeddingOwners]
+  if (template) return [...convertApplicationSet(object, template), ...ownerObjects]
 
   const sources = listFluxSourceChain(object, objectStore)
-  return [...convertWithSources({ object, sources }, { isOwner: false }), ...embeddingOwners]
+  return [...convertWithSources({ object, sources }, { isOwner: false }), ...ownerObjects]
 }
 
 /**
@@ -112,6 +120,7 @@ function convertWithSources(
     kind,
     name: getName(object),
     pairingKey: isOwner ? formatOwnerKey(object) : kind,
+    // Several owners can apply the same object, for example if two Kustomizations include its folder.
     directOwnerKeys: directOwners?.map(formatOwnerKey),
   }
   if (kind === 'Application')
@@ -126,38 +135,40 @@ function convertWithSources(
 }
 
 /**
- * Converts sources of which each refers to the next, such as the HelmChart of a HelmRelease and its
- * HelmRepository. Stops at an unsupported kind.
+ * Converts the Flux sources of an object. They form a chain: for example, a HelmRelease refers to a
+ * HelmChart, which refers to a HelmRepository. Stops at an unsupported kind.
+ * @param chainStart the object that refers to the first source; its pairing key starts every source's key
  */
 function convertFluxSourceChain(
-  parent: InstallerObject,
+  chainStart: InstallerObject,
   sources: readonly TracedMap[],
 ): readonly InstallerObject[] {
   const convertedSources: InstallerObject[] = []
   for (const source of sources) {
     const kind = getKind(source)
     // The OCIRepository of a HelmRelease is the chart itself, so its fields have other roles than usual.
-    const isOciChart = kind === 'OCIRepository' && parent.kind === 'HelmRelease'
+    const isOciChart = kind === 'OCIRepository' && chainStart.kind === 'HelmRelease'
     const fieldRoles = isOciChart ? ociChartFieldRoles : findFieldRoles(kind)
     if (!fieldRoles) break
-    const { pairingKey: referrerKey, content: referrerContent } = convertedSources.at(-1) ?? parent
-    const referringFieldPath = findSourceReferenceField(referrerContent)?.join('.') ?? ''
+    const previousInChain = convertedSources.at(-1) ?? chainStart
+    // The field in which the previous object names this source, such as `spec.sourceRef`.
+    const referringFieldPath = findSourceReferenceField(previousInChain.content)?.join('.') ?? ''
     const keySuffix = kind === 'HelmChart' ? 'chart' : 'source'
     convertedSources.push({
       kind,
       name: getName(source),
-      pairingKey: `${parent.pairingKey} ${keySuffix}`,
+      pairingKey: `${chainStart.pairingKey} ${keySuffix}`,
       fieldRoles,
       content: source,
-      referringField: { key: referrerKey, field: referringFieldPath },
+      referringField: { key: previousInChain.pairingKey, field: referringFieldPath },
     })
   }
   return convertedSources
 }
 
 /**
- * Returns an Application, followed by its sources. Their pairing keys have no index, so their order does not
- * matter.
+ * Returns an Application, followed by its sources. Several sources can get the same pairing key, such as
+ * `Application files`. Their fields are then compared together, so the order of the sources does not matter.
  */
 function convertApplication({
   identity,

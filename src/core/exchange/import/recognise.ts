@@ -36,6 +36,7 @@ const readers: readonly ImportReader[] = [
   readBase64ConfigText,
   rejectTooManyDocuments,
   readNullOrOnlyComments,
+  // For example, a GitLab pipeline resembles values, because the chart also has the key `deploy`.
   readInstructionsResemblingValues,
   readPlainValuesRelease,
   readKubernetesObjectRelease,
@@ -56,7 +57,7 @@ const byteOrderMark = '\ufeff'
 const manifestHeadingPattern = /^MANIFEST:[ \t]*\r?$/m
 const notesHeadingPattern = /^NOTES:/m
 
-/** Reuses the documents if the same text is imported again. */
+/** Keeps the documents from one import to the next, in case the same text is imported again. */
 const splitDocumentsCached = memoizeRecent((text: string) => splitDocuments(text))
 
 /**
@@ -86,7 +87,7 @@ function createReaderInput(
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ReaderInput {
-  // The text is split and parsed at most once, when the first reader needs it.
+  // Within one import, the text is split and parsed at most once, when the first reader needs it.
   const getDocuments = memoizeRecent(() => splitDocumentsCached(text))
   const getParsedYaml = memoizeRecent(() => parseYamlReleases(text, getDocuments(), knownSettings, options))
   const importEmbeddedFiles = (filesText: string): ReaderResult => {
@@ -118,7 +119,7 @@ function runReaders(readersInOrder: readonly ImportReader[], input: ReaderInput)
  */
 function explainMissingRelease({ text, getDocuments, getParsedYaml }: ReaderInput): ImportFailure {
   const parsedYaml = getParsedYaml()
-  // Each Kubernetes object with values has yielded a release, or a failure if its values cannot be read.
+  // The text may have a Kubernetes object, such as a HelmRelease, whose values cannot be read.
   const unreadableObjectFailure = parsedYaml.releasesInObjects.find((result) => !result.ok)
   if (unreadableObjectFailure) return unreadableObjectFailure
 
@@ -132,6 +133,8 @@ function explainMissingRelease({ text, getDocuments, getParsedYaml }: ReaderInpu
   const otherLanguageFailure = looksLikeYaml(parsedYaml.parsedDocuments) ? null : explainOtherLanguage(text)
   if (otherLanguageFailure) return otherLanguageFailure
 
+  // A guide with code blocks, or an excerpt cut out of a file, is invalid YAML. Saying so helps more than the
+  // syntax error.
   const syntaxFailure = parsedYaml.firstFailure
   if (syntaxFailure)
     return explainUnreadableGuide(text, syntaxFailure) ?? explainCutExcerpt(text) ?? syntaxFailure

@@ -10,8 +10,8 @@ import { type KnownTextShortener, createKnownTextShortener } from './passages.ts
 // number of a codec. Every codec must stay, so that old links still open.
 
 /**
- * The chart, and all differences from a new visitor's configuration. The keys are part of the link format,
- * and have one letter to keep links short.
+ * The chart version, and everything that differs from the default configuration. The keys are part of the
+ * link format, and have one letter to keep links short.
  */
 export interface LinkContent {
   /** The chart version. */
@@ -30,7 +30,7 @@ export interface LinkContent {
    * The texts of the sender: a message (`note`), and the values `file` with its comments, which replaces `v`.
    */
   readonly n?: JsonObject
-  /** What was left out. Only the URL in the address bar omits content. */
+  /** What the link lacks. The URL in the address bar omits free text, because free text could be a secret. */
   readonly x?: JsonObject
   /** The paths of the values that the sender marked as "Not a secret". */
   readonly s?: readonly Path[]
@@ -105,8 +105,8 @@ const codec3 = createListCodec({ version: '3', lastKey: 'n' })
  * it as complete.
  */
 const codec4 = createListCodec({ version: '4', lastKey: 'x' })
-/** Adds which values are not secrets, and shortens the long texts that the wizard itself writes. */
-const codec5 = createListCodec({ version: '5', lastKey: 's', getTextShortener: getWizardTextShortener })
+/** Adds which values are not secrets, and shortens known texts: long texts that the wizard itself writes. */
+const codec5 = createListCodec({ version: '5', lastKey: 's', getTextShortener: getKnownTextShortener })
 
 /** All codecs ever used for links. Never remove one. */
 export const linkCodecs: readonly LinkCodec[] = [codec5, codec4, codec3, codec2, codec1]
@@ -127,7 +127,7 @@ export function writeFragment(content: LinkContent): string {
 
 function chooseOldestCodec(content: LinkContent): LinkCodec {
   const { n: senderTexts, x: omittedContent, s: notSecretPaths } = content
-  // A whole values file always gets the codec that can shorten the wizard's texts in it.
+  // A whole values file always gets the codec that can shorten the known texts in the file.
   const hasValuesFile = Boolean(senderTexts?.['file'])
   if (notSecretPaths || hasValuesFile) return codec5
   if (omittedContent) return codec4
@@ -135,10 +135,10 @@ function chooseOldestCodec(content: LinkContent): LinkCodec {
 }
 
 /**
- * Returns the shortener that refers to a frozen copy of the long texts of wizard 1.3.0. A line that has
- * changed since is stored in full, so the link is longer but still correct.
+ * Returns the shortener that replaces known texts with references to `knownTextLines`, a frozen copy from
+ * wizard 1.3.0. A line that has changed since is stored in full, so the link is longer but still correct.
  */
-function getWizardTextShortener(): KnownTextShortener {
+function getKnownTextShortener(): KnownTextShortener {
   cachedTextShortener ??= createKnownTextShortener(knownTextLines.join(''))
   return cachedTextShortener
 }

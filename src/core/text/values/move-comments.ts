@@ -39,6 +39,7 @@ export function patchAndMoveComments(request: PatchRequest): string {
   // are more than such a coincidence.
   const commentMoves = planCommentMoves(valueMoves.filter(isPlausibleMove), request)
   let newText = patchWithCommentMoves(commentMoves, request) ?? patchText(oldText)
+  // The comment at the end of a line follows every move, plausible or not.
   for (const valueMove of valueMoves) newText = restoreTrailingComment(newText, valueMove, oldDocument)
   return newText
 }
@@ -72,6 +73,8 @@ function pairRemovedWithAddedKeys(
   { from: oldValuePath, to: newValuePath }: MovedValue,
   { oldDocument, newValues }: PatchRequest,
 ): readonly { readonly oldPath: Path; readonly newPath: Path }[] {
+  // Both depths exist: the new values lack the old path of a moved value, and the old values lack its new
+  // path.
   const firstRemovedDepth = findFirstMissingDepth(newValues, oldValuePath)
   const firstAddedDepth = findFirstMissingDepth(oldDocument.values, newValuePath)
   const pairs = []

@@ -53,24 +53,27 @@ export const certificateRules: readonly Rule[] = [
     check: checkKubeconfigServers,
     examples: {
       bad: [
-        exportExample({ server: sampleServer }, loadBalancerSettings),
-        exportExample({ server: 'https://my-vcluster.vcluster-my-vcluster.svc.cluster.local:443' }),
-        exportExample({ server: 'https://203.0.113.7:6443' }),
-        exportExample({ server: sampleServer }, buildSanSettings('*.team-a.example.com')),
+        buildKubeconfigExample({ server: sampleServer }, loadBalancerSettings),
+        buildKubeconfigExample({ server: 'https://my-vcluster.vcluster-my-vcluster.svc.cluster.local:443' }),
+        buildKubeconfigExample({ server: 'https://203.0.113.7:6443' }),
+        buildKubeconfigExample({ server: sampleServer }, buildSanSettings('*.team-a.example.com')),
         {
           chart: '0.36',
-          ...exportExample({ additionalSecrets: [{ name: 'argocd', server: sampleServer }] }),
+          ...buildKubeconfigExample({ additionalSecrets: [{ name: 'argocd', server: sampleServer }] }),
         },
       ],
       good: [
         {},
-        exportExample({ server: sampleServer }, buildSanSettings('team-a.example.com')),
-        exportExample({ server: sampleServer }, buildSanSettings('*.example.com')),
-        exportExample({ server: sampleServer }, { ingress: { enabled: true, host: 'team-a.example.com' } }),
-        exportExample({ server: 'https://my-vcluster.vcluster-my-vcluster' }),
-        exportExample({ server: 'https://team-a.vcluster-team-a:443' }),
-        exportExample({ server: 'https://203.0.113.7' }, loadBalancerSettings),
-        { chart: '0.36', ...exportExample({ server: sampleServer, insecure: true }) },
+        buildKubeconfigExample({ server: sampleServer }, buildSanSettings('team-a.example.com')),
+        buildKubeconfigExample({ server: sampleServer }, buildSanSettings('*.example.com')),
+        buildKubeconfigExample(
+          { server: sampleServer },
+          { ingress: { enabled: true, host: 'team-a.example.com' } },
+        ),
+        buildKubeconfigExample({ server: 'https://my-vcluster.vcluster-my-vcluster' }),
+        buildKubeconfigExample({ server: 'https://team-a.vcluster-team-a:443' }),
+        buildKubeconfigExample({ server: 'https://203.0.113.7' }, loadBalancerSettings),
+        { chart: '0.36', ...buildKubeconfigExample({ server: sampleServer, insecure: true }) },
       ],
     },
   },
@@ -107,7 +110,7 @@ function checkKubeconfigServers(context: RuleContext): readonly RawFinding[] {
   const hasRoute = read.isTrue(values, [...tlsRoutePath, 'enabled'])
   const routeHost = hasRoute ? read.string(values, [...tlsRoutePath, 'host']).toLowerCase() : ''
   const isInCertificate = createCertificateHostTest(context)
-  const invalidServers = listVerifiedServers(values).filter(
+  const invalidServers = listServersOfSecureKubeconfigs(values).filter(
     ({ host }) => host !== routeHost && !isInCertificate(host),
   )
   if (invalidServers.length === 0) return []
@@ -125,10 +128,10 @@ function checkKubeconfigServers(context: RuleContext): readonly RawFinding[] {
 }
 
 /**
- * Lists the servers of the exported kubeconfigs, except for insecure kubeconfigs, which do not verify the
- * certificate.
+ * Lists the servers of the exported kubeconfigs. A kubeconfig with `insecure: true` is left out, because its
+ * clients do not verify the certificate.
  */
-function listVerifiedServers(values: JsonObject): readonly KubeconfigServer[] {
+function listServersOfSecureKubeconfigs(values: JsonObject): readonly KubeconfigServer[] {
   const secretPaths = read
     .list(values, additionalSecretsPath)
     .map((_, index) => [...additionalSecretsPath, `${index}`])
@@ -156,9 +159,12 @@ function checkExtraSans(context: RuleContext): readonly RawFinding[] {
       continue
     }
     const useHostFix = fix.safe(t`Use ${intendedHost}`, editList.replace(context, path, intendedHost))
-    if (isInCertificate(intendedHost))
+    if (isInCertificate(intendedHost)) {
+      // Clients can connect despite the invalid entry.
       findings.push({ paths: [path], severity: 'info', message, fix: useHostFix })
-    else findings.push({ paths: [path], message, fix: useHostFix })
+    } else {
+      findings.push({ paths: [path], message, fix: useHostFix })
+    }
   }
   return findings
 }
@@ -210,7 +216,7 @@ function listKnownCertificateNames({ values, release }: RuleContext): ReadonlySe
   return new Set(names.filter((name) => typeof name === 'string').map((name) => name.toLowerCase()))
 }
 
-function exportExample(exportKubeConfig: JsonObject, controlPlane: JsonObject = {}): RuleExample {
+function buildKubeconfigExample(exportKubeConfig: JsonObject, controlPlane: JsonObject = {}): RuleExample {
   return { overrides: { controlPlane, exportKubeConfig } }
 }
 

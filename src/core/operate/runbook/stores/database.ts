@@ -43,7 +43,10 @@ interface EngineCommands {
    * `sqlFile`, where the later commands read it.
    */
   readonly buildUnpackAndVerifyCommands: (file: ShellWord) => readonly PrintedCommand[]
-  /** The plain SQL of the backup to restore: the unpacked file, or a command that prints the SQL. */
+  /**
+   * The plain SQL of the backup, to check that the backup is not empty: a file, or a command that prints the
+   * SQL.
+   */
   readonly backupSqlSource: ShellWord | PrintedCommand
   /** Builds the command that loads the unpacked and verified backup into the database. */
   readonly buildLoadCommand: (database: Database) => PrintedCommand
@@ -153,6 +156,7 @@ const explainUnknownDatabase = (): RunbookBlock =>
 
 /** Backs up and restores an external database with its own tools. */
 export const databaseProcedures: BackupProcedures = {
+  /** @param saveValuesCommands commands that also save the Helm values, after the dump */
   backUp(context, saveValuesCommands) {
     const database = findDatabase(context)
     if (!database) return [explainUnknownDatabase()]

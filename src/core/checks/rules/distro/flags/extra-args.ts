@@ -9,7 +9,7 @@ import { editValue, editList } from '../../../engine/fixes.ts'
 import { ruleExample } from '../../../engine/example.ts'
 
 // These helpers read and edit `extraArgs`: the command-line flags that the user gives to a Kubernetes
-// component of the virtual cluster.
+// component of the virtual cluster. The last helper builds examples for the rules about these flags.
 
 /** The Kubernetes programs in the control plane, by their keys under `controlPlane.distro.k8s`. */
 export const kubernetesComponents = ['apiServer', 'controllerManager', 'scheduler'] as const
@@ -69,7 +69,7 @@ export function readComponentFlags(
 
 function isComponentEnabled(values: JsonObject, component: KubernetesComponent): boolean {
   if (component === 'scheduler') return schedulerSwitchPaths.some((path) => read.isTrue(values, path))
-  // The API server and the controller manager run unless they are switched off.
+  // The API server and the controller manager run unless `enabled` is false, as a boolean or as a string.
   return read.switchAsString(values, [...valuePaths.k8sDistro, component, 'enabled']) !== 'false'
 }
 
