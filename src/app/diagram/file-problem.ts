@@ -66,6 +66,7 @@ export function useValuesFileProblem(): FileProblem | null {
       const syntaxProblem = await describeSyntaxProblem(invalidText)
       if (!isCancelled) setProblem(syntaxProblem)
     }
+    // A new problem appears after the pause. A solved problem is cleared without waiting.
     const timer = configWithProblem
       ? setTimeout(() => void updateProblem(configWithProblem), typingPauseMs)
       : setTimeout(() => setProblem(null), 0)
@@ -85,8 +86,8 @@ export function useValuesFileProblem(): FileProblem | null {
  * the diagram itself can show.
  */
 function findFirstValuesError({ view }: WizardState): Finding | undefined {
-  // The errors of a running cluster may concern the change and not the new values. So they are ignored,
-  // unless Helm rejects the values.
+  // For a running cluster, an error may only say that it cannot be changed in this way, while the values
+  // themselves work. So its errors are ignored, unless Helm rejects the values.
   const isChangingRunningCluster = Boolean(view.runningChanges)
   if (isChangingRunningCluster && view.helmRejections.length === 0) return undefined
   return listActionableFindings(view).find(({ severity, teamName, paths }) => {
@@ -97,8 +98,9 @@ function findFirstValuesError({ view }: WizardState): Finding | undefined {
 }
 
 /**
- * If nodes are short, the diagram shows the pods that find no node, which covers the errors in scheduling
- * settings. Otherwise, the only error that it can show is a component with 0 replicas.
+ * Checks whether the diagram itself shows an error at this path. If there are too few nodes, the diagram
+ * shows the pods that find no node, which covers the errors in scheduling settings. Otherwise, it can only
+ * show a component with 0 replicas.
  */
 function canDiagramShowError(path: Path, { effectiveValues, nodeShortage }: WizardState['view']): boolean {
   if (nodeShortage) return path.some((key) => schedulingKeyPattern.test(key))
@@ -144,6 +146,7 @@ async function describeSyntaxProblem(invalidText: string): Promise<FileProblem |
     .catch(() => null)
   if (repairResult) {
     const { unrepairableDamage, repairedDamage } = repairResult
+    // This is the repaired text without blank lines in place of the lines that the repair removed.
     const repairedText = repairResult.textWithoutRemovedLines
     if (unrepairableDamage) return { line: null, message: unrepairableDamage.message, isUnparsable: true }
     const [firstDamage] = repairedDamage

@@ -9,21 +9,25 @@ import { isDeniedPermissionRendered } from './denied-permission.ts'
 import type { ProblemDetails } from './problem-details.ts'
 
 // Collects what the user's values file says about an error in pasted output, so that the possible causes of
-// the error can be checked against it.
+// the error can be checked against the file. Also lists the settings and conditions that such a check needs.
+//
+// A "component" is a part of a virtual cluster, such as the control plane or etcd.
 
-/** Each fact is null or empty if the values file does not tell. */
+/** A fact is null or empty if the values file says nothing about it. */
 export interface ValuesFileFacts {
   /** The overrides, without the chart defaults. */
   readonly values: JsonObject | null
   readonly effectiveValues: JsonObject | null
   readonly chartVersion: string | null
-  /** Whether the rendered RBAC roles have the permission that the error message denies. */
+  /** For an error about a missing RBAC permission: whether the rendered roles grant that permission. */
   readonly isDeniedPermissionRendered: boolean | null
-  /** The lint rules of the possible causes that have a finding at the setting in the error message. */
+  /** A cause can name a lint rule. These are the named rules that report the setting in the error message. */
   readonly violatedRuleIds: readonly string[]
   /**
-   * Turns a dotted path from the symptom tables into that of the faulty component, such as etcd. It returns
-   * null if the component has no such setting.
+   * Returns the dotted path of the equivalent setting of the faulty component, or null if there is none.
+   * Causes usually name settings of the control plane. For a faulty etcd pod,
+   * `controlPlane.statefulSet.resources` becomes
+   * `controlPlane.backingStore.etcd.deploy.statefulSet.resources`.
    */
   readonly adaptPathToComponent: (path: string) => string | null
 }
@@ -39,13 +43,18 @@ const etcdObjectNamePattern = /-etcd(?:-\d+)?$/
 
 export function collectValuesFileFacts(investigation: ProblemInvestigation): ValuesFileFacts {
   const { input, problemDetails, diagnosedCluster, parsedOutput, referenceData } = investigation
-  const { subject, lineIndex } = problemDetails.problem
-  const isAboutSomethingElse =
+  const { subject: faultyObject, lineIndex } = problemDetails.problem
+  // The values file is ignored if the error is about a different virtual cluster than the file, or about an
+  // object that belongs to no virtual cluster.
+  const isFileUnrelated =
     diagnosedCluster.isDifferentFromRequested || diagnosedCluster.isObjectOutsideVcluster
-  const values = isAboutSomethingElse ? null : input.values
-  // Without a host cluster, the chart is not used, so neither its defaults nor its manifests apply.
-  const analysis = values && !parsedOutput.deploymentMode ? input.valuesAnalysis : undefined
-  const errorLine = parsedOutput.evidence.faultCandidateLines[lineIndex] ?? ''
+  const values = isFileUnrelated ? null : input.values
+  // The analysis has the chart's defaults, manifests and findings. Without a host cluster, the chart is not
+  // used.
+  const hasHostCluster = !parsedOutput.deploymentMode
+  const analysis = values && hasHostCluster ? input.valuesAnalysis : undefined
+  const outputLines = parsedOutput.evidence.faultCandidateLines
+  const errorLine = outputLines[lineIndex] ?? ''
   return {
     values,
     effectiveValues: analysis ? resolveAutoPolicies(analysis) : null,
@@ -55,7 +64,7 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
     adaptPathToComponent: (path) =>
       adaptSettingPath(
         path,
-        guessComponent(subject),
+        guessComponent(faultyObject),
         diagnosedCluster.hasEmbeddedEtcd,
         referenceData.findSettingVersions,
       ),
@@ -93,8 +102,8 @@ export function adaptConditionPaths(
 }
 
 /**
- * Returns the effective values, in which each policy with `enabled: auto` has true or false instead,
- * depending on whether the chart renders its object.
+ * Returns the effective values with each `enabled: auto` of a policy replaced: by true if the chart renders
+ * the policy's object, and otherwise by false. If there are no manifests to look at, `auto` stays.
  */
 function resolveAutoPolicies({ effectiveValues, manifests }: ValuesAnalysis): JsonObject {
   if (manifests.length === 0) return effectiveValues
@@ -108,6 +117,7 @@ function resolveAutoPolicies({ effectiveValues, manifests }: ValuesAnalysis): Js
   return resolvedValues
 }
 
+/** Returns the chart version that the user gave, unless the error is about a different virtual cluster. */
 function findChartVersion({ input, diagnosedCluster }: ProblemInvestigation): string | null {
   const { chartVersion = '' } = input
   if (diagnosedCluster.isDifferentFromRequested) return null
@@ -128,8 +138,8 @@ function listViolatedRuleIds(
 }
 
 /**
- * Returns the component whose settings configure an object. An object of unknown origin counts as etcd if it
- * is named like etcd.
+ * Returns the component to which an object belongs, which is its `role`. If the role is unknown, an object
+ * that is named like etcd counts as etcd.
  */
 function guessComponent({ role, name = '' }: ObjectOfLine): VclusterRole {
   return role === 'unknown' && etcdObjectNamePattern.test(name) ? 'etcd' : role

@@ -47,7 +47,8 @@ export async function importTracedCluster(
   const { tool, name, namespace, installerObject } = cluster
   const result = await importFileText(formatAsHelmRelease(cluster), { isKnownToBeVcluster: true })
   if (!result.ok) return { ...result, line: name.location.line, column: 1 }
-  // A downloaded values file states its chart version only in the comment at its top.
+  // A downloaded values file states its chart version only in its header comment. That version is dropped if
+  // the values need a later chart.
   const importedRelease = cluster.isVersionFromHeader ? keepHeaderVersionUnlessOutdated(result) : result
   // Values that were converted from the format before 0.20 have other paths than those in the files.
   const hasOriginalPaths = importedRelease.convertedFromDistro === null
@@ -80,7 +81,7 @@ function formatAsHelmRelease(cluster: TracedCluster): string {
     spec: {
       chart: { spec: { chart: 'vcluster', version: chooseChartVersion(cluster) } },
       values: toPlainJson(cluster.values),
-      // The importer only notes that there are post renderers, so their content does not matter.
+      // The importer only notes that the field `postRenderers` exists, so an empty list is enough.
       postRenderers: cluster.postRenderers ? [] : undefined,
     },
   })
@@ -94,8 +95,8 @@ function chooseChartVersion({ version, versionRange }: TracedCluster): string | 
 
 /** Finds the newest known minor version in a range, which is what the tools install. */
 function findNewestMinorInRange(range: string): string | null {
-  // A minor version is in the range if one of its patch releases is. It is enough to try the highest, those
-  // that the range names, and the first.
+  // A minor version is in the range if one of its patch releases is. Only a few patch numbers need to be
+  // tried: for `>=0.34.2 <0.35.5`, they are 99, 2, 5 and 0.
   const patchesToTry = [veryHighPatch, ...(range.match(patchNumberPattern) ?? []), '0']
   const isInRange = (minor: string): boolean =>
     patchesToTry.some((patch) => satisfiesVersionRange(range, parseVersion(`${minor}.${patch}`)))
@@ -112,7 +113,7 @@ function findNewestMinorInRange(range: string): string | null {
  * Returns `{ [field]: text }`, or an empty object if the text is missing or has a placeholder for an unknown
  * value.
  */
-function toFieldIfKnown(field: string, text: TracedString | null): object {
+function toFieldIfKnown(field: 'name' | 'namespace', text: TracedString | null): object {
   return text === null || hasExternalPlaceholder(text.value) ? {} : { [field]: text.value }
 }
 

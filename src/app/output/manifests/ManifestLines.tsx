@@ -16,8 +16,10 @@ import type { ExplanationState } from './use-explanation.ts'
 import type { ManifestPosition, PositionLines } from './use-manifest-position.ts'
 
 // Shows the text of the rendered manifests, with a panel that says which setting the current line comes from.
-// Line numbers count in the full text, and row numbers in the editor, where one row may stand for many folded
-// lines. Both start at 1.
+// An "explanation" holds that origin for every line. It is computed in the background after each edit.
+//
+// Line numbers count in the full text. Row numbers count in the editor, where one row may stand for many
+// folded lines. Both start at 1.
 
 /** A constant, so that the rows are not computed again on each render. */
 const noLines: readonly number[] = []
@@ -39,21 +41,17 @@ interface ManifestLinesProps {
 }
 
 export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
-  const {
-    objects,
-    explanations: explanationState,
-    findings,
-    shouldFold,
-    position,
-    positionLines,
-    onPositionChange,
-  } = props
-  // After an edit, `upToDateExplanation` is null until the new text is explained, and `lastExplanation` is
-  // still that of the old text.
-  const { currentExplanation: upToDateExplanation, lastExplanation } = explanationState
-  // The user has put the cursor on a visible row, but any other position may be inside a fold.
-  const canPositionBeFolded = position.kind !== 'cursor'
-  const shouldRevealPosition = canPositionBeFolded && upToDateExplanation !== null
+  const { objects, findings, shouldFold, position, positionLines, onPositionChange } = props
+  // Normally these two are the same object. After an edit, until the new text is explained,
+  // `currentExplanation` is null and `lastExplanation` still describes the old text.
+  const { currentExplanation, lastExplanation } = props.explanations
+  const isExplanationOutdated = lastExplanation !== currentExplanation
+  // Folding needs an explanation, so with folding on, the rows show the old text during that time.
+  const areRowsOutdated = shouldFold && isExplanationOutdated
+
+  // The lines of the position are revealed: they are kept out of folds for as long as the position lasts.
+  // Merely moving the cursor reveals nothing.
+  const shouldRevealPosition = position.kind !== 'cursor' && currentExplanation !== null
   const revealedLines = shouldRevealPosition ? positionLines.highlightedLines : noLines
   const { rows, unfoldLines } = useEditorRows({
     objects,
@@ -63,25 +61,24 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
     findings,
   })
   const editorContent = useMemo(
-    () => buildEditorContent(rows, upToDateExplanation, findings),
-    [rows, upToDateExplanation, findings],
+    () => buildEditorContent(rows, currentExplanation, findings),
+    [rows, currentExplanation, findings],
   )
-  // Folded rows show the text before the last edit until the new text is explained.
-  const areRowsOutdated = shouldFold && lastExplanation !== upToDateExplanation
   const { highlightedRows, currentRow, scrollRequest } = usePositionRows(props, { rows, areRowsOutdated })
 
   function handleCursorMove(rowNumber: number, isClick: boolean): void {
     const row = rows[rowNumber - 1]
     if (!row || areRowsOutdated) return
     if (shouldFold) {
-      // The lines that the last position has revealed stay visible while the cursor moves.
       const clickedFoldLines = isClick ? listLinesInFold(row) : []
+      // The cursor becomes the new position, which would hide the revealed lines again. Unfolding them keeps
+      // them visible.
       unfoldLines([...revealedLines, ...clickedFoldLines])
     }
     onPositionChange({ kind: 'cursor', lineNumber: row.firstLineNumber })
   }
 
-  // `TextPane` knows nothing of folds, so what it calls lines are our rows.
+  // `TextPane` knows nothing of folds, so its props for lines get row numbers.
   return (
     <>
       <TextPane
@@ -104,7 +101,7 @@ interface PositionRows {
   readonly scrollRequest: LineRequest | null
 }
 
-/** Converts the lines of the current position to rows. Outdated rows have no position. */
+/** Converts the lines of the current position to rows. While the rows are outdated, the result is empty. */
 function usePositionRows(
   { position, positionLines }: ManifestLinesProps,
   {
@@ -121,6 +118,7 @@ function usePositionRows(
   const rowNumber = hasCurrentLine ? toRowNumbers(rows, [currentLine])[0] : undefined
   const scrollRequest = useMemo((): LineRequest | null => {
     if (rowNumber === undefined || position.kind === 'cursor') return null
+    // With `scrollOnlyAlignment`, the editor scrolls to the row without selecting it or taking the focus.
     return { line: rowNumber, scrollOnlyAlignment: position.kind === 'line' ? 'top' : 'middle' }
   }, [rowNumber, position])
   const currentRow = rowNumber === undefined ? undefined : rows[rowNumber - 1]
@@ -137,16 +135,9 @@ interface CurrentRowPanelProps extends ManifestLinesProps {
  * nothing to show.
  */
 function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
-  const {
-    row,
-    explanations: explanationState,
-    findings,
-    position,
-    positionLines,
-    onPositionChange,
-    onUnfold,
-  } = props
-  if (explanationState.areValuesTooLarge) {
+  const { row, findings, position, positionLines, onPositionChange, onUnfold } = props
+  const { currentExplanation, areValuesTooLarge } = props.explanations
+  if (areValuesTooLarge) {
     return (
       <p>{t`These values are too large to explain their lines. The limit is ${tracingLimits.characters} characters, or ${tracingLimits.settings} settings including the defaults.`}</p>
     )
@@ -163,12 +154,13 @@ function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
     )
   }
 
-  const explanation = explanationState.currentExplanation
   const { currentLine } = positionLines
-  const explainedLine = currentLine === undefined ? undefined : explanation?.lines[currentLine - 1]
-  // The user's values are traced first, so their lines can be explained before all others.
-  const isOriginKnown = explanation?.areDefaultsTraced || explainedLine?.isFromUserValues
-  if (!explanation || !isOriginKnown) return <p aria-busy="true">…</p>
+  const explainedLine = currentLine === undefined ? undefined : currentExplanation?.lines[currentLine - 1]
+  // An explanation arrives in two phases: first for the lines from the user's values, then for the lines from
+  // the chart defaults.
+  const isExplanationComplete = currentExplanation?.areDefaultsTraced
+  const isOriginKnown = isExplanationComplete || explainedLine?.isFromUserValues
+  if (!currentExplanation || !isOriginKnown) return <p aria-busy="true">…</p>
 
   const requestedSettingPath = position.kind === 'setting' ? position.settingPath : undefined
   if (!explainedLine) {
@@ -185,7 +177,7 @@ function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
     onPositionChange({ kind: 'setting', settingPath, runIndex })
   return (
     <OriginPanel
-      explanation={explanation}
+      explanation={currentExplanation}
       line={explainedLine}
       requestedSettingPath={requestedSettingPath}
       finding={findings.find(({ line }) => line === currentLine)?.finding}

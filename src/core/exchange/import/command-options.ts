@@ -59,7 +59,7 @@ const falseValuePattern = /^(?:false|f|0)$/i
 /** Matches the typographic dash in `–version`. */
 const dashBeforeLongNamePattern = /^[–—]-?(?=\w\w)/
 const leadingDashPattern = /^[–—]/
-/** Matches the start of a `--set` option whose value is a list: `hosts={`. */
+/** Matches the start of an assignment of a list, such as `hosts={` in `--set hosts={a,b}`. */
 const listAssignmentPattern = /^[^=]*=\{/
 /** Matches a shell variable such as `${ip}`. */
 const bracedVariablePattern = /(?<upToClosingBrace>\$\{\w+)\}/g
@@ -132,6 +132,7 @@ function canBeOptionValue(word: string | undefined): word is string {
  */
 export function hasUnreproducibleOption(options: ParsedCommandOptions): boolean {
   return options.optionNames.some((name) => {
+    // `--driver=helm` is the default of the vCluster CLI. Any other driver installs in a different way.
     if (name === 'driver') return options.getLastValue(name) !== 'helm'
     return !reproducibleOptionNames.has(name)
   })
@@ -141,7 +142,7 @@ export function hasUnreproducibleOption(options: ParsedCommandOptions): boolean 
 export function collectSetOptions(options: ParsedCommandOptions): readonly SetOption[] {
   const setOptions: SetOption[] = []
   for (const [optionName, kind] of Object.entries(setKindsByOptionName)) {
-    const canContainList = kind === 'auto' || kind === 'string'
+    const canContainList = optionName === 'set' || optionName === 'set-string'
     for (const text of options.listValues(optionName)) {
       setOptions.push({ kind, text: canContainList ? escapeVariableBracesInList(text) : text })
     }

@@ -13,6 +13,7 @@ export interface CommandPrefix {
 
 /** A text that is split at a quote that is never closed. */
 interface OpenQuoteSplit {
+  /** Empty if there is no open quote. */
   readonly textBeforeQuote: string
   readonly openQuote: string | null
   /** The text after the quote, or the whole text if there is no open quote. */
@@ -39,8 +40,9 @@ const substitutionPattern = /\$\{+[^{}]*\}+|\$\([^()]*\)/g
 const neutralWord = 'x'
 
 /**
- * Matches the end of a text that runs the string after it: a shell (`bash -c`, `ssh host`), a step of a
- * pipeline (`bat`, `script:`), or a function (`system(`, `local(`, or `pe` and `pei` of demo scripts).
+ * Matches a text that ends with something that runs a string as a command. That can be a shell (`bash -c`,
+ * `ssh host`), a step of a pipeline (`bat`, `script:`), or a function (`system(`, `local(`, or `pe` and `pei`
+ * of demo scripts).
  */
 const stringRunnerPattern =
   /(?:^|[\s;&|({])(?:(?:ba|da|z)?sh(?: +-\w+)*|eval|bat|pwsh|powershell|ssh .*|su .*-c|local|run|pei?|system|script:|inline:)[ (]*$/
@@ -67,13 +69,10 @@ const lastPipePattern = /(?:^|[;&|])(?<pipedInCommand>[^;&|]+)\|[^;&|]*$/
 /**
  * Reads the text between the start of a line and a program's name. Returns null if the program is only
  * mentioned, as after `echo "Run ` or `Now run `.
- * @param hasShellConditions whether the whole script has the `then` or `do` of a shell; otherwise `if` is
- *   taken for the start of a sentence
+ * @param isShellScript whether the whole text has the `then` or `do` of a shell. Only then is a leading `if`
+ *   a keyword, and not the start of an English sentence.
  */
-export function parseCommandPrefix(
-  textBeforeProgram: string,
-  hasShellConditions: boolean,
-): CommandPrefix | null {
+export function parseCommandPrefix(textBeforeProgram: string, isShellScript: boolean): CommandPrefix | null {
   const hashCount = leadingHashesPattern.exec(textBeforeProgram)?.groups?.['hashes']?.length ?? 0
   const isHeading = hashCount > 1
   if (isHeading) return null
@@ -88,7 +87,7 @@ export function parseCommandPrefix(
   const isInCommandSubstitution = shellText.endsWith('$(')
   const enclosingQuote = isInCommandSubstitution ? null : openQuote
   if (enclosingQuote !== null && !canRunString(textBeforeQuote)) return null
-  if (!canPrecedeCommand(shellText, hasShellConditions)) return null
+  if (!canPrecedeCommand(shellText, isShellScript)) return null
 
   return {
     enclosingQuote,
@@ -99,6 +98,8 @@ export function parseCommandPrefix(
 
 /** Splits `A="b" sh -c 'sudo ` into `A=x sh -c `, `'` and `sudo `. */
 function splitAtOpenQuote(text: string): OpenQuoteSplit {
+  // A closed string is replaced by the neutral word. An unclosed string is captured by the pattern, and
+  // stays.
   const textWithoutClosedStrings = text.replaceAll(
     quotedStringPattern,
     (_, unclosedString?: string) => unclosedString ?? neutralWord,
@@ -115,11 +116,9 @@ function canRunString(textBeforeQuote: string): boolean {
 }
 
 /** Checks whether the last statement has no program yet, or only a wrapper such as `sudo`. */
-function canPrecedeCommand(shellText: string, hasShellConditions: boolean): boolean {
+function canPrecedeCommand(shellText: string, isShellScript: boolean): boolean {
   if (trailingCommentPattern.test(shellText)) return false
-  const firstProgram = listLastStatementWords(shellText).find((word) =>
-    isProgramName(word, hasShellConditions),
-  )
+  const firstProgram = listLastStatementWords(shellText).find((word) => isProgramName(word, isShellScript))
   if (firstProgram === undefined) return true
   return wrapperProgramPattern.test(firstProgram.replace(makefilePrefixPattern, ''))
 }
@@ -130,8 +129,9 @@ function listLastStatementWords(shellText: string): readonly string[] {
   return lastStatement.trim().replace(dockerRunOptionsPattern, '').split(/\s+/)
 }
 
-function isProgramName(word: string, hasShellConditions: boolean): boolean {
-  if (word === '' || keywordOrPromptPattern.test(word) || variableAssignmentPattern.test(word)) return false
-  const isConditionKeyword = hasShellConditions && conditionKeywordPattern.test(word)
-  return !isConditionKeyword
+function isProgramName(word: string, isShellScript: boolean): boolean {
+  const isConditionKeyword = isShellScript && conditionKeywordPattern.test(word)
+  const isShellSyntax =
+    isConditionKeyword || keywordOrPromptPattern.test(word) || variableAssignmentPattern.test(word)
+  return word !== '' && !isShellSyntax
 }

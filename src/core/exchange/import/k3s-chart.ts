@@ -18,6 +18,11 @@ import {
 
 // Reads releases from the objects of the Helm controller that is built into K3s and RKE2. A HelmChart
 // installs a chart. A HelmChartConfig with the same name and namespace overrides its values.
+//
+// The values of a release are described as layers. From the lowest priority to the highest, these are the
+// base values, the main values, the overriding values and the `--set` options. The main values are given as
+// the path of a field, so that findings can point to the lines of that field. `buildRelease` merges the
+// layers.
 
 /** Matches the texts `true`, `false` and `null`, in any case. */
 const booleanOrNullPattern = /^(?:true|false|null)$/i
@@ -40,8 +45,9 @@ const readNamespace = (object: JsonObject): string | null =>
   readNonEmptyText(object, ['metadata', 'namespace'])
 
 /**
- * Reads a HelmChart, or an Addon of Harvester, which creates one. Sources: docs.k3s.io/add-ons/helm;
- * k3s-io/helm-controller, pkg/controllers/chart; harvester/harvester,
+ * Reads a HelmChart, or an Addon of Harvester. Harvester creates a HelmChart from each Addon.
+ *
+ * Sources: docs.k3s.io/add-ons/helm; k3s-io/helm-controller, pkg/controllers/chart; harvester/harvester,
  * pkg/apis/harvesterhci.io/v1beta1/addon.go.
  */
 export const readK3sHelmChart: ReleaseReader = (objectInDocument, allObjects) => {
@@ -68,7 +74,10 @@ export const readK3sHelmChart: ReleaseReader = (objectInDocument, allObjects) =>
   })
 }
 
-/** Reads a HelmChartConfig whose HelmChart is not in the text. Otherwise it is read with that HelmChart. */
+/**
+ * Reads a HelmChartConfig on its own. Returns null if the text also has its HelmChart, because
+ * `readK3sHelmChart` then reads both.
+ */
 export const readK3sHelmChartConfig: ReleaseReader = (objectInDocument, allObjects) => {
   const { object: helmChartConfig } = objectInDocument
   if (!isHelmChartConfig(helmChartConfig)) return null
@@ -104,11 +113,10 @@ const findHelmChartConfig = (
 
 /** The values that the `spec` of an object defines. */
 interface SpecValues {
-  /** The values of each field separately, by priority. The release is built from these layers. */
   readonly layers: ValueLayers
   /**
-   * All layers merged into one map. This is needed for a HelmChartConfig, which overrides its HelmChart as a
-   * whole.
+   * The same values merged into one map. A HelmChartConfig adds this map to the overriding values of its
+   * HelmChart.
    */
   readonly mergedValues: JsonObject
   readonly notes: readonly ImportNote[]
@@ -150,11 +158,9 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
   const contentValues = parsedContent?.values ?? {}
   const { values: secretValues, notes, usedObjects } = readValuesSecrets(object, allObjects)
 
-  // The layers are base values, main values and overriding values. Findings can point only to lines of the
-  // main values, which are therefore given by their path. The main values are the map `values` if there is
-  // one, and otherwise `valuesContent`.
   const valuesMapPath = ['spec', 'values']
   const valuesMap = getAtPath(object, valuesMapPath)
+  // If `values` is a map, each of the three fields is one layer.
   if (isObject(valuesMap))
     return {
       layers: {
@@ -166,8 +172,8 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
       notes,
       usedObjects,
     }
-  // Without `valuesContent`, we still pass the path of `values`. That field may hold a string, or a list that
-  // must be reported as invalid.
+  // Otherwise, `valuesContent` holds the main values. If it is missing too, `buildRelease` gets the path of
+  // `values`: it reads a string there as YAML, and reports a list as an error.
   const hasValuesContent = contentText !== null
   const mainValuesPath = hasValuesContent ? contentPath : valuesMapPath
   return {

@@ -10,7 +10,7 @@ export interface SnapshotSection {
   readonly appliesToChart: ConfigCondition
   /** The dotted path of the section. */
   readonly path: string
-  /** Without a key `enabled`, any setting in the section turns snapshots on. */
+  /** Whether a key `enabled` turns snapshots on. If there is no such key, any setting in the section does. */
   readonly hasEnabledKey: boolean
   /** Whether the chart's schema gives the types of the settings. */
   readonly hasSchema: boolean
@@ -150,7 +150,7 @@ function defineCredentialFields(help: string): readonly FieldEntry[] {
 
 function defineRetentionField(section: SnapshotSection, key: string, title: string): FieldEntry {
   const field = { path: `${section.path}.retention.${key}`, title, help: '' }
-  // A field with a format writes text unless the schema says that the setting is a number. So without a
-  // schema, it gets no format.
+  // The format `positive` requires a positive number. But a field with a format saves its input as a string,
+  // unless the schema says that the setting is a number. So without a schema, the field gets no format.
   return section.hasSchema ? { ...field, format: 'positive' } : field
 }

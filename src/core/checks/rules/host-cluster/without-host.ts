@@ -14,8 +14,8 @@ import { editValue, fix } from '../../engine/fixes.ts'
 
 // vCluster can run without a host cluster in two deployment modes: Standalone, as a service on Linux
 // machines, and the Docker driver, in containers on one computer. These rules check values for those modes.
-// The context has no `deploymentMode` if the installer creates pods, as Flux does, even if the values are
-// written for one of the two modes.
+// If the installer uses Helm, as Flux does, the context has no `deploymentMode`. That holds even if the
+// values are written for one of the two modes.
 
 const endpointPath = splitDottedPath('controlPlane.endpoint')
 const extraSansPath = splitDottedPath('controlPlane.proxy.extraSANs')
@@ -44,7 +44,8 @@ const installationRules: readonly Rule[] = [
   {
     id: 'standalone-install',
     alsoInDeploymentModes: ['standalone', 'docker'],
-    // It is a warning if the installer uses Helm, which cannot install such a file.
+    // Without a deployment mode, the installer uses Helm. That is a warning, because Helm cannot install the
+    // file.
     severity: ({ deploymentMode }) => (deploymentMode ? 'info' : 'warning'),
     versions: { from: '0.26' },
     hidesAllFindingsOf: ['store-default-sqlite'],
@@ -128,6 +129,7 @@ const storeRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: ({ topology }) => (topology.store === 'deployed-etcd' ? 'error' : 'info'),
   versions: { from: '0.26' },
+  // The findings are hidden if several backing stores are enabled.
   skipIfAmbiguous: 'store',
   title: 'Store is not supported without a host cluster',
   why: 'Without a host cluster, etcd cannot run in its own pods. SQLite works on one control-plane machine, and embedded etcd on several.',
@@ -224,7 +226,8 @@ export const withoutHostRules: readonly Rule[] = [
 
 function isFileForStandalone({ deploymentMode, overridesAsWritten, overrides }: RuleContext): boolean {
   if (deploymentMode) return deploymentMode === 'standalone'
-  // The installer uses Helm, but the user's file may enable Standalone all the same.
+  // The installer uses Helm, but the user's file may enable Standalone all the same. `overridesAsWritten` is
+  // optional. Unlike `overrides`, it keeps the values that repeat a chart default.
   return read.isTrue(overridesAsWritten ?? overrides, standaloneEnabledPath)
 }
 

@@ -45,6 +45,7 @@ function addNode(program: Program, node: RegexNode): void {
   switch (node.type) {
     case 'character':
     case 'assert':
+      // These two kinds of node already have the shape of an instruction.
       addInstruction(program, node)
       break
     case 'sequence':
@@ -64,7 +65,14 @@ function addNode(program: Program, node: RegexNode): void {
   }
 }
 
-/** `a|b` becomes: split to `a` or `b`; `a`; jump to the end; `b`. */
+/**
+ * Adds alternatives. For example, `a|b` becomes:
+ *
+ *     0: split to 1 or 3
+ *     1: a
+ *     2: jump to 4
+ *     3: b
+ */
 function addChoice(program: Program, options: readonly RegexNode[]): void {
   const jumpsToEnd: JumpInstruction[] = []
   for (const option of options.slice(0, -1)) {
@@ -81,8 +89,8 @@ function addChoice(program: Program, options: readonly RegexNode[]): void {
 }
 
 /**
- * Bounded repetitions are unrolled, as in Go: `a{1,3}` becomes one `a`, and two more that each follow a split
- * to the end.
+ * Adds a repetition. Bounded repetitions are unrolled, as in Go: `a{1,3}` becomes one required `a` and two
+ * optional ones. A split before each optional `a` can skip to the end.
  */
 function addRepetition(program: Program, { inner, min, max, isLazy }: RegexNode & { type: 'repeat' }): void {
   for (let count = 0; count < min; count++) addNode(program, inner)
