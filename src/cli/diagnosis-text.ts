@@ -10,8 +10,13 @@ import { formatPath } from '../core/index.ts'
 import type { DiagnosisReport } from './diagnosis-report.ts'
 import { toLogSafeText, toPrintableLine } from './safe-text.ts'
 
-// Formats the result of `diagnose` for the terminal. The diagnosis has examined a text, such as a log, and
-// found that all is healthy, found a cause with steps to repair it, or remained inconclusive.
+// Formats the result of `diagnose` for the terminal. The diagnosis has examined an input, such as a log. It
+// has found that all is healthy, found a cause with steps to repair it, or remained inconclusive. A report is
+// a diagnosis together with the name of the input file and access to the user's values file.
+//
+// A `CauseAnswer` is one possible cause, with a command that confirms it and steps that repair it. The field
+// names of a diagnosis are part of the JSON output, and many are terse. The functions below give them clearer
+// local names.
 
 type RepairStep = CauseAnswer['steps'][number]
 
@@ -38,27 +43,29 @@ function formatHealthy(diagnosis: HealthyDiagnosis, report: DiagnosisReport): st
 function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisReport): string {
   const { recognizedMessage, also: otherSymptoms } = diagnosis
   const { means: explanation, answers: possibleCauses } = recognizedMessage
-  const [cause] = possibleCauses
+  const [likeliestCause] = possibleCauses
+  const isTitleRedundant = likeliestCause.title === explanation
   return [
     `${toPrintableLine(explanation)}\n${formatExcerpt(recognizedMessage, report)}`,
-    cause.title === explanation ? '' : formatCauseTitle(cause),
-    ...cause.notes.map((remark) => `${toPrintableLine(remark)}\n`),
+    isTitleRedundant ? '' : formatCauseTitle(likeliestCause),
+    ...likeliestCause.notes.map((remark) => `${toPrintableLine(remark)}\n`),
     formatClusterState(diagnosis.state),
-    formatSettingAndConfirmation(cause, report),
-    formatWarnings(cause),
-    formatSteps(cause.steps),
+    formatSettingAndConfirmation(likeliestCause, report),
+    formatWarnings(likeliestCause),
+    formatSteps(likeliestCause.steps),
     formatParagraph('Also seen:', formatSymptoms(otherSymptoms, report)),
   ].join('')
 }
 
 /**
- * Reports what the text shows, and the command that tells more. It deliberately suggests no cause and no
- * repair.
+ * Formats what the input shows, and the command that tells more. It deliberately names no cause and no
+ * repair. Of the likeliest cause, it prints only the notes and warnings.
  */
 function formatInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): string {
   const { isResolved: isFailureOver, reason: whyNothingIsProven, setting } = diagnosis
   const { next: nextCommand, choices: suggestedSymptoms, also: otherSymptoms } = diagnosis
-  const likeliestCause = diagnosis.recognizedMessage?.answers[0]
+  const possibleCauses = diagnosis.recognizedMessage?.answers ?? []
+  const likeliestCause = possibleCauses.at(0)
   return [
     isFailureOver ? '' : 'The cause is not known yet.\n',
     formatRecognizedMessage(diagnosis, report),
@@ -97,8 +104,11 @@ function formatCauseTitle({ title, isShown: isConfirmed }: CauseAnswer): string 
 }
 
 /**
- * Formats the setting behind a cause, and the command that confirms the cause. A cause may have a condition,
- * such as "Only if this belongs to a virtual cluster: …", which is printed above the parts that it limits.
+ * Formats the setting behind a cause, and the command that confirms the cause.
+ *
+ * If the input does not show that it comes from a virtual cluster, the cause may have a condition: the
+ * sentence "Only if this belongs to a virtual cluster: …". The condition applies to everything that is
+ * printed below it.
  */
 function formatSettingAndConfirmation(cause: CauseAnswer, report: DiagnosisReport): string {
   const { condition } = cause
@@ -107,16 +117,17 @@ function formatSettingAndConfirmation(cause: CauseAnswer, report: DiagnosisRepor
   if (!condition) return settingParagraph + confirmation
 
   const conditionLine = `\n${toPrintableLine(condition.text)}\n`
-  const isConfirmationConditional = condition.includesCheck
-  if (isConfirmationConditional) return conditionLine + settingParagraph + confirmation
+  const doesCommandNeedVirtualCluster = condition.includesCheck
+  if (doesCommandNeedVirtualCluster) return conditionLine + settingParagraph + confirmation
+  // The command works in any cluster, so it goes above the condition.
   return confirmation + conditionLine + settingParagraph
 }
 
 function formatCauseSetting(cause: CauseAnswer, report: DiagnosisReport): string {
   const { setting, rule: ruleId, isAssumed: isVirtualClusterAssumed, condition } = cause
   if (!setting) return ''
-  // The text may not prove that it is about a virtual cluster. The title then states that assumption, unless
-  // the cause's condition ("Only if this belongs to a virtual cluster: …") already does.
+  // If we only assume that the input comes from a virtual cluster, the user must be told. A condition already
+  // does that. Without a condition, the title does.
   const shouldStateAssumption = isVirtualClusterAssumed && !condition
   const title = shouldStateAssumption ? 'Setting of a virtual cluster:' : 'Setting:'
   return formatParagraph(title, formatSetting({ setting, ruleId }, report))
@@ -153,7 +164,7 @@ function formatWarnings({ never: dangerousActions }: CauseAnswer): string {
 }
 
 function formatSteps(steps: readonly RepairStep[]): string {
-  const isClusterChanged = steps.some(({ changes: changesCluster }) => changesCluster)
+  const isClusterChanged = steps.some((step) => step.changes)
   const title = isClusterChanged ? 'Steps, only if that confirms the cause:' : 'Steps:'
   return formatParagraph(title, steps.map(formatStep).join(''))
 }
@@ -169,6 +180,7 @@ function formatStep(step: RepairStep, index: number): string {
   return `  ${index + 1}. ${marker}${toPrintableLine(text)}${runbookHint}\n${commandLines}`
 }
 
+/** Formats what kubectl's tables in the input show, such as "Control plane of lab: 1 of 1 ready". */
 function formatClusterState(stateLines: readonly string[]): string {
   return formatParagraph('State:', formatList(stateLines.slice(0, maxStateLines)))
 }

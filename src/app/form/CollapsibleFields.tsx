@@ -18,8 +18,9 @@ import styles from './Questions.module.css'
 import { isFieldSetShown, isEntryChanged, isEntryShown } from './shown.ts'
 
 // Renders a collapsible section of a step, with its entries (fields and questions) and a summary of their
-// values.
+// values. A section is one kind of "field set", which is any list of entries that are shown together.
 
+/** A feature of the kind `free` costs nothing, but still needs a licence from vCluster Platform. */
 type LicenceKind = 'free' | 'paid'
 
 interface CollapsibleFieldsProps {
@@ -43,6 +44,7 @@ export function CollapsibleFields(props: CollapsibleFieldsProps): React.JSX.Elem
   const isOpen = useOpenTabAndSections(({ openSectionIds }) => openSectionIds.has(sectionId))
   const hasFindings = useFieldFindings(entryIds).length > 0
   const commonLicence = useWizard((state) => findCommonLicence(entries, state))
+  // `hasChanges` compares with the chart defaults, so it also counts the values of the starting point.
   useOpenOnFirstVisit(sectionId, entries, { canOpen: hasChanges && shouldOpenIfChanged })
   useEffect(() => {
     if (hasFindings) setFormSectionOpen(sectionId, true)

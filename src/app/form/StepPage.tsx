@@ -82,8 +82,8 @@ interface StepFormProps {
 }
 
 /**
- * Renders the groups of a step, followed by the findings whose fields are hidden. The control in use keeps
- * its place on the screen while findings come and go.
+ * Renders the groups of a step, followed by the findings whose fields are hidden. `scrollAnchoringHandlers`
+ * keep the control in use at its place on the screen while findings come and go.
  */
 const StepForm = memo(function StepForm({ step, title }: StepFormProps): React.JSX.Element {
   return (
@@ -167,6 +167,7 @@ function renderCustomContent(
 
 function CloudIdentityIfEnabled(): React.JSX.Element {
   const isEnabled = useWizard(({ config, view }) => cloudIdentitySwitch.isActive(config, view))
+  // There is no space here for an error message, so a notice of the page reports a failed load.
   return <LazyPart shouldHideInlineError>{isEnabled && <CloudIdentity />}</LazyPart>
 }
 

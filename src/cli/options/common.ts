@@ -85,6 +85,7 @@ export const hostOptions = {
     type: 'choice',
     argument: 'WORD',
     choices: allowedChoices.purpose,
+    // `--intent` is the earlier name of this option, and still works.
     formerName: { key: 'intent' },
     help: 'what the virtual cluster is for',
     defaultDescription: 'production if anything has several replicas, else development',
@@ -122,6 +123,7 @@ export const hostFactFilesOption = {
 
 export const teamFileName = 'vcluster-wizard.yaml'
 
+/** `--config` names the file with the team's rules and defaults, and `--print-config` prints those. */
 export const teamOptions = {
   config: {
     type: 'string',
@@ -158,6 +160,7 @@ export const defineOutputOption = <const Formats extends readonly [string, ...st
  */
 export const describeUnknownFormat = (text: string): string => `unknown output format "${text}"`
 
+/** `--batch`. It cannot be combined with other arguments, and the error message gives the reason below. */
 export const batchOption = {
   type: 'flag',
   help: 'one JSON object per line in, one per line out, in order',

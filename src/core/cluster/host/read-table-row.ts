@@ -4,8 +4,9 @@ import type { ResourceAmounts } from './host-facts.ts'
 import { findHostKind } from './kinds.ts'
 import type { CellsByColumn } from './read-table.ts'
 
-// Extracts facts about the host cluster from the default tables of kubectl and helm, such as that of
-// `kubectl get nodes`. Taints, parameters and labels that a table does not show stay unknown.
+// Extracts facts about the host cluster from the tables of kubectl and helm, such as that of
+// `kubectl get nodes`. Columns such as ZONE or RELEASE exist only if the user added them, for example with
+// `--label-columns`. Taints, parameters and labels that a table does not show stay unknown.
 
 type ObjectIdentity = Pick<ParsedHostObject, 'name' | 'namespace' | 'release'>
 
@@ -27,6 +28,7 @@ const completeVersionPattern = /^v\d+\.\d+\.\d/
  */
 export function readTableRow(row: CellsByColumn, columns: ReadonlySet<string>): ParsedHostObject | null {
   const { unmarkedName = '', defaultMark } = nameCellPattern.exec(row['NAME'] ?? '')?.groups ?? {}
+  // The kind comes from a name such as `pod/web`, or else from the columns that the table has.
   const { kind: lowerCaseKind, name } = identifyTableRow(unmarkedName, [...columns])
   const isHelmRelease = lowerCaseKind === 'release'
   const kind = isHelmRelease ? 'Release' : findHostKind(lowerCaseKind)
@@ -128,13 +130,17 @@ function readNode(
     ready: states.includes('Ready'),
     isCordoned: states.includes('SchedulingDisabled'),
     isControlPlane: controlPlaneRolePattern.test(row['ROLES'] ?? ''),
-    os: osImage && (osImage.startsWith('Windows') ? 'windows' : 'linux'),
+    os: osImage && detectOperatingSystem(osImage),
     arch: row['ARCH'],
     // The end of a line may be cut off, so only a complete version counts.
     version: version && completeVersionPattern.test(version) ? version : undefined,
     // A virtual cluster shows fake nodes in place of the real ones.
     isFake: osImage === 'Fake Kubernetes Image' ? true : undefined,
   }
+}
+
+function detectOperatingSystem(osImage: string): 'windows' | 'linux' {
+  return osImage.startsWith('Windows') ? 'windows' : 'linux'
 }
 
 /**

@@ -35,6 +35,7 @@ const whenKubeletsProxied = whenAny(
 const whenExternalSecretsEnabled = whenTruthy('integrations.externalSecrets.enabled')
 const whenKubeVirtEnabled = whenTruthy('integrations.kubeVirt.enabled')
 const whenCertManagerEnabled = whenTruthy('integrations.certManager.enabled')
+/** Without the name of a feature, the condition tests Kube-OVN itself. */
 const whenKubeOvnEnabled = whenKubeOvnFeatureEnabled()
 const canReadNodes = whenAny(whenVclusterPro, whenNodesSynced)
 
@@ -246,6 +247,7 @@ function buildMappedObjectRules(context: TemplateContext, syncKey: 'configMaps' 
   if (!isSynced || !isObject(mappings)) return []
   const hostObjects = Object.keys(mappings).map(parseMappingKey)
   if (hostObjects.length === 0) return []
+  // An empty namespace stands for the namespace of the release.
   const namespaces = hostObjects.map(({ namespace }) => namespace || context.release.namespace)
   const names = hostObjects.map(({ name }) => name)
 

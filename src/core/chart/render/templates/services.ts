@@ -8,15 +8,16 @@ import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 import { buildMonitorLabel } from './monitoring.ts'
 
-// The chart's templates for the Services of the control plane and of etcd, ported to TypeScript. Each
+// The chart's templates for the Services of the control plane and of etcd, rewritten in TypeScript. Each
 // `Template` returns the objects that Helm would render from the file that its comment names. The `emulate…`
-// helpers return what YAML reads from the text that the original template prints.
+// helpers return what YAML reads from the text that the original template prints. `context.versionSpecific`
+// has the functions that differ between chart versions.
 
 const serviceSection = 'controlPlane.service'
 const specSection = `${serviceSection}.spec`
 
 /**
- * Ports `service.yaml`, the control plane's Service. The original also fails if it finds vCluster Platform
+ * Renders `service.yaml`, the control plane's Service. The original also fails if it finds vCluster Platform
  * installed next to it. That is left out, because its lookup finds nothing without a cluster.
  */
 export const controlPlaneServiceTemplate: Template = (context) => {
@@ -28,6 +29,7 @@ export const controlPlaneServiceTemplate: Template = (context) => {
     metadata: buildChartMetadata(context, {
       name: context.release.name,
       labels: { ...buildMonitorLabel(context), ...labels },
+      // The chart's global annotations are added. In this template, they win over the Service's own.
       annotations: mergeAnnotations.preferGlobal(context, `${serviceSection}.annotations`),
     }),
     spec: buildServiceSpec(context),
@@ -103,7 +105,7 @@ export function buildSleepModeWakePorts(context: TemplateContext): readonly Serv
   return [{ name: 'wake-http', port: 9090, nodePort, protocol: 'TCP' }]
 }
 
-/** Ports `headless-service.yaml`, the Service that provides the DNS names of a StatefulSet's replicas. */
+/** Renders `headless-service.yaml`, the Service that provides the DNS names of a StatefulSet's replicas. */
 export const headlessServiceTemplate: Template = (context) => {
   const { versionSpecific, release } = context
   if (versionSpecific.chooseWorkloadKind(context) !== 'StatefulSet') return []
@@ -129,7 +131,7 @@ export const headlessServiceTemplate: Template = (context) => {
   return [object]
 }
 
-/** Ports `etcd-service.yaml`, the Service through which the control plane reaches etcd. */
+/** Renders `etcd-service.yaml`, the Service through which the control plane reaches etcd. */
 export const etcdServiceTemplate: Template = (context) => {
   const section = 'controlPlane.backingStore.etcd.deploy.service'
   if (!deploysEtcd(context) || !isTruthyInGo(context.getValue(`${section}.enabled`))) return []
@@ -142,13 +144,14 @@ export const etcdServiceTemplate: Template = (context) => {
     spec: {
       type: 'ClusterIP',
       ports: buildEtcdPorts(),
+      // Older charts print the release name without quotes in some places, so `123` becomes a number.
       selector: { app: 'vcluster-etcd', release: getReleaseLabelForPlace(context, 'etcd') },
     },
   } satisfies Service
   return [object]
 }
 
-/** Ports `etcd-headless-service.yaml`, the Service through which the etcd members find each other. */
+/** Renders `etcd-headless-service.yaml`, the Service through which the etcd members find each other. */
 export const etcdHeadlessServiceTemplate: Template = (context) => {
   const section = 'controlPlane.backingStore.etcd.deploy.headlessService'
   if (!deploysEtcd(context)) return []

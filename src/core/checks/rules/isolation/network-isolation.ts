@@ -191,8 +191,10 @@ const rules: readonly Rule[] = [
   },
 ]
 
+/** With private nodes, no workload runs on the host cluster, so these rules report nothing. */
 export const networkIsolationRules = rules.map(skipWithPrivateNodes)
 
+/** Builds an example in which the chart's network policies are enabled. */
 function isolatedExample({ chart, policy = {}, features = {} }: ExampleSettings): RuleExample {
   const example = ruleExample.networkPolicy(policy, features)
   return chart === undefined ? example : { chart, ...example }

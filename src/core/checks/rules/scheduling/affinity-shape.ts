@@ -69,7 +69,8 @@ function checkPodAffinityTerm(context: RuleContext, term: AffinityTerm): readonl
   const repairedEntry = repairListEntry(term)
   if (!repairedEntry) return [finding]
   // A fix that has to guess the topology key needs confirmation, because the key decides where pods may run.
-  const createFix = term.topologyKey === '' ? fix.toConfirm : fix.safe
+  const isTopologyKeyMissing = term.topologyKey === ''
+  const createFix = isTopologyKeyMissing ? fix.toConfirm : fix.safe
   const repairEdit = editList.replace(context, term.path, repairedEntry)
   return [{ ...finding, fix: createFix(t`Correct the rule`, repairEdit) }]
 }
@@ -94,6 +95,8 @@ function listTermFaults(term: AffinityTerm): readonly string[] {
     if (!isWrapped) faults.push(t`podAffinityTerm is missing`)
   }
   if (term.topologyKey === '') faults.push(t`topologyKey is missing`)
+  // `term.podAffinityTerm` is the part with the selector: the whole entry if the term is required, and
+  // otherwise the entry's field `podAffinityTerm`.
   const labelSelector = getAtPath(term.podAffinityTerm, ['labelSelector'])
   return [...faults, ...listSelectorFaults(labelSelector)]
 }
