@@ -22,6 +22,9 @@ import styles from './WhatIf.module.css'
 
 // The panels of the "What if" page, which simulates failures. They say what still works, how to recover, and
 // which scheduling rule would keep the pods apart.
+//
+// The page can also be opened for a node that has really failed. `realFailedNodeName` is then the name of
+// that node, and otherwise null.
 
 type EffectTone = 'ok' | 'warning' | 'error'
 
@@ -110,7 +113,10 @@ export function FailureRecoverySteps({
 }: FailureRecoveryStepsProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const nodeName = useWhatIfState((state) => state.realFailedNodeName) ?? 'NODE'
-  const steps = listRecoverySteps(installation, failure, pickStatedReleaseFields(config))
+  // A name or namespace that is only assumed is left out, because a command could reach another cluster with
+  // it.
+  const knownRelease = pickStatedReleaseFields(config)
+  const steps = listRecoverySteps(installation, failure, knownRelease)
   return (
     <section className={styles['steps']}>
       <h2>{messages.recoveryHeading()}</h2>
@@ -142,12 +148,13 @@ function CopyableCommand({ command }: { readonly command: string }): React.JSX.E
  * Warns if no scheduling rule keeps the pods on different nodes or in different zones, and offers to add one.
  */
 export function SpreadRuleAdvice(): React.JSX.Element | null {
-  // The rest of the page usually simulates the worst placement of the pods. Only their likely placement,
-  // which the planned installation has, shows whether a rule can help.
+  // A simulated failure usually assumes the worst placement of the pods on the nodes. This advice needs their
+  // likely placement instead, because only that shows whether a rule can help.
   const installationWithLikelyPlacement = usePlannedInstallation()
   // Adding a rule restarts the pods, so it is not offered while a real node is down.
   const isNodeReallyDown = useWhatIfState((state) => state.realFailedNodeName !== null)
   if (!installationWithLikelyPlacement) return null
+  // This is `node` or `zone` if only chance spreads the pods over the nodes or zones.
   const unspreadDomainKind = findUnspreadDomainKind(installationWithLikelyPlacement)
   if (!unspreadDomainKind) return null
   const addSpreadRule = (): void => {
@@ -184,6 +191,7 @@ function explainMissingSpread(
     return messages.taintedNodesBlockPods()
   const placementRules = workloads.flatMap((workload) => workload.placementRules)
   const hasRequiredZoneRule = placementRules.some((rule) => rule.isRequired && rule.domainKind === 'zone')
+  // Even a required rule cannot keep a pod in its zone while that zone has no node.
   if (unspreadDomainKind === 'zone' && hasRequiredZoneRule) return messages.podMayLeaveZone()
   return messages.noSpreadRule[unspreadDomainKind]()
 }

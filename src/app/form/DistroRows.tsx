@@ -28,17 +28,19 @@ const textsByObstacle = {
   'no-host': () => t`Needs a host cluster.`,
 }
 
-const { questionId } = distributionQuestion
+/** The ID of the question's element in the page. Actions refer to the same question as `'distro'`. */
+const questionElementId = distributionQuestion.questionId
 
 export function DistroRows(): React.JSX.Element {
   const state = useWizard((wizardState) => wizardState)
   const appliedDistroId = distributionQuestion.read(state)
+  // While a chart loads, an answer waits in a queue. That answer is already shown as selected.
   const queuedDistroId = useQueuedAnswer('distro')
-  const findings = useFieldFindings([questionId])
+  const findings = useFieldFindings([questionElementId])
   return (
     <RadioRows
       label={translate(distributionQuestion.title)}
-      dataPath={questionId}
+      dataPath={questionElementId}
       rows={distros.map((distro) => buildDistroRow(distro, appliedDistroId, state))}
       selectedId={queuedDistroId ?? appliedDistroId}
       onSelect={selectDistro}
@@ -50,7 +52,7 @@ export function DistroRows(): React.JSX.Element {
 }
 
 function selectDistro(distroId: string): void {
-  setLastFocusedField(['controlPlane', 'distro', distroId, 'enabled'], questionId)
+  setLastFocusedField(['controlPlane', 'distro', distroId, 'enabled'], questionElementId)
   dispatchAnswer('distro', distroId)
 }
 
@@ -62,8 +64,9 @@ function buildDistroRow(
   appliedDistroId: string | null,
   { config, catalog }: WizardState,
 ): RadioRow {
-  const isInEveryChart = lastChartMinor === undefined
-  if (isInEveryChart) return { id, title: id, help: messages.upstreamHelp() }
+  // Only upstream Kubernetes (k8s) is in every chart, so only it has no last chart.
+  const isUpstream = lastChartMinor === undefined
+  if (isUpstream) return { id, title: id, help: messages.upstreamHelp() }
 
   const wouldChangeChart = id !== appliedDistroId && findNeededOlderChart(id, catalog) !== undefined
   const obstacle = wouldChangeChart ? findOlderChartObstacleId(lastChartMinor, config) : null

@@ -27,8 +27,11 @@ import { TargetChoice } from './TargetChoice.tsx'
 import { createLazyComponent, busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 // The last step of the wizard. For a new virtual cluster, it is "Install" and shows the commands for the
-// selected download format (`formatId`), such as Helm, Flux or plain manifests. For a running one, it is
+// selected download format, such as Helm, Flux or plain manifests. For a running virtual cluster, it is
 // "Apply" and shows the commands that change it.
+//
+// The export options store the download format under the name `target`, and some components use that name
+// too.
 
 interface FormatProps {
   readonly formatId: DownloadFormatId
@@ -36,13 +39,18 @@ interface FormatProps {
 
 const UpgradePane = createLazyComponent(() => import('../changes/UpgradePane.tsx'))
 
+/** Asks `useGeneratedFiles` for the files and steps of the selected download format. */
+const forSelectedFormat = 'tool'
+
 /** Renders the `<link>` tag in a message as a link to the findings. */
 const findingsLinkRenderers = { link: (words: string) => <a href="#findings">{words}</a> }
 
 export default function Install(): React.JSX.Element {
   const isRunningCluster = useWizard((state) => state.config.cluster.previous !== null)
   const title = isRunningCluster ? messages.apply() : messages.install()
-  const headingRef = useStepHeadingRef('install', isRunningCluster ? title : undefined)
+  // The document title is the name of the step, "Install", unless it is overridden.
+  const documentTitleOverride = isRunningCluster ? title : undefined
+  const headingRef = useStepHeadingRef('install', documentTitleOverride)
   return (
     <div className={styles['page']}>
       <div className={styles['title']}>
@@ -87,7 +95,7 @@ function NewClusterContent(): React.JSX.Element {
  * Shows the options and steps for secrets, which come before the upgrade plan of a running virtual cluster.
  */
 function SecretsToApply({ formatId }: FormatProps): React.JSX.Element {
-  const filesAndSteps = useGeneratedFiles('tool')
+  const filesAndSteps = useGeneratedFiles(forSelectedFormat)
   return (
     <>
       <SecretHandlingOptions generatedFiles={filesAndSteps} isBrief />
@@ -98,7 +106,7 @@ function SecretsToApply({ formatId }: FormatProps): React.JSX.Element {
 
 /** Shows the questions about the installation, the resulting steps, and further help. */
 function InstallInstructions({ formatId }: FormatProps): React.JSX.Element {
-  const filesAndSteps = useGeneratedFiles('tool')
+  const filesAndSteps = useGeneratedFiles(forSelectedFormat)
   const installLocation = useInstallLocation(formatId)
   return (
     <>

@@ -7,9 +7,8 @@ import { applyValuesCommandMarker } from './commands.ts'
 // cluster, `$STS` and `$PVC` by the affected StatefulSet and volume claim, and `$SIZE` by the size in the
 // values. The user fills in JOB.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it.
+// `rankedAs` decides which symptom is taken as the cause if symptoms from other files match too. A cause
+// without `appliesToComponents` applies to all objects that belong to a virtual cluster.
 
 const maxIpAddressLength = 45
 
@@ -182,6 +181,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Volume expansion is off, or this cluster does not know the storage class',
+        // Matches the columns VOLUMEBINDINGMODE and ALLOWVOLUMEEXPANSION of `kubectl get storageclass`.
         supportingPatterns: [/(?:Immediate|WaitForFirstConsumer) +false\b/],
         checkCommand: 'kubectl get storageclass',
         outputIfConfirmed: 'ALLOWVOLUMEEXPANSION is false.',

@@ -26,6 +26,9 @@ import { parseSyncedKind, buildSyncedKindQuestion, syncedKindsTableTitles } from
 //
 // A step has groups, and a group has field sets: rows, table cells, tabs and collapsible sections. A field
 // set has entries, each of which is a field (it has a `path`) or a question (it has a `questionId`).
+//
+// A group can also have a custom component, which is written by hand and has no field sets. An example is the
+// choice of the backing store.
 
 /** The steps that edit values. */
 export const valueEditingSteps: readonly Step[] = [
@@ -45,14 +48,17 @@ const tableCellTitle = ''
 
 /** A field set with its ID and the conditions under which it is shown. */
 interface PlacedFieldSet {
-  /** The group's title, followed by the set's title or by row and column: `Pods/Security context`. */
+  /**
+   * Identifies the row, cell, tab or section, such as `Pods/Security context`. A cell within a tab or section
+   * shares the ID of that tab or section.
+   */
   readonly id: string
   /** For a cell of a table, this is `tableCellTitle`. */
   readonly title: string
   readonly entries: readonly StepEntry[]
   /**
-   * The `when` of the set and of each part around it, such as its group; undefined for a part that has none.
-   * The set is shown only if all of them hold.
+   * The set is shown only if all of these hold. They are the `when` of the set itself and of everything that
+   * contains the set, such as its group. A missing `when` is undefined.
    */
   readonly conditions: readonly (ConfigCondition | undefined)[]
 }
@@ -80,7 +86,8 @@ export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
   ]
   for (const { title, entries, when, table } of tabsAndSections) {
     const sectionId = buildFieldSetId(group, title)
-    // These cells get the ID of their tab or section, because a link must open that to show them.
+    // A link to one of these cells must open the tab or section, so the cells get the ID of the tab or
+    // section.
     for (const cell of listTableCells(table)) {
       yield { ...cell, id: sectionId, conditions: [group.when, when, ...cell.conditions] }
     }
@@ -88,6 +95,7 @@ export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
   }
 }
 
+/** Lists the cells of a table as field sets. Their IDs are only `row/column`, without the group. */
 export const listTableCells = (table: FormTable | undefined): readonly PlacedFieldSet[] =>
   (table?.rows ?? []).flatMap((row) =>
     Object.entries(row.cells).map(([column, cell]) => ({
@@ -153,14 +161,11 @@ function indexLensFields(): ReadonlyMap<string, LensField> {
 }
 
 /**
- * Checks whether questions cover only some of the possible content of a setting. For example, the question
- * about alerts writes one manifest to `manifestsTemplate`, and the one about FIPS writes one particular image
- * `repository`.
+ * Checks whether a setting can hold content that no answer of a question describes. For example, the question
+ * about alerts writes one manifest to `manifestsTemplate`, but the user can add any others. Likewise, the
+ * question about FIPS writes only one particular image `repository`.
  */
-const isPartlyCoveredByQuestions = (path: string): boolean => /\.(?:manifestsTemplate|repository)$/.test(path)
-
-/** Matches the slash before the name of a flag or variable, as in `extraArgs/--v` and `env/SCHEDULE`. */
-const slashBeforePartPattern = /\/(?=--|[A-Z]+$)/
+const canHoldMoreThanAnswers = (path: string): boolean => /\.(?:manifestsTemplate|repository)$/.test(path)
 
 /** The locations at which each dotted path is edited, with the best target for a link first. */
 const locationsByPath = indexLocations()
@@ -169,12 +174,13 @@ function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
   const index = new Map<string, readonly FormLocation[]>()
   const addLocation = (path: string, location: FormLocation): void => {
     const knownLocations = index.get(path) ?? []
-    // If questions cover only some values of a setting, a link prefers the field that can edit any value. The
-    // anchor of such a field is its path.
-    const isFieldForWholeSetting = location.anchor === path
-    const comesFirst = isFieldForWholeSetting && isPartlyCoveredByQuestions(path)
+    // A field can edit content that no answer describes, so it is then a better target than the questions.
+    const { entry } = location
+    const isFieldForWholeSetting = entry !== undefined && 'path' in entry && !entry.lens
+    const comesFirst = isFieldForWholeSetting && canHoldMoreThanAnswers(path)
     index.set(path, comesFirst ? [location, ...knownLocations] : [...knownLocations, location])
   }
+  // The settings that enable a backing store are edited in the custom component `stores`.
   for (const store of backingStores) {
     addLocation(store.enabledPath, {
       stepId: 'backing-store',
@@ -203,15 +209,17 @@ function putAlwaysVisibleFieldsFirst(entries: readonly StepEntry[]): readonly St
 }
 
 /**
- * Lists the dotted paths that lead to an entry. A field for one flag or variable is not found by the path of
- * the whole setting. It is found by its element ID, such as `extraArgs/--v` or `env/SCHEDULE`, and as if its
- * part were a key: `extraArgs.--v` or `env.SCHEDULE`.
+ * Lists the paths under which an entry is indexed:
+ * - A question has the paths that it writes.
+ * - A field has its element ID. Without a lens, that ID is the path of its setting.
+ * - If a lens is named like a flag or an environment variable, its field also has the ID with a dot for the
+ *   slash. For example, `extraArgs/--v` adds `extraArgs.--v`, and `env/SCHEDULE` adds `env.SCHEDULE`.
  */
 function listLookupPaths(entry: StepEntry): Iterable<string> {
   if ('questionId' in entry) return entry.paths
   const elementId = getEntryElementId(entry)
-  const pathWithPartAsKey = elementId.replace(slashBeforePartPattern, '.')
-  return new Set([elementId, pathWithPartAsKey])
+  const slashBeforeFlagOrVariablePattern = /\/(?=--|[A-Z]+$)/
+  return new Set([elementId, elementId.replace(slashBeforeFlagOrVariablePattern, '.')])
 }
 
 const questionEntries: readonly QuestionEntry[] = allFieldSets
@@ -219,15 +227,16 @@ const questionEntries: readonly QuestionEntry[] = allFieldSets
   .filter((entry) => 'questionId' in entry)
 
 /**
- * Finds the question whose answers describe the value at a dotted path. Only the first of a question's paths
- * counts, which is its main setting.
+ * Finds the question whose answers fully describe the value at a dotted path. Only the main setting of a
+ * question counts, which is the first of its `paths`.
  */
 export const findQuestionByPath = (path: string): QuestionEntry | undefined =>
-  isPartlyCoveredByQuestions(path) ? undefined : questionEntries.find(({ paths }) => paths[0] === path)
+  canHoldMoreThanAnswers(path) ? undefined : questionEntries.find(({ paths }) => paths[0] === path)
 
 /**
- * Lists the questions whose answers may hide a field: those in its field set, then those on its step that
- * write the same setting.
+ * Lists the questions that are related to a field: first the questions in the same field set, then the
+ * questions on the same step that write the same setting. If the field is hidden, an answer to one of these
+ * questions may reveal it.
  */
 export function listRelatedQuestionLocations({
   stepId,
@@ -244,8 +253,9 @@ export function listRelatedQuestionLocations({
 }
 
 /**
- * Finds the cell for `path` in the table of synced kinds. The rows depend on the chart, so only the shape of
- * the path is checked.
+ * Finds the cell for `path` in the table "All synced resources", which has a row for each kind of object that
+ * vCluster can sync. The rows depend on the chart, so they are not in the index, and only the shape of the
+ * path is checked.
  */
 function findSyncedKindLocations(path: Path): readonly FormLocation[] {
   const kind = parseSyncedKind(path)
@@ -276,7 +286,7 @@ export function findFormLocations(path: Path): readonly FormLocation[] {
     const ancestorLocations = locationsByPath.get(path.slice(0, length).join('.'))
     if (ancestorLocations) return ancestorLocations
   }
-  // For a section, use its first field.
+  // Neither the path nor an ancestor is in the index, so the first descendant is used.
   const prefix = `${path.join('.')}.`
   for (const [fieldPath, descendantLocations] of locationsByPath)
     if (fieldPath.startsWith(prefix)) return descendantLocations

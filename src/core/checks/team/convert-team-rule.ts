@@ -13,6 +13,9 @@ import { explainSchemaErrors } from '../../chart/catalog/explain-schema-errors.t
 
 // A team writes its own rules as JSON Schemas for the values or for the rendered objects. This file converts
 // them to the same form as the built-in rules.
+//
+// The paths in a team's rule were validated when the team's file was read. So `parseValuesPath` succeeds, and
+// `?? []` only satisfies the compiler.
 
 /**
  * Limits the work of all rules of a team together. Schemas have no references, so a validation takes at most
@@ -34,9 +37,7 @@ type RuleCheck = (context: RuleContext) => readonly RawFinding[]
 /** Lists the paths in a value that violate a schema. Returns null if that takes too much work. */
 type ViolationFinder = (value: Json) => readonly Path[] | null
 
-/**
- * Converts a team's rule, so that fixes, placeholders and running clusters are treated as for built-in rules.
- */
+/** Converts a team's rule to a `Rule`, which is then run like any built-in rule. */
 export function convertTeamRule(teamRule: TeamRule, teamName: string, budget: TeamRuleBudget): Rule {
   const { id, title, reason, severity = 'error', link, purpose: requiredPurpose } = teamRule
   const hasObjectsSchema = teamRule.objects !== undefined
@@ -110,6 +111,7 @@ function cutAtWildcard(path: Path): Path {
  */
 function createObjectsCheck(teamRule: TeamRule, budget: TeamRuleBudget): RuleCheck {
   const { reason, setting, kind, field = '' } = teamRule
+  // Here, `setting` is not checked. It only says at which setting the findings are shown.
   const findingPaths = setting === undefined ? [] : [parseValuesPath(setting) ?? []]
   const fieldPath = parseValuesPath(field) ?? []
   const findViolations = createViolationFinder(teamRule.objects, budget)
@@ -142,6 +144,7 @@ function findViolationsInObject(
   for (const match of expandPath(object, fieldPath)) {
     const relativePaths = findViolations(match.value)
     if (!relativePaths) {
+      // The remaining fields are still validated, and use up their share of the budget.
       isComplete = false
       continue
     }
@@ -211,7 +214,7 @@ function createViolationFinder(
     if (stepCount > budget.remainingSteps) return null
     budget.remainingSteps -= stepCount
     validator ??= new SchemaValidator(rootSchema, { stopsAtFirstError: false })
-    // The type of the validator is narrower than what it accepts.
+    // The validator accepts any JSON value, although its parameter is declared as an object.
     return listViolationPaths(validator, rootSchema, value as JsonObject)
   }
 }

@@ -191,7 +191,7 @@ const formerComments: readonly FileComment[] = [
   ),
 ]
 
-/** Earlier versions of the wizard put these comments above a section that contains their key. */
+/** Earlier versions of the wizard put these comments higher up, above a parent of their key. */
 const commentsAtFormerPositions: readonly FileComment[] = [
   copyCommentToPath(fileComments.onePerNode, statefulSetPath),
   copyCommentToPath(fileComments.embeddedEtcdMembers, statefulSetPath),
@@ -206,7 +206,10 @@ const commentsAtFormerPositions: readonly FileComment[] = [
   copyCommentToPath(fileComments.openshiftUser, securityPath),
 ]
 
-/** All comments that any version of the wizard has written above a key. */
+/**
+ * All comments that any version of the wizard has written above a key. Users' files may still have the former
+ * comments, so those must be recognised too.
+ */
 export const allKnownFileComments: readonly FileComment[] = [
   ...Object.values(fileComments),
   ...formerComments,
@@ -232,13 +235,14 @@ function createOnePerNodeComment(workloadPath: string): FileComment {
   )
 }
 
+/** Returns a comment that stands above another key. Its condition still checks the original key. */
 function copyCommentToPath({ getText }: FileComment, dottedPath: string): FileComment {
   return { keyPath: splitDottedPath(dottedPath), getText }
 }
 
 /**
- * Checks whether a component has several replicas, and a mandatory rule that keeps them apart if there are
- * enough nodes.
+ * Checks whether a component has several replicas that must run on different nodes. A required anti-affinity
+ * counts, and so does a strict spread constraint, which separates the replicas if there are enough nodes.
  */
 export function hasReplicasOnSeparateNodes(
   values: JsonObject,

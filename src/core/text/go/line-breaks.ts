@@ -2,40 +2,38 @@ import { EVENT_ID, SCALAR_STYLE, CHOMPING_MODE, type Event, type ScalarEvent } f
 import { HelmError } from './helm-error.ts'
 
 // Treats line breaks and blank lines as Go's YAML parser does, which Helm uses. For Go, the "Unicode breaks"
-// U+0085, U+2028 and U+2029 end a line, but for js-yaml they do not, so most of this file corrects js-yaml's
-// results for such texts. "Folding" is how YAML joins the lines of a string.
+// U+0085, U+2028 and U+2029 end a line, but for js-yaml they do not. So a text with Unicode breaks is read in
+// three steps:
+//
+// 1. `replaceUnicodeBreaks` turns the Unicode breaks into newlines.
+// 2. The caller parses that text with js-yaml. The result is a list of events, with one event for each
+//    scalar.
+// 3. `restoreUnicodeBreaks` reads the affected scalars again from the original text, as Go would.
+//
+// "Folding" is how YAML joins the lines of a scalar.
 
-const unicodeBreak = String.raw`[\u0085\u2028\u2029]`
+const unicodeBreakPattern = /[\u0085\u2028\u2029]/
+const allUnicodeBreaksPattern = new RegExp(unicodeBreakPattern, 'g')
+
+/** Any character that ends a line for Go: LF, CR or a Unicode break. */
 const breakCharacter = String.raw`[\n\r\u0085\u2028\u2029]`
-const anyLineBreak = String.raw`(?:\r\n|${breakCharacter})`
-/** The line breaks that remain after `normalizeBreak`. */
-const normalizedBreak = String.raw`[\n\u2028\u2029]`
-
-const unicodeBreakPattern = new RegExp(unicodeBreak)
-const allUnicodeBreaksPattern = new RegExp(unicodeBreak, 'g')
-const lineBreakPattern = new RegExp(anyLineBreak, 'g')
-const normalizedBreakPattern = new RegExp(normalizedBreak, 'g')
+/** Matches each line break, and counts CRLF as one. */
+const lineBreakPattern = new RegExp(String.raw`(?:\r\n|${breakCharacter})`, 'g')
 /**
  * Matches a "run": one or more line breaks, with the spaces and tabs around them. The lookbehind makes a
  * match start only at the first of several spaces, which keeps the search linear.
  */
-const breakRunPattern = new RegExp(String.raw`(?<![ \t])(?:[ \t]*${anyLineBreak})+[ \t]*`, 'g')
-/** Matches line breaks between two lines that are not indented, which are the ones that a `>` block folds. */
-const foldableBreaksPattern = new RegExp(String.raw`(?<=\S)${normalizedBreak}+(?=\S)`, 'g')
-/** Matches all line breaks at the end of a text. */
-const finalBreaksPattern = new RegExp(`(?<firstBreak>${normalizedBreak})${normalizedBreak}*$`)
+const breakRunPattern = new RegExp(String.raw`(?<![ \t])(?:[ \t]*${lineBreakPattern.source})+[ \t]*`, 'g')
 /** Matches `---` or `...` at the start of a line. */
 const documentMarkerPattern = new RegExp(String.raw`(?:^|${breakCharacter})(?:---|\.\.\.)(?:\s|$)`)
 const leadingBlankLinesPattern = /^(?:[ \t]*\r?\n)+/
 /** Matches whitespace at the end of a text. The lookbehind keeps the search linear. */
 const trailingWhitespacePattern = /(?<![ \t\r\n])[ \t\r\n]+$/
 
-/** How each line break is written in a double-quoted YAML string. */
-const escapesByBreak = new Map([
-  ['\n', '\\n'],
-  ['\u2028', '\\L'],
-  ['\u2029', '\\P'],
-])
+/** Returns a line break as Go reads it. U+2028 and U+2029 are preserved, and any other becomes a newline. */
+function normalizeBreak(lineBreak: string): string {
+  return lineBreak === '\u2028' || lineBreak === '\u2029' ? lineBreak : '\n'
+}
 
 export const hasUnicodeBreaks = (text: string): boolean => unicodeBreakPattern.test(text)
 
@@ -55,10 +53,10 @@ export const trimTrailingAsciiWhitespace = (text: string): string =>
   text.replace(trailingWhitespacePattern, '')
 
 /**
- * Undoes `replaceUnicodeBreaks` in the parser events, so that each string is read as in Go. An event holds no
- * text, only offsets into the source. So each corrected string is appended to the source as the content of a
- * double-quoted string, and its event gets the new offsets.
- * @throws HelmError if a Unicode break ends the document within a string
+ * Corrects the events of all scalars that have Unicode breaks in `originalText`. An event holds no value,
+ * only offsets into the source text. So each corrected value is appended to the source text, escaped as in a
+ * double-quoted scalar. The event then gets the offsets of the appended value.
+ * @throws HelmError if a double-quoted scalar is invalid, for example because `---` follows a Unicode break
  */
 export function restoreUnicodeBreaks(
   events: readonly Event[],
@@ -67,10 +65,10 @@ export function restoreUnicodeBreaks(
   let extendedText = `${originalText}\n`
   const correctedEvents = events.map((event) => {
     if (event.type !== EVENT_ID.SCALAR) return event
-    const quotedContent = correctScalar(event, originalText)
-    if (quotedContent === null) return event
+    const escapedValue = correctScalar(event, originalText)
+    if (escapedValue === null) return event
     const valueStart = extendedText.length
-    extendedText += quotedContent
+    extendedText += escapedValue
     const valueEnd = extendedText.length
     // With `fast`, js-yaml would copy the content without decoding its escapes.
     return { ...event, valueStart, valueEnd, style: SCALAR_STYLE.DOUBLE_QUOTED, fast: false }
@@ -79,8 +77,8 @@ export function restoreUnicodeBreaks(
 }
 
 /**
- * Returns a scalar as Go reads it, written as the content of a double-quoted string. Returns null if js-yaml
- * reads the same.
+ * Returns the value of a scalar as Go reads it, escaped for use between double quotes. Returns null if the
+ * scalar needs no correction.
  */
 function correctScalar(event: ScalarEvent, originalText: string): string | null {
   // A missing value, as in `key:`, has no place in the source, so its offset is negative.
@@ -88,10 +86,11 @@ function correctScalar(event: ScalarEvent, originalText: string): string | null 
   if (isEmptyValue) return null
   const rawValue = originalText.slice(event.valueStart, event.valueEnd)
   if (!hasUnicodeBreaks(rawValue)) return null
-  if (event.style !== SCALAR_STYLE.DOUBLE_QUOTED) return escapeForQuotes(readUnescapedScalar(rawValue, event))
-  const quotedContent = foldQuotedLines(rawValue)
-  if (quotedContent === null) throw new HelmError('manifest', 'a document marker inside of a text')
-  return quotedContent
+  if (event.style !== SCALAR_STYLE.DOUBLE_QUOTED)
+    return escapeForQuotes(readPlainSingleQuotedOrBlockScalar(rawValue, event))
+  const escapedValue = foldQuotedLines(rawValue)
+  if (escapedValue === null) throw new HelmError('manifest', 'a document marker inside of a text')
+  return escapedValue
 }
 
 /** Escapes a text for use between double quotes. It does not add the quotes. */
@@ -99,10 +98,12 @@ function escapeForQuotes(text: string): string {
   return JSON.stringify(text).slice(1, -1)
 }
 
-/** Reads a scalar in any of the styles that have no backslash escapes. */
-function readUnescapedScalar(rawValue: string, event: ScalarEvent): string {
+/** Reads a scalar that is not double-quoted. In these styles, a backslash is an ordinary character. */
+function readPlainSingleQuotedOrBlockScalar(rawValue: string, event: ScalarEvent): string {
   if (event.style === SCALAR_STYLE.LITERAL_BLOCK) return readBlockLines(rawValue, event)
   if (event.style === SCALAR_STYLE.FOLDED_BLOCK) {
+    // A `>` block folds only the line breaks between two lines that are not indented.
+    const foldableBreaksPattern = /(?<=\S)[\n\u2028\u2029]+(?=\S)/g
     return readBlockLines(rawValue, event).replace(foldableBreaksPattern, foldBreakRun)
   }
   const foldedValue = rawValue.replace(breakRunPattern, foldBreakRun)
@@ -116,6 +117,7 @@ function readUnescapedScalar(rawValue: string, event: ScalarEvent): string {
 function readBlockLines(rawValue: string, { indent, chomping }: ScalarEvent): string {
   const lines = removeIndentation(rawValue, indent).replace(lineBreakPattern, normalizeBreak)
   if (chomping === CHOMPING_MODE.KEEP) return lines
+  const finalBreaksPattern = /(?<firstBreak>[\n\u2028\u2029])[\n\u2028\u2029]*$/
   if (chomping === CHOMPING_MODE.CLIP) return lines.replace(finalBreaksPattern, '$<firstBreak>')
   return lines.replace(finalBreaksPattern, '')
 }
@@ -127,9 +129,11 @@ function removeIndentation(lines: string, width: number): string {
 }
 
 /**
- * Folds the content of a double-quoted YAML string to one line. A backslash before a line break joins the
- * lines without a space. Returns null if a string of several lines is invalid YAML: a document marker such as
- * `---` ends it early, or it contains U+0000, which YAML forbids.
+ * Folds the content of a double-quoted scalar. The line breaks that remain are written as escapes such as
+ * `\n`, so the result is one line. A backslash before a line break joins the lines without a space.
+ *
+ * Returns null if the content has several lines and is invalid YAML. That is the case if a document marker
+ * such as `---` ends the scalar early, or if the content has the forbidden character U+0000.
  */
 export function foldQuotedLines(content: string): string | null {
   const firstBreakOffset = content.search(lineBreakPattern)
@@ -161,13 +165,14 @@ function endsInUnescapedBackslash(line: string): boolean {
   return backslashCount % 2 === 1
 }
 
+/** Writes normalized line breaks as the escapes of a double-quoted scalar. */
 function escapeBreaks(text: string): string {
-  return text.replaceAll(normalizedBreakPattern, (lineBreak) => escapesByBreak.get(lineBreak) ?? lineBreak)
+  return text.replaceAll('\n', '\\n').replaceAll('\u2028', '\\L').replaceAll('\u2029', '\\P')
 }
 
 /**
- * Folds a run of line breaks: one newline becomes a space, and three become two. The first break only stays
- * if it is U+2028 or U+2029.
+ * Folds a run of line breaks. The first break is dropped if it is a newline. If no break is left, the result
+ * is a space. For example, one newline becomes a space, and three newlines become two.
  */
 function foldBreakRun(run: string): string {
   const lineBreaks = listBreaks(run)
@@ -177,9 +182,4 @@ function foldBreakRun(run: string): string {
 
 function listBreaks(run: string): readonly string[] {
   return (run.match(lineBreakPattern) ?? []).map(normalizeBreak)
-}
-
-/** Go preserves U+2028 and U+2029, and reads any other line break as a newline. */
-function normalizeBreak(lineBreak: string): string {
-  return lineBreak === '\u2028' || lineBreak === '\u2029' ? lineBreak : '\n'
 }

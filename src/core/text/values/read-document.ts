@@ -45,8 +45,8 @@ export interface YamlStyle {
    */
   readonly listIndent: number
   /**
-   * Parsing never sets this. An edit sets it as a fallback, because a string written with `|` would swallow a
-   * deeply indented comment below it.
+   * Whether a string of several lines is written in quotes instead of as a `|` block. Parsing never sets
+   * this. An edit sets it if a `|` block would swallow a deeply indented comment below the block.
    */
   readonly shouldQuoteMultilineStrings?: boolean
 }
@@ -57,8 +57,8 @@ const lineBreakPattern = /\r\n|\r|\n/
 const finalLineBreakPattern = /[\r\n]$/
 
 /**
- * Parses with a cache of three texts, because each edit reads the user's text, that text with updated
- * comments, and the result.
+ * Parses like `parseValuesDocument`, but caches the results. One edit parses up to three versions of the
+ * text, so the cache holds three.
  */
 export const parseValuesDocumentCached = memoizeRecent(parseValuesDocument, /* cacheSize */ 3)
 
@@ -101,6 +101,7 @@ function findComments(source: string, scalars: readonly ScalarRange[]): readonly
       hashOffset = source.indexOf('#', comment ? comment.end : hashOffset + 1)
     }
   }
+  // After the last `#`, the remaining scalars can be skipped. This only saves time.
   const lastHashOffset = source.lastIndexOf('#')
   let searchStart = 0
   for (const [scalarStart, scalarEnd] of scalars) {
@@ -124,8 +125,8 @@ function readComment(source: string, hashOffset: number): YamlComment | null {
 }
 
 /**
- * Measures the indentation of the first nested map and the first nested list. Without a nested map, it
- * assumes 2 spaces; without a list, the same as for a map.
+ * Measures the indentation of the first nested map and the first nested list. If the text has no nested map,
+ * maps get 2 spaces. If it has no nested list, lists get the same indentation as maps.
  */
 function detectStyle(source: string, root: YamlNode | null): YamlStyle {
   const firstIndentsByKind: { map?: number; list?: number } = {}

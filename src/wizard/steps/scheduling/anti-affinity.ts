@@ -24,8 +24,13 @@ import {
   type SpreadStrength,
 } from './spread-answers.ts'
 
-// Declares the question that keeps the pods of a component on different nodes with pod anti-affinity. It
-// edits only the one term that the wizard writes, and leaves the user's other terms alone.
+// Declares the question that keeps the pods of a component, such as etcd, on different nodes. The answer is
+// stored as one term in `podAntiAffinity`. This "wizard term" selects the component's own pods by their
+// labels, and has the node as its topology. The user's other terms are left alone.
+//
+// etcd is a special case. If the values set no affinity at all for etcd, the chart adds a preferred term that
+// equals the wizard term (etcd-statefulset.yaml). Any affinity in the values, even a node affinity, replaces
+// this "chart default".
 
 interface AntiAffinityOptions {
   readonly questionId: string
@@ -57,15 +62,11 @@ const listKeyByStrength = {
 /** The highest weight that Kubernetes allows for a preferred term. */
 const maxWeight = 100
 
-/**
- * The chart adds a preferred anti-affinity for this app if the values set no affinity
- * (etcd-statefulset.yaml).
- */
 const etcdAppLabel = 'vcluster-etcd'
 
 /**
- * Asks whether pods of a workload can share a node, and stores the answer in one affinity term. "None" is not
- * offered for etcd, because the chart then adds its own term.
+ * Defines the question for one component. etcd lacks the answer "None", because without a term it would get
+ * the chart default.
  */
 export function defineAntiAffinityQuestion(options: AntiAffinityOptions): QuestionEntry {
   const affinityPath = `${options.schedulingPath}.affinity`
@@ -92,46 +93,49 @@ export function defineAntiAffinityQuestion(options: AntiAffinityOptions): Questi
   }
 }
 
-/** Returns the answer that an affinity stands for, or null if it has custom rules. */
+/** Returns the answer that an affinity stands for, or null if no answer describes the user's own terms. */
 export function readAntiAffinityAnswer(affinity: Json | undefined, appLabel: string): string | null {
   const position = findWizardTerm(affinity, appLabel)
   if (position) return position.strength
-  // Without any affinity, the chart itself prefers different nodes for etcd.
+  // With an empty affinity, etcd gets the chart default.
   if (appLabel === etcdAppLabel) return hasAnyKey(asMap(affinity)) ? null : spreadPreferred
   const hasCustomAntiAffinity = isObject(asMap(affinity)['podAntiAffinity'])
   return hasCustomAntiAffinity ? null : noSpread
 }
 
 /**
- * Returns an affinity for etcd that still keeps its pods apart, or undefined if the chart default is enough.
- * The chart's default is a preferred anti-affinity term, which any affinity in the values replaces.
+ * Returns the affinity to write for etcd after a change, such as a new node affinity. The result still keeps
+ * the etcd pods apart. Undefined means that no affinity needs to be written.
  */
 export function withEtcdAntiAffinity(affinity: Json | undefined, release: string): Json | undefined {
-  // The wizard's preferred term is the same as the chart's default.
-  const chartAffinity = withWizardTerm(undefined, { app: etcdAppLabel, release }, spreadPreferred)
-  if (!isObject(affinity) || isSameJson(affinity, chartAffinity)) return undefined
+  const chartDefault = withWizardTerm(undefined, { app: etcdAppLabel, release }, spreadPreferred)
+  if (!isObject(affinity) || isSameJson(affinity, chartDefault)) return undefined
+
+  // An earlier call may have copied the chart default into the values. That copy is redundant once a required
+  // term keeps the pods apart.
   const preferredTermsPath = ['podAntiAffinity', affinityListKeys.preferred]
   const hasRequiredTerm = findWizardTerm(affinity, etcdAppLabel)?.strength === spreadRequired
-  const prefersOnlyChartTerm = isSameJson(
+  const isChartDefaultTheOnlyPreferredTerm = isSameJson(
     getAtPath(affinity, preferredTermsPath),
-    getAtPath(chartAffinity, preferredTermsPath),
+    getAtPath(chartDefault, preferredTermsPath),
   )
-  // A required term already keeps the pods apart, so the preferred one is redundant.
-  if (hasRequiredTerm && prefersOnlyChartTerm) return unsetAtPath(affinity, preferredTermsPath)
-  // An affinity with a `podAntiAffinity` keeps its own. Any other, such as a node affinity, gets the chart's.
-  return { ...chartAffinity, ...affinity }
+  if (hasRequiredTerm && isChartDefaultTheOnlyPreferredTerm) return unsetAtPath(affinity, preferredTermsPath)
+
+  // Copies the chart default into the affinity, unless the affinity already has a `podAntiAffinity`.
+  return { ...chartDefault, ...affinity }
 }
 
 function applyAnswerToAffinity(affinity: Json | undefined, podLabels: PodLabels, answer: string): JsonObject {
-  const affinityWithoutTerm = withoutWizardTerm(affinity, podLabels.app)
-  if (answer === noSpread) return affinityWithoutTerm
+  if (answer === noSpread) return withoutWizardTerm(affinity, podLabels.app)
   const isChartDefault = podLabels.app === etcdAppLabel && answer === spreadPreferred
-  // The chart applies its default only if there are no other rules.
-  if (isChartDefault && !hasAnyKey(affinityWithoutTerm)) return affinityWithoutTerm
+  // If the affinity has nothing but the wizard term, it is emptied, so that the chart default applies.
+  if (isChartDefault && !hasAnyKey(withoutWizardTerm(affinity, podLabels.app))) return {}
   return withWizardTerm(affinity, podLabels, answer as SpreadStrength)
 }
 
-/** Adds or replaces the wizard's term, which keeps its position if it stays in the same list. */
+/**
+ * Adds or replaces the wizard term. If its strength stays the same, the term keeps its position in the list.
+ */
 function withWizardTerm(
   affinity: Json | undefined,
   podLabels: PodLabels,
@@ -151,7 +155,7 @@ function withWizardTerm(
   return { ...otherAffinities, podAntiAffinity: { ...remainingLists, [listKey]: newTerms } }
 }
 
-/** Removes the wizard's term, and `podAntiAffinity` too if that is then empty. */
+/** Removes the wizard term. If `podAntiAffinity` is then empty, it is removed too. */
 function withoutWizardTerm(affinity: Json | undefined, appLabel: string): JsonObject {
   const { podAntiAffinity, ...otherAffinities } = asMap(affinity)
   const termLists = asMap(podAntiAffinity)
@@ -166,7 +170,9 @@ function withoutTerm(termLists: JsonObject, { strength, index }: TermPosition): 
   return otherTerms.length > 0 ? { ...termLists, [listKey]: otherTerms } : unsetAtPath(termLists, [listKey])
 }
 
-/** Builds a required term, or a preferred one, which has a weight and keeps that of `oldTerm`. */
+/**
+ * Builds the wizard term. A preferred term needs a weight, which is copied from `oldTerm` if that has one.
+ */
 function buildTerm(strength: SpreadStrength, { app, release }: PodLabels, oldTerm?: Json): Json {
   if (strength === spreadRequired) return buildOnePodPerNodeTerm({ app, release })
   const oldWeight = asMap(oldTerm)['weight']
@@ -174,7 +180,7 @@ function buildTerm(strength: SpreadStrength, { app, release }: PodLabels, oldTer
   return buildOnePodPerNodeTerm({ app, release }, weight)
 }
 
-/** Finds the term that the wizard writes for an app, first among the required terms. */
+/** Finds the wizard term. The required terms are searched before the preferred terms. */
 function findWizardTerm(affinity: Json | undefined, appLabel: string): TermPosition | null {
   const termLists = asMap(asMap(affinity)['podAntiAffinity'])
   for (const strength of [spreadRequired, spreadPreferred] as const) {
