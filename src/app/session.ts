@@ -210,7 +210,7 @@ async function restoreInvalidInputs(inputs: JsonObject = {}): Promise<void> {
  */
 function syncWithAddressBar(signal: AbortSignal): void {
   window.addEventListener('hashchange', () => void openPastedLink().catch(reportLoadFailure), { signal })
-  void waitForState(({ areRulesLoaded }) => areRulesLoaded)
+  void waitForState(({ areOutputsReady }) => areOutputsReady)
     .then(yieldToEventLoop)
     .then(() => import('./share/keep-address.ts'))
     .then(({ startUpdatingAddress }) => startUpdatingAddress(signal))

@@ -11,16 +11,13 @@ import { doCommandsUseGeneratedValues } from './plan-input.ts'
 // The download button in the footer of "Apply", the last step of the wizard when the user changes a running
 // virtual cluster.
 
-/** The kind of download that contains the files for the selected installer, such as Helm. */
-const installerFilesKind = 'tool'
-
 /**
  * Offers the patches for the user's files if those are open, and otherwise the values file that the commands
  * read.
  */
 export default function ApplyFooter(): React.JSX.Element | null {
   const fileChangePlan = useUserFileChangePlan()
-  const { files, problem, request } = useGeneratedFiles(installerFilesKind)
+  const { files, problem, request } = useGeneratedFiles('installer-files')
   if (fileChangePlan && fileChangePlan.patches.length > 0) {
     return (
       <Button variant="primary" icon="download" onClick={() => void downloadUserFilePatches()}>
@@ -33,7 +30,7 @@ export default function ApplyFooter(): React.JSX.Element | null {
   if (!shouldOfferValuesFile) return null
   const canDownload = problem === null
   // The step already shows the options for secrets, so the download need not ask for them.
-  const downloadFiles = (): void => void startDownload(installerFilesKind, { areSecretOptionsShown: true })
+  const downloadFiles = (): void => void startDownload('installer-files', { areSecretOptionsShown: true })
   return (
     <Button icon="download" disabled={!canDownload} onClick={downloadFiles}>
       {canDownload ? exportMessages.download(files) : t`Download the files`}

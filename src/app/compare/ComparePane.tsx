@@ -43,7 +43,7 @@ export default function ComparePane(): React.JSX.Element {
   // The state is deferred so that typing stays responsive: a comparison renders up to two more
   // configurations.
   const wizardState = useDeferredValue(useWizard((state) => state))
-  const { config, areRulesLoaded } = wizardState
+  const { config, areOutputsReady } = wizardState
   const linkBaselines = useLinkBaselines()
   const sides = useMemo(
     () => buildComparisonSides({ baseline, otherMinor, isReversed }, config, linkBaselines),
@@ -59,7 +59,7 @@ export default function ComparePane(): React.JSX.Element {
       <CompareBar sides={sides} part={part} />
       <div className={styles['body']} data-part={part}>
         <Suspense fallback={loadingNote}>
-          {areRulesLoaded ? <Comparison sides={sides} part={part} wizardState={wizardState} /> : loadingNote}
+          {areOutputsReady ? <Comparison sides={sides} part={part} wizardState={wizardState} /> : loadingNote}
         </Suspense>
       </div>
     </>

@@ -96,7 +96,7 @@ export function saveDraftAndStartNew(): void {
  * page. Unsaved work loads the code earlier, because the user may leave right after a change.
  */
 function loadWriterAndSave(saving: SavingState): void {
-  void waitForState(({ areRulesLoaded, config }) => areRulesLoaded || config !== saving.savedConfig)
+  void waitForState(({ areOutputsReady, config }) => areOutputsReady || config !== saving.savedConfig)
     .then(yieldToEventLoop)
     .then(() => import('../base/state/drafts.ts'))
     .then(({ saveDraft }) => {

@@ -212,7 +212,7 @@ function SecretLocations({
 /** Selects whether each exported file starts with the share link. */
 export function EmbedShareLinkCheckbox(): React.JSX.Element {
   const { shouldEmbedShareLink } = useExportOptions()
-  const selectedInstallerDelivery = useGeneratedFiles('tool')
+  const selectedInstallerDelivery = useGeneratedFiles('installer-files')
   // A link that is wanted is missing only if it would be too long.
   const isLinkTooLong = shouldEmbedShareLink && selectedInstallerDelivery.request.shareLink === null
   return (

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { resolveHostlessMode, resolveInstaller, isInstallerId } from '../../core/index.ts'
+import { resolveDeploymentMode, resolveInstaller, isInstallerId } from '../../core/index.ts'
 import {
   type Shell,
   type OperatingSystem,
@@ -82,7 +82,7 @@ function resolveFormat({ config }: WizardState, selectedFormat: string | null): 
 }
 
 function hasHostCluster(config: WizardState['config']): boolean {
-  const modeWithoutHostCluster = resolveHostlessMode(config)
+  const modeWithoutHostCluster = resolveDeploymentMode(config)
   return modeWithoutHostCluster === null
 }
 

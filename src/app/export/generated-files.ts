@@ -88,7 +88,7 @@ function buildRequest(kind: DeliveryKind): DeliveryRequest {
  * member that the page shows.
  */
 function getStateToExport(kind: DeliveryKind): Pick<WizardState, 'config' | 'catalog' | 'view'> {
-  const isTextOfValuesFile = kind === 'text'
+  const isTextOfValuesFile = kind === 'values-file'
   if (isTextOfValuesFile) return getShownMemberState(/* if no member is selected: */ 'shared-values')
   if (kind === 'manifests') return getShownMemberState(/* if no member is selected: */ 'first-member')
   return getWizardState()

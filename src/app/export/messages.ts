@@ -15,9 +15,9 @@ export const messages = {
 
   /** The titles of the dialog, by what the user downloads (`DeliveryKind`). */
   dialogTitlesByKind: {
-    text: () => t`Save values.yaml`,
+    'values-file': () => t`Save values.yaml`,
     manifests: () => t`Save all manifests`,
-    tool: () => t`Save the files`,
+    'installer-files': () => t`Save the files`,
     everything: () => t`Save everything`,
   },
   save: () => t`Save`,

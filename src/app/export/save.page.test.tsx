@@ -131,9 +131,9 @@ test('a delivery that is known does not read the values again, not even for its 
     ...defaultConfig,
     overrides: new Proxy<Config['overrides']>({ telemetry: { enabled: false } }, { ownKeys }),
   })
-  const first = getGeneratedFiles('tool')
+  const first = getGeneratedFiles('installer-files')
   expect(first.request.shareLink).not.toBeNull()
   ownKeys.mockClear()
-  expect(getGeneratedFiles('tool')).toBe(first)
+  expect(getGeneratedFiles('installer-files')).toBe(first)
   expect(ownKeys).not.toHaveBeenCalled()
 })

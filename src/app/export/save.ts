@@ -12,8 +12,8 @@ import { confirmSecretHandling, getGeneratedFiles, type GeneratedFiles } from '.
 import { downloadZip } from './download-zip.ts'
 import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
-// Handles the download buttons. Each offers one `DeliveryKind`: the values file (`text`), the `manifests`,
-// the files for the selected installer (`tool`), or the files for all installers (`everything`).
+// Handles the download buttons. Each offers one `DeliveryKind`: the values file, the manifests, the files for
+// the selected installer, or the files for all installers.
 
 interface DownloadOptions {
   /** True if the page already shows the ways to handle secrets, so that no dialog needs to ask. */
@@ -83,13 +83,13 @@ export async function downloadWithoutAsking(kind: DeliveryKind): Promise<void> {
 /** Returns a file name without an extension, such as one that ends in `-manifests`. */
 function buildBaseName(request: DeliveryRequest): string {
   const { config, kind, installerId } = request
-  const hasInstallerFiles = kind === 'tool' || kind === 'everything'
+  const hasInstallerFiles = kind === 'installer-files' || kind === 'everything'
   const isFleetDownload = hasInstallerFiles && Boolean(getFleetIfSupported(config.cluster))
   if (isFleetDownload) return 'vclusters'
   const suffixesByKind = {
     // File names use the older spelling of the installer's ID.
-    tool: `-${toLegacyInstallerId(installerId)}`,
-    text: '-values',
+    'installer-files': `-${toLegacyInstallerId(installerId)}`,
+    'values-file': '-values',
     manifests: '-manifests',
     everything: '',
   }

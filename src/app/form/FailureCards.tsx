@@ -44,11 +44,11 @@ export function FailureCards(): React.JSX.Element {
   // An answer that was clicked but is not applied yet is already shown as selected.
   const selectedAnswer = useQueuedAnswer('failures') ?? appliedAnswer
   const previews = useDeferredSelector(selectFailureAnswerPreviews)
-  const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
+  const areOutputsReady = useWizard((state) => state.areOutputsReady)
   const isAppliedNotGuaranteed = useWizard(isAppliedAnswerNotGuaranteed)
 
   function findPreview(answer: Answer): FailureAnswerPreview | undefined {
-    if (!areRulesLoaded) return undefined
+    if (!areOutputsReady) return undefined
     const preview = previews.find((candidate) => candidate.answer === answer)
     if (!preview || answer !== appliedAnswer) return preview
     return { ...preview, isNotGuaranteed: isAppliedNotGuaranteed }

@@ -66,7 +66,7 @@ export function Hardening(): React.JSX.Element {
 
 async function setHardening(answer: 'on' | 'off'): Promise<void> {
   // The size of the resource quota depends on the rendered pods, so wait until the page can render the chart.
-  await waitForState(({ areRulesLoaded }) => areRulesLoaded)
+  await waitForState(({ areOutputsReady }) => areOutputsReady)
   dispatchAnswer(questionId, answer)
 }
 

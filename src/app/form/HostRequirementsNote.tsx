@@ -93,10 +93,10 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
  * computed. The text includes all boolean settings, because a setting no longer adds a permission once
  * another enabled setting needs it too.
  */
-function buildCacheKey({ config, view, areRulesLoaded }: WizardState): string | null {
+function buildCacheKey({ config, view, areOutputsReady }: WizardState): string | null {
   // A chart package (.tgz) renders in a worker, and answers with earlier manifests until it is done.
   const isChartPackage = isUploadedChartId(config.chart)
-  if (!areRulesLoaded || isChartPackage || view.manifests.length === 0) return null
+  if (!areOutputsReady || isChartPackage || view.manifests.length === 0) return null
   const knownKey = cacheKeysByView.get(view)
   if (knownKey !== undefined) return knownKey
 

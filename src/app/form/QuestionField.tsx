@@ -38,10 +38,10 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
   const { tableCell } = use(FieldLayoutContext)
   const stepId = use(StepIdContext)
   const status = useDeepEqualSelector((state) => readQuestionStatus(question, state))
-  const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
+  const areOutputsReady = useWizard((state) => state.areOutputsReady)
   // The reason may depend on rendered objects or findings, which exist only once the rules and templates have
   // loaded. Until then, the usual help is shown.
-  const helpWhileDisabled = areRulesLoaded ? status.disabledReason : null
+  const helpWhileDisabled = areOutputsReady ? status.disabledReason : null
   // An inline cell stands beside other fields, but outside of a table.
   const isInTable = tableCell !== null && !tableCell.isInline
   const controlKind = chooseAnswerControl(question, { isInTable })

@@ -1,4 +1,4 @@
-import { resolveHostlessMode, type ChartSetting, type Json, type Path } from '../../core/index.ts'
+import { resolveDeploymentMode, type ChartSetting, type Json, type Path } from '../../core/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
 import { readField, buildFieldEdits } from '../../wizard/form/field-value.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
@@ -88,6 +88,6 @@ function listDeclaredFields(): readonly DeclaredField[] {
 }
 
 function isStepHidden(stepId: string, { config }: WizardState): boolean {
-  const runsWithoutHost = resolveHostlessMode(config) !== null
+  const runsWithoutHost = resolveDeploymentMode(config) !== null
   return runsWithoutHost && Boolean(wizardStepOutlines.find(({ id }) => id === stepId)?.needsHostCluster)
 }

@@ -17,11 +17,11 @@ import { showClusters } from './show-clusters.ts'
 /** The user's answers to what the text does not specify. */
 interface ImportAnswers {
   /** A minor version of the chart, such as `0.36`. */
-  readonly chart: string | null
+  readonly chartMinor: string | null
   /** The Kubernetes distribution, such as k3s, of values in the format before chart 0.20. */
   readonly distro: LegacyDistro | null
   /** The release that the user has selected, if the text contains several. */
-  readonly release: string | null
+  readonly releaseName: string | null
 }
 
 /** Where the text came from, and the result of parsing it. */
@@ -46,7 +46,7 @@ export type ImportSource =
   | { readonly ok: true; readonly text: string; readonly file?: NamedFile }
   | { readonly ok: false; readonly message: string }
 
-const noAnswers: ImportAnswers = { chart: null, distro: null, release: null }
+const noAnswers: ImportAnswers = { chartMinor: null, distro: null, releaseName: null }
 const emptyParseState: ParseState = { file: null, readError: null, parseFailure: null, parsedRelease: null }
 
 /** Matches the line `kind: HelmRelease` of Flux, or `kind: Application` of Argo CD. */
@@ -181,7 +181,7 @@ async function tryLoadCodeAndParse(state: ImportState) {
 async function parseInput(state: ImportState): Promise<Partial<ParseState>> {
   const { text, file, parsedRelease } = state
   if (parsedRelease && isFromClusterTable(parsedRelease))
-    return { parsedRelease: { ...parsedRelease, chartMinor: state.chart ?? parsedRelease.chartMinor } }
+    return { parsedRelease: { ...parsedRelease, chartMinor: state.chartMinor ?? parsedRelease.chartMinor } }
 
   const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = toImportOptions(state)
@@ -189,7 +189,7 @@ async function parseInput(state: ImportState): Promise<Partial<ParseState>> {
   // the text is parsed again.
   const firstAttempt = await importText(text, options)
   if (!firstAttempt.ok) return { parseFailure: firstAttempt, parsedRelease: null }
-  const chartMinor = state.chart ?? suggestImportMinor(firstAttempt, getWizardState().config.chart)
+  const chartMinor = state.chartMinor ?? suggestImportMinor(firstAttempt, getWizardState().config.chart)
   const wasRightMinorAssumed = firstAttempt.targetMinor === chartMinor
   const imported = wasRightMinorAssumed
     ? firstAttempt
@@ -201,14 +201,19 @@ async function parseInput(state: ImportState): Promise<Partial<ParseState>> {
 /** Leaves out what the user has not answered. */
 function toImportOptions(answers: ImportAnswers) {
   const options: { chart?: string; distro?: LegacyDistro; release?: string } = {}
-  if (answers.chart !== null) options.chart = answers.chart
+  if (answers.chartMinor !== null) options.chart = answers.chartMinor
   if (answers.distro !== null) options.distro = answers.distro
-  if (answers.release !== null) options.release = answers.release
+  if (answers.releaseName !== null) options.release = answers.releaseName
   return options
 }
 
 function hasSameInput(a: ImportState, b: ImportState): boolean {
-  return a.text === b.text && a.chart === b.chart && a.distro === b.distro && a.release === b.release
+  return (
+    a.text === b.text &&
+    a.chartMinor === b.chartMinor &&
+    a.distro === b.distro &&
+    a.releaseName === b.releaseName
+  )
 }
 
 function canOpenWithoutQuestions(imported: ImportedRelease): boolean {

@@ -39,9 +39,6 @@ interface FormatProps {
 
 const UpgradePane = createLazyComponent(() => import('../changes/UpgradePane.tsx'))
 
-/** Asks `useGeneratedFiles` for the files and steps of the selected download format. */
-const forSelectedFormat = 'tool'
-
 /** Renders the `<link>` tag in a message as a link to the findings. */
 const findingsLinkRenderers = { link: (words: string) => <a href="#findings">{words}</a> }
 
@@ -66,13 +63,13 @@ export default function Install(): React.JSX.Element {
 }
 
 function RunningClusterContent(): React.JSX.Element {
-  const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
+  const areOutputsReady = useWizard((state) => state.areOutputsReady)
   const formatId = useExportOptions().target
   return (
     <>
       <ValuesToFillIn />
       <ClassesToCreate />
-      <UpgradePane secretsPanel={areRulesLoaded && <SecretsToApply formatId={formatId} />} />
+      <UpgradePane secretsPanel={areOutputsReady && <SecretsToApply formatId={formatId} />} />
       <OptionalStepsAndHelp />
     </>
   )
@@ -80,13 +77,13 @@ function RunningClusterContent(): React.JSX.Element {
 
 function NewClusterContent(): React.JSX.Element {
   // The chart's templates load together with the rules. Without the templates, the steps would be wrong.
-  const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
+  const areOutputsReady = useWizard((state) => state.areOutputsReady)
   const formatId = useExportOptions().target
   return (
     <>
-      {areRulesLoaded && <RemainingFindings />}
+      {areOutputsReady && <RemainingFindings />}
       <ValuesToFillIn />
-      {areRulesLoaded ? <InstallInstructions formatId={formatId} /> : busyPlaceholder}
+      {areOutputsReady ? <InstallInstructions formatId={formatId} /> : busyPlaceholder}
     </>
   )
 }
@@ -95,7 +92,7 @@ function NewClusterContent(): React.JSX.Element {
  * Shows the options and steps for secrets, which come before the upgrade plan of a running virtual cluster.
  */
 function SecretsToApply({ formatId }: FormatProps): React.JSX.Element {
-  const filesAndSteps = useGeneratedFiles(forSelectedFormat)
+  const filesAndSteps = useGeneratedFiles('installer-files')
   return (
     <>
       <SecretHandlingOptions generatedFiles={filesAndSteps} isBrief />
@@ -106,7 +103,7 @@ function SecretsToApply({ formatId }: FormatProps): React.JSX.Element {
 
 /** Shows the questions about the installation, the resulting steps, and further help. */
 function InstallInstructions({ formatId }: FormatProps): React.JSX.Element {
-  const filesAndSteps = useGeneratedFiles(forSelectedFormat)
+  const filesAndSteps = useGeneratedFiles('installer-files')
   const installLocation = useInstallLocation(formatId)
   return (
     <>

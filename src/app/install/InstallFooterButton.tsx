@@ -33,7 +33,7 @@ export default function InstallFooterButton(): React.JSX.Element {
  * generated, the download button is shown disabled.
  */
 function NewClusterButton(): React.JSX.Element {
-  const guide = useGeneratedFiles('tool')
+  const guide = useGeneratedFiles('installer-files')
   const variant = useReadiness().isInstallable ? 'primary' : 'plain'
   const hasGenerationFailed = guide.problem !== null
   const needsFiles = guide.steps.some(({ readsFiles }) => readsFiles)

@@ -73,7 +73,7 @@ export function findMainInstallStep({ steps }: InstallGuide): InstallStep | unde
  * dialog needs to ask again.
  */
 export function downloadInstallFiles(): void {
-  void startDownload('tool', { areSecretOptionsShown: true })
+  void startDownload('installer-files', { areSecretOptionsShown: true })
 }
 
 function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {

@@ -1,4 +1,4 @@
-import { resolveHostlessMode, type Finding, type Fix } from '../../core/index.ts'
+import { resolveDeploymentMode, type Finding, type Fix } from '../../core/index.ts'
 import type { TextFix } from '../../core/checks/language/index.ts'
 import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
 import { t } from '../../i18n/index.ts'
@@ -39,7 +39,7 @@ export function createValuesLanguageService(previewFix: FixPreviewer): LanguageS
     },
     hoverAction: ({ path }) => {
       // Standalone and Docker run without a host cluster, and render no manifests.
-      const hasManifests = !resolveHostlessMode(getWizardState().config)
+      const hasManifests = !resolveDeploymentMode(getWizardState().config)
       return hasManifests ? { title: t`Show in the manifests`, run: () => revealInManifests(path) } : null
     },
     fixes: async (text, lines, signal) => {

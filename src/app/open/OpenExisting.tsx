@@ -119,7 +119,7 @@ function ParseFailureButtons({ failure, onShowLine }: ParseFailureButtonsProps):
       <AnswerButtons
         question={messages.whichRelease()}
         answers={failure.options}
-        onAnswer={(releaseName) => setImportAnswers({ release: releaseName })}
+        onAnswer={(releaseName) => setImportAnswers({ releaseName })}
       />
     )
   }

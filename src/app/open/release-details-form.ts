@@ -90,7 +90,7 @@ function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | u
   const parsedMinor = parsedImport.chartMinor
   const wantedMinor = enteredMinor ?? parsedMinor
   useEffect(() => {
-    if (wantedMinor !== parsedMinor) setImportAnswers({ chart: wantedMinor })
+    if (wantedMinor !== parsedMinor) setImportAnswers({ chartMinor: wantedMinor })
   }, [wantedMinor, parsedMinor])
   return wantedMinor === parsedMinor
 }

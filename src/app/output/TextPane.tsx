@@ -67,13 +67,13 @@ export function TextPane({
  */
 function useShouldLoadEditor(): boolean {
   const [shouldLoad, setShouldLoad] = useState(false)
-  const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
+  const areOutputsReady = useWizard((state) => state.areOutputsReady)
   useEffect(() => {
     if (isNarrowScreen()) return undefined
     const loadWhenIdle = (): void => runWhenIdle(() => setShouldLoad(true))
-    const timer = setTimeout(loadWhenIdle, areRulesLoaded ? 0 : maxRulesWaitMs)
+    const timer = setTimeout(loadWhenIdle, areOutputsReady ? 0 : maxRulesWaitMs)
     return () => clearTimeout(timer)
-  }, [areRulesLoaded])
+  }, [areOutputsReady])
   return shouldLoad
 }
 

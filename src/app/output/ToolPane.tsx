@@ -9,7 +9,7 @@ import { TextPane } from './TextPane.tsx'
  * Flux or Terraform. If there is no file, it says why.
  */
 export default function ToolPane(): React.JSX.Element {
-  const installerOutput = useGeneratedFiles('tool')
+  const installerOutput = useGeneratedFiles('installer-files')
   const [mainFile] = installerOutput.files
 
   // Give the text to the Copy and Download buttons above the tab. Null disables them.

@@ -81,7 +81,7 @@ function EditableValues(): React.JSX.Element {
   const text = useValuesText()
   // The code that computes the text loads after the first paint, together with the rules. Until then, the
   // editor shows a preliminary text, which may be empty.
-  const isTextComputed = useWizard((state) => state.areRulesLoaded)
+  const isTextComputed = useWizard((state) => state.areOutputsReady)
   const { pathLabel, removalExtent, ...highlightProps } = useEditorHighlight()
   const findingMarkers = useFindingMarkersOnPhone(text)
   // The buttons Copy and Download call the registered function to get their text. Null disables both buttons.

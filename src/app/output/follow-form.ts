@@ -60,12 +60,12 @@ const stepIds = wizardStepOutlines.map(({ id }) => id)
 /** Returns the lines that the values editor should highlight and scroll to, and keeps them up to date. */
 export function useEditorHighlight(): EditorHighlight {
   const viewId = useView(stepIds)
-  const areRulesLoaded = useWizard((state) => state.areRulesLoaded)
+  const areOutputsReady = useWizard((state) => state.areOutputsReady)
   const linkRequest = useValuesFileScrollRequest()
   useEffect(subscribeOnce, [])
   useEffect(() => {
-    if (areRulesLoaded) followOpenedView(viewId)
-  }, [viewId, areRulesLoaded])
+    if (areOutputsReady) followOpenedView(viewId)
+  }, [viewId, areOutputsReady])
   useEffect(() => {
     if (!linkRequest || linkRequest === follower.lastLinkRequest) return
     follower.lastLinkRequest = linkRequest
@@ -122,7 +122,7 @@ function followConfigChange(oldState: WizardState, newState: WizardState): void 
   }
   const wasTypedInEditor = follower.isNextChangeTyped
   follower.isNextChangeTyped = false
-  const wasValuesFileReady = oldState.areRulesLoaded
+  const wasValuesFileReady = oldState.areOutputsReady
   // Without an earlier values file, there is nothing to compare the new one with.
   if (!wasValuesFileReady) return
   setHighlight(wasTypedInEditor ? emptyEditorHighlight : chooseHighlightForChange(oldState, newState))

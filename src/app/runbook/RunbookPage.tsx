@@ -54,10 +54,10 @@ function useRunbook(): Runbook | null {
   // If the config describes several virtual clusters, the first one is shown until the user selects another.
   const shownClusterState = useShownMemberState('first-member', (state) => state)
   // A runbook is long, so it is deferred to keep typing responsive.
-  const { areRulesLoaded, config, catalog, view } = useDeferredOutput(shownClusterState)
+  const { areOutputsReady, config, catalog, view } = useDeferredOutput(shownClusterState)
   return useMemo(
-    () => (areRulesLoaded ? buildPageRunbook({ config, catalog, view }) : null),
-    [areRulesLoaded, config, catalog, view],
+    () => (areOutputsReady ? buildPageRunbook({ config, catalog, view }) : null),
+    [areOutputsReady, config, catalog, view],
   )
 }
 

@@ -1,4 +1,4 @@
-import { resolveHostlessMode, type Path } from '../../core/index.ts'
+import { resolveDeploymentMode, type Path } from '../../core/index.ts'
 import type { FieldEntry, FormState } from '../../wizard/form/step.ts'
 import type { SearchEntry } from '../../wizard/search/search-entries.ts'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
@@ -68,7 +68,7 @@ export function findLensField({ pathText: pathOrElementId }: SearchEntry): Field
 
 /** Standalone and Docker have no host cluster, so the steps that need one are skipped. */
 function isInSkippedStep({ stepId }: FormLocation, { config }: FormState): boolean {
-  const hasHostCluster = resolveHostlessMode(config) === null
+  const hasHostCluster = resolveDeploymentMode(config) === null
   if (hasHostCluster) return false
   return wizardStepOutlines.some((step) => step.id === stepId && step.needsHostCluster)
 }

@@ -36,7 +36,7 @@ function stateOf(facts: Catalog, overrides: JsonObject = {}): WizardState {
     config,
     catalog: facts,
     view,
-    areRulesLoaded: false,
+    areOutputsReady: false,
     viewBeforeEdit: null,
     stateBeforePendingEdit: null,
     undoStack: [],

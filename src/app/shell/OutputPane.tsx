@@ -65,8 +65,8 @@ export function OutputPane({ layout }: { readonly layout: OutputPaneLayout }): R
           onSelect={openOutputTab}
         />
         <div className={styles['actions']}>
-          {tabId === 'values' && <CopyAndDownloadButtons contentName={title} downloadKind="text" />}
-          {tabId === 'tool' && <CopyAndDownloadButtons contentName={title} downloadKind="tool" />}
+          {tabId === 'values' && <CopyAndDownloadButtons contentName={title} downloadKind="values-file" />}
+          {tabId === 'tool' && <CopyAndDownloadButtons contentName={title} downloadKind="installer-files" />}
           {tabId === 'manifests' && (
             <CopyAndDownloadButtons
               contentName={outputToolbarMessages.manifestsNoun()}
@@ -122,7 +122,9 @@ function useAvailableTabs(requestedTabId: string): readonly OutputTab[] {
  */
 function useManifestCount(): number | null {
   const precomputedCount = usePrecomputedResults()?.manifests ?? null
-  return useWizard(({ areRulesLoaded, view }) => (areRulesLoaded ? view.manifests.length : precomputedCount))
+  return useWizard(({ areOutputsReady, view }) =>
+    areOutputsReady ? view.manifests.length : precomputedCount,
+  )
 }
 
 function listMenuItems(layout: OutputPaneLayout): readonly MenuItem[] {

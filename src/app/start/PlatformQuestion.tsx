@@ -1,4 +1,4 @@
-import { isMinorAtLeast, resolveHostlessMode, type Config, type Platform } from '../../core/index.ts'
+import { isMinorAtLeast, resolveDeploymentMode, type Config, type Platform } from '../../core/index.ts'
 import { hostlessPresets, platformByDeploymentMode } from '../../wizard/steps/start/presets.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
@@ -58,7 +58,7 @@ export function PlatformQuestion({ config }: { readonly config: Config }): React
 }
 
 function findPlatformAnswer(config: Config): Platform | typeof undecidedPlatform {
-  const deploymentMode = resolveHostlessMode(config)
+  const deploymentMode = resolveDeploymentMode(config)
   // Docker implies this computer, and Standalone implies bare metal.
   if (deploymentMode) return platformByDeploymentMode[deploymentMode]
   const platform = config.cluster.platform ?? undecidedPlatform
@@ -77,7 +77,7 @@ interface DeploymentModeQuestionProps {
  * bare metal.
  */
 function DeploymentModeQuestion({ config, platform }: DeploymentModeQuestionProps): React.JSX.Element {
-  const currentMode = resolveHostlessMode(config)
+  const currentMode = resolveDeploymentMode(config)
   const offeredMode = platform === thisComputer ? 'docker' : 'standalone'
   const hostlessPreset = hostlessPresets.find(({ deploymentMode }) => deploymentMode === offeredMode)
   const minChartMinor = hostlessPreset?.minChartMinor ?? ''

@@ -1,4 +1,4 @@
-import { isMinorAtLeast, resolveHostlessMode, type Config } from '../../core/index.ts'
+import { isMinorAtLeast, resolveDeploymentMode, type Config } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { joinClassNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -31,7 +31,7 @@ interface PresetSelection {
 
 const selectPresetSelection = createDeepEqualSelector((state): PresetSelection => {
   // The code that compares values with presets is loaded later. Until then, the last choice counts.
-  if (!state.areRulesLoaded || !loadedActionsModule) {
+  if (!state.areOutputsReady || !loadedActionsModule) {
     return { chosenId: state.config.start.presetId, ownValuesAnswer: null, isEdited: false }
   }
   const answers = loadedActionsModule.readPresetCardAnswers(state)
@@ -45,10 +45,10 @@ const selectPresetSelection = createDeepEqualSelector((state): PresetSelection =
 
 export function PresetCards({ config }: { readonly config: Config }): React.JSX.Element {
   const { chosenId } = usePresetSelection()
-  const hostlessMode = resolveHostlessMode(config)
+  const deploymentMode = resolveDeploymentMode(config)
   // Standalone and Docker, which run without a host cluster, have presets of their own.
-  const presets = hostlessMode
-    ? hostlessPresets.filter((preset) => preset.deploymentMode === hostlessMode)
+  const presets = deploymentMode
+    ? hostlessPresets.filter((preset) => preset.deploymentMode === deploymentMode)
     : mainPresets
   return (
     <fieldset className={styles['cards']}>
@@ -119,8 +119,8 @@ export function RequiredResourcesLabel({
 }): React.JSX.Element {
   const { diskGi: presetDiskGi, nodeCount } = resources
   const hasVolumes = presetDiskGi > 0
-  const customVolumeGi = useWizard(({ areRulesLoaded, config }) =>
-    areRulesLoaded && hasVolumes ? loadedActionsModule?.getCustomVolumeSizeGi(config) : null,
+  const customVolumeGi = useWizard(({ areOutputsReady, config }) =>
+    areOutputsReady && hasVolumes ? loadedActionsModule?.getCustomVolumeSizeGi(config) : null,
   )
   // If the user has set a volume size, each node has one volume of that size. The preset's total is shown
   // otherwise, and also until the code that reads the size is loaded.

@@ -1,4 +1,4 @@
-import { resolveHostlessMode, type Json } from '../../core/index.ts'
+import { resolveDeploymentMode, type Json } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
@@ -54,7 +54,7 @@ const proxyVariablePattern = /"name":"https?_proxy"/i
 
 export function StartStep(): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const deploymentMode = resolveHostlessMode(config)
+  const deploymentMode = resolveDeploymentMode(config)
   const hasHostCluster = deploymentMode === null
   const resumedWork = useRestoredConfigInfo()
   const isOpenedFromLink = useReceivedLink() !== null

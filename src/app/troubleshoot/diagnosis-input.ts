@@ -23,14 +23,14 @@ interface UserHints {
 
 /** Facts that the page only assumes are left out, because the text may be about another cluster. */
 export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: UserHints): DiagnosisInput {
-  const { config, view, areRulesLoaded } = getWizardState()
+  const { config, view, areOutputsReady } = getWizardState()
   const { previous: runningRelease } = config.cluster
   const hasValuesFile = hasOpenValuesFile()
   // During an upgrade, the findings and manifests of the page are those of another chart than the running
   // one.
   const formMinor = config.chart
   const runningMinor = runningRelease?.chart ?? formMinor
-  const canUseView = hasValuesFile && areRulesLoaded && runningMinor === formMinor
+  const canUseView = hasValuesFile && areOutputsReady && runningMinor === formMinor
   const nonEmptyNames = Object.fromEntries(Object.entries(enteredNames).filter(([, name]) => name !== ''))
   return {
     text,

@@ -3,7 +3,7 @@ import type { TeamConfig } from '../../core/checks/team/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   defaultConfig,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   formatPath,
   resolveInstaller,
   type JsonObject,
@@ -216,7 +216,7 @@ async function loadReleaseEnvironment(
   // The installer and the deployment mode (Standalone or Docker) hold for both sides, even if only one file
   // shows them. So they are decided from a config that has the running release and the new values.
   const configOfBothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
-  const deploymentMode = resolveHostlessMode(configOfBothSides) ?? undefined
+  const deploymentMode = resolveDeploymentMode(configOfBothSides) ?? undefined
   const config = { ...defaultConfig, cluster, host, release }
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
     ...renderReleaseWithGivenPatchVersion(config, chart, overrides, nodeJsEncodings),

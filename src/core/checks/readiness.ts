@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { resolveHostlessMode } from '../cluster/assumptions/assume.ts'
+import { resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
 import type { Config } from '../config.ts'
 import type { DerivedView } from '../derive-values.ts'
 import type { RuleId } from './engine/rule-ids.ts'
@@ -122,7 +122,7 @@ function summariseRejection(
 ): ReadinessSummary | null {
   const hasUnparsableYaml = config.invalidText !== null
   if (!hasUnparsableYaml && helmRejections.length === 0) return null
-  const runsWithoutHelm = resolveHostlessMode(config) !== null
+  const runsWithoutHelm = resolveDeploymentMode(config) !== null
   const firstMessage = errorFindings[0]?.message ?? helmRejections[0]?.message ?? null
   return {
     state: 'refused',
@@ -220,7 +220,7 @@ function summariseUnlicensedFeatures({ licenceFindings }: DerivedView): Readines
  */
 function summariseHostChecks(view: DerivedView, config: Config): ReadinessSummary {
   const uncheckedSummary = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const
-  const runsOnHostCluster = resolveHostlessMode(config) === null
+  const runsOnHostCluster = resolveDeploymentMode(config) === null
   const hasFactsOfRealHost = config.host && !config.host.isVirtual
   if (!runsOnHostCluster || !hasFactsOfRealHost) return uncheckedSummary
 

@@ -11,7 +11,7 @@ import { findValuesToFillFromComments } from './values-to-fill.ts'
 import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/render-config.ts'
 import type { RenderedChartSummary, RuleInput } from './engine/rule.ts'
 import { analyseRunningChanges, renderReleaseForComparison } from '../cluster/running-changes.ts'
-import { isReleaseNameAssumed, resolvePurpose, resolveHostlessMode } from '../cluster/assumptions/assume.ts'
+import { isReleaseNameAssumed, resolvePurpose, resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
 import { type ScalarSpellingFinder, createScalarSpellingFinder } from '../text/values/scalar-spelling.ts'
 import { memoizePerObject } from '../text/memoize-per-object.ts'
 
@@ -137,7 +137,7 @@ function pickEnvironmentFields(environment: RuleEnvironment): OptionalFields {
  * host cluster, these are the host facts and the requirements that the host cluster does not meet.
  */
 function buildHostFields(config: Config, { effectiveValues, renderResult }: RenderedConfig): OptionalFields {
-  const deploymentMode = resolveHostlessMode(config)
+  const deploymentMode = resolveDeploymentMode(config)
   if (deploymentMode) return { deploymentMode }
   const { host } = config
   // If kubectl was connected to a virtual cluster by mistake, the facts say nothing about the host cluster.

@@ -17,7 +17,7 @@ import type { Config, RunningReleaseState } from '../config.ts'
 import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
 import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/render-config.ts'
-import { resolveHostlessMode } from './assumptions/assume.ts'
+import { resolveDeploymentMode } from './assumptions/assume.ts'
 
 // Works out what a config would do to a virtual cluster that is already running (`config.cluster.previous`).
 // It renders the chart twice, with the running values and with the new ones, and compares the results.
@@ -121,7 +121,7 @@ function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): Rend
     topology: deriveTopology(effectiveValues, catalog.minor),
     manifests: renderResult?.ok ? renderResult.manifests : [],
     helmRejections: hasRenderingFailed ? [renderResult] : rejections,
-    deploymentMode: resolveHostlessMode(config) ?? undefined,
+    deploymentMode: resolveDeploymentMode(config) ?? undefined,
     firstInstalledMinor: null,
     isKubeVersionAssumed: config.cluster.kubeVersion === null,
   }

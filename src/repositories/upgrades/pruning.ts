@@ -63,7 +63,7 @@ const protectiveEntriesByOwnerKind: Partial<Record<GitOpsObject['kind'], readonl
 const namespaceKindPattern = /\bkind["']?:\s*["']?Namespace\b/
 
 /** Finds an annotation or label that protects an object from being deleted by its owner. */
-export function findProtectiveMetadata(
+export function findObstacleInMetadata(
   object: GitOpsObject,
   owner: GitOpsObject,
   trigger: DeletionTrigger,
@@ -98,7 +98,7 @@ function readProtection(
  * Finds a setting that stops a deletion from cascading. A deletion cascades if everything that
  * `deletedObject` has installed is deleted too.
  */
-export function findReasonToOrphan(
+export function findObstacleToCascade(
   deletedObject: GitOpsObject,
   owner: GitOpsObject | undefined,
 ): RemovalOutcome | null {
@@ -109,7 +109,7 @@ export function findReasonToOrphan(
   // The default policy, MirrorPrune, cascades only if the Kustomization has `prune: true`.
   const policy = readField(deletedObject, 'spec', 'deletionPolicy') || 'MirrorPrune'
   if (policy === 'Orphan') return createKeptOutcome(deletedObject, 'deletionPolicy: Orphan')
-  return policy === 'MirrorPrune' ? findReasonNotToPrune(deletedObject) : null
+  return policy === 'MirrorPrune' ? findObstacleToPruning(deletedObject) : null
 }
 
 /**
@@ -137,7 +137,7 @@ function findObstacleToCascadeInArgo(
 }
 
 /** Finds a setting that stops an owner from automatically deleting the objects that are removed from Git. */
-export function findReasonNotToPrune(owner: GitOpsObject): RemovalOutcome | null {
+export function findObstacleToPruning(owner: GitOpsObject): RemovalOutcome | null {
   if (owner.kind === 'Kustomization')
     return readField(owner, 'spec', 'prune') === 'true' ? null : createKeptOutcome(owner, 'prune: false')
 
@@ -165,7 +165,7 @@ export function isNamespaceObjectPrunable(
 ): boolean {
   const { owner } = namespaceObject
   const isProtected = readProtection(namespaceObject, owner, 'Prune')?.kind === 'kept'
-  const isPruningOff = findReasonNotToPrune(owner)?.kind === 'kept'
+  const isPruningOff = findObstacleToPruning(owner)?.kind === 'kept'
   return !isProtected && !isPruningOff
 }
 

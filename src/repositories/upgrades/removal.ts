@@ -4,10 +4,10 @@ import { isSameJson, read } from '../../core/text/values/tree.ts'
 import type { GitOpsObject } from '../evaluate/traced-cluster.ts'
 import type { InstallerObject } from '../fields/installer-object.ts'
 import {
-  findProtectiveMetadata,
+  findObstacleInMetadata,
   type RemovalOutcome,
-  findReasonToOrphan,
-  findReasonNotToPrune,
+  findObstacleToCascade,
+  findObstacleToPruning,
 } from './pruning.ts'
 import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.ts'
 
@@ -65,7 +65,7 @@ export function predictOutcomeOfMove(
     if (!updatedObject) return { before, after: null }
     // Flux may apply the commit before the owner gets its new spec. So if one commit both moves the cluster
     // and sets `prune: false`, the old spec may still prune it.
-    const wasPruning = findReasonNotToPrune(before) === null
+    const wasPruning = findObstacleToPruning(before) === null
     return { before, after: wasPruning ? before : updatedObject }
   })
   return decideOutcome(changes)
@@ -86,7 +86,7 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
   const remainingOwner = changes[removedCount]?.after
   // Without a remaining owner, the whole chain is removed, and nothing is left to delete it.
   const ownerObstacle: RemovalOutcome | null = remainingOwner
-    ? findReasonNotToPrune(remainingOwner)
+    ? findObstacleToPruning(remainingOwner)
     : { kind: 'unowned', decidingObject: outermostRemovedObject ?? innermostObject }
 
   const obstacles = listObstaclesOfRemovedObjects(chain, removedCount)
@@ -111,9 +111,9 @@ function listObstaclesOfRemovedObjects(
     const isOwnerRemoved = ownerIndex < removedCount
     // A removed owner deletes its objects, whereas a remaining owner prunes them.
     const deletionKind = isOwnerRemoved ? 'Delete' : 'Prune'
-    const protection = owner && findProtectiveMetadata(object, owner, deletionKind)
+    const protection = owner && findObstacleInMetadata(object, owner, deletionKind)
     if (protection) obstacles.push(protection)
-    const reasonToOrphan = findReasonToOrphan(object, owner)
+    const reasonToOrphan = findObstacleToCascade(object, owner)
     if (reasonToOrphan) obstacles.push(reasonToOrphan)
   }
   return obstacles

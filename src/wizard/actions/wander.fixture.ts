@@ -2,7 +2,7 @@ import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { derive, type LoadedChart, deriveManifests } from '../../core/derive.ts'
 import {
   defaultConfig,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   type Json,
   type JsonObject,
   minimiseOverrides,
@@ -132,7 +132,7 @@ export function controlsOf(config: Config): readonly Control[] {
   return [
     ...questions.map((question) => controlFor(question, input)),
     ...synced.map((entry) => controlFor(defineEntryQuestion({ step: 'workloads', entry }), input, entry)),
-  ].filter(({ answers }) => answers.length > 1 && resolveHostlessMode(config) === null)
+  ].filter(({ answers }) => answers.length > 1 && resolveDeploymentMode(config) === null)
 }
 
 /** The rule IDs of all errors and warnings, except findings that only ask the user to fill in a value. */

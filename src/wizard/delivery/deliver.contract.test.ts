@@ -222,7 +222,7 @@ describe.each(ways)('%s, %s', (target, kind, names) => {
   )
 })
 
-test.each(['text', 'manifests', 'everything'] as const)(
+test.each(['values-file', 'manifests', 'everything'] as const)(
   '%s: Git ignores every file with a secret',
   (parcel) => {
     const host = follow(delivered(formWith(awkward, 'a'), 'helm', { kind: parcel }))

@@ -23,7 +23,7 @@ export function delivered(
 ): Delivery {
   const config = applyPatch(form, { cluster: { tool: isInstallerId(target) ? target : undefined, fleet } })
   const options = {
-    kind: 'tool',
+    kind: 'installer-files',
     installerId: target,
     shell: 'posix',
     ociChart: '',

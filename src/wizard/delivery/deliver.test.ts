@@ -37,7 +37,7 @@ test('a choice that the target does not offer is ignored', () =>
 
 test('invalid editor text is saved as it is, but tools get the last valid values', () => {
   const form = { ...secret, invalidText: 'a: [' }
-  expect(delivered(form, 'helm', { kind: 'text' })).toMatchObject({
+  expect(delivered(form, 'helm', { kind: 'values-file' })).toMatchObject({
     offeredSecretHandlings: [],
     secretHandling: 'included',
     files: [{ name: 'values.yaml', text: 'a: [', language: 'yaml' }],
@@ -112,7 +112,7 @@ test('a running virtual cluster that is not in Git gets the file of its tool', (
   expect(namesOf(delivered(running, 'cluster-api'))).toEqual(['my-vcluster.yaml']))
 
 test('a values file with placeholders stays one file, also for a tool that uses Git', () =>
-  expect(namesOf(delivered(secret, 'flux', { kind: 'text', choice: 'placeholders' }))).toEqual([
+  expect(namesOf(delivered(secret, 'flux', { kind: 'values-file', choice: 'placeholders' }))).toEqual([
     'values.yaml',
   ]))
 

@@ -75,7 +75,7 @@ function decideSecretHandling(request: DeliveryRequest): SecretDecision {
   const foundSecrets = findSecrets(config, view)
   // Editor text that cannot be parsed is delivered instead of the values, so secrets in the values do not
   // count.
-  const isInvalidText = request.kind === 'text' && config.invalidText !== null
+  const isInvalidText = request.kind === 'values-file' && config.invalidText !== null
   const relevantSecrets = isInvalidText ? { ...foundSecrets, inValues: [] } : foundSecrets
   const offeredSecretHandlings = listSecretHandlings(config, request.installerId, relevantSecrets)
   const [defaultHandling] = offeredSecretHandlings
@@ -131,20 +131,20 @@ function buildFileInput(
 
 /** Checks whether the request is for the files of one installer, and those files get committed. */
 function isForGitRepository(request: DeliveryRequest): boolean {
-  return request.kind === 'tool' && isCommittedToGit(request.config, request.installerId)
+  return request.kind === 'installer-files' && isCommittedToGit(request.config, request.installerId)
 }
 
 function buildFilesAndSteps(context: DeliveryContext): InstallGuide {
   const { request, fileInput } = context
   const fleet = getFleetIfSupported(request.config.cluster)
   switch (request.kind) {
-    case 'text':
+    case 'values-file':
       return buildEditorTextFile(fileInput)
     case 'manifests':
       return buildFilesInFormat('manifests', fileInput)
     case 'everything':
       return buildFilesOnlyGuide(fleet ? buildFleetBundle(fleet, context) : buildSingleClusterBundle(context))
-    case 'tool': {
+    case 'installer-files': {
       // A running virtual cluster that is deployed from Git gets only a values file: generated files must not
       // replace the user's own.
       const isRunningFromGit = Boolean(request.config.cluster.previous) && isForGitRepository(request)

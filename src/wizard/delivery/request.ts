@@ -9,9 +9,9 @@ import type { SecretHandling } from './secrets.ts'
 /** What the user asks for. */
 export type DeliveryKind =
   /** The files and steps for the selected installer. */
-  | 'tool'
+  | 'installer-files'
   /** The values file as it is in the editor, valid or not. */
-  | 'text'
+  | 'values-file'
   /** All rendered objects in one file. */
   | 'manifests'
   /** The files for all installers. */

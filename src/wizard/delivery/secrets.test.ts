@@ -6,7 +6,7 @@ import { listSecretHandlings } from './secrets.ts'
 
 const saved = (text: string, invalidText: string | null = null) =>
   delivered({ ...defaultConfig, text, invalidText, overrides: parse(text) ?? {} }, 'helm', {
-    kind: 'text',
+    kind: 'values-file',
   })
 
 test.each([

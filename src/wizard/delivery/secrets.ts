@@ -1,7 +1,7 @@
 import { type DownloadFormatId, getDownloadFormat } from '../../core/exchange/installers/index.ts'
 import { type RedactedSecret, redact, redactConfig } from '../../core/exchange/share/index.ts'
 import {
-  resolveHostlessMode,
+  resolveDeploymentMode,
   getFleetIfSupported,
   writeOverridesIntoText,
   type DerivedView,
@@ -72,7 +72,7 @@ export function listSecretHandlings(
 
   // Standalone, Docker and the commands that upgrade a running release read a single file that is never
   // committed, so separate files are not offered.
-  const isStandaloneOrDocker = resolveHostlessMode(config) !== null
+  const isStandaloneOrDocker = resolveDeploymentMode(config) !== null
   const isRunning = Boolean(config.cluster.previous)
   const isUpgradeWithoutGit = isRunning && !isCommittedToGit(config, installerId)
   if (isStandaloneOrDocker || isUpgradeWithoutGit) return ['included', 'placeholders']

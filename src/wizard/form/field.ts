@@ -1,4 +1,4 @@
-import { getAtPath, resolveHostlessMode } from '../../core/index.ts'
+import { getAtPath, resolveDeploymentMode } from '../../core/index.ts'
 import type { ConfigCondition, FormRow, StepEntry } from './step.ts'
 
 // Shorthands for declaring the fields and rows of a wizard step, and a condition that many of those rows
@@ -12,6 +12,6 @@ export const toRow = (entry: StepEntry): FormRow => ({ title: entry.title, entri
  * Docker.
  */
 export const syncsWorkloadsToHost: ConfigCondition = (config, { effectiveValues }) => {
-  const hasHostCluster = resolveHostlessMode(config) === null
+  const hasHostCluster = resolveDeploymentMode(config) === null
   return hasHostCluster && getAtPath(effectiveValues, ['privateNodes', 'enabled']) !== true
 }

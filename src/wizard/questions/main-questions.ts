@@ -1,6 +1,6 @@
 import {
   formatChartTitle,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   isMinorAtLeast,
   chartMinorsNewestFirst,
 } from '../../core/index.ts'
@@ -67,7 +67,7 @@ const backingStorePath = 'controlPlane.backingStore'
 const componentPaths = [podComponentPaths.controlPlane, backingStorePath, 'controlPlane.coredns']
 
 /** The deployment mode is `docker` or `standalone`, or null on a host cluster. */
-const hasHostCluster: ConfigCondition = (config) => resolveHostlessMode(config) === null
+const hasHostCluster: ConfigCondition = (config) => resolveDeploymentMode(config) === null
 const lacksHostCluster: ConfigCondition = (config, view) => !hasHostCluster(config, view)
 
 /**
@@ -77,7 +77,7 @@ const lacksHostCluster: ConfigCondition = (config, view) => !hasHostCluster(conf
 const deploymentModeQuestion = defineQuestion({
   behaviour: {
     id: 'mode',
-    read: ({ config }) => resolveHostlessMode(config) ?? '',
+    read: ({ config }) => resolveDeploymentMode(config) ?? '',
     applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
     // Switching the mode also answers the question about the starting point.
     applyCombinedAnswer: switchDeploymentMode,
@@ -259,7 +259,7 @@ export const loadBalancerSchemeQuestion = defineEntryQuestion({
  * values.
  */
 function listStartingPointAnswers(state: ConfigWithView): readonly AnswerOption[] {
-  const currentMode = resolveHostlessMode(state.config)
+  const currentMode = resolveDeploymentMode(state.config)
   const presets = allPresets.filter(({ deploymentMode = null }) => deploymentMode === currentMode)
   const presetAnswers = listAvailableAnswers(presets, state)
   const { ownValuesAnswer } = readPresetCardAnswers(state)

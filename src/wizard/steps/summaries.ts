@@ -1,7 +1,7 @@
 import {
   findClusterComponentsInView,
   readClusterDataVolumes,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   type DerivedView,
   type Config,
 } from '../../core/index.ts'
@@ -51,7 +51,7 @@ export function summariseStep(stepId: string, view: DerivedView, config: Config)
 /** Describes the config for the row "Your own values" on Start: `SQLite · One replica · 50 Gi, gp3`. */
 export function describeOwnValues(view: DerivedView, config: Config): string {
   const storeTitle = describeBackingStore({ config, view })
-  const hasHostCluster = resolveHostlessMode(config) === null
+  const hasHostCluster = resolveDeploymentMode(config) === null
   if (!hasHostCluster) return storeTitle
   return [storeTitle, describeReplicas(view, config), summariseDataVolumes(view, config)].join(' · ')
 }

@@ -1,7 +1,7 @@
 import {
   findClusterComponentsInView,
   readClusterDataVolumes,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   type Edit,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
@@ -41,7 +41,7 @@ export function describeReplicaCounts(state: FormState): string {
  * cluster (Standalone and Docker).
  */
 export function listSummarisedReplicasAndVolumes(state: FormState): readonly Edit[] {
-  const hasHostCluster = resolveHostlessMode(state.config) === null
+  const hasHostCluster = resolveDeploymentMode(state.config) === null
   if (!hasHostCluster) return []
   const replicaSettings = listReplicaCounts(state).map(({ path, count }) => buildSetOrUnsetEdit(path, count))
   return [...replicaSettings, ...listVolumeSettings(state)]

@@ -1,5 +1,5 @@
 import {
-  resolveHostlessMode,
+  resolveDeploymentMode,
   getFleetIfSupported,
   resolveInstaller,
   installerTraitsById,
@@ -77,7 +77,7 @@ function buildNamesRow(config: Config): SummaryRow {
 function describeHost(config: Config): string {
   const { platform, kubeVersion, nodes: nodeCount, zones: zoneCount } = config.cluster
   // Standalone and Docker have no host cluster, so the platform does not apply.
-  const hasHostCluster = resolveHostlessMode(config) === null
+  const hasHostCluster = resolveDeploymentMode(config) === null
   const parts: string[] = []
   if (hasHostCluster) parts.push(translateOptionTitle(platforms, platform))
   if (kubeVersion) parts.push(kubeVersion)

@@ -1,6 +1,6 @@
 import { redactConfig } from '../../core/exchange/share/index.ts'
 import {
-  resolveHostlessMode,
+  resolveDeploymentMode,
   isUneditedManifest,
   type JsonObject,
   memoizePerObject,
@@ -192,7 +192,7 @@ function withStepRows(state: FormState, answerRows: readonly SummaryRow[]): read
   const rows: SummaryRow[] = []
   for (const step of wizardStepOutlines) {
     const stepAnswers = answerRows.filter((row) => row.stepId === step.id)
-    const lacksRequiredHost = step.needsHostCluster && resolveHostlessMode(state.config) !== null
+    const lacksRequiredHost = step.needsHostCluster && resolveDeploymentMode(state.config) !== null
     if (stepIdsWithoutStepRow.has(step.id) || lacksRequiredHost) {
       rows.push(...stepAnswers)
       continue

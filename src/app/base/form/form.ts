@@ -146,7 +146,7 @@ function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: Wizar
   // Only a field in a dialog belongs to no step.
   const isInClosedDialog = !field.step
   if (isInClosedDialog) return true
-  const isRemovedFromStep = state.areRulesLoaded && field.isShown?.(state) === false
+  const isRemovedFromStep = state.areOutputsReady && field.isShown?.(state) === false
   return isRemovedFromStep
 }
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import {
-  resolveHostlessMode,
+  resolveDeploymentMode,
   fleetNamePattern,
   getFleetIfSupported,
   fleetRepositoryPattern,
@@ -33,7 +33,7 @@ import { type FormField, createParserSchema } from './field.ts'
 // the proxy address. A "set-up" is a feature that takes several settings; a "fleet" describes the virtual
 // clusters that are installed from one configuration.
 
-const hasHostCluster = ({ config }: WizardState): boolean => resolveHostlessMode(config) === null
+const hasHostCluster = ({ config }: WizardState): boolean => resolveDeploymentMode(config) === null
 const isReleaseRunning = ({ config }: WizardState): boolean => config.cluster.previous !== null
 const isNewReleaseOnHost = (state: WizardState): boolean => hasHostCluster(state) && !isReleaseRunning(state)
 const hasProxy = (state: WizardState): boolean =>

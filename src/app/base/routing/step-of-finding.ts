@@ -57,7 +57,7 @@ export function listFindingsCausedOnOtherSteps(
   state: FormState,
 ): readonly Finding[] {
   // Before the rules had loaded there were no findings, so there is nothing to compare with.
-  if (!stateBefore.areRulesLoaded) return []
+  if (!stateBefore.areOutputsReady) return []
   return listActionableFindings(state.view).filter((finding) => {
     const isProblemWithValues = finding.severity !== 'info' && finding.paths.length > 0
     if (!isProblemWithValues) return false

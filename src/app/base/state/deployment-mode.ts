@@ -1,4 +1,4 @@
-import { type DeploymentMode, resolveHostlessMode } from '../../../core/index.ts'
+import { type DeploymentMode, resolveDeploymentMode } from '../../../core/index.ts'
 import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { useWizard } from './store.ts'
 
@@ -10,7 +10,7 @@ import { useWizard } from './store.ts'
  * in a host cluster.
  */
 export const useDeploymentMode = (): DeploymentMode | null =>
-  useWizard((state) => resolveHostlessMode(state.config))
+  useWizard((state) => resolveDeploymentMode(state.config))
 
 /**
  * Returns the steps of the form that apply in this mode. The current step is always included, because a

@@ -100,11 +100,11 @@ function removeFleet(config: Config): Config {
 }
 
 function resolveShownName(
-  { config, areRulesLoaded }: WizardState,
+  { config, areOutputsReady }: WizardState,
   selectedName: string,
   defaultView: DefaultFleetView,
 ): string {
-  const memberNames = areRulesLoaded ? listFleetNames(config) : []
+  const memberNames = areOutputsReady ? listFleetNames(config) : []
   if (memberNames.includes(selectedName)) return selectedName
   if (defaultView === 'first-member') return memberNames[0] ?? noMember
   return noMember

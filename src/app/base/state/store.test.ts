@@ -23,7 +23,7 @@ test('actions wait their turn while a chart loads, and each is an undo step', as
   dispatch({ type: 'name', name: 'team-a' })
   expect(shown()).toEqual(['0.38', 'my-vcluster'])
   await waitUntilReady()
-  expect([...shown(), getWizardState().catalog.minor, getWizardState().areRulesLoaded]).toEqual([
+  expect([...shown(), getWizardState().catalog.minor, getWizardState().areOutputsReady]).toEqual([
     '0.24',
     'team-a',
     '0.24',

@@ -41,8 +41,8 @@ function resolveState(storedState: WizardState | null): WizardState {
 }
 
 /** The text of the values file. While the editor's text is invalid, it is returned as typed. */
-export function selectValuesText({ config, view, areRulesLoaded }: WizardState): string {
-  return config.invalidText ?? (areRulesLoaded ? view.valuesYaml : getValuesFileWhileLoading(config))
+export function selectValuesText({ config, view, areOutputsReady }: WizardState): string {
+  return config.invalidText ?? (areOutputsReady ? view.valuesYaml : getValuesFileWhileLoading(config))
 }
 
 /**
@@ -131,7 +131,7 @@ export async function waitUntilReady(): Promise<void> {
   // Another load may start while this waits, so it repeats until none is left.
   do {
     await waitForPendingLoads()
-    if (!getWizardState().areRulesLoaded) await whenRulesLoaded
+    if (!getWizardState().areOutputsReady) await whenRulesLoaded
     await waitForState(isFullyDerived)
   } while (isLoading())
 }
@@ -140,5 +140,5 @@ function isFullyDerived(state: WizardState): boolean {
   // `stateBeforePendingEdit` is set only between an edit and the frame that derives its findings and
   // manifests.
   const isViewLagging = state.stateBeforePendingEdit !== null
-  return state.areRulesLoaded && !isViewLagging
+  return state.areOutputsReady && !isViewLagging
 }

@@ -39,7 +39,7 @@ export interface WizardState extends UndoHistory {
    * False until rules and templates are loaded after the first paint. Until then, there are no findings or
    * outputs.
    */
-  readonly areRulesLoaded: boolean
+  readonly areOutputsReady: boolean
   /**
    * The view before the last edit, used to mark changed lines. Null after a preset, an import, typed text or
    * undo.
@@ -135,7 +135,7 @@ export function deriveConfigView(config: Config, catalog = getWizardState().cata
   const matchingEngine = findMatchingEngine(config)
   if (!matchingEngine) return deriveValuesOnly(config, catalog)
   const state = wizardStore.getState()
-  const lastDerivedState = state?.areRulesLoaded ? (state.stateBeforePendingEdit ?? state) : null
+  const lastDerivedState = state?.areOutputsReady ? (state.stateBeforePendingEdit ?? state) : null
   return matchingEngine.deriveIncrementally(
     lastDerivedState,
     config,
@@ -168,7 +168,7 @@ export function showConfig(
   catalog: Catalog,
   { undoStack, redoStack, viewBeforeEdit }: UndoHistory & Pick<WizardState, 'viewBeforeEdit'>,
 ): void {
-  const areRulesLoaded = findMatchingEngine(config) !== null
+  const areOutputsReady = findMatchingEngine(config) !== null
   const view = deriveConfigView(config, catalog)
   // A running release may have an earlier patch version of the chart, with a catalog of its own.
   const latestPatchCatalog = getLatestPatchCatalog(catalog)
@@ -178,7 +178,7 @@ export function showConfig(
       config,
       catalog: installedCatalog,
       view,
-      areRulesLoaded,
+      areOutputsReady,
       undoStack,
       redoStack,
       viewBeforeEdit,
@@ -195,7 +195,7 @@ export function showConfig(
  */
 export function showValuesEarlyIfPossible(config: Config, history: UndoHistory): boolean {
   const state = getWizardState()
-  if (!engine || !state.areRulesLoaded) return false
+  if (!engine || !state.areOutputsReady) return false
   const view = engine.deriveWithLastFindings(state.view, config, engine.chart)
   const settledState = state.stateBeforePendingEdit ?? state
   wizardStore.setState(
@@ -294,11 +294,11 @@ function showFirstFullView(config: Config, catalog: Catalog, view: DerivedView):
   const latestState = getWizardState()
   const isViewUpToDate = latestState.config === config
   if (isViewUpToDate) {
-    wizardStore.setState({ ...latestState, view, areRulesLoaded: true }, true)
+    wizardStore.setState({ ...latestState, view, areOutputsReady: true }, true)
     return
   }
   const hasSameChart = latestState.config.chart === config.chart
-  if (hasSameChart && !latestState.areRulesLoaded) updateViewIncrementally(latestState, catalog)
+  if (hasSameChart && !latestState.areOutputsReady) updateViewIncrementally(latestState, catalog)
 }
 
 /**
@@ -308,7 +308,7 @@ function showFirstFullView(config: Config, catalog: Catalog, view: DerivedView):
 function updateViewFromScratch(): void {
   const state = getWizardState()
   const matchingEngine = findMatchingEngine(state.config)
-  if (!matchingEngine || !state.areRulesLoaded) return
+  if (!matchingEngine || !state.areOutputsReady) return
   // Without a previous state (null), nothing is reused.
   const view = matchingEngine.deriveIncrementally(
     null,

@@ -29,7 +29,7 @@ const endOfLineColumn = 1000
 
 interface ManifestLinesProps {
   readonly objects: readonly DisplayedManifest[]
-  readonly explanations: ExplanationState
+  readonly explanationState: ExplanationState
   readonly findings: readonly FindingAtLine[]
   /** Whether lines that come only from the chart are folded. */
   readonly shouldFold: boolean
@@ -44,7 +44,7 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
   const { objects, findings, shouldFold, position, positionLines, onPositionChange } = props
   // Normally these two are the same object. After an edit, until the new text is explained,
   // `currentExplanation` is null and `lastExplanation` still describes the old text.
-  const { currentExplanation, lastExplanation } = props.explanations
+  const { currentExplanation, lastExplanation } = props.explanationState
   const isExplanationOutdated = lastExplanation !== currentExplanation
   // Folding needs an explanation, so with folding on, the rows show the old text during that time.
   const areRowsOutdated = shouldFold && isExplanationOutdated
@@ -136,7 +136,7 @@ interface CurrentRowPanelProps extends ManifestLinesProps {
  */
 function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
   const { row, findings, position, positionLines, onPositionChange, onUnfold } = props
-  const { currentExplanation, areValuesTooLarge } = props.explanations
+  const { currentExplanation, areValuesTooLarge } = props.explanationState
   if (areValuesTooLarge) {
     return (
       <p>{t`These values are too large to explain their lines. The limit is ${tracingLimits.characters} characters, or ${tracingLimits.settings} settings including the defaults.`}</p>

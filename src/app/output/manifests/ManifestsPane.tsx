@@ -93,7 +93,7 @@ export default function ManifestsPane(): React.JSX.Element {
           <ChangeStepper changes={changes} position={position} onPositionChange={setPosition} />
           <ManifestLines
             objects={objects}
-            explanations={explanationState}
+            explanationState={explanationState}
             findings={findings}
             shouldFold={viewMode === 'yours'}
             position={position}

@@ -158,14 +158,14 @@ interface ComparisonOrSummaryProps {
 
 /** Compares the configuration with an earlier one if there is any, and otherwise summarises it. */
 function ComparisonOrSummary({ link, state }: ComparisonOrSummaryProps): React.JSX.Element {
-  const { config, areRulesLoaded } = state
+  const { config, areOutputsReady } = state
   const sides = useMemo(() => chooseComparisonSides(link, config), [link, config])
   const content = sides ? (
     <Comparison sides={sides} state={state} isLinkIncomplete={link.isIncomplete} />
   ) : (
     <CurrentSummary />
   )
-  return <Suspense fallback={busyPlaceholder}>{areRulesLoaded ? content : busyPlaceholder}</Suspense>
+  return <Suspense fallback={busyPlaceholder}>{areOutputsReady ? content : busyPlaceholder}</Suspense>
 }
 
 /**

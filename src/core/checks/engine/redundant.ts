@@ -26,7 +26,7 @@ const kubernetesSchemaRuleId: RuleId = 'kubernetes-rejects'
 const apiServerRuleIds: ReadonlySet<string> = new Set(rejectedObjectRules.map(({ id }) => id))
 
 /** The rules that report that several backing stores or distributions are enabled at once. */
-const ambiguityRuleIds: Readonly<Record<NonNullable<Rule['skipIfAmbiguous']>, RuleId>> = {
+const ambiguityRuleIds: Readonly<Record<NonNullable<Rule['hiddenIfSeveralEnabled']>, RuleId>> = {
   store: 'store-multiple',
   distro: 'distro-multiple',
 }

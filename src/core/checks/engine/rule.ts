@@ -64,7 +64,7 @@ export interface Rule {
    * The rule must know which backing store or distribution is used, so its findings are hidden if several are
    * enabled.
    */
-  readonly skipIfAmbiguous?: 'store' | 'distro'
+  readonly hiddenIfSeveralEnabled?: 'store' | 'distro'
   /**
    * Hides the finding until the user changes one of these settings, so that a new configuration has no
    * findings.

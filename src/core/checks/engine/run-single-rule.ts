@@ -52,9 +52,9 @@ export function omitFixes<T extends RawFinding>(finding: T): Omit<T, 'fix' | 'al
 }
 
 /** Copies the fields that all findings of a rule share, and translates its texts. */
-function copyRuleFields({ id, title, why, docs, skipIfAmbiguous, teamName }: Rule): RuleFields {
+function copyRuleFields({ id, title, why, docs, hiddenIfSeveralEnabled, teamName }: Rule): RuleFields {
   let fields: RuleFields = { rule: id, title: translate(title), why: translate(why), docs }
-  if (skipIfAmbiguous) fields = { ...fields, skipIfAmbiguous }
+  if (hiddenIfSeveralEnabled) fields = { ...fields, skipIfAmbiguous: hiddenIfSeveralEnabled }
   if (teamName !== undefined) fields = { ...fields, teamName }
   return fields
 }

@@ -147,7 +147,7 @@ export function buildDefaultInstaller(tool: InstallerId, { name, namespace }: Re
  * Returns the deployment mode, Standalone or Docker, of a virtual cluster without a host cluster. Returns
  * null if it runs as pods on a host cluster.
  */
-export function resolveHostlessMode({
+export function resolveDeploymentMode({
   cluster,
   overrides,
 }: Omit<InstallationConfig, 'release'>): DeploymentMode | null {
@@ -184,7 +184,7 @@ export function resolveInstaller(config: InstallationConfig): InstallerDetails {
   const { cluster, release } = config
   const installer =
     cluster.previous?.installer ?? buildDefaultInstaller(cluster.tool ?? assumeInstallerId(config), release)
-  const deploymentMode = resolveHostlessMode(config)
+  const deploymentMode = resolveDeploymentMode(config)
   const hasHostCluster = deploymentMode === null
   const worksWithoutHostCluster = installerTraitsById[installer.tool].managesMachines
   if (hasHostCluster || worksWithoutHostCluster) return installer

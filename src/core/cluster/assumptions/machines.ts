@@ -3,7 +3,7 @@ import { dockerSectionPath, type DeploymentMode } from '../topology/without-host
 import type { Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
-import { resolveHostlessMode } from './assume.ts'
+import { resolveDeploymentMode } from './assume.ts'
 
 // Works out the machines of a virtual cluster that runs without a host cluster: on Linux machines
 // (Standalone) or in Docker containers.
@@ -51,7 +51,7 @@ const minMachinesForQuorum = 3
  * number of machines; for Docker, the values list the workers.
  */
 export function planMachines(config: Pick<Config, 'cluster' | 'release' | 'overrides'>): MachinePlan | null {
-  const deploymentMode = resolveHostlessMode(config)
+  const deploymentMode = resolveDeploymentMode(config)
   if (deploymentMode === null) return null
   const { overrides, release } = config
   const statedMachineCount = config.cluster.nodes

@@ -50,7 +50,7 @@ const hostOnlySettingPaths: readonly Path[] = [
 
 /**
  * Returns the deployment mode that a values file shows, or null for pods on a host cluster. Prefer
- * `resolveHostlessMode`, which also knows the installer.
+ * `resolveDeploymentMode`, which also knows the installer.
  */
 export function detectDeploymentModeFromValues(overrides: JsonObject): DeploymentMode | null {
   if (looksLikeDockerValues(overrides)) return 'docker'

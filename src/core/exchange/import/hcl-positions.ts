@@ -14,7 +14,7 @@ export interface HclEntryOffsets {
 interface HclEntryMatch {
   readonly offsets: HclEntryOffsets
   /** How many keys of the path were found. */
-  readonly matchedKeyCount: number
+  readonly foundKeyCount: number
 }
 
 const entryOffsetsByMap = new WeakMap<JsonObject, ReadonlyMap<string, HclEntryOffsets>>()
@@ -40,7 +40,7 @@ export function mapHclAttributes(attributes: JsonObject, transform: (value: Json
 export function findHclEntry(root: JsonObject, path: Path): HclEntryMatch | null {
   for (let keyCount = path.length; keyCount > 0; keyCount--) {
     const offsets = getEntryOffsets(root, path.slice(0, keyCount))
-    if (offsets) return { offsets, matchedKeyCount: keyCount }
+    if (offsets) return { offsets, foundKeyCount: keyCount }
   }
   return null
 }

@@ -207,10 +207,10 @@ function createHclLocator(fileText: string, body: HclBody): Locator {
       findSetEntryMatch(setEntries, path),
     ]
     const matches = allMatches.filter((match) => match !== null)
-    const bestMatch = matches.toSorted((a, b) => a.matchedKeyCount - b.matchedKeyCount).at(-1)
+    const bestMatch = matches.toSorted((a, b) => a.foundKeyCount - b.foundKeyCount).at(-1)
     if (!bestMatch) return null
     const textSpan = indexTextPositions(fileText).toSpan(bestMatch.offsets.start, bestMatch.offsets.end)
-    return { ...textSpan, foundKeyCount: bestMatch.matchedKeyCount }
+    return { ...textSpan, foundKeyCount: bestMatch.foundKeyCount }
   }
 }
 
@@ -221,7 +221,7 @@ function findSetEntryMatch(setEntries: readonly JsonObject[], path: Path): Retur
   if (!setEntry) return null
   const nameMatch = findHclEntry(setEntry, ['name'])
   // The entry's name, such as `a.b.c`, contains the whole path, so all keys count as found.
-  return nameMatch ? { ...nameMatch, matchedKeyCount: path.length } : null
+  return nameMatch ? { ...nameMatch, foundKeyCount: path.length } : null
 }
 
 /** Checks whether the name of a `set` entry, such as `a.b[0].c`, starts with the keys of a path. */

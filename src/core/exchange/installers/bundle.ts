@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { resolveHostlessMode } from '../../cluster/assumptions/assume.ts'
+import { resolveDeploymentMode } from '../../cluster/assumptions/assume.ts'
 import type { DownloadFile } from './shared/download-file.ts'
 import type { DownloadInput } from './shared/target.ts'
 import { buildDownloadFiles, type DownloadFormatId, downloadFormatIds, getDownloadFormat } from './targets.ts'
@@ -44,7 +44,7 @@ export function buildBundleFiles(input: DownloadInput): readonly DownloadFile[] 
 
 function listBundledFormatIds({ config }: DownloadInput): readonly DownloadFormatId[] {
   // Standalone and Docker run without a host cluster. Each has a single format, whose ID is that of the mode.
-  const deploymentMode = resolveHostlessMode(config)
+  const deploymentMode = resolveDeploymentMode(config)
   if (deploymentMode) return [deploymentMode]
   return downloadFormatIds.filter((id) => getDownloadFormat(id).folderInZip !== null)
 }
@@ -81,7 +81,7 @@ function findSharedNotes(sections: readonly FormatSection[]): ReadonlySet<string
 function formatIntroduction({ config, catalog }: DownloadInput): string {
   const { name, namespace, isUpgrade } = config.release
   // Without a host cluster, there is no namespace, and only one format.
-  const hasHostCluster = !resolveHostlessMode(config)
+  const hasHostCluster = !resolveDeploymentMode(config)
   const sentences = [
     isUpgrade ? t`These files upgrade one virtual cluster.` : t`These files install one virtual cluster.`,
   ]

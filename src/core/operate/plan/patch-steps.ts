@@ -6,7 +6,7 @@ import {
   type PrintedCommand,
   buildShellCommand,
   wordWithShellVariables,
-  markAsReadFile,
+  toInputFileArgument,
   type ShellOption,
   type ShellWord,
 } from '../../text/shell/command.ts'
@@ -162,7 +162,7 @@ function buildGitApplyCommand(
   changedFiles: readonly string[],
   ...options: readonly ShellOption[]
 ): PrintedCommand {
-  const commandParts = [...options, markAsReadFile(patchFile)]
+  const commandParts = [...options, toInputFileArgument(patchFile)]
   // Without `-p1`, Git guesses how much of a path to drop. In a subfolder `vcluster` of a repository, it
   // would read the path `vcluster/a.yaml` as `a.yaml`.
   const hasFolders = changedFiles.some((name) => name.includes('/'))

@@ -4,7 +4,12 @@ import { getDnsLocation, getCorednsLabels } from '../../cluster/topology/workloa
 import { buildConnectCommand, buildWorkerTokenCommand } from '../../exchange/installers/shared/commands.ts'
 import { buildDnsRecordSteps } from '../../exchange/installers/shared/dns-record.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { buildShellCommand, markAsReadFile, redirectToFile, shellQuote } from '../../text/shell/command.ts'
+import {
+  buildShellCommand,
+  toInputFileArgument,
+  redirectToFile,
+  shellQuote,
+} from '../../text/shell/command.ts'
 import { buildFailFastSubshell, shellCode, wrapRawShellText } from '../../text/shell/compose.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import {
@@ -101,7 +106,7 @@ function buildKubectlConnectionBlocks(context: RunbookContext): readonly Runbook
     buildSaveKubeconfigBlock(context),
     buildServerAddressBlock(context, service),
     runbookBlock.command(
-      buildShellCommand('kubectl get', 'namespaces', ['--kubeconfig', markAsReadFile(kubeconfigFile)]),
+      buildShellCommand('kubectl get', 'namespaces', ['--kubeconfig', toInputFileArgument(kubeconfigFile)]),
       t`You should see the namespaces of the virtual cluster, not those of the host cluster.`,
     ),
   ]

@@ -6,8 +6,8 @@ import { standaloneDataFolder, buildSystemctlCommand } from '../../exchange/inst
 import { isMinorAtLeast } from '../../text/formats/minor.ts'
 import {
   buildShellCommand,
-  markAsReadFile,
-  markAsWrittenFile,
+  toInputFileArgument,
+  toOutputFileArgument,
   type PrintedCommand,
   requiredShellVariable,
 } from '../../text/shell/command.ts'
@@ -65,9 +65,9 @@ function buildDockerSnapshotBlock(cluster: HostlessCluster): RunbookBlock {
       buildDockerDriverCommand(
         'snapshot create',
         cluster.config.release.name,
-        markAsWrittenFile(snapshotFile),
+        toOutputFileArgument(snapshotFile),
       ),
-      buildShellCommand('gzip -t', markAsReadFile(snapshotFile)),
+      buildShellCommand('gzip -t', toInputFileArgument(snapshotFile)),
       ...buildRenameToBackupCommands(cluster, snapshotFile, '.tar.gz'),
     ),
     t`The cluster stops meanwhile. After an interruption, it stays stopped until you resume it.`,
@@ -76,7 +76,7 @@ function buildDockerSnapshotBlock(cluster: HostlessCluster): RunbookBlock {
 
 function buildDockerRestoreBlocks(releaseName: string): readonly RunbookBlock[] {
   // These commands run without `set -u`, so the variable itself must fail if it is unset.
-  const snapshotFile = markAsReadFile(requiredShellVariable('BACKUP'))
+  const snapshotFile = toInputFileArgument(requiredShellVariable('BACKUP'))
   return [
     buildBackupNamePrompt(),
     runbookBlock.command(

@@ -5,7 +5,7 @@ import { listMachineFailureEffects } from '../../cluster/failures/machines.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { callFaults } from '../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
-import { resolveInstaller, resolveHostlessMode } from '../../cluster/assumptions/assume.ts'
+import { resolveInstaller, resolveDeploymentMode } from '../../cluster/assumptions/assume.ts'
 import { planMachines } from '../../cluster/assumptions/machines.ts'
 import { targetInput } from '../../exchange/installers/shared/target-input.fixture.ts'
 import { buildBundleFiles } from '../../exchange/installers/index.ts'
@@ -40,11 +40,11 @@ describe('the deployment mode', () => {
     ['a Docker cluster that gets its first settings', configOf(docker, running({})), 'docker'],
     ['pods that get settings of Docker', configOf(docker, running(pods)), null],
     ['pods that get Standalone', configOf(standalone, running({})), null],
-  ])('of %s', (_, config, mode) => expect(resolveHostlessMode(config)).toBe(mode))
+  ])('of %s', (_, config, mode) => expect(resolveDeploymentMode(config)).toBe(mode))
 
   test('vCluster Platform stays the tool of a Standalone that it manages', () => {
     const config = configOf(standalone, { tool: 'platform' })
-    expect([resolveHostlessMode(config), resolveInstaller(config).tool]).toEqual(['standalone', 'platform'])
+    expect([resolveDeploymentMode(config), resolveInstaller(config).tool]).toEqual(['standalone', 'platform'])
   })
 })
 

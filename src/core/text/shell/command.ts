@@ -81,28 +81,28 @@ export const concatShellWords = (...words: readonly ShellWord[]): ShellWord =>
     : { shellText: words.map(formatShellWord).join(''), unquotedText: words.map(getUnquotedText).join('') }
 
 /** Marks the name of a file that the program reads. */
-export const markAsReadFile = (file: ShellWord): ShellSyntax => ({
+export const toInputFileArgument = (file: ShellWord): ShellSyntax => ({
   shellText: formatShellWord(file),
   unquotedText: getUnquotedText(file),
   fileAccess: 'reads',
 })
 
 /** Marks the name of a file or folder that the program writes. */
-export const markAsWrittenFile = (file: ShellWord): ShellSyntax => ({
-  ...markAsReadFile(file),
+export const toOutputFileArgument = (file: ShellWord): ShellSyntax => ({
+  ...toInputFileArgument(file),
   fileAccess: 'writes',
 })
 
 /** Writes the output of a command to a file. */
 export const redirectToFile = (file: ShellWord): ShellSyntax => ({
-  ...markAsWrittenFile(file),
+  ...toOutputFileArgument(file),
   shellText: `> ${formatShellWord(file)}`,
   isRedirection: true,
 })
 
 /** Reads the input of a command from a file. */
 export const redirectFromFile = (file: ShellWord): ShellSyntax => ({
-  ...markAsReadFile(file),
+  ...toInputFileArgument(file),
   shellText: `< ${formatShellWord(file)}`,
   isRedirection: true,
 })

@@ -2,7 +2,7 @@ import {
   createConfigMapCheckLister,
   apiServerMountedFiles,
   readApiServerFlag,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   type JsonObject,
   type DerivedView,
   type Config,
@@ -133,7 +133,7 @@ function chooseLogPath({ config, view }: FormState): string {
     'controlPlane.statefulSet.security.containerSecurityContext.runAsUser',
   )
   const runsAsRoot = userId === 0
-  const runsOnHostCluster = resolveHostlessMode(config) === null
+  const runsOnHostCluster = resolveDeploymentMode(config) === null
   return runsAsRoot && runsOnHostCluster ? containerStdoutPath : apiServerStdoutPath
 }
 

@@ -1,6 +1,6 @@
 import {
   applyPatch,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   deriveTopology,
   type Store,
   type ConfigPatch,
@@ -48,7 +48,7 @@ export function answerQuestionsImpliedByFix(
   if (!isNewCluster || hasSeveralStores) return { answeredConfig: config, remainingPatch: patch }
 
   // The answer "One node may fail" replaces SQLite with deployed etcd, which needs a host cluster.
-  const hasHostCluster = resolveHostlessMode(config) === null
+  const hasHostCluster = resolveDeploymentMode(config) === null
   if (hasHostCluster && replacesSqliteForReplicas(oldTopology, newTopology)) {
     return { answeredConfig: replaceSqlite(config, newTopology.declaredStore, charts), remainingPatch: patch }
   }

@@ -1,4 +1,4 @@
-import { isMinorAtLeast, type JsonObject, resolveHostlessMode, type Config } from '../../../core/index.ts'
+import { isMinorAtLeast, type JsonObject, resolveDeploymentMode, type Config } from '../../../core/index.ts'
 import { readDistroId, distros, buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry, ConfigWithView } from '../../form/step.ts'
 import { toNonEmptyTextOr } from '../../form/format-values.ts'
@@ -32,7 +32,7 @@ export const distributionQuestion: QuestionEntry = {
 
 /** Returns the reason why an older chart cannot be selected, or null if it can. */
 export function findOlderChartObstacleId(chartMinor: string, config: Config): OlderChartObstacleId | null {
-  const isStandaloneOrDocker = resolveHostlessMode(config) !== null
+  const isStandaloneOrDocker = resolveDeploymentMode(config) !== null
   if (isStandaloneOrDocker) return 'no-host'
   const runningRelease = config.cluster.previous
   if (runningRelease) return isMinorAtLeast(chartMinor, runningRelease.chart) ? null : 'downgrade'

@@ -1,6 +1,6 @@
 import {
   applyEditToValues,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   fipsRepository,
   controlPlaneImageRepositoryPath,
   firstChartMinorWithFipsTags,
@@ -67,12 +67,12 @@ export const needsFipsTag = (config: Config): boolean =>
  * need a chart that is new enough to have `-fips` tags.
  */
 function canOfferFips(config: Config, effectiveValues: JsonObject): boolean {
-  if (readDistroId(effectiveValues) !== 'k8s' || resolveHostlessMode(config) === 'docker') return false
+  if (readDistroId(effectiveValues) !== 'k8s' || resolveDeploymentMode(config) === 'docker') return false
   return usesSharedNodes(config) || doesChartUseFipsTags(config)
 }
 
 function usesSharedNodes(config: Config): boolean {
-  const hasHostCluster = resolveHostlessMode(config) === null
+  const hasHostCluster = resolveDeploymentMode(config) === null
   return hasHostCluster && getDottedValue(config.overrides, 'privateNodes.enabled') !== true
 }
 
@@ -87,7 +87,7 @@ function doesChartUseFipsTags({ chart }: Config): boolean {
  * itself.
  */
 function areImagesSetInValues(config: Config): boolean {
-  return resolveHostlessMode(config) === null && readDistroId(config.overrides) === 'k8s'
+  return resolveDeploymentMode(config) === null && readDistroId(config.overrides) === 'k8s'
 }
 
 /**

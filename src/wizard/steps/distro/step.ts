@@ -1,4 +1,4 @@
-import { resolveHostlessMode, toFipsTag, usesFips } from '../../../core/index.ts'
+import { resolveDeploymentMode, toFipsTag, usesFips } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
   allOf,
@@ -148,7 +148,7 @@ const buildEnvAndResourceFields = (distroPath: string): readonly FieldEntry[] =>
     title: 'Init container resources',
     help: 'If too low, pods start slowly or not at all.',
     example: yamlExamples.distroResources,
-    when: (config) => resolveHostlessMode(config) === null,
+    when: (config) => resolveDeploymentMode(config) === null,
   },
 ]
 
@@ -200,7 +200,7 @@ export const distroStep: Step = {
     {
       title: 'Access',
       when: (config, view) =>
-        resolveHostlessMode(config) === 'standalone' ||
+        resolveDeploymentMode(config) === 'standalone' ||
         getDottedValue(view.minimalOverrides, endpointPath) !== undefined,
       rows: [
         toRow({

@@ -4,7 +4,7 @@ import {
   findAlertSettings,
   areValidAlertLabels,
   getBackupPeriodSeconds,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   isAlertRulesManifest,
   isEtcdSizeServiceMonitor,
   buildEtcdSizeServiceMonitor,
@@ -88,7 +88,7 @@ const labelsField: FieldEntry = {
 
 export const alertsSection: CollapsibleSection = {
   title: 'Alerts',
-  when: (config) => resolveHostlessMode(config) === null, // Only on a host cluster.
+  when: (config) => resolveDeploymentMode(config) === null, // Only on a host cluster.
   summarise: (config, view) => (hasAlerts(config, view) ? 'Prometheus' : t`none`),
   entries: [alertSwitch, labelsField],
 }

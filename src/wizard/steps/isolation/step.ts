@@ -1,7 +1,7 @@
 import {
   asMap,
   isMinorAtLeast,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   type DerivedView,
   type Config,
 } from '../../../core/index.ts'
@@ -45,7 +45,7 @@ const buildPolicyRow = (policySwitch: SwitchEntry, fields: readonly FieldEntry[]
     if (syncsWorkloadsToHost(config, view)) return true
     // Workloads are not synced, so a virtual cluster that has a host cluster uses private nodes. A policy
     // then affects only the control plane, so it is shown only while it is on.
-    const hasHostCluster = resolveHostlessMode(config) === null
+    const hasHostCluster = resolveDeploymentMode(config) === null
     return hasHostCluster && policySwitch.isActive(config, view)
   },
   entries: [policySwitch],

@@ -3,7 +3,7 @@ import {
   isMinorAtLeast,
   type JsonObject,
   chooseBackupMethod,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   findChartSetting,
   type Json,
   parseMinorNumber,
@@ -100,7 +100,7 @@ export function findBackupQuestion(config: Config, view: DerivedView): QuestionE
 export function getManualBackupAdvice(config: Config, view: DerivedView): string {
   const method = getBackupMethod(config, view)
   // Deployed etcd on a host cluster supports no snapshots, but its backup job can be scheduled instead.
-  const canUseBackupJob = method === 'etcdctl' && !resolveHostlessMode(config)
+  const canUseBackupJob = method === 'etcdctl' && !resolveDeploymentMode(config)
   if (canUseBackupJob) return t`Take one with etcdctl, for example before an upgrade.`
   const obstacle = explainSchedulingObstacle(config, view)
   const advice = adviceByMethod[method]()
@@ -120,7 +120,7 @@ function explainSchedulingObstacle(config: Config, view: DerivedView): string | 
   const method = getBackupMethod(config, view)
   if (method === 'etcdctl') return t`Snapshots do not support deployed etcd.`
   if (method === externalToolsMethod) return t`Snapshots are not meant for an external store.`
-  if (resolveHostlessMode(config)) return t`Scheduled snapshots need a host cluster.`
+  if (resolveDeploymentMode(config)) return t`Scheduled snapshots need a host cluster.`
   if (!isMinorAtLeast(config.chart, '0.26')) return t`Scheduled snapshots need vCluster 0.26 or later.`
   const { licence } = config.cluster
   const lacksPaidLicence = licence === 'none' || licence === 'free'

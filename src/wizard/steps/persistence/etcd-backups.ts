@@ -7,7 +7,7 @@ import {
   listBackupJobSteps,
   type BackupSettingName,
   explainInvalidCron,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   isBackupJob,
   type Json,
   type JsonObject,
@@ -56,7 +56,7 @@ const storageQuestion: QuestionEntry = {
   paths: [manifestsPath],
   title: 'Scheduled backups',
   help: 'Saves etcd, but not the volumes of workloads.',
-  when: (config, view) => hasEtcdPods(config, view) && !resolveHostlessMode(config),
+  when: (config, view) => hasEtcdPods(config, view) && !resolveDeploymentMode(config),
   answers: () => [
     { value: 'off', title: t`Off` },
     { value: 'volume', title: t`Volume` },

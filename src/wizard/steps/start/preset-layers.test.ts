@@ -11,7 +11,7 @@ import {
   chartMinorsNewestFirst,
   readValues,
   type DerivedView,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   type Config,
   type Platform,
 } from '../../../core/index.ts'
@@ -230,7 +230,7 @@ test.each(hostlessPresets)(
   (point) => {
     for (const chart of chartsOf(point)) {
       const { values, view } = start(point, chart, ['offline', 'untrusted'], 'bare-metal')
-      expect(resolveHostlessMode({ ...defaultConfig, overrides: values })).toBe(point.deploymentMode)
+      expect(resolveDeploymentMode({ ...defaultConfig, overrides: values })).toBe(point.deploymentMode)
       const rules = view.findings.filter(({ severity }) => severity !== 'info').map(({ rule }) => rule)
       expect(
         rules.filter((rule) => !/^(?:version-|certificates-not-renewed|value-to-fill-in)/.test(rule)),

@@ -1,7 +1,7 @@
 import {
   applyPatch,
   type DeploymentMode,
-  resolveHostlessMode,
+  resolveDeploymentMode,
   type JsonObject,
   emptyStartingPoint,
   platformIds,
@@ -44,7 +44,7 @@ export const platformQuestion: Question = {
   applyAnswer: ({ config }, answer) => {
     const platform = platformIds.find((id) => id === answer) ?? null
     const configWithPlatform = applyPatchAndAdapt(config, { cluster: { platform } })
-    const hasHostCluster = !resolveHostlessMode(configWithPlatform)
+    const hasHostCluster = !resolveDeploymentMode(configWithPlatform)
     if (!hasHostCluster) return configWithPlatform
     return replaceUntouchedDefaultPreset(configWithPlatform, getDefaultPresetId(platform))
   },
@@ -96,7 +96,7 @@ export function buildOptionQuestion(questionId: string): Question {
  */
 export function switchDeploymentMode(config: Config, answer: string, charts: ActionEnvironment): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
-  if (mode === resolveHostlessMode(config)) return config
+  if (mode === resolveDeploymentMode(config)) return config
   const platform = mode ? platformByDeploymentMode[mode] : config.cluster.platform
   // The default preset of Docker and of Standalone has the name of its mode as its ID.
   const defaultPresetId = mode ?? getDefaultPresetId(platform)
@@ -143,7 +143,7 @@ interface PresetChange {
 function planPresetChange(config: Config, presetId: string): PresetChange {
   return {
     presetId,
-    keepsDeploymentMode: getPresetMode(presetId) === resolveHostlessMode(config),
+    keepsDeploymentMode: getPresetMode(presetId) === resolveDeploymentMode(config),
     backingStoreId: readStoreId(generateStartingPointValues({ presetId, presetOptions: [] }, config)),
   }
 }

@@ -1,4 +1,4 @@
-import { resolveHostlessMode } from '../../../core/index.ts'
+import { resolveDeploymentMode } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import {
   allOf,
@@ -77,7 +77,7 @@ const startupInstallSection: FormRow = {
       path: 'experimental.deploy.host.manifests',
       title: 'Manifests on the host',
       help: 'Applied in the host cluster.',
-      when: (config) => resolveHostlessMode(config) === null,
+      when: (config) => resolveDeploymentMode(config) === null,
     },
   ],
   summarise: (config, view) => {

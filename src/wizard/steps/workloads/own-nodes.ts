@@ -1,4 +1,4 @@
-import { resolveHostlessMode } from '../../../core/index.ts'
+import { resolveDeploymentMode } from '../../../core/index.ts'
 import { allOf, whenSettingIsTrue } from '../../form/conditions.ts'
 import type { ConfigCondition, FormRow } from '../../form/step.ts'
 
@@ -6,13 +6,13 @@ import type { ConfigCondition, FormRow } from '../../form/step.ts'
 // containers and private nodes.
 
 const dockerPath = 'experimental.docker'
-const hasHostCluster: ConfigCondition = (config) => resolveHostlessMode(config) === null
+const hasHostCluster: ConfigCondition = (config) => resolveDeploymentMode(config) === null
 const usesPrivateNodes = whenSettingIsTrue('privateNodes.enabled')
 
 export const dockerAndPrivateNodeSections: readonly FormRow[] = [
   {
     title: 'Docker nodes, ports and volumes',
-    when: (config) => resolveHostlessMode(config) === 'docker',
+    when: (config) => resolveDeploymentMode(config) === 'docker',
     entries: [
       {
         path: `${dockerPath}.nodes`,

@@ -46,7 +46,7 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-none',
     severity: 'warning',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Unencrypted database connection',
     why: 'All data of the virtual cluster, including its Secrets, crosses the network without TLS.',
     docs,
@@ -66,7 +66,7 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-not-mounted',
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Database certificates are not mounted',
     why: 'The control plane reads them as files in its container, and exits if they are missing. Mount them from a volume.',
     docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'],
@@ -86,7 +86,7 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-pair',
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Incomplete client certificate',
     why: 'The control plane needs both the certificate and its key to log in to the database.',
     docs: ['k3s-io/kine pkg/tls/config.go'],
@@ -118,7 +118,7 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-verify-full',
     severity: 'info',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'The certificate must match the host name',
     why: 'Without an sslmode, kine uses verify-full as soon as certificate files are set.',
     docs: ['k3s-io/kine pkg/drivers/pgsql/pgsql.go'],

@@ -26,7 +26,7 @@ export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-backup',
     severity: 'info',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'This database is not managed by vCluster',
     why: 'The virtual cluster is only as available as its database.',
     docs: externalDatabaseDocs,
@@ -50,7 +50,7 @@ export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-connections',
     severity: 'info',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'The database may run out of connections',
     why: 'Each replica has its own connection pool. Since 0.26, kine flags can limit it.',
     docs: ['loft-sh/vcluster issue 64'],
@@ -71,7 +71,7 @@ export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-password-in-logs',
     severity: 'info',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'The log contains the database password',
     why: 'The control plane logs the full kine command, which the process list shows too. Restrict access to the log, and rotate the password.',
     docs: ['loft-sh/vcluster pkg/util/command/command.go@v0.36.1'],
@@ -89,7 +89,7 @@ export const databaseOperationRules: readonly Rule[] = [
     id: 'db-placeholder',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Placeholder in the database address',
     why: 'The address comes from the documentation and still contains its placeholders.',
     docs: externalDatabaseDocs,
@@ -114,7 +114,7 @@ export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-plaintext-password',
     severity: 'warning',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Database password in plain text',
     why: 'The control plane logs the full kine command, and two Secrets on the host cluster contain the password too. A data source cannot reference a Secret: use a connector or an identity provider, or keep the values file out of Git and restrict access to the log.',
     docs: [

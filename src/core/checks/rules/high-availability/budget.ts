@@ -69,7 +69,7 @@ export const budgetEffectRules: readonly Rule[] = [
     id: 'pdb-max-ge-quorum',
     severity: 'warning',
     versions: { from: '0.31' },
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Node drains can break the etcd quorum',
     why: 'With embedded etcd, each control-plane pod is an etcd member. Without a quorum, the virtual cluster stops.',
     docs: ['etcd-io/website content/en/docs/v3.6/faq.md'],

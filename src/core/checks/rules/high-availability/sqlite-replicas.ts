@@ -16,7 +16,7 @@ export const sqliteReplicasRule: Rule = {
   id: 'ha-sqlite-replicas',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: (context) => (hasLegacyExternalStore(context) ? 'warning' : 'error'),
-  skipIfAmbiguous: 'store',
+  hiddenIfSeveralEnabled: 'store',
   hidesAllFindingsOf: [
     'coredns-single',
     'cp-antiaffinity-missing',

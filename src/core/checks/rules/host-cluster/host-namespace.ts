@@ -39,7 +39,7 @@ export const hostNamespaceRules: readonly Rule[] = [
   {
     id: 'namespace-quota-exceeded',
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     requiredHostFacts: ['quotas'],
     title: 'The namespace quota is used up',
     why: 'Kubernetes rejects pods and volumes that exceed the quota.',

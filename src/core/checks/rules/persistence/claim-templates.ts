@@ -20,7 +20,7 @@ export const claimTemplateRules: readonly Rule[] = [
   {
     id: 'vct-no-data',
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'No volumeClaimTemplate named "data"',
     why: 'Your templates replace that of the chart, but the container still mounts "data". Without it, no pod is created.',
     docs: chartSources,
@@ -34,7 +34,7 @@ export const claimTemplateRules: readonly Rule[] = [
   {
     id: 'vct-overrides-claim',
     severity: 'info',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Only volumeClaimTemplates take effect',
     why: 'With volumeClaimTemplates, only the retention policy of volumeClaim is used.',
     docs: chartSources,

@@ -42,7 +42,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-ignored',
     severity: 'warning',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     hidesAllFindingsOf: ['datavolume-pvc-exists'],
     title: 'Your data volume is ignored',
     why: 'The StatefulSet creates its own volume named "data", which takes precedence. To reuse a volume, create the PersistentVolumeClaim data-NAME-0 before the installation.',
@@ -122,7 +122,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-replicas',
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Replicas cannot share one volume',
     why: 'A ReadWriteOnce volume can be mounted on one node only. On a shared one, the replicas overwrite each other’s files.',
     docs: [statefulSetSource],
@@ -152,7 +152,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-rollout',
     severity: 'warning',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Upgrades cannot replace the pod safely',
     why: 'A Deployment keeps the old pod until the new one is ready. On another node, the new one cannot mount the volume; on the same node, both write to one database. Scale to 0 before an upgrade, or let a StatefulSet adopt the volume.',
     docs: [statefulSetSource],
@@ -180,7 +180,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-host-path',
     severity: 'warning',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'The data is lost if the pod changes its node',
     why: 'A hostPath is another directory on each node. With an empty store, vCluster deletes all workloads.',
     docs: ['https://kubernetes.io/docs/concepts/storage/volumes/#hostpath'],
@@ -206,7 +206,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'embedded-shared-datavolume',
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'etcd members cannot share a volume',
     why: 'Each pod is an etcd member with its own database, and needs its own volume.',
     docs: [statefulSetSource],

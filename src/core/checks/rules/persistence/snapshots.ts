@@ -39,7 +39,7 @@ export const snapshotRules: readonly Rule[] = [
   {
     id: 'snapshots-unsupported',
     severity: 'warning',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Scheduled snapshots do not protect this backing store',
     why: 'vCluster can only be relied on to restore snapshots of SQLite and embedded etcd. Other stores need their own backup.',
     docs: [snapshotManual, 'loft-sh/vcluster-docs manage/backup-restore/backup.mdx'],

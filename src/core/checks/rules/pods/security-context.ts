@@ -107,7 +107,7 @@ export const securityContextRules: readonly Rule[] = [
   {
     id: 'rootless-fsgroup',
     severity: 'warning',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'The pod may not be able to write to its volume',
     why: 'A new volume belongs to root. Only fsGroup gives another user write access.',
     docs: [rootlessDocs],

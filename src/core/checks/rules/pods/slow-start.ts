@@ -22,7 +22,7 @@ const slowLimitCores = 0.1
 export const slowStartRule: Rule = {
   id: 'init-container-slow-start',
   severity: 'info',
-  skipIfAmbiguous: 'distro',
+  hiddenIfSeveralEnabled: 'distro',
   // The fix at most restarts the pod, so it need not be simulated on a running virtual cluster.
   skipsFixSimulation: true,
   title: 'Slow start of the control plane',

@@ -17,7 +17,7 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'embedded-ordered-ready',
     severity: 'warning',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'etcd may not recover after a failure',
     why: 'If several members are down, OrderedReady starts only the first, which waits for a quorum. This cannot be changed on a running StatefulSet.',
     docs: [
@@ -32,7 +32,7 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'etcd-ordered-ready',
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'etcd will not start',
     why: 'OrderedReady starts the second member only when the first is ready, but the first waits for a quorum.',
     docs: ['loft-sh/vcluster PR 229', 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'],
@@ -48,7 +48,7 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'podmanagement-invalid',
     severity: 'error',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Invalid pod management policy',
     why: 'A StatefulSet supports Parallel and OrderedReady.',
     docs: ['kubernetes/kubernetes pkg/apis/apps/validation/validation.go'],
@@ -61,7 +61,7 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'podmanagement-no-effect',
     severity: 'info',
-    skipIfAmbiguous: 'store',
+    hiddenIfSeveralEnabled: 'store',
     title: 'Pod management policy has no effect',
     why: 'Only a StatefulSet has one, and the control plane is a Deployment.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],

@@ -28,7 +28,7 @@ const aksCluster = { platform: 'aks', zones: 3 } as const
 export const spreadZonalVolumesRule: Rule = {
   id: 'spread-zonal-volumes',
   severity: 'info',
-  skipIfAmbiguous: 'store',
+  hiddenIfSeveralEnabled: 'store',
   title: 'Each volume stays in the zone where it was created',
   why: 'Its pod can run only there. With WaitForFirstConsumer, the pods are spread before the volumes are created; later, they cannot move.',
   docs: ['https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode'],

@@ -4,7 +4,7 @@ import {
   type PrintedCommand,
   buildShellCommand,
   type CommandPart,
-  markAsReadFile,
+  toInputFileArgument,
   type ShellOption,
   type ShellWord,
 } from '../../../text/shell/command.ts'
@@ -55,7 +55,7 @@ export const getChartVersionWord = (chart: ChartVersionOrDetails): ShellWord =>
 
 /** Returns the options that pass values files; later ones win. */
 export const buildValuesFileOptions = (...valuesFiles: readonly ShellWord[]): readonly ShellOption[] =>
-  valuesFiles.map((file) => ['--values', markAsReadFile(file)] as const)
+  valuesFiles.map((file) => ['--values', toInputFileArgument(file)] as const)
 
 /**
  * Builds the command of `buildHelmInstallOrUpgradeWithOptions` for values that are in files. Later files win,

@@ -4,7 +4,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import {
   type PrintedCommand,
   buildShellCommand,
-  markAsReadFile,
+  toInputFileArgument,
   matchesProgramCall,
   type ShellWord,
 } from '../../../text/shell/command.ts'
@@ -150,7 +150,7 @@ export const buildDeployItYourselfStep = (advice = ''): InstallerStep => ({
 export const buildApplyObjectFileCommand = (installer: InstallerDetails): PrintedCommand =>
   buildShellCommand('kubectl apply', [
     '--filename',
-    markAsReadFile(installer.fileName ?? toYamlFileName(installer)),
+    toInputFileArgument(installer.fileName ?? toYamlFileName(installer)),
   ])
 
 /** Creates the common operations of a tool whose command upgrades a release with values files. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
-import { markAsReadFile } from '../../../text/shell/command.ts'
+import { toInputFileArgument } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { chooseValuesDelivery, type ValuesDelivery } from './values-delivery.ts'
 
@@ -24,14 +24,14 @@ test('Helm reads them from its input', () =>
 
 test('secrets stay in a file', () =>
   expect(give('helm', { a: 'b' }, true)).toEqual<ValuesDelivery>({
-    options: [['--values', markAsReadFile('values.yaml')]],
+    options: [['--values', toInputFileArgument('values.yaml')]],
     stdinText: '',
     reasonForFile: 'secret',
   }))
 
 test.each([false, true])('the vCluster CLI always gets a file; with secrets: %s', (hasSecrets) =>
   expect(give('vcluster', { a: 1 }, hasSecrets)).toEqual<ValuesDelivery>({
-    options: [['--values', markAsReadFile('values.yaml')]],
+    options: [['--values', toInputFileArgument('values.yaml')]],
     stdinText: '',
     reasonForFile: 'always',
   }),

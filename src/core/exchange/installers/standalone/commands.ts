@@ -3,10 +3,10 @@ import type { MachinePlan } from '../../../cluster/assumptions/machines.ts'
 import {
   type PrintedCommand,
   buildShellCommand,
-  markAsReadFile,
+  toInputFileArgument,
   redirectToFile,
   concatShellWords,
-  markAsWrittenFile,
+  toOutputFileArgument,
   shellQuote,
   type ShellWord,
   formatShellWord,
@@ -72,8 +72,8 @@ const buildCopyValuesCommand = (file: ShellWord): PrintedCommand =>
   buildShellCommand(
     'cp',
     ['--backup', 'numbered'],
-    markAsReadFile(file),
-    markAsWrittenFile(standaloneValuesFilePath),
+    toInputFileArgument(file),
+    toOutputFileArgument(standaloneValuesFilePath),
   )
 
 /** Options of the install script that get the licence from vCluster Platform. */

@@ -4,7 +4,7 @@ import { getFolderPath } from '../../../text/basics.ts'
 import {
   buildShellCommand,
   type PrintedCommand,
-  markAsReadFile,
+  toInputFileArgument,
   shellQuote,
 } from '../../../text/shell/command.ts'
 import { buildDeployItYourselfStep, type InstallerOperations } from '../shared/operations.ts'
@@ -17,7 +17,8 @@ import { terraformFileName } from './files.ts'
  * Terraform would apply it without asking.
  */
 function buildApplyCommand({ fileName = '', variableFile }: InstallerDetails): PrintedCommand {
-  const options = variableFile === undefined ? [] : [['-var-file', markAsReadFile(variableFile)] as const]
+  const options =
+    variableFile === undefined ? [] : [['-var-file', toInputFileArgument(variableFile)] as const]
   const command = buildShellCommand('terraform apply', ...options)
   const folder = getFolderPath(fileName)
   // A command has the text to print, and a record of each program that it calls. Both need the option

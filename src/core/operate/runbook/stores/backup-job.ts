@@ -6,10 +6,10 @@ import { type Workload, readAsWorkload } from '../../../cluster/topology/workloa
 import {
   type PrintedCommand,
   buildShellCommand,
-  markAsReadFile,
+  toInputFileArgument,
   redirectToFile,
   concatShellWords,
-  markAsWrittenFile,
+  toOutputFileArgument,
   type CommandPart,
 } from '../../../text/shell/command.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -137,7 +137,11 @@ function buildDownloadBlock(
       'the download is empty. Check the name of the backup.',
     ),
     buildShellCommand('chmod', '600', temporaryFile),
-    buildShellCommand('mv', markAsReadFile(temporaryFile), markAsWrittenFile(backupToRestoreVariable)),
+    buildShellCommand(
+      'mv',
+      toInputFileArgument(temporaryFile),
+      toOutputFileArgument(backupToRestoreVariable),
+    ),
   )
   return runbookBlock.titledCommand(
     t`Download the scheduled backup`,

@@ -4,10 +4,10 @@ import {
   type PrintedCommand,
   buildShellCommand,
   wordWithShellVariables,
-  markAsReadFile,
+  toInputFileArgument,
   redirectToFile,
   redirectFromFile,
-  markAsWrittenFile,
+  toOutputFileArgument,
   type ShellWord,
   type ShellOption,
 } from '../../../text/shell/command.ts'
@@ -84,18 +84,18 @@ const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
         'pg_dump',
         ...buildPostgresOptions(database),
         ['--format', 'custom'],
-        ['--file', markAsWrittenFile(dumpFile)],
+        ['--file', toOutputFileArgument(dumpFile)],
       ),
     ],
     // Converts the whole dump and discards the output, because `--list` would read only the start of the
     // file.
     buildUnpackAndVerifyCommands: (file) => [
-      buildShellCommand('pg_restore', ['--file', '/dev/null'], markAsReadFile(file)),
+      buildShellCommand('pg_restore', ['--file', '/dev/null'], toInputFileArgument(file)),
     ],
     backupSqlSource: buildShellCommand(
       'pg_restore',
       ['--file', '-'],
-      markAsReadFile(backupToRestoreVariable),
+      toInputFileArgument(backupToRestoreVariable),
     ),
     buildLoadCommand: (database) =>
       buildShellCommand(
@@ -104,7 +104,7 @@ const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
         ['--clean'],
         ['--if-exists'],
         ...buildPostgresOptions(database),
-        markAsReadFile(backupToRestoreVariable),
+        toInputFileArgument(backupToRestoreVariable),
       ),
   },
   mysql: {
@@ -126,7 +126,7 @@ const commandsByEngine: Readonly<Record<Database['engine'], EngineCommands>> = {
       buildShellCommand('gzip -dcf', redirectFromFile(file), redirectToFile(sqlFile)),
       buildShellAssertion(
         pipeCommands(
-          buildShellCommand('tail -n 1', markAsReadFile(sqlFile)),
+          buildShellCommand('tail -n 1', toInputFileArgument(sqlFile)),
           buildShellCommand('grep', 'Dump completed'),
         ),
         'the dump is incomplete.',

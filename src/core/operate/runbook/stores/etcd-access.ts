@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import {
   type PrintedCommand,
   buildShellCommand,
-  markAsReadFile,
+  toInputFileArgument,
   redirectToFile,
   type ShellWord,
   type ShellOption,
@@ -195,7 +195,7 @@ export function buildLocalEtcdctlCommand(
 ): PrintedCommand {
   // Files from Secrets are downloaded into the work folder. The user's own are in the current directory.
   const areFilesFromSecrets = access.tlsSecrets !== null
-  const filePaths = mapTlsFiles(localFileNames, areFilesFromSecrets ? getWorkFilePath : markAsReadFile)
+  const filePaths = mapTlsFiles(localFileNames, areFilesFromSecrets ? getWorkFilePath : toInputFileArgument)
   return buildShellCommand(
     `etcdctl ${verb}`,
     ...etcdctlArgs,

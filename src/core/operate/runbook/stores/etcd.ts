@@ -4,9 +4,9 @@ import {
   type PrintedCommand,
   buildShellCommand,
   wordWithShellVariables,
-  markAsReadFile,
+  toInputFileArgument,
   concatShellWords,
-  markAsWrittenFile,
+  toOutputFileArgument,
   type ShellWord,
   type ShellOption,
 } from '../../../text/shell/command.ts'
@@ -93,7 +93,7 @@ export function buildEtcdBackupBlocks(
     access,
     // Without a member that answers, `snapshot save` would wait for its whole timeout.
     buildLocalEtcdctlCommand(access, 'endpoint status'),
-    buildLocalEtcdctlCommand(access, 'snapshot save', markAsWrittenFile(snapshotFile), [
+    buildLocalEtcdctlCommand(access, 'snapshot save', toOutputFileArgument(snapshotFile), [
       '--command-timeout',
       '5m',
     ]),
@@ -113,8 +113,8 @@ export function buildEtcdBackupBlocks(
  * accept a corrupted file.
  */
 function buildTrialRestore(snapshotFile: ShellWord): PrintedCommand {
-  const trialFolder = markAsWrittenFile(getWorkFilePath('trial'))
-  return buildShellCommand('etcdutl snapshot restore', markAsReadFile(snapshotFile), [
+  const trialFolder = toOutputFileArgument(getWorkFilePath('trial'))
+  return buildShellCommand('etcdutl snapshot restore', toInputFileArgument(snapshotFile), [
     '--data-dir',
     trialFolder,
   ])
@@ -172,9 +172,9 @@ function buildUnpackCommand(etcdWorkload: NamedWorkload): PrintedCommand {
   const readFlag = (name: string): string => readContainerArgument(etcdWorkload.container, name)
   return buildShellCommand(
     'etcdutl snapshot restore',
-    markAsReadFile(backupToRestoreVariable),
+    toInputFileArgument(backupToRestoreVariable),
     ['--name', podNameVariable],
-    ['--data-dir', markAsWrittenFile(getWorkFilePath('$member'))],
+    ['--data-dir', toOutputFileArgument(getWorkFilePath('$member'))],
     ['--initial-cluster', readFlag('initial-cluster')],
     ['--initial-cluster-token', readFlag('initial-cluster-token')],
     ['--initial-advertise-peer-urls', insertPodNameVariable(readFlag('initial-advertise-peer-urls'))],
@@ -216,7 +216,7 @@ function buildCopyToVolumeCommands(
 ): readonly PrintedCommand[] {
   const claimName = concatShellWords(`${claimTemplateName}-`, podNameVariable)
   const helperPod = buildHelperPod(context, etcdWorkload, claimName, dataFolder)
-  const unpackedFolder = markAsReadFile(getWorkFilePath('$member/member'))
+  const unpackedFolder = toInputFileArgument(getWorkFilePath('$member/member'))
   const stagingFolder = `${dataFolder}/restored`
   const copyLoop = buildLoopOverWords(
     'member',

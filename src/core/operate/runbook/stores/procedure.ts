@@ -4,10 +4,10 @@ import {
   type PrintedCommand,
   buildShellCommand,
   wordWithShellVariables,
-  markAsReadFile,
+  toInputFileArgument,
   redirectToFile,
   concatShellWords,
-  markAsWrittenFile,
+  toOutputFileArgument,
   type ShellWord,
 } from '../../../text/shell/command.ts'
 import {
@@ -98,7 +98,7 @@ export const buildRenameToBackupCommands = (
     'a backup of this name exists. Run the block again.',
   ),
   buildShellCommand('chmod', '600', file),
-  buildShellCommand('mv -n', markAsReadFile(file), markAsWrittenFile(newBackupVariable)),
+  buildShellCommand('mv -n', toInputFileArgument(file), toOutputFileArgument(newBackupVariable)),
   printBackupNameCommand,
 ]
 
@@ -127,7 +127,7 @@ export const incompleteBackupMessage =
 
 /** The C locale lets grep read binary data on macOS. */
 const buildCountSystemKeysCommand = (...files: readonly ShellWord[]): PrintedCommand =>
-  shellCode`LC_ALL=C ${buildShellCommand('grep -c', '/namespaces/kube-system', ...files.map(markAsReadFile))}`
+  shellCode`LC_ALL=C ${buildShellCommand('grep -c', '/namespaces/kube-system', ...files.map(toInputFileArgument))}`
 
 /**
  * Stops unless the backup has the key of the namespace kube-system, which every cluster has. A backup of an

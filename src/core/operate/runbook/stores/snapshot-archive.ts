@@ -3,7 +3,7 @@ import {
   type PrintedCommand,
   buildShellCommand,
   wordWithShellVariables,
-  markAsReadFile,
+  toInputFileArgument,
 } from '../../../text/shell/command.ts'
 import {
   joinCommandLines,
@@ -34,7 +34,7 @@ const archiveDeclaration = declarePlaceholderVariable('ARCHIVE', 'FILE')
  */
 const syncerMappingsCheck = buildShellAssertion(
   pipeCommands(
-    buildShellCommand('tar -tzf', markAsReadFile(archiveVariable)),
+    buildShellCommand('tar -tzf', toInputFileArgument(archiveVariable)),
     buildShellCommand('grep -c', 'vcluster/mappings/'),
   ),
   incompleteBackupMessage,
@@ -47,9 +47,9 @@ const syncerMappingsCheck = buildShellAssertion(
 export function buildArchiveCheckCommands({
   expectsSyncerMappings,
 }: ExpectedContent): readonly PrintedCommand[] {
-  const checksumCheck = buildShellCommand('gzip -t', markAsReadFile(archiveVariable))
+  const checksumCheck = buildShellCommand('gzip -t', toInputFileArgument(archiveVariable))
   if (expectsSyncerMappings) return [checksumCheck, syncerMappingsCheck]
-  const printContentCommand = buildShellCommand('gzip -dc', markAsReadFile(archiveVariable))
+  const printContentCommand = buildShellCommand('gzip -dc', toInputFileArgument(archiveVariable))
   return [checksumCheck, requireNonEmptyBackup(printContentCommand)]
 }
 

@@ -60,7 +60,7 @@ export const featureGateRules: readonly Rule[] = [
     id: 'feature-gate-locked',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    skipIfAmbiguous: 'distro',
+    hiddenIfSeveralEnabled: 'distro',
     title: 'Feature gate can no longer be changed',
     why: 'When a feature is stable, Kubernetes locks its gate, and later removes it. A component that gets the other value exits at startup.',
     docs: [featureGateDocs, 'loft-sh/vcluster issue 4091'],
@@ -87,7 +87,7 @@ export const featureGateRules: readonly Rule[] = [
       const kubeMinor = resolveTenantKubernetesVersion(context).kubeMinor
       return isTableCompleteForVersion(getFeatureGates(), kubeMinor) ? 'error' : 'warning'
     },
-    skipIfAmbiguous: 'distro',
+    hiddenIfSeveralEnabled: 'distro',
     title: 'Unknown feature gate',
     why: 'A component exits at startup if it gets a feature gate that it does not know. Kubernetes removes gates, so this often happens after an upgrade.',
     docs: [featureGateDocs],

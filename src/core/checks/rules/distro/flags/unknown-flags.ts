@@ -43,7 +43,7 @@ export const unknownFlagRule: Rule = {
   id: 'flag-unknown',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: (context) => (findUnknownFlags(context).some(({ isFatal }) => isFatal) ? 'error' : 'warning'),
-  skipIfAmbiguous: 'distro',
+  hiddenIfSeveralEnabled: 'distro',
   title: 'Unknown flag',
   why: 'A component exits at startup if it gets a flag that it does not know.',
   docs: ['https://kubernetes.io/docs/reference/command-line-tools-reference/'],
