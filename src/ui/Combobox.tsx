@@ -6,7 +6,7 @@ import { Icon } from './Icon.tsx'
 
 /*
  * A text input with a list of options. It follows the combobox pattern of the ARIA Authoring Practices,
- * because no native element shows notes next to options.
+ * because no native element can show formatted content in its options.
  */
 /* eslint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events */
 
@@ -68,7 +68,7 @@ export function Combobox(props: ComboboxProps): React.JSX.Element {
   const keyHandlers: Readonly<Record<string, (() => void) | undefined>> = {
     ArrowDown: () => moveActiveOption(1),
     ArrowUp: () => moveActiveOption(-1),
-    Enter: activeOption && (() => selectOption(activeOption.id)),
+    Enter: activeOption ? () => selectOption(activeOption.id) : undefined,
     Escape: isOpen ? closeList : undefined,
   }
   return (

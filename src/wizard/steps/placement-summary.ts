@@ -27,6 +27,7 @@ interface Spread {
   readonly differsForEtcd: boolean
   /** Whether CoreDNS pods may share a node, although those of the control plane do not. */
   readonly mayDnsShareNode: boolean
+  /** Whether any component has more than one pod. */
   readonly hasReplicatedComponent: boolean
 }
 
@@ -72,50 +73,57 @@ function describeNodeLabel(key: string, value: Json): string {
 }
 
 function analyseSpread(view: DerivedView, config: Config, components: readonly MainComponent[]): Spread {
-  const maxPodsByComponent = countMaxPodsOnOneNode(view, config)
-  // `describeNodeSpread` returns only translated words, so a kind of spread is recognised by its text.
-  const onePerNodeText = t`one per node`
-  const anyNodeText = t`any node`
-  const describeComponent = (component: MainComponent): string => {
-    const maxPods = maxPodsByComponent.get(component)
-    const arePodsAlwaysApart = maxPods !== undefined && maxPods <= 1
-    return arePodsAlwaysApart ? onePerNodeText : describeNodeSpread(view.effectiveValues, component)
-  }
-  const controlPlaneText = describeComponent('controlPlane')
-  const isOnePerNode = controlPlaneText === onePerNodeText
-  const maxDnsPods = maxPodsByComponent.get('coredns') ?? 1
+  const replicatedComponents = findReplicatedComponents(view, config)
+  const controlPlaneText = describeSpread(view, 'controlPlane', replicatedComponents)
+  // A spread is only available as a translated text, so the texts are compared.
+  const isOnePerNode = controlPlaneText === t`one per node`
+  const isUnrestricted = controlPlaneText === t`any node`
+  const differsForEtcd =
+    components.includes('etcd') && describeSpread(view, 'etcd', replicatedComponents) !== controlPlaneText
+  const dns = replicatedComponents.get('coredns')
   return {
     text: controlPlaneText,
     isOnePerNode,
-    isUnrestricted: controlPlaneText === anyNodeText,
-    differsForEtcd: components.includes('etcd') && describeComponent('etcd') !== controlPlaneText,
-    mayDnsShareNode: isOnePerNode && maxDnsPods > 1,
-    hasReplicatedComponent: maxPodsByComponent.size > 0,
+    isUnrestricted,
+    differsForEtcd,
+    mayDnsShareNode: isOnePerNode && dns !== undefined && dns.maxPodsOnOneNode > 1,
+    hasReplicatedComponent: replicatedComponents.size > 0,
   }
 }
 
-/**
- * Returns, for each component with several pods, how many of them share a node in the worst placement. The
- * map is empty if no manifests are rendered.
- */
-function countMaxPodsOnOneNode(view: DerivedView, config: Config): ReadonlyMap<string, number> {
+/** The components that have more than one pod, by ID. `maxPodsOnOneNode` is for the worst placement. */
+type ReplicatedComponents = ReadonlyMap<string, { readonly maxPodsOnOneNode: number }>
+
+/** Returns an empty map if no manifests are rendered. */
+function findReplicatedComponents(view: DerivedView, config: Config): ReplicatedComponents {
   const { workloads = [], nodes = [] } = buildInstallationModel(config, view) ?? {}
   const replicatedWorkloads = workloads.filter(({ replicaCount }) => replicaCount > 1)
   return new Map(
-    replicatedWorkloads.map((workload) => [
-      workload.component,
-      packWorkloadTightly(workload, nodes).maxPodsOnOneNode,
-    ]),
+    replicatedWorkloads.map((workload) => [workload.component, packWorkloadTightly(workload, nodes)]),
   )
 }
 
+/**
+ * Returns "one per node" if the replicas can never share a node. Otherwise, describes the affinity setting.
+ */
+function describeSpread(
+  view: DerivedView,
+  component: MainComponent,
+  replicatedComponents: ReplicatedComponents,
+): string {
+  const placement = replicatedComponents.get(component)
+  const areReplicasAlwaysApart = placement !== undefined && placement.maxPodsOnOneNode <= 1
+  return areReplicasAlwaysApart ? t`one per node` : describeNodeSpread(view.effectiveValues, component)
+}
+
+/** Returns the summary for pods without a node selector. */
 function summariseSpread(spread: Spread, view: DerivedView): string {
-  const areReplicaCountsKnown = view.manifests.length > 0
-  const hasOnlySinglePods = areReplicaCountsKnown && !spread.hasReplicatedComponent
-  // With one pod each, etcd and the control plane may run on any node even if their rules differ, because the
-  // rules only keep replicas apart.
-  if (spread.differsForEtcd && hasOnlySinglePods) return t`Any node`
-  if (spread.differsForEtcd) return t`Varies by component`
+  if (spread.differsForEtcd) {
+    const areReplicaCountsKnown = view.manifests.length > 0
+    const hasOnlySinglePods = areReplicaCountsKnown && !spread.hasReplicatedComponent
+    // A spread only keeps replicas apart. With one pod for each component, the difference has no effect.
+    return hasOnlySinglePods ? t`Any node` : t`Varies by component`
+  }
   if (spread.mayDnsShareNode) return t`DNS may share a node`
   if (spread.isOnePerNode) return t`One replica per node`
   return spread.text.charAt(0).toUpperCase() + spread.text.slice(1)

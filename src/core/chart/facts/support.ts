@@ -119,6 +119,7 @@ function isInSupport({ state }: SupportStatus): boolean {
 
 function compareBestFirst(a: VersionAdvice, b: VersionAdvice): number {
   if (rankAdvice(a) !== rankAdvice(b)) return rankAdvice(b) - rankAdvice(a)
+  // The ranks are equal, so either both versions are in support or neither is.
   if (isInSupport(a.support)) return compareMinors(b.minor, a.minor)
   // The later end date wins. The dates are compared with `<`, because `localeCompare` would load the rules of
   // a language, which delays the first paint of the page.

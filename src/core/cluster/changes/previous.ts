@@ -13,9 +13,10 @@ type ImportedFields = Pick<ImportedRelease, 'values' | 'exactChartVersion' | 'in
 type Writable<T> = { -readonly [Key in keyof T]: T[Key] }
 
 /**
- * Describes an imported release as the running one. The last two parameters fill in what the import does not
- * say about the installer.
+ * Describes an imported release as the running one.
  * @param chartMinor the minor version of the running chart, such as `0.35`
+ * @param nameAndNamespace of the release; used for installer details that the import lacks
+ * @param fallbackInstallerId used if the import names no installer
  */
 export function buildPreviousRelease(
   imported: ImportedFields,
@@ -35,8 +36,8 @@ export function buildPreviousRelease(
 }
 
 /**
- * Returns the installer, such as Flux, with the name and namespace of its own object and what else the import
- * knows about it.
+ * Describes the installer of the release. For Flux, for example, the result has the name and namespace of the
+ * HelmRelease. Defaults fill in the details that the import lacks.
  */
 function buildInstallerDetails(
   imported: ImportedFields,

@@ -30,9 +30,16 @@ import {
 } from './previous-release.ts'
 import { buildHostlessRestoreBlocks } from './without-host.ts'
 
-// Writes the step of an upgrade plan that restores the last backup after a failed upgrade. The backup is
-// usually restored in place. If the virtual cluster can no longer run its previous store or distribution, it
-// is restored into a second installation. A "block" is one paragraph, warning or command of a step.
+// Writes the step of an upgrade plan that restores the last backup after a failed upgrade. A "block" is one
+// paragraph, warning or command of a step.
+//
+// A plan can have several upgrades, and takes a backup before some of them. Any of these backups may be the
+// last one when an upgrade fails, so the step covers them all. The `undoMethod` of an upgrade decides how the
+// backup from before that upgrade is restored:
+// - `restore`: in place, which means in the existing installation.
+// - `roll-back`: also in place, but only as a last resort.
+// - `reinstall`: in a second installation, because the first can no longer run its previous store or
+//   distribution.
 
 /** Returns the restore step, if any. There is none if only values change and a rollback undoes that. */
 export function buildRestoreSteps(
@@ -40,7 +47,7 @@ export function buildRestoreSteps(
   upgrades: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
   const canRollBackAll = upgrades.every(({ undoMethod }) => undoMethod.kind === 'roll-back')
-  const changesOnlyValues = upgrades.every(hasNoTargetVersion)
+  const changesOnlyValues = upgrades.every(({ targetVersionLabel }) => targetVersionLabel === '')
   if (canRollBackAll && changesOnlyValues) return []
   const blocks = explainAllRestores(input, listUpgradesWithBackup(input, upgrades))
   if (blocks.length === 0) return []
@@ -50,31 +57,33 @@ export function buildRestoreSteps(
   return [{ id: 'restore', title, blocks }]
 }
 
-function hasNoTargetVersion({ targetVersionLabel }: PlannedUpgrade): boolean {
-  return targetVersionLabel === ''
-}
-
 function listUpgradesWithBackup(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly PlannedUpgrade[] {
   return upgrades.filter((upgrade, index) => {
     const isFirst = index === 0
-    // The chart before 0.20, which has the legacy values format, is not known, so no command can return to
-    // it.
+    // Charts before 0.20 have the legacy values format. We have no data on these charts, so we cannot write
+    // commands that return to them.
     const startsFromUnknownChart = isFirst && input.hasLegacyValuesFormat
     if (startsFromUnknownChart) return false
     return needsBackupBeforeUpgrade(upgrade, { isFirst })
   })
 }
 
-/** Covers first the upgrades that need a second installation, and then all others together. */
-function explainAllRestores(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
-  const upgradesToReinstall = upgrades.filter(({ undoMethod }) => undoMethod.kind === 'reinstall')
-  const upgradesToRestoreInPlace = upgrades.filter((upgrade) => shouldRestoreInPlace(input, upgrade))
+/** Returns the instructions for all backups: first those that need a second installation, then the rest. */
+function explainAllRestores(
+  input: PlanInput,
+  upgradesWithBackup: readonly PlannedUpgrade[],
+): readonly RunbookBlock[] {
+  const hasSeveralBackups = upgradesWithBackup.length > 1
+  const upgradesToReinstall = upgradesWithBackup.filter(({ undoMethod }) => undoMethod.kind === 'reinstall')
+  const upgradesToRestoreInPlace = upgradesWithBackup.filter((upgrade) =>
+    shouldRestoreInPlace(input, upgrade),
+  )
   const blocks: RunbookBlock[] = []
   for (const upgrade of upgradesToReinstall) {
-    if (upgrades.length > 1) blocks.push(buildWhichBackupIntroduction([upgrade]))
+    if (hasSeveralBackups) blocks.push(buildWhichBackupIntroduction([upgrade]))
     blocks.push(...explainSecondInstallation(input, upgrade))
   }
   if (upgradesToRestoreInPlace.length === 0) return blocks
@@ -83,12 +92,28 @@ function explainAllRestores(input: PlanInput, upgrades: readonly PlannedUpgrade[
   return [...blocks, ...explainRestoreInPlace(input, upgradesToRestoreInPlace)]
 }
 
-/** An upgrade that can be rolled back gets a restore as a last resort, if its data can be restored at all. */
 function shouldRestoreInPlace(input: PlanInput, upgrade: PlannedUpgrade): boolean {
   const { kind } = upgrade.undoMethod
-  if (kind !== 'roll-back') return kind === 'restore'
+  if (kind === 'restore') return true
+  if (kind === 'reinstall') return false
+  // This upgrade can be rolled back. The last resort is only worth mentioning if it can work.
   const isDataRestorable = explainDataRestore(input, upgrade).length > 0
   return isDataRestorable
+}
+
+/**
+ * Returns the instructions that put the data from before an upgrade back into the backing store. The list is
+ * empty if the data cannot be restored, as with an `emptyDir`.
+ */
+function explainDataRestore(
+  input: PlanInput,
+  { from: previousRelease }: PlannedUpgrade,
+): readonly RunbookBlock[] {
+  const runbookContext = findRunbookContextOfState(input, previousRelease)
+  // Only a virtual cluster on a host cluster has a runbook context.
+  return runbookContext
+    ? buildDataRestoreBlocks(runbookContext)
+    : buildHostlessRestoreBlocks(input, previousRelease)
 }
 
 function buildWhichBackupIntroduction(upgrades: readonly PlannedUpgrade[]): RunbookBlock {
@@ -96,8 +121,9 @@ function buildWhichBackupIntroduction(upgrades: readonly PlannedUpgrade[]): Runb
 }
 
 /**
- * Returns the instructions to go back to the older chart, and then restore the data. The restore runs with
- * the installed image, and the newer version would otherwise start on the restored data.
+ * Returns the instructions to go back to the older chart, and then restore the data. The chart must come
+ * first, because the restore runs with the installed image. Otherwise, the newer version would start on the
+ * restored data.
  */
 function explainRestoreInPlace(
   input: PlanInput,
@@ -148,14 +174,14 @@ function explainReturnToOlderChart(
 }
 
 /**
- * Returns the instructions that restore the data for each upgrade, without duplicates. If they differ, each
- * variant is introduced by the upgrades that it is for.
+ * Returns the instructions that restore the data, for all given upgrades. Upgrades with equal instructions
+ * share one copy. If several variants remain, each starts with a line that names its upgrades.
  */
 function explainDataRestoreVariants(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly RunbookBlock[] {
-  const restores = upgrades.map((upgrade) => ({ upgrade, blocks: explainDataRestore(input, upgrade) }))
+  const restores = upgrades.map((upgrade) => ({ upgrade, blocks: explainDataRestoreOrWarn(input, upgrade) }))
   const restoresByContent = groupItems(restores, (restore) => JSON.stringify(restore.blocks))
   const blocks: RunbookBlock[] = []
   for (const equalRestores of restoresByContent.values()) {
@@ -166,20 +192,9 @@ function explainDataRestoreVariants(
   return blocks
 }
 
-/**
- * Returns the instructions that put the data from before an upgrade back into the backing store. If the data
- * cannot be restored, as with an `emptyDir`, there are none for an upgrade that can be rolled back, and only
- * a warning for any other.
- */
-function explainDataRestore(input: PlanInput, { from, undoMethod }: PlannedUpgrade): readonly RunbookBlock[] {
-  const runbookContext = findRunbookContextOfState(input, from)
-  // Only a virtual cluster on a host cluster has a runbook context.
-  const blocks = runbookContext
-    ? buildDataRestoreBlocks(runbookContext)
-    : buildHostlessRestoreBlocks(input, from)
-  const isDataRestorable = blocks.length > 0
-  if (isDataRestorable) return blocks
-  if (undoMethod.kind === 'roll-back') return []
+function explainDataRestoreOrWarn(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
+  const blocks = explainDataRestore(input, upgrade)
+  if (blocks.length > 0) return blocks
   return [
     runbookBlock.warning(
       t`This virtual cluster has no backup that can be restored. Install it again, and apply your manifests.`,
@@ -198,7 +213,10 @@ function explainSecondInstallation(input: PlanInput, upgrade: PlannedUpgrade): r
   )
   const previousRelease = upgrade.from
   const secondRelease = { ...getReleaseForCommands(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
+  // The commands for the second release always use Helm, whichever installer manages the first release.
   const inputWithHelm = { ...input, installer: { tool: 'helm', ...secondRelease } } as const
+  // The context describes the previous chart and values, installed under the name and namespace of
+  // `secondRelease`.
   const runbookContext = findRunbookContextOfState(inputWithHelm, previousRelease, secondRelease)
   // Without a host cluster, there is no runbook context, and no namespace to install into.
   if (!runbookContext) return [warning]

@@ -21,9 +21,11 @@ export interface ServiceAccount {
 const serviceAccountPattern = /^(?:(?<namespace>[^/]*)\/)?(?<name>[^/]*)$/
 
 /**
- * Returns the name and namespace of a service account's copy in the host cluster; null if its namespace is
- * not synced. Source: loft-sh/vcluster pkg/util/translate at v0.24.1 and v0.36.1, pkg/util/namespaces at
- * v0.36.1, and vcluster-docs sync/to-host/advanced/namespaces.mdx.
+ * Returns the name and namespace of a service account's copy in the host cluster. Returns null if its
+ * namespace is not synced, or is mapped to an invalid name.
+ *
+ * Source: loft-sh/vcluster pkg/util/translate at v0.24.1 and v0.36.1, pkg/util/namespaces at v0.36.1, and
+ * vcluster-docs sync/to-host/advanced/namespaces.mdx.
  */
 export function findHostServiceAccount(
   { namespace, name }: ServiceAccount,

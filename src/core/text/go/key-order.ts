@@ -33,8 +33,9 @@ function compareAtDifference(a: string, b: string, index: number): number {
 
 /** Compares the digits that start at an index. A key without a digit there has a run of length 0. */
 function compareDigitRuns(a: string, b: string, start: number): number {
-  // `x1001` and `x12` first differ at `001` and `2`. Those zeros are within a number, and must not be dropped
-  // as leading zeros. So Go puts a 1 before both runs, and compares 1001 with 12.
+  // A run can start in the middle of a number: `x1001` and `x12` first differ at the runs `001` and `2`. As
+  // numbers, these runs are 1 and 2, which gives the wrong order. So go-yaml puts a 1 before both runs, and
+  // compares 1001 with 12.
   const startsWithZero = a.charCodeAt(start) === zeroCode || b.charCodeAt(start) === zeroCode
   const leadingDigit = startsWithZero && followsNonZeroDigit(a, start) ? 1n : 0n
   const runOfA = readDigitRun(a, start, leadingDigit)

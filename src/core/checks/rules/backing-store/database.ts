@@ -9,6 +9,8 @@ import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 // These rules check how an external database, which stores the state of the virtual cluster, is operated: its
 // backups, its connections and its password. The "data source" is the connection string, and kine is the
 // component that connects the API server to the database.
+//
+// `hiddenIfSeveralEnabled: 'store'` hides the findings of a rule if the values enable several backing stores.
 
 const externalDatabaseDocs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/database/external.mdx',

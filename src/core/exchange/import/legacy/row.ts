@@ -10,8 +10,10 @@ const noEffect = undefined
 /** The result of a conversion if the old value has no equivalent. */
 const notConvertible = null
 
-/** Converts an old value. Returns the new value, `noEffect` or `notConvertible`. */
-type Conversion = (value: Json) => Json | undefined
+/**
+ * Converts an old value. Returns the new value, `noEffect` or `notConvertible`. A new value is never null.
+ */
+type Conversion = (value: Json) => Json | typeof noEffect | typeof notConvertible
 
 /**
  * A dotted key of the current format, with `{distro}` for the distribution. It may come with a conversion
@@ -91,7 +93,7 @@ const createTrueConversion =
 
 /** Creates a conversion that applies `convert` to a string, and cannot convert any other value. */
 const createTextConversion =
-  (convert: (value: string) => Json | undefined): Conversion =>
+  (convert: (value: string) => ReturnType<Conversion>): Conversion =>
   (value) =>
     typeof value === 'string' ? convert(value) : notConvertible
 
