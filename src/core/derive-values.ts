@@ -48,8 +48,8 @@ export interface DerivedView {
 }
 
 /**
- * An action of the wizard compares the values before and after each of its steps, and so repeats the last few
- * merges. This many are cached.
+ * One action in the form can make several edits, and compares the values before and after each edit. That
+ * repeats recent merges, so the last few are cached.
  */
 const cachedMergeCount = 4
 

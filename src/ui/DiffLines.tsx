@@ -2,6 +2,8 @@ import { diffLines } from 'diff'
 import { useMemo } from 'react'
 import styles from './DiffLines.module.css'
 
+type DiffSign = '+' | '-' | ' '
+
 interface DiffLinesProps {
   /** Accessible name. */
   readonly label: string
@@ -33,7 +35,7 @@ export function DiffLines({ label, before, after }: DiffLinesProps): React.JSX.E
   )
 }
 
-function getSign(hunk: { readonly added?: boolean; readonly removed?: boolean }): DiffHunkProps['sign'] {
+function getSign(hunk: { readonly added?: boolean; readonly removed?: boolean }): DiffSign {
   if (hunk.added) return '+'
   return hunk.removed ? '-' : ' '
 }
@@ -43,7 +45,7 @@ const classBySign = { '+': 'added', '-': 'removed', ' ': 'same' } as const
 const contextLineCount = 3
 
 interface DiffHunkProps {
-  readonly sign: '+' | '-' | ' '
+  readonly sign: DiffSign
   readonly text: string
   readonly isFirst: boolean
   readonly isLast: boolean
@@ -58,7 +60,8 @@ function DiffHunk({ sign, text, isFirst, isLast }: DiffHunkProps): React.JSX.Ele
   const linesAfterPreviousChange = isFirst ? [] : lines.slice(0, contextLineCount)
   const linesBeforeNextChange = isLast ? [] : lines.slice(-contextLineCount)
   const collapsedLines = [...linesAfterPreviousChange, '…', ...linesBeforeNextChange]
-  const shouldCollapse = sign === ' ' && lines.length > collapsedLines.length
+  const isCollapsedShorter = collapsedLines.length < lines.length
+  const shouldCollapse = sign === ' ' && isCollapsedShorter
   const visibleLines = shouldCollapse ? collapsedLines : lines
   return (
     <span className={styles[classBySign[sign]]}>

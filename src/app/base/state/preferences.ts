@@ -22,7 +22,10 @@ function findPreferredLanguage(): LanguageId {
   )
 }
 
-/** Loads the user's language. Falls back to English if its translations cannot be loaded. */
+/**
+ * Loads the user's language. It waits only for the texts of the first paint; the other texts follow in the
+ * background. Falls back to English if the translations cannot be loaded.
+ */
 export async function loadPreferredLanguage(): Promise<void> {
   const id = findPreferredLanguage()
   try {

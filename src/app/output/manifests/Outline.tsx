@@ -110,14 +110,10 @@ function ObjectItem(props: ObjectItemProps): React.JSX.Element {
 }
 
 /** Lists what each rule of a ClusterRole allows, with the settings that cause the rule. */
-function ClusterRoleRules({
-  object: clusterRole,
-  explanation,
-  onGoToLine,
-}: ObjectItemProps): React.JSX.Element {
+function ClusterRoleRules(props: ObjectItemProps): React.JSX.Element {
+  const { object: clusterRole, explanation, onGoToLine } = props
   const catalog = useWizard((state) => state.catalog)
-  const { source, kind } = clusterRole
-  const roleJson = clusterRole.object
+  const { source, kind, object: roleJson } = clusterRole
   const roleLines = explanation?.lines.filter((line) => line.object.id === clusterRole.id) ?? []
   const rules = asList(getAtPath(roleJson, ['rules'])).map((rule, ruleIndex) => {
     const roleWithOnlyThisRule = { source, object: { kind, rules: [rule] } }
@@ -145,6 +141,7 @@ function ClusterRoleRules({
 }
 
 function isLineOfRule(line: ExplainedLine, ruleIndex: number): boolean {
+  // The path of a line starts with the position of its object among all objects, as in `['4', 'rules', '0']`.
   const [_objectIndex, topLevelField, listIndex] = line.path
   return topLevelField === 'rules' && listIndex === String(ruleIndex)
 }
@@ -153,7 +150,7 @@ function isLineOfRule(line: ExplainedLine, ruleIndex: number): boolean {
 function describeCause(line: ExplainedLine | undefined, explanation: ManifestExplanation | null): string {
   const settingTitles = line?.origins.map(({ settingPath }) => formatOriginTitle(settingPath)) ?? []
   if (settingTitles.length > 0) return t`Because of: ${settingTitles.join('; ')}`
-  // The user's values are traced first, and the chart defaults later. Until then, a cause may still be found.
-  const isTracingFinished = explanation?.areDefaultsTraced
-  return isTracingFinished ? t`From the chart` : '…'
+  // The search for causes covers the user's values first, and the chart defaults later.
+  const isSearchFinished = explanation?.areDefaultsTraced
+  return isSearchFinished ? t`From the chart` : '…'
 }

@@ -92,7 +92,7 @@ export function checkPatchList(
 ): readonly StartupRejection[] {
   if (chartMinor < firstMinorCheckingPatches) return []
   const patches = read.list(values, listPath)
-  // A patch with the key null is left out of the search for duplicates.
+  // `findDuplicateIndexes` skips a patch for which the callback returns null.
   const duplicateIndexes = findDuplicateIndexes(patches, (patch) =>
     hasExactlyOneOperation(patch) ? readPatchedField(patch) : null,
   )
@@ -103,7 +103,8 @@ export function checkPatchList(
       rejections.push({ path: patchPath, message: exactlyOneMessage(['expression', 'labels', 'reference']) })
     } else if (chartMinor >= firstMinorRejectingDuplicates && duplicateIndexes.has(index)) {
       const message = t`"${readPatchedField(patch)}" has several patches: merge them into one.`
-      rejections.push({ path: [...patchPath, 'path'], message })
+      const settingPath = [...patchPath, 'path']
+      rejections.push({ path: settingPath, message })
     }
   }
   return rejections

@@ -10,8 +10,8 @@ export type NodeUpgradeStrategy = 'in-place' | NodeReplacementOrder
 type NodeReplacementOrder = 'add-new-node-first' | 'delete-old-node-first'
 
 /**
- * A replacement node needs another name than the old node, or it would count as having its local volumes. So
- * the node `a` is replaced by `a'`.
+ * The node `a` is replaced by a node named `a'`. Local volumes are tied to a node name, so with the same
+ * name, the new node would seem to have the volumes of the old node.
  */
 const replacementNameSuffix = "'"
 
@@ -38,11 +38,11 @@ export function simulateUpgradeOfAllNodes(
 }
 
 function upgradeNodeInPlace(state: NodeUpgradeState, node: SchedulableNode): NodeUpgradeState {
-  const drainedPods = listPodsOnNode(state, node)
-  if (drainedPods.length === 0) return state
+  const podsOfNode = listPodsOnNode(state, node)
+  if (podsOfNode.length === 0) return state
   const stateAfterDrain = drainNode(state, node, state.nodes)
   // The node is schedulable again, so pods that found no other node can return to it.
-  return { ...stateAfterDrain, pods: schedulePendingPods(stateAfterDrain.pods, drainedPods, state.nodes) }
+  return { ...stateAfterDrain, pods: schedulePendingPods(stateAfterDrain.pods, podsOfNode, state.nodes) }
 }
 
 function replaceNode(
@@ -52,20 +52,22 @@ function replaceNode(
 ): NodeUpgradeState {
   const newNode = { ...oldNode, name: oldNode.name + replacementNameSuffix }
   const otherNodes = state.nodes.filter((node) => node !== oldNode)
-  const drainedPods = listPodsOnNode(state, oldNode)
-  if (drainedPods.length === 0) return { ...state, nodes: [...otherNodes, newNode] }
+  const podsOfOldNode = listPodsOnNode(state, oldNode)
+  if (podsOfOldNode.length === 0) return { ...state, nodes: [...otherNodes, newNode] }
 
   const nodesDuringDrain = order === 'add-new-node-first' ? [...state.nodes, newNode] : state.nodes
   const stateAfterDrain = drainNode(state, oldNode, nodesDuringDrain)
-  const canDeleteOldNode = listPodsOnNode(stateAfterDrain, oldNode).length === 0
-  const nodes = canDeleteOldNode ? [...otherNodes, newNode] : [...otherNodes, newNode, oldNode]
 
   let { pods } = stateAfterDrain
   if (order === 'delete-old-node-first') {
-    // Pending pods try the other nodes while the old node is gone and the new node has not joined.
-    pods = schedulePendingPods(pods, drainedPods, otherNodes)
+    // The new node has not joined yet, so Pending pods first try the other nodes.
+    pods = schedulePendingPods(pods, podsOfOldNode, otherNodes)
   }
-  return { ...stateAfterDrain, nodes, pods: schedulePendingPods(pods, drainedPods, nodes) }
+
+  // The old node stays if a disruption budget has kept a pod on it.
+  const isOldNodeEmpty = listPodsOnNode(stateAfterDrain, oldNode).length === 0
+  const finalNodes = isOldNodeEmpty ? [...otherNodes, newNode] : [...otherNodes, newNode, oldNode]
+  return { ...stateAfterDrain, nodes: finalNodes, pods: schedulePendingPods(pods, podsOfOldNode, finalNodes) }
 }
 
 function listPodsOnNode({ pods }: NodeUpgradeState, { name }: SchedulableNode): readonly Pod[] {
@@ -88,23 +90,28 @@ function drainNode(
 }
 
 /**
- * Finds nodes for the drained pods that are still Pending, and returns all pods. `drainedPods` are as they
- * were before the drain, on their old node.
+ * Finds nodes for the pods that a drain has left Pending, and returns all pods.
+ * @param podsOfDrainedNode the pods that ran on the drained node, with their `node` still set to that node
  */
 function schedulePendingPods(
-  pods: readonly Pod[],
-  drainedPods: readonly Pod[],
+  allPods: readonly Pod[],
+  podsOfDrainedNode: readonly Pod[],
   nodes: readonly SchedulableNode[],
 ): readonly Pod[] {
-  const isPending = ({ name }: Pod): boolean => pods.some((pod) => pod.name === name && !pod.node)
-  const podsToSchedule = drainedPods.filter(isPending)
-  const podNamesToSchedule = podsToSchedule.map(({ name }) => name)
-  // The search needs the old node of a Pending pod, because its volume may tie it to that node or zone.
-  const podsWithOldNodes = pods.map((pod) => podsToSchedule.find(({ name }) => name === pod.name) ?? pod)
-  const healthyHost = { nodes, unusableNodeNames: noNodeNames }
-  const nodesByPodName = findReplacementNodes(podsWithOldNodes, podNamesToSchedule, healthyHost)
-  return pods.map((pod) => {
-    if (!nodesByPodName.has(pod.name)) return pod
-    return { ...pod, node: nodesByPodName.get(pod.name) ?? null }
+  const pendingPodNames = allPods.filter((pod) => !pod.node).map((pod) => pod.name)
+  const movingPods = podsOfDrainedNode.filter((pod) => pendingPodNames.includes(pod.name))
+  const movingPodNames = movingPods.map((pod) => pod.name)
+
+  // The search must see each moving pod on its old node, because a volume may tie the pod to that node or
+  // zone.
+  const podsForSearch = allPods.map((pod) => movingPods.find(({ name }) => name === pod.name) ?? pod)
+  const newNodesByPodName = findReplacementNodes(podsForSearch, movingPodNames, {
+    nodes,
+    unusableNodeNames: noNodeNames,
+  })
+
+  return allPods.map((pod) => {
+    const newNode = newNodesByPodName.get(pod.name)
+    return newNode === undefined ? pod : { ...pod, node: newNode }
   })
 }

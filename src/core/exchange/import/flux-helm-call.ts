@@ -10,18 +10,22 @@ import { buildSetOption, buildSetStringOption } from './set-options.ts'
 import type { InstalledBy } from './result.ts'
 
 // Reproduces how Flux turns a HelmRelease into a Helm call: the release name, the chart and the order of
-// `valuesFrom`. Where possible, the functions return a `Field` instead of its bare value, because a field
-// that was read from a repository also knows its line.
+// `valuesFrom`.
+//
+// A `Field` holds a `value` of the HelmRelease. A field from a repository also knows its line, so the
+// functions return the whole field where possible.
 
-/** The name and namespace of the HelmRelease object, and its settings that our commands must respect. */
-type InstallerObject = Pick<InstalledBy, 'name' | 'namespace' | 'storageNamespace' | 'timeoutMinutes'>
+/**
+ * Describes the HelmRelease object itself. Its name and namespace can differ from those of the Helm release.
+ */
+type HelmReleaseObject = Pick<InstalledBy, 'name' | 'namespace' | 'storageNamespace' | 'timeoutMinutes'>
 
 interface FluxReleaseSettings<Field> {
   /** The name of the Helm release. */
   readonly name: Field | null
   /** The namespace in which the chart is installed. */
   readonly namespace: Field | null
-  readonly installerObject: InstallerObject
+  readonly installerObject: HelmReleaseObject
 }
 
 /** An item of `valuesFrom`: a values file or, with a `targetPath`, a single value. */
@@ -62,7 +66,7 @@ export function readFluxReleaseSettings<Field extends ScalarField>(
     namespace:
       helmRelease.findScalarField('spec', 'targetNamespace') ??
       helmRelease.findScalarField('metadata', 'namespace'),
-    installerObject: readInstallerObject(helmRelease),
+    installerObject: readHelmReleaseObject(helmRelease),
   }
 }
 
@@ -93,10 +97,10 @@ function shortenReleaseName(name: string): string {
   return name.slice(0, maxReleaseNameLength - suffix.length) + suffix
 }
 
-function readInstallerObject(helmRelease: ObjectFieldReader): InstallerObject {
+function readHelmReleaseObject(helmRelease: ObjectFieldReader): HelmReleaseObject {
   const name = helmRelease.findScalarField('metadata', 'name')?.value ?? null
   const namespace = helmRelease.findScalarField('metadata', 'namespace')?.value ?? null
-  let object: InstallerObject = toNameAndNamespace(name, namespace)
+  let object: HelmReleaseObject = toNameAndNamespace(name, namespace)
 
   const storageNamespace = readStorageNamespace(helmRelease)
   if (storageNamespace !== undefined) object = { ...object, storageNamespace }
@@ -105,12 +109,14 @@ function readInstallerObject(helmRelease: ObjectFieldReader): InstallerObject {
   return hasLongTimeout ? { ...object, timeoutMinutes } : object
 }
 
-/** Returns the namespace in which Flux stores the Helm release, or undefined if it is not known. */
+/**
+ * Returns the namespace in which Flux stores the Helm release. Returns undefined if the field is missing, or
+ * is a placeholder such as `{{namespace}}`.
+ */
 function readStorageNamespace(helmRelease: ObjectFieldReader): string | undefined {
   const namespaceOrPlaceholder = helmRelease.findScalarField('spec', 'storageNamespace')?.value ?? null
-  // `toNameAndNamespace` leaves out a placeholder such as `{{namespace}}`. There is no name to check here.
-  const { namespace: literalNamespace } = toNameAndNamespace(null, namespaceOrPlaceholder)
-  return literalNamespace
+  // `toNameAndNamespace` is called only because it drops placeholders.
+  return toNameAndNamespace(null, namespaceOrPlaceholder).namespace
 }
 
 /** Returns null if the timeout is missing or invalid. */
@@ -157,10 +163,11 @@ export function readFluxChart<Field extends ScalarField>(
 }
 
 /**
- * Splits the items of `valuesFrom` into those to apply before and after the inline values (`spec.values`). In
- * general, the inline values come last and win. But an item with a `targetPath` wins against them, so it
- * moves behind them if both set the same value. Otherwise it keeps its place, where later items can override
- * it. Source: fluxcd/pkg, chartutil.
+ * Splits the items of `valuesFrom` into those to apply before and after the inline values (`spec.values`).
+ *
+ * Flux normally applies all items first, so the inline values win. The exception is an item with a
+ * `targetPath`, which wins against the inline values. Such an item is moved only if the inline values would
+ * overwrite it, because moving it also makes it win against later items. Source: fluxcd/pkg, chartutil.
  */
 export function orderFluxValuesReferences(
   helmRelease: ObjectFieldReader,
@@ -168,7 +175,7 @@ export function orderFluxValuesReferences(
 ): OrderedValuesReferences {
   const references = helmRelease.listItemReaders('spec', 'valuesFrom').map(readValuesReference)
   const hasConflictWithInlineValues = (reference: ValuesReference): boolean =>
-    reference.targetPath !== null && wouldValuesReplacePath(inlineValues, reference.targetPath)
+    reference.targetPath !== null && wouldMergeOverwritePath(inlineValues, reference.targetPath)
   return {
     beforeInlineValues: references.filter((reference) => !hasConflictWithInlineValues(reference)),
     afterInlineValues: references.filter(hasConflictWithInlineValues),
@@ -191,13 +198,15 @@ function readValuesReference(item: ObjectFieldReader, index: number): ValuesRefe
  * Checks whether merging the values would replace the value at a path. Lists are replaced as a whole, so
  * `{ a: [] }` replaces `a[0].b`.
  */
-function wouldValuesReplacePath(values: Json | undefined, targetPath: string): boolean {
+function wouldMergeOverwritePath(values: Json | undefined, targetPath: string): boolean {
   const segments = parseTargetPath(targetPath)
   if (!segments) return false
   let value = values
   for (const segment of segments) {
+    if (value === undefined) return false
+    // Only maps are merged key by key. Any other value overwrites the rest of the path.
     const isListIndex = typeof segment === 'number'
-    if (isListIndex || !isObject(value)) break
+    if (isListIndex || !isObject(value)) return true
     value = getAtPath(value, [segment])
   }
   return value !== undefined
@@ -213,9 +222,9 @@ function parseTargetPath(targetPath: string): readonly (string | number)[] | und
 }
 
 /**
- * Builds the Helm option for an item with a `targetPath`. A literal value is escaped, so it is always one
- * string. Any other value is parsed as by `--set`: `3` becomes a number, and `"3"` the string 3, without its
- * quotes.
+ * Builds the Helm option for an item with a `targetPath`. With `literal: true`, the value is used unchanged,
+ * as one string. Otherwise it is parsed as by `--set`: `3` becomes a number, and a quoted value such as `"3"`
+ * becomes a string without the quotes.
  */
 export function buildTargetPathOption(targetPath: string, value: string, isLiteral: boolean): SetOption {
   if (isLiteral) return buildSetStringOption(targetPath, value)

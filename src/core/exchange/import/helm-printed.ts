@@ -46,19 +46,22 @@ export interface HelmOutputs {
 interface SessionLines {
   /** The lines as the terminal showed them, including prompts and commands. */
   readonly terminalLines: readonly string[]
-  /** The lines after the repair of pasted YAML, which may blank commands. Values are read from these. */
+  /** The same lines with copy-and-paste damage to the YAML repaired. Commands may be blank here. */
   readonly yamlLines: readonly string[]
 }
 
 /** A `helm get values` or `helm get all`. */
 type ValuesCommand = Pick<PrintedValues, 'facts' | 'includesChartDefaults'>
 
-/** The outputs that have been collected so far, with the session from which they are read. */
+/**
+ * The state while the sections are read: the pasted lines, and the outputs so far. Each `add…` function
+ * extends it.
+ */
 interface Collector extends HelmOutputs, SessionLines {
   readonly knownSettings: KnownSettingsTree
   /**
-   * The commands whose output has not appeared yet, oldest first. Several can be entered at once, so each set
-   * of values belongs to the oldest command, and removes that command from the list.
+   * The commands whose output has not appeared yet, oldest first. The user can enter several commands at
+   * once, and Helm then prints their values in the same order.
    */
   pendingCommands: ValuesCommand[]
 }
@@ -193,10 +196,10 @@ function addValuesBelowHeading(
   if (includesChartDefaults && previousSection?.kind === 'userValues') return
 
   const commandFacts = takeOldestPendingCommand(collector)?.facts ?? {}
-  const headerFacts = findReleaseHeaderFacts(collector, previousSection)
-  // If the command names a release, the facts above the values count only if they have the same name.
-  const doesHeaderFitCommand = commandFacts.name === undefined || commandFacts.name === headerFacts.name
-  const facts = doesHeaderFitCommand ? { ...commandFacts, ...headerFacts } : commandFacts
+  const metadataFacts = findMetadataAboveValues(collector, previousSection)
+  // If the command names a release, the metadata is used only if it has the same release name.
+  const isSameRelease = commandFacts.name === undefined || commandFacts.name === metadataFacts.name
+  const facts = isSameRelease ? { ...commandFacts, ...metadataFacts } : commandFacts
   collector.printedValues.push({
     ...extractYaml(collector, section),
     valuesPath: [],
@@ -210,19 +213,19 @@ function takeOldestPendingCommand({ pendingCommands }: Collector): ValuesCommand
 }
 
 /**
- * Returns the facts above a set of values, if the same command printed them. Only `helm get all` and
- * `helm install --debug` do so, and their facts end with the line `TEST SUITE:`.
+ * Returns the facts from the metadata lines (`NAME: team-a`, `REVISION: 3`) directly above a set of values,
+ * if one command printed both. Only `helm get all` and `helm install --debug` print both. Their metadata is
+ * recognised by the line `TEST SUITE:`.
  */
-function findReleaseHeaderFacts(
+function findMetadataAboveValues(
   collector: Collector,
   previousSection: TranscriptSection | undefined,
 ): HelmFacts {
   if (previousSection?.kind !== 'metadataLines') return {}
-  const isReleaseHeader = getTerminalLines(collector, previousSection).some((line) =>
-    line.startsWith('TEST SUITE:'),
-  )
-  if (!isReleaseHeader) return {}
-  // `addSection` has just added the facts of the previous section to the end of this list.
+  const metadataLines = getTerminalLines(collector, previousSection)
+  const isPrintedWithValues = metadataLines.some((line) => line.startsWith('TEST SUITE:'))
+  if (!isPrintedWithValues) return {}
+  // The metadata lines were the previous section, so their facts were the last to be collected.
   return collector.singleReleaseFacts.at(-1) ?? {}
 }
 
@@ -232,7 +235,7 @@ function findReleaseHeaderFacts(
 function addUnlabelledOutput(collector: Collector, output: OutputText): void {
   const parsedOutput = parseYaml(output.text)
   if (!parsedOutput.ok) {
-    if (looksLikeInvalidValues(collector, output.text)) addUnlabelledValues(collector, output)
+    if (isInvalidYamlMeantAsValues(collector, output.text)) addUnlabelledValues(collector, output)
     return
   }
   const content = parsedOutput.value
@@ -262,7 +265,7 @@ function addUnlabelledValues(collector: Collector, output: OutputText): void {
 }
 
 /** Invalid YAML counts as values if a command asked for them, or if its first word is a top-level setting. */
-function looksLikeInvalidValues({ pendingCommands, knownSettings }: Collector, text: string): boolean {
+function isInvalidYamlMeantAsValues({ pendingCommands, knownSettings }: Collector, text: string): boolean {
   if (pendingCommands.length > 0) return true
   const firstWord = firstWordPattern.exec(text)?.[0] ?? ''
   return knownSettings.children.has(firstWord)

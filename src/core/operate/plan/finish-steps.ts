@@ -22,18 +22,29 @@ function addHostGuards(input: PlanInput, steps: readonly PlanStep[]): readonly P
   return steps.map((step) => ({ ...step, blocks: addWrongClusterGuards(commandTarget, step.blocks) }))
 }
 
-/** Shows each paragraph, warning and note below a command only the first time that it occurs in the plan. */
+/**
+ * Shows a text only the first time that it occurs in the plan. This applies to paragraphs, to warnings, and
+ * to the notes of commands.
+ */
 function removeRepeatedTexts(steps: readonly PlanStep[]): readonly PlanStep[] {
   const shownTexts = new Set<string>()
   const shortenedSteps: PlanStep[] = []
   for (const step of steps) {
-    const blocks = removeRepeatsAndRecordTexts(step, shownTexts)
+    // The user may skip a recovery step, so its texts are not recorded as shown. A recovery step keeps all
+    // its paragraphs and warnings.
+    const isRecoveryStep = step.id === 'roll-back' || step.id === 'restore'
+    const blocks = isRecoveryStep
+      ? step.blocks.map((block) => removeShownCommandNote(block, shownTexts))
+      : removeRepeatsAndRecordTexts(step, shownTexts)
     shortenedSteps.push(copyStepForOutput(step, blocks))
   }
   return shortenedSteps
 }
 
-/** Copies only the fields of `PlanStep`. Some steps have further fields that must not reach the output. */
+/**
+ * Copies only the fields of `PlanStep`. Subtypes have internal fields, such as `isBackup`, that must not
+ * reach the output.
+ */
 function copyStepForOutput(
   { id, title, edits, isOptional }: PlanStep,
   blocks: readonly RunbookBlock[],
@@ -46,35 +57,27 @@ function copyStepForOutput(
 
 /** Returns the blocks of a step without the texts in `shownTexts`, and adds its new texts to that set. */
 function removeRepeatsAndRecordTexts(step: PlanStep, shownTexts: Set<string>): readonly RunbookBlock[] {
-  // The user follows at most one of the two recovery steps, so neither may rely on a text of the other. A
-  // recovery step therefore adds nothing to `shownTexts`, and loses only command notes from ordinary steps.
-  const isRecoveryStep = step.id === 'roll-back' || step.id === 'restore'
-  if (isRecoveryStep) return step.blocks.map((block) => removeShownCommandNote(block, shownTexts))
-
-  // A step that corrects the values keeps its paragraphs and warnings, because they give the reason.
+  // A step with edits corrects the values. It keeps its paragraphs and warnings, because they say why the
+  // correction is needed.
   const isCorrectionStep = step.edits !== undefined
   const blocks: RunbookBlock[] = []
   for (const block of step.blocks) {
     if (block.kind === 'command') {
       blocks.push(removeShownCommandNote(block, shownTexts))
       if (block.note !== undefined) shownTexts.add(block.note)
-    } else {
-      const removableText = isCorrectionStep ? null : findRemovableText(block)
-      const isRepeat = removableText !== null && shownTexts.has(removableText)
-      if (!isRepeat) blocks.push(block)
-      if (removableText !== null) shownTexts.add(removableText)
+    } else if (isCorrectionStep || !isRemovableText(block)) {
+      blocks.push(block)
+    } else if (!shownTexts.has(block.text)) {
+      blocks.push(block)
+      shownTexts.add(block.text)
     }
   }
   return blocks
 }
 
-/**
- * Returns the text of a warning, or of a paragraph that the next block does not depend on; otherwise null.
- */
-function findRemovableText(block: RunbookBlock): string | null {
-  if (block.kind === 'warning') return block.text
-  if (block.kind === 'text' && !block.introducesNextBlock) return block.text
-  return null
+/** A paragraph that introduces the next block must stay. Other paragraphs and all warnings can be removed. */
+function isRemovableText(block: RunbookBlock): block is Extract<RunbookBlock, { kind: 'warning' | 'text' }> {
+  return block.kind === 'warning' || (block.kind === 'text' && !block.introducesNextBlock)
 }
 
 /** Removes the note below a command, such as "You should see …", if it has been shown before. */

@@ -30,9 +30,6 @@ interface LoadedValues {
   readonly readableFilePaths: readonly string[]
 }
 
-/** A file that the repository does not have is treated like an encrypted file without content. */
-const contentOfAbsentFile = ''
-
 /**
  * Adds one placeholder object for each entry of `helmCharts`, so that the kustomization's `namespace` applies
  * to the charts as well.
@@ -71,6 +68,7 @@ function createPlaceholderObject(
     spec: chart,
     folder: traceJson(findLocalChartFolder(chart, chartHome), location),
     values,
+    // `missing` covers encrypted files as well as absent ones.
     missing: { kind: 'list', items: unreadableFiles, location },
     files: traceJson(readableFilePaths, location),
     metadata: createTracedMapFromFields(releaseName.location, { name: releaseName, namespace }),
@@ -118,7 +116,10 @@ function loadMainValues(context: KustomizationContext, chart: TracedMap): Loaded
   return { ...valuesFile, values: mergeLikeKustomize({ base: valuesFile.values, overrides: inlineValues }) }
 }
 
-/** Kustomize does this merge itself, so a null removes a key, and never reaches Helm. */
+/**
+ * Kustomize does this merge itself, so a null removes a key, and never reaches Helm. A merged map gets the
+ * file and line of `overrides`.
+ */
 function mergeLikeKustomize({
   base,
   overrides,
@@ -143,7 +144,8 @@ function loadValuesFile(
   if (!relativePath) return noValues
   const content = readFileNamedByKustomization(context, relativePath)
   if (!content || isEncryptedText(content.value)) {
-    const encryptedText = content?.value ?? contentOfAbsentFile
+    // An absent file is treated like an encrypted file without content.
+    const encryptedText = content?.value ?? ''
     const standIn = createUnreadableTextPlaceholder(relativePath.value, encryptedText, relativePath.location)
     return { ...noValues, unreadableFiles: [standIn] }
   }
