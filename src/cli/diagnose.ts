@@ -41,7 +41,7 @@ export const diagnoseCommand = defineCommand({
       return 0
     }
     if (extraArguments.length > 0) throw new UsageError('takes one file; values files follow -f')
-    // The field `text` says where the text to diagnose is read from.
+    // The option `text` takes the path of the file with the error text, not the text itself.
     const report = await runDiagnosis({ ...options, text: errorFilePath }, io)
     await io.out(options.output === 'json' ? formatAsJson(report) : formatDiagnosis(report))
     return chooseExitCode(report)

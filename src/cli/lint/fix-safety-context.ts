@@ -46,22 +46,25 @@ export function collectFixSafetyContext(
 }
 
 /**
- * Returns a lookup of the objects in `files` by kind. It parses only the files that mention that kind, and
- * caches the result for all virtual clusters of the folder.
+ * Returns a function that finds the objects of one kind in `files`. All virtual clusters of a folder get the
+ * same function, which caches its result for each kind.
  */
 const createObjectLookup = memoizePerObject((files: NamedTexts) =>
-  memoize((kind: string): readonly JsonObject[] =>
-    files
-      .filter(({ text }) => text.includes(kind))
-      .flatMap(({ text }) => parseKubernetesObjects(stripTemplateActions(text)))
-      .filter((object) => object['kind'] === kind),
-  ),
+  memoize((kind: string) => findObjectsOfKind(files, kind)),
 )
 
+/** Parses only the files that mention the kind. */
+function findObjectsOfKind(files: NamedTexts, kind: string): readonly JsonObject[] {
+  return files
+    .filter(({ text }) => text.includes(kind))
+    .flatMap(({ text }) => parseKubernetesObjects(stripTemplateActions(text)))
+    .filter((object) => object['kind'] === kind)
+}
+
 /**
- * Makes a wrapper chart's template parse as YAML: `release: {{ .Release.Name }}` gets a placeholder, and
- * `{{- if … }}` is dropped.
+ * Makes a wrapper chart's template parse as YAML. A line such as `{{- if … }}` is dropped, and
+ * `release: {{ .Release.Name }}` becomes the literal text `release: ${TEMPLATE}`.
  */
 function stripTemplateActions(text: string): string {
-  return text.replaceAll(actionLinePattern, '').replaceAll(inlineActionPattern, () => '${TEMPLATE}')
+  return text.replaceAll(actionLinePattern, '').replaceAll(inlineActionPattern, '${TEMPLATE}')
 }

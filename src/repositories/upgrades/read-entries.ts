@@ -8,14 +8,18 @@ import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 // Decides which files of an opened folder or zip file are read. A repository can be large, so only those are
 // read that can affect a virtual cluster.
 
+/** Reads the content of a file. Returns a reason instead if that fails, or if the file exceeds `maxBytes`. */
+type ContentReader = (maxBytes: number) => Promise<Uint8Array | UnreadReason>
+
 /** A file of a folder or zip file, before it is read. */
 export interface FolderEntry {
+  /** The path of the file. */
   readonly name: string
   /**
-   * A function that reads the content unless it has more than `limit` bytes, or the reason why the entry
-   * cannot be read. Such a reason is passed on even if the file's name is of no interest.
+   * The function that reads the file. If listing the folder has already shown that the entry cannot be read,
+   * this is the reason instead, such as `forbidden`.
    */
-  readonly readerOrUnreadReason: UnreadReason | ((limit: number) => Promise<Uint8Array | UnreadReason>)
+  readonly readerOrUnreadReason: ContentReader | UnreadReason
   /** For a symbolic link: the name of the entry or folder that it points to. */
   readonly symlinkTarget?: string
 }
@@ -25,11 +29,11 @@ const toolFolderPattern =
   /^(?:node_modules|__MACOSX|__pycache__|\.(?:git|hg|svn|jj|terraform|terragrunt-stack|venv|tox|direnv|devbox|devenv|idea|vscode|history|worktrees|next|yarn|npm|pnpm-store|gradle|m2|kube|ssh|aws|gnupg|Trash)|\.[\w.-]*cache)$/
 
 /**
- * Checks whether a path is, or lies in, a folder such as .git or node_modules. These are neither read nor
- * reported.
+ * Checks whether a path is, or lies in, a folder such as .git or node_modules. Such paths are neither read
+ * nor reported.
  */
 export const isInIgnoredFolder = (path: string): boolean =>
-  // macOS keeps the metadata of a file in another one that starts with `._`.
+  // Names such as `._values.yaml` are ignored too: macOS keeps the metadata of `values.yaml` there.
   path.split(/[/\\]/).some((part) => toolFolderPattern.test(part) || part.startsWith('._'))
 
 /** Matches the extensions of manifests, modules and scripts, such as `.yaml`, `.tf` and `.sh`. */
@@ -55,7 +59,7 @@ export function isRelevantFileName(filePath: string): boolean {
  */
 const sourceCodePattern = /(?<![._]test)\.(?:ts|js|py|go|cs)$/
 /** Matches the file that marks the folder of a Pulumi or CDK project, such as `cdk.json`. */
-const projectFilePattern = /^(?:Pulumi\.ya?ml|cdk8s\.yaml|cdk(?:tf)?\.json)$/
+const pulumiOrCdkFilePattern = /^(?:Pulumi\.ya?ml|cdk8s\.yaml|cdk(?:tf)?\.json)$/
 
 /** Matches a file name without an extension, such as `install-vcluster`. */
 const extensionlessNamePattern = /^[\w-]+$/
@@ -69,18 +73,21 @@ function mayBeScript(filePath: string): boolean {
   return hasVclusterInName(baseName) || scriptFolderPattern.test(filePath)
 }
 
-const maxImportBytes = inputLimits.textCharacters
+/**
+ * The longest text that the wizard parses, 1 MiB. Before a file is decoded, each byte counts as a character.
+ */
+const maxParsedBytes = inputLimits.textCharacters
 
 /**
- * YAML and Terraform files are read even if they are too large to import. Only their text shows whether they
+ * YAML and Terraform files are read even if they are too large to parse. Only their text shows whether they
  * are about vCluster, or just something like a large bundle of CRDs.
  */
-const maxManifestBytes = 16 * maxImportBytes
+const maxYamlOrTerraformBytes = 16 * maxParsedBytes
 
 const yamlOrTerraformPattern = /\.(?:ya?ml|tf)$/i
 
 const getMaxBytes = (name: string): number =>
-  yamlOrTerraformPattern.test(name) ? maxManifestBytes : maxImportBytes
+  yamlOrTerraformPattern.test(name) ? maxYamlOrTerraformBytes : maxParsedBytes
 
 /** Reads and decodes one entry. The text is empty if the entry is binary or cannot be read. */
 export async function readEntry({
@@ -108,7 +115,9 @@ const kustomizationNamePattern = /^kustomization(?:\.ya?ml)?$/i
 /** Matches words with which Flux and Argo CD refer to files, such as `valueFiles`. */
 const fileReferenceKeywordPattern = /values?Files|fileParameters|ApplicationSet/
 
-/** Kustomize, Flux and Argo CD read the files that they are given, whatever their extension is. */
+/**
+ * Checks whether a file configures Kustomize, Flux or Argo CD, which can refer to files with any extension.
+ */
 const canReferToAnyFile = ({ name, text }: NamedFile): boolean =>
   kustomizationNamePattern.test(getBaseName(name)) || fileReferenceKeywordPattern.test(text)
 
@@ -128,28 +137,29 @@ const isLargeDataFile = ({ name, text }: NamedFile): boolean =>
   !mayConcernVcluster(text)
 
 /**
- * Reads the files that can affect a virtual cluster. All others are listed without text, so that they are not
- * reported as missing.
+ * Reads the files that can affect a virtual cluster. The result also lists all other files, without text, so
+ * that a reference to one of them is not reported as a missing file.
  */
 export async function readRelevantEntries(
   entries: readonly FolderEntry[],
   onProgress?: (entriesRead: number) => void,
 ): Promise<readonly NamedFile[]> {
-  const projectFolders = new Set(
+  const pulumiOrCdkFolders = new Set(
     entries
-      .filter(({ name }) => projectFilePattern.test(getBaseName(name)))
+      .filter(({ name }) => pulumiOrCdkFilePattern.test(getBaseName(name)))
       .map(({ name }) => getFolderPath(name)),
   )
-  // First read the files whose names suggest that they matter.
+  // First read the files whose names suggest that they matter. Large data files are discarded again, and then
+  // count as not read.
   const fileByEntry = new Map<FolderEntry, NamedFile>()
   for (const [index, entry] of entries.entries()) {
-    if (!shouldReadFirst(entry, projectFolders)) continue
+    if (!shouldReadFirst(entry, pulumiOrCdkFolders)) continue
     const file = await readEntry(entry)
     if (!isLargeDataFile(file)) fileByEntry.set(entry, file)
     onProgress?.(index + 1)
   }
 
-  // Then read the remaining files whose names appear in the files read so far.
+  // Then read each remaining file whose name appears in a file that was kept.
   const referencedNames = collectReferencedNames([...fileByEntry.values()], entries)
   // The pattern `*.json` refers to all JSON files.
   const isReferenced = ({ name }: FolderEntry): boolean =>
@@ -159,6 +169,7 @@ export async function readRelevantEntries(
     const alreadyReadFile = fileByEntry.get(entry)
     if (alreadyReadFile) allFiles.push(alreadyReadFile)
     else if (isReferenced(entry)) allFiles.push(await readEntry(entry))
+    // The reason `other-kind` marks a file that is of no interest.
     else allFiles.push(createUnreadFile(entry.name, 'other-kind'))
   }
   return allFiles
@@ -166,15 +177,16 @@ export async function readRelevantEntries(
 
 function shouldReadFirst(
   { name, readerOrUnreadReason }: FolderEntry,
-  projectFolders: ReadonlySet<string>,
+  pulumiOrCdkFolders: ReadonlySet<string>,
 ): boolean {
+  // An entry that is known to be unreadable is included whatever its name is, so that its reason is not lost.
   const hasUnreadReason = typeof readerOrUnreadReason === 'string'
   if (hasUnreadReason || isRelevantFileName(name) || mayBeScript(name)) return true
   if (!sourceCodePattern.test(name)) return false
   if (hasVclusterInName(getBaseName(name))) return true
   const folder = getFolderPath(name)
   const parentFolder = getFolderPath(folder)
-  return projectFolders.has(folder) || projectFolders.has(parentFolder)
+  return pulumiOrCdkFolders.has(folder) || pulumiOrCdkFolders.has(parentFolder)
 }
 
 /** Matches the name of a file that holds a list, such as `teams.txt`. */

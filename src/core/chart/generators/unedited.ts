@@ -33,59 +33,42 @@ import { isEtcdSizeServiceMonitor, buildEtcdSizeServiceMonitor } from './size-mo
 // Tells whether a manifest that the wizard generated (a backup job, alerts or a disruption budget) is still
 // unedited. It also recognises what earlier versions of the wizard generated, which users still have in their
 // values.
+//
+// The check reads the settings from the manifest, generates a manifest for these settings, and compares the
+// two. Some earlier manifests can no longer be generated, so they are recognised by their hash instead.
 
-const hashDigitCount = 16
-
-/** The start of the SHA-256 of manifests that earlier versions of the wizard wrote with default settings. */
-const earlierManifestHashes = new Set([
-  '82118437273938a4', // The backup job of 1.1.0 for a volume
-  '97285c42d1daf6fe', // The backup job of 1.1.0 for S3
-  '8347b49af9178771', // The PrometheusRule of 1.2.0
-])
-
-const periodWithoutBackups = 0
-const defaultAlertSettings: AlertSettings = { labels: defaultAlertLabels, backupPeriod: periodWithoutBackups }
 const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSettingName[]
 
+/** `backupPeriod` is the time between two scheduled backups, and 0 means that there are none. */
+const defaultAlertSettings: AlertSettings = { labels: defaultAlertLabels, backupPeriod: 0 }
+
 /**
- * Checks whether a manifest is exactly what some version of the wizard generates for the settings in it. Even
- * a comment counts as an edit, because it may contain a secret or get lost.
+ * Checks whether a manifest is what some version of the wizard writes for the settings in it. Even a comment
+ * counts as an edit, because it may contain a secret or get lost.
  */
 export function isUneditedManifest(manifest: string): boolean {
-  // `readEmbeddedManifest` returns the same object for the same text, so that object can be the cache key.
-  const parsedManifest = readEmbeddedManifest(manifest)
-  return isUneditedCached(parsedManifest, manifest)
+  // The cache needs an object as its key. `readEmbeddedManifest` returns the same object for the same text.
+  const cacheKey = readEmbeddedManifest(manifest)
+  return isUneditedCached(cacheKey, manifest)
 }
 
-/** Caches the result for each parsed manifest. The check itself needs only the text. */
-const isUneditedCached = memoizePerObject((_parsedManifest: object, manifest: string) =>
-  isUneditedManifestText(manifest),
-)
-
-function isUneditedManifestText(manifest: string): boolean {
+const isUneditedCached = memoizePerObject((_cacheKey: object, manifest: string): boolean => {
   if (isBackupJob(manifest)) return isUneditedBackupJob(undoAutomaticChanges(manifest))
   const isMonitoringManifest = isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest)
   if (isMonitoringManifest) return isUneditedMonitoringManifest(manifest)
   const budgetManifests = disruptionBudgetComponents.map(buildDisruptionBudgetManifest)
   return budgetManifests.includes(manifest)
-}
+})
 
 /**
- * Recognises the backup job that version 1.1.0 of the wizard wrote. Only that job verified its snapshot with
- * a trial restore, for which its script chose the tool etcdutl.
- */
-export function isBackupJobWithTrialRestore(manifest: string): boolean {
-  return isBackupJob(manifest) && manifest.includes('tool=etcdutl')
-}
-
-/**
- * Undoes the changes that are not the user's edits: variables that Flux emptied, and the affinity and scratch
- * space that we adapt.
+ * Undoes the changes to a backup job that Flux or the wizard made, because they are not edits of the user.
  */
 function undoAutomaticChanges(manifest: string): string {
+  // Flux may have replaced the variables of the job's script with empty strings.
   const withScriptVariables = undoFluxSubstitutionInS3Script(manifest)
+  // The wizard may have given the job the node affinity of etcd.
   const withoutEtcdAffinity = setBackupAffinity(withScriptVariables, { shouldFollowEtcd: false })
-  // The platform `other` gets the default scratch space.
+  // On GKE, the wizard requests more scratch space. Adapting the job to any other platform undoes that.
   return adaptBackupScratchSpace(withoutEtcdAffinity, 'other')
 }
 
@@ -93,9 +76,8 @@ function isUneditedBackupJob(manifest: string): boolean {
   const job = readBackupJob(manifest)
   const areSettingsValid = backupSettingNames.every((name) => backupSettingPatterns[name].test(job[name]))
   if (!areSettingsValid) return false
-  // We can no longer generate the job of version 1.1.0, so it is recognised by its hash.
-  const isFromFirstVersion = isBackupJobWithTrialRestore(manifest)
-  if (isFromFirstVersion) {
+  // Only version 1.1.0 wrote a job with a trial restore, and we can no longer generate that job.
+  if (isBackupJobWithTrialRestore(manifest)) {
     return matchesEarlierHash(manifest, {
       applySettings: applyBackupJobSettings,
       userSettings: job,
@@ -106,6 +88,14 @@ function isUneditedBackupJob(manifest: string): boolean {
   if (manifest === currentManifest) return true
   // The jobs of versions 1.2.0 to 1.4.0 differ from the current one only in a line of the S3 script.
   return manifest === revertToFaultyS3Script(currentManifest)
+}
+
+/**
+ * Recognises the backup job that version 1.1.0 of the wizard wrote. Only that job verified its snapshot with
+ * a trial restore, for which its script chose the tool etcdutl.
+ */
+export function isBackupJobWithTrialRestore(manifest: string): boolean {
+  return isBackupJob(manifest) && manifest.includes('tool=etcdutl')
 }
 
 function isUneditedMonitoringManifest(manifest: string): boolean {
@@ -123,6 +113,15 @@ function isUneditedMonitoringManifest(manifest: string): boolean {
   })
 }
 
+const hashDigitCount = 16
+
+/** The start of the SHA-256 of manifests that earlier versions of the wizard wrote with default settings. */
+const earlierManifestHashes = new Set([
+  '82118437273938a4', // The backup job of 1.1.0 for a volume
+  '97285c42d1daf6fe', // The backup job of 1.1.0 for S3
+  '8347b49af9178771', // The PrometheusRule of 1.2.0
+])
+
 interface ManifestSettings<Settings> {
   readonly applySettings: (manifest: string, settings: Settings) => string
   readonly userSettings: Settings
@@ -137,8 +136,8 @@ function matchesEarlierHash<Settings>(
   const defaultManifest = applySettings(manifest, defaultSettings)
   const hash = sha256(defaultManifest).slice(0, hashDigitCount)
   if (!earlierManifestHashes.has(hash)) return false
-  // The reset might have overwritten an edit as well. It has not if the user's settings restore the manifest
-  // exactly.
+  // The reset may also have overwritten an edit. To rule that out, applying the user's settings again must
+  // give the original manifest.
   return applySettings(defaultManifest, userSettings) === manifest
 }
 

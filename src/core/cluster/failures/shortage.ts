@@ -38,7 +38,8 @@ export function findNodeShortage(config: ShortageConfig, renderedChart: Rendered
   const pendingPods = pods.filter(({ node }) => !node)
   if (pendingPods.length === 0) return null
 
-  // The list `installation.nodes` may omit empty nodes.
+  // In a large host cluster, `installation.nodes` lists only some of the nodes, so its length is not the
+  // count.
   const existingNodeCount = installation.totalNodeCount
   // Only one larger size is simulated: one node for each replica, which is what anti-affinity needs.
   const maxReplicaCount = Math.max(...pendingPods.map(({ workload }) => workload.replicaCount))
@@ -75,6 +76,7 @@ function hasUserAcceptedShortage(
   existingNodeCount: number,
   neededNodeCount: number,
 ): boolean {
-  const storedDecisionIds = config.confirmedChecks
-  return storedDecisionIds.includes(buildAcceptedShortageId(existingNodeCount, neededNodeCount))
+  const acceptanceId = buildAcceptedShortageId(existingNodeCount, neededNodeCount)
+  // `confirmedChecks` also stores the ID of each shortage that the user has accepted.
+  return config.confirmedChecks.includes(acceptanceId)
 }

@@ -18,7 +18,7 @@ export interface PlacementRule {
   readonly isRequired: boolean
   /** The `maxSkew` of a spread constraint. */
   readonly skew: number
-  /** With fewer domains than this, a spread constraint assumes an empty one. */
+  /** With fewer nodes or zones than this, a spread constraint assumes a further node or zone without pods. */
   readonly minDomains: number
   /** Weight of a preferred rule. */
   readonly weight: number
@@ -106,8 +106,8 @@ export function readPlacementRules({
 }
 
 /**
- * Tells whether an affinity term or a spread constraint separates pods with these labels by node or by zone.
- * Returns null if it does neither.
+ * Returns the kind of domain (node or zone) by which an affinity term or a spread constraint separates pods
+ * with these labels. Returns null if it separates them by neither.
  */
 function findDomainKindForOwnPods(
   term: JsonObject,

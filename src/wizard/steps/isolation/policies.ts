@@ -21,8 +21,11 @@ import {
 } from './quota.ts'
 
 // The switches for three policies: the ResourceQuota, the LimitRange (default requests and limits of
-// containers) and network isolation. Each has a set-up, which keeps the policy up to date when other settings
-// change.
+// containers) and network isolation. Each policy has a set-up, which keeps the policy up to date when other
+// settings change. For example, more replicas of the control plane require a higher quota.
+//
+// The chart couples the quota and the LimitRange. Enabling either creates both, unless the other is
+// explicitly disabled.
 
 const quotaPath = 'policies.resourceQuota'
 export const limitRangePath = 'policies.limitRange'
@@ -52,6 +55,7 @@ export const quotaSwitch = defineSwitch(
   buildQuotaSwitchEdits,
 )
 
+// An updater applies the changes of the computed values to the overrides, but keeps what the user has set.
 const updateQuotaForPods = createRequiredValuesUpdater(buildQuotaForPods)
 const updateQuotaForServices = createRequiredValuesUpdater(buildQuotaForServices)
 
@@ -59,8 +63,8 @@ export const quotaSetUp: SetUp = {
   question: quotaSwitch,
   ownedPaths: [quotaPath],
   updateAfterChange: (before, after) => {
-    const overrides = updateQuotaForPods(before, after)
-    return updateQuotaForServices(before, { ...after, config: { ...after.config, overrides } })
+    const configWithPodQuota = { ...after.config, overrides: updateQuotaForPods(before, after) }
+    return updateQuotaForServices(before, { ...after, config: configWithPodQuota })
   },
 }
 
@@ -92,33 +96,32 @@ export const networkIsolationSwitch = defineSwitch(
   buildNetworkSwitchEdits,
 )
 
+const ownsEveryItem = (): boolean => true
+
 export const networkIsolationSetUp: SetUp = {
   question: networkIsolationSwitch,
   ownedPaths: [networkPolicyPath],
-  // Every item of these lists belongs to this set-up.
-  ownsItemByListPath: Object.fromEntries(networkRuleListPaths.map((path) => [path, () => true])),
+  // All items in the lists of network rules belong to this set-up.
+  ownsItemByListPath: Object.fromEntries(networkRuleListPaths.map((path) => [path, ownsEveryItem])),
   updateAfterChange: updateNetworkPolicy,
 }
 
 /**
- * Returns the container limits that the wizard adds to the control plane and etcd, so that they do not get
- * the defaults of the LimitRange.
+ * Returns the container limits that the wizard adds to the control plane and etcd. Without these limits,
+ * their containers would get the defaults of the LimitRange.
  */
 export function computeAddedContainerLimits({ config, view }: FormState): JsonObject {
   if (!hasLimitRangePolicy(config, view)) return {}
-  // The wizard later updates or removes the limits that it has added, so it must not mistake a limit of the
-  // user for one of them. In a file that the user has opened, every limit counts as the user's. In a
-  // generated starting point, only a limit that has changed since can have been added by the wizard.
-  const isGeneratedStart = config.start.presetId !== null
-  const mayBeAddedByWizard = (path: Path): boolean =>
-    isGeneratedStart && differsFromStartingPoint(config, path)
+  // The wizard later updates or removes the limits that it has added, but must leave all other limits alone.
+  // It cannot have added a limit that came with the starting point. If the user began with their own file,
+  // all limits count as the user's.
+  const beganWithStartingPoint = config.start.presetId !== null
+  const mayBeAddedByWizard = (limitPath: Path): boolean =>
+    beganWithStartingPoint && differsFromStartingPoint(config, limitPath)
   return buildControlPlaneLimits(view.effectiveValues, mayBeAddedByWizard)
 }
 
-/**
- * Enabling either the quota or the LimitRange makes the chart create both, except one that is explicitly
- * disabled. The setting `enabled` may be a boolean or a text.
- */
+/** Checks whether the chart creates the quota or the LimitRange. `enabled` may be a boolean or a text. */
 function doesChartCreatePolicy(values: JsonObject, policyPath: string): boolean {
   const readEnabled = (path: string) => getDottedValue(values, `${path}.enabled`) ?? null
   const isEitherEnabled = [quotaPath, limitRangePath]
@@ -143,7 +146,10 @@ function buildRemoveEdit(path: string): Edit {
   return buildSetOrUnsetEdit(path, undefined)
 }
 
-/** Replaces all settings of a policy with `enabled: false`. That is needed while the other policy is on. */
+/**
+ * Replaces all settings of a policy with `enabled: false`, so that it stays off while the coupled policy is
+ * on.
+ */
 function buildDisableEdit(policyPath: string): Edit {
   return buildSetOrUnsetEdit(policyPath, { enabled: false })
 }
@@ -203,7 +209,8 @@ function buildQuotaForServices({ config, view }: FormState): JsonObject {
 }
 
 /**
- * Replaces the rules and blocked ranges that were required before a change with those that are required now.
+ * Updates the lists of the network policy, such as its rules and blocked IP ranges. The items that the
+ * settings required before a change are replaced with the items that they require now.
  */
 function updateNetworkPolicy(before: FormState, after: FormState): JsonObject {
   const oldLists = hasNetworkIsolation(before.config, before.view) ? listRequiredLists(before) : []

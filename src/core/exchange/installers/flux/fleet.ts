@@ -118,7 +118,7 @@ function buildBaseObjects(input: FleetInput): readonly JsonObject[] {
   }
   const valuesFrom = [{ kind: 'ConfigMap', name: configMapName }]
   if (hasSecretValues(input)) valuesFrom.push({ kind: 'Secret', name: secretName })
-  const { metadata } = helmReleaseHeader
+  const metadata = { name: baseObjectName }
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata },
     { apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata, spec: repositorySpec },
@@ -157,7 +157,9 @@ function buildSecretFiles({ fleet, getSecretValues }: FleetInput): readonly Down
   return [createFileWithSecretsWarning(secretObjectsFile, formatYamlDocuments(objects))]
 }
 
-/** Says how to add a virtual cluster, which must start with one etcd member if it uses several. */
+/**
+ * Says how to add a virtual cluster. With several etcd members, it also advises to start only one at first.
+ */
 function explainAddingClusters(input: FleetInput): string {
   const sentences = [
     t`To add a virtual cluster later, copy the folder of another one, and change the name in its file. Deleting or renaming a folder does not remove its virtual cluster.`,

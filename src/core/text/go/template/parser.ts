@@ -187,6 +187,7 @@ class Parser {
   }
 
   private parseDefine(): void {
+    // The statements of the template itself have depth 1.
     const isAtTopLevel = this.depth <= 1
     if (!isAtTopLevel) throw createGoError('unexpected {{define}}')
     const name = this.expect('string').text
@@ -271,8 +272,10 @@ class Parser {
         return { variableNames: names, isReassignment: true }
       }
       if (separator.kind !== 'comma') break
-      if (!isRange || names.length > 1) throw createGoError('too many declarations')
+      const allowsAnotherVariable = isRange && names.length === 1
+      if (!allowsAnotherVariable) throw createGoError('too many declarations')
     }
+    // No `:=` or `=` was found. A single variable is then an operand, but `$i, $x` is an error.
     if (names.length > 1) throw createGoError('range can only initialize variables')
     this.tokenIndex = startIndex
     return { variableNames: [], isReassignment: false }
