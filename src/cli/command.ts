@@ -20,7 +20,10 @@ import type { KnownSecrets } from './secrets/known-secrets.ts'
 export interface NamedText {
   readonly name: string
   readonly text: string
-  /** It is null for a binary file, whose `text` is empty. A text that was not decoded here may lack it. */
+  /**
+   * It is null for a binary file, whose `text` is empty. It may be missing if a caller passed the text
+   * instead of a file.
+   */
   readonly encoding?: FileEncoding | null
 }
 
@@ -61,9 +64,12 @@ export interface ReadingIo {
   readFile?(path: string): Promise<Uint8Array>
   /** The files of a chart in a directory, or the bytes of a `.tgz`. @throws as Node's file system does */
   readChart?(path: string): Promise<Uint8Array | readonly ChartPackageFile[]>
-  /** Finds the secrets in each input that is added to it. `out` and `err` then redact them. */
+  /** Collects the secrets in the inputs of the command, so that they are redacted in its output. */
   readonly secrets?: KnownSecrets
-  /** The current folder, in which the team's file is searched; missing if there are no real files. */
+  /**
+   * The current folder. It is needed to find the file with the team's rules. It is missing if there are no
+   * real files.
+   */
   readonly folder?: string
   /** The files in a folder and its subfolders; null if it is not a folder. */
   listFilesRecursively?(folder: string): Promise<readonly FolderEntry[] | null>
@@ -83,7 +89,7 @@ export interface Io extends ReadingIo {
   writeFile(path: string, text: string, expectedText: string): Promise<void>
   /** Writes to standard output. Resolves when more can be written. */
   out(text: string | Uint8Array): Promise<void>
-  /** Like `out`, but does not redact secrets. It is missing if `out` does not redact them either. */
+  /** Like `out`, but does not redact secrets. It exists only if `out` redacts secrets. */
   outUnredacted?(text: string): Promise<void>
   /** Runs a program without a shell; missing if there is no real system. @throws if it cannot be started */
   readonly runProgram?: (program: string, args: readonly string[]) => Promise<ProgramOutput>
@@ -91,7 +97,9 @@ export interface Io extends ReadingIo {
   currentContext?(): Promise<string | null>
   /** Whether text on standard output may have colours. */
   readonly colours?: boolean
-  /** Starts a worker thread that runs `serveLines`; missing if everything runs in one thread. */
+  /**
+   * Starts a worker thread that answers input lines of `--batch`; missing if everything runs in one thread.
+   */
   readonly startWorker?: (job: BatchJob) => Worker
 }
 
@@ -99,7 +107,7 @@ export interface Io extends ReadingIo {
 export const printUnredacted = (io: Io, text: string): Promise<void> =>
   io.outUnredacted?.(text) ?? io.out(text)
 
-/** Node's encodings are several times as fast as ours. */
+/** Base64 and SHA-256 from Node.js, which are several times as fast as the core's own implementations. */
 export const nodeJsEncodings: ChartRenderEncoders = {
   base64: (text) => Buffer.from(text, 'utf8').toString('base64'),
   sha256: (text) => process.getBuiltinModule('node:crypto').hash('sha256', text),
@@ -118,24 +126,27 @@ export const createCliDeriveOptions = (): DeriveOptions => ({
   today: new Date().toISOString().slice(0, 10),
 })
 
-/** The library and the MCP server do not have these options. */
-type TerminalOptionKey = 'printConfig' | 'output' | 'batch'
-
 /**
- * The options of a command, as the library and the MCP server pass them. Where the terminal takes only paths,
- * they also take texts: in `config`, and in the lists of files that `FileKeys` names, such as `file`.
+ * The options of a command for the library and the MCP server, which may pass the text of a file instead of
+ * its path. `Options` are the options that the command has in the terminal. `FileKeys` are the names of the
+ * options that take a list of files, such as `'file' | 'cluster'`.
  */
 export type OptionsWithInlineFiles<Options, FileKeys extends keyof Options> = Omit<
   Options,
-  FileKeys | 'config' | TerminalOptionKey
+  FileKeys | 'config' | TerminalOnlyOptionKey
 > &
-  FileListOptions<FileKeys> & { readonly config?: PathOrText | undefined }
+  InlineFileLists<FileKeys> & { readonly config?: PathOrText | undefined }
 
-type FileListOptions<FileKeys extends PropertyKey> = {
+type TerminalOnlyOptionKey = 'printConfig' | 'output' | 'batch'
+
+type InlineFileLists<FileKeys extends PropertyKey> = {
   readonly [Key in FileKeys]?: readonly PathOrText[] | undefined
 }
 
-/** Defaults of `helm template`; chart and host version are those of the page. */
+/**
+ * The name and namespace are the defaults of `helm template`. The versions of the chart and of Kubernetes are
+ * the defaults of the web form.
+ */
 export const helmTemplateDefaults = {
   chart: defaultConfig.chart,
   name: 'release-name',

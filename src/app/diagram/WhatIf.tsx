@@ -49,6 +49,7 @@ interface FailureTableProps {
 export default function WhatIf(): React.JSX.Element {
   const readiness = useReadiness()
   const plannedInstallation = usePlannedInstallation()
+  // `failure` is the failure that the page shows, whether it is made up or has really happened.
   const { failure, selectFailure } = useSimulatedFailure(plannedInstallation)
   const hasRealFailure = useWhatIfState((state) => state.realFailedNodeName !== null)
   // If a node has really failed, the virtual cluster was running, whatever the checks say.
@@ -151,6 +152,8 @@ function NoSimulationNotice({ readiness }: { readonly readiness: Readiness }): R
 
 /**
  * Shows the grid of nodes beside the effects of the selected failure, and the table of all failures below.
+ * The effects cover the virtual cluster that the form describes, and those that already run on the host
+ * cluster.
  */
 function Simulation({
   installation,

@@ -14,9 +14,9 @@ import { FieldFindings, FindingCards, useFieldFindings } from './FieldFindings.t
 import { formMessages } from './messages.ts'
 import { isEntryChanged, isEntryShown } from './shown.ts'
 
-// A collapsible section with the same scheduling fields for each component (such as the control plane or
-// etcd), on one tab each. Each tab describes its fields in `entries`. The tab "All" writes to every
-// component.
+// A collapsible section with the scheduling fields of several components, such as the control plane and etcd.
+// Each component has a tab, whose `entries` are its fields. An extra tab, "All", edits every component at
+// once.
 
 const messages = {
   sectionTitle: () => t`Selectors, tolerations and priority`,
@@ -39,16 +39,15 @@ interface TabOption {
   readonly label: string
 }
 
-/** The section opens by itself when one of its fields gets a finding. */
+/** Renders the collapsible section. It opens by itself when one of its fields gets a finding. */
 export function ComponentTabs({ group, tabs }: ComponentTabsProps): React.JSX.Element {
-  const tabIds = tabs.map(({ title }) => buildFieldSetId(group, title))
-  // The section has no ID of its own. It is open while any of its tabs is marked as open, because a link to a
-  // field marks only the tab of that field. So marking the first tab opens the section, and closing it must
-  // clear all marks.
+  const tabIds = tabs.map((tab) => buildTabId(group, tab))
   const [firstTabId = ''] = tabIds
   const entries = useMemo(() => tabs.flatMap((tab) => tab.entries), [tabs])
   const entryIds = useMemo(() => entries.map(getEntryElementId), [entries])
   const changedCount = useWizard((state) => countChangedSettings(entries, state))
+  // A link to a field adds the ID of the field's tab to `openSectionIds`, and that must open this section. So
+  // the section has no ID of its own: it is open while `openSectionIds` contains the ID of any of its tabs.
   const isOpen = useOpenTabAndSections(({ openSectionIds }) => tabIds.some((id) => openSectionIds.has(id)))
   const hasFindings = useFieldFindings(entryIds).length > 0
   useEffect(() => {
@@ -71,6 +70,10 @@ export function ComponentTabs({ group, tabs }: ComponentTabsProps): React.JSX.El
   )
 }
 
+function buildTabId(group: FieldGroup, tab: ComponentTab): string {
+  return buildFieldSetId(group, tab.title)
+}
+
 /** Fields with the same title are the same setting in different components, and count only once. */
 function countChangedSettings(entries: readonly FieldEntry[], state: WizardState): number {
   const changedEntries = entries.filter((entry) => isEntryChanged(entry, state))
@@ -87,14 +90,14 @@ function TabbedFields({ group, tabs }: ComponentTabsProps): React.JSX.Element {
     allTabEntries.every((entry) => !isEntryShown(entry, state) || isEqualInAllComponents(entry, state)),
   )
   const selectedTabId = useSelectedTabId({ tabOptions, areComponentsEqual })
-  const selectedComponent = tabs.find(({ title }) => buildFieldSetId(group, title) === selectedTabId)
+  const selectedComponent = tabs.find((tab) => buildTabId(group, tab) === selectedTabId)
   const isAllSelected = selectedComponent === undefined
   const otherComponents = isAllSelected ? [] : tabs.filter((tab) => tab !== selectedComponent)
   const otherTabFindings = useFieldFindings(
     otherComponents.flatMap(({ entries }) => entries.map(getEntryElementId)),
   )
-  // "All" shows the fields of the first component. Both tabs have the same React key, so that unfinished
-  // input survives a change between them.
+  // The tab "All" shows the fields of the first component, so it uses the React key of that component.
+  // Unfinished input then survives when the user switches between "All" and the first component.
   const fieldsKey = (selectedComponent ?? tabs[0])?.title
   return (
     <>
@@ -121,8 +124,8 @@ function TabbedFields({ group, tabs }: ComponentTabsProps): React.JSX.Element {
 }
 
 /**
- * Returns the fields for the tab "All". They are the fields of the first component, and each also writes the
- * same setting of the other components.
+ * Returns the fields for the tab "All", which are the fields of the first component. Each field also writes
+ * its value to its mirrored paths: the paths of the fields with the same title in the other components.
  */
 function buildAllTabEntries([firstTab, ...otherTabs]: readonly ComponentTab[]): readonly FieldEntry[] {
   return (firstTab?.entries ?? []).map((entry) => ({
@@ -151,7 +154,7 @@ function isApplicable(tabOrField: ComponentTab | FieldEntry, { config, view }: C
 function listTabOptions({ group, tabs }: ComponentTabsProps, state: WizardState): readonly TabOption[] {
   const componentOptions = tabs
     .filter((tab) => isApplicable(tab, state))
-    .map(({ title }) => ({ value: buildFieldSetId(group, title), label: translate(title) }))
+    .map((tab) => ({ value: buildTabId(group, tab), label: translate(tab.title) }))
   if (componentOptions.length <= 1) return componentOptions
   return [{ value: allTabId, label: messages.allComponents() }, ...componentOptions]
 }
@@ -169,13 +172,14 @@ interface TabSelectionInput {
   readonly areComponentsEqual: boolean
 }
 
+/** Returns the ID of the tab that the user has selected, or of the default tab if that one is not offered. */
 function useSelectedTabId(selectionInput: TabSelectionInput): string {
   const { tabOptions, areComponentsEqual } = selectionInput
   const requestedTabId = useOpenTabAndSections((state) => state.selectedTabId)
   const requestedOption = tabOptions.find(({ value }) => value === requestedTabId)
   const selectedTabId = requestedOption?.value ?? chooseDefaultTabId(selectionInput)
-  // Pin the current tab. Otherwise, the view would switch to "All" as soon as a typed value matches those of
-  // the other components.
+  // While the components differ, store the shown tab as the user's selection. Otherwise, the default tab
+  // would become "All" as soon as a typed value makes the components equal.
   useEffect(() => {
     if (!areComponentsEqual) selectFormTab(selectedTabId)
   }, [areComponentsEqual, selectedTabId])

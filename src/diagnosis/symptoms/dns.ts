@@ -6,12 +6,11 @@ import type { Symptom } from './symptom.ts'
 // The known messages that appear when DNS fails within the virtual cluster, each with its possible causes and
 // their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// If a log shows several symptoms, `rankedAs` decides which of them is taken as the cause of the others.
 
 /**
- * On Standalone, a restore can invalidate the token of CoreDNS. For messages that do not mention a rejected
- * token, this cause is likely only if the text mentions a restore.
+ * On Standalone, a restore can invalidate the token of CoreDNS. This copy of that cause counts as likely only
+ * if the pasted text mentions a restore. It is for messages that do not show a rejected token themselves.
  */
 const oldTokensAfterRestoreCause = markLikelyAfterRestore(standaloneCauses.invalidTokensAfterRestore)
 

@@ -153,10 +153,11 @@ function listHardDiskClasses(platform: Platform): readonly Suggestion[] {
 export const suggestStorageClassNames: SuggestionProvider = ({ cluster, host }) => {
   const { platform, kubeVersion } = cluster
   if (host?.storageClasses) {
+    const bestClassName = chooseStartingPointStorageClass({ cluster, host })
     return rankHostStorageClasses(
       host.storageClasses,
       (storageClass) => isStorageClassUsable(storageClass, host),
-      chooseStartingPointStorageClass({ cluster, host }),
+      bestClassName,
     )
   }
   const needsNewerKubernetes = (className: string): boolean =>

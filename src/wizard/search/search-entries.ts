@@ -22,10 +22,12 @@ import {
 import { formatFullPath } from './path-text.ts'
 import { parseSyncedKind } from '../steps/workloads/synced-kinds.ts'
 
-// Builds the entries of the search index: one for each setting and section of the chart, and one for each
-// guide.
+// Builds the entries of the search index. There is an entry for:
+// - each setting and section of the chart;
+// - each field that edits only a part of a setting, such as one flag in a list of arguments;
+// - each guide.
 
-/** A search result that is not a setting: a chapter of the runbook or a view. */
+/** A search result that is not a setting, such as a chapter of the runbook. */
 export interface Guide {
   /** Unique, and readable as the text of a search. */
   readonly id: string
@@ -38,11 +40,11 @@ export interface Guide {
   readonly open: () => void
 }
 
-/** Something that the search can find: a setting, a section or a guide. */
+/** Something that the search can find. */
 export interface SearchEntry {
   /**
-   * The path of the setting. It is empty for a guide, and is the ID of the field's element for a part of a
-   * setting.
+   * The path of the setting or section. A part of a setting has no path, so it uses `[elementId]`, the ID of
+   * its field in the page. A guide has an empty path.
    */
   readonly path: Path
   /** The path as text: `plugins.*.image`. */
@@ -54,19 +56,19 @@ export interface SearchEntry {
    */
   readonly editedPath: Path
   /**
-   * The title of the wizard step that edits the setting, or of the place of a guide. It is null if only "All
-   * settings" has the setting.
+   * The title of the wizard step that edits the setting. It is null if no step does. A guide has its
+   * `locationTitle` here.
    */
   readonly stepTitle: string | null
   readonly needsLicence: boolean
   readonly isDeprecated: boolean
-  /** The chart versions that have the setting; null if the selected version has it. */
+  /** The first and last chart version that have the setting; null if the selected version has it. */
   readonly onlyInOtherVersions: Lifetime | null
-  /** Set for results that are not settings. */
+  /** Set only in the entry of a guide. */
   readonly guide?: Guide
 }
 
-const nonSettingDefaults = {
+const defaultsWithoutChartSetting = {
   path: [],
   editedPath: [],
   needsLicence: false,
@@ -82,7 +84,7 @@ const maxUserPathEntries = 500
 
 function buildGuideEntry(guide: Guide): SearchEntry {
   return {
-    ...nonSettingDefaults,
+    ...defaultsWithoutChartSetting,
     pathText: guide.id,
     title: guide.title,
     help: guide.help,
@@ -101,9 +103,8 @@ function buildPartialSettingEntries(catalog: Catalog, guides: readonly Guide[]):
     const setting = findChartSetting(catalog, field.path.split('.'))
     const fieldTitle = translate(field.title)
     if (!setting || guides.some(({ title }) => title === fieldTitle)) continue
-    // A part of a setting has no path, so the ID of the field's element in the page takes that role.
     entries.push({
-      ...nonSettingDefaults,
+      ...defaultsWithoutChartSetting,
       path: [elementId],
       editedPath: [elementId],
       pathText: elementId,
@@ -128,22 +129,29 @@ function findStepTitle(path: Path): string | null {
 }
 
 /**
- * Tells a setting that has a field from a section that merely contains one. `findFirstFormLocation` returns a
- * location for both.
+ * Checks whether the field at `fieldLocation` edits the path. It does not if the path is a section that
+ * merely contains the field, although `findFirstFormLocation` returns a location in that case too.
  */
 function isEditedByField(path: Path, fieldLocation: FormLocation): boolean {
-  // A synced kind, such as `sync.toHost.pods`, has a cell in the table of synced kinds. Its location is built
-  // anew on each lookup, so the comparison below would fail.
+  // A synced kind, such as `sync.toHost.pods`, is always edited by its cell in the table of synced kinds. The
+  // comparison below would fail for it, because each lookup returns a new location object.
   if (parseSyncedKind(path)) return true
-  // A field edits everything below its path, so even a key that does not exist leads to the same field. Below
-  // a section, such a key does not lead to the section's first field.
-  const nonexistentChildPath = [...path, '']
-  return findFirstFormLocation(nonexistentChildPath) === fieldLocation
+  // Look up a made-up key below the path. A field edits everything below its own path, so the lookup finds
+  // the same field again. Below a section, the made-up key does not lead to that field.
+  const madeUpChildPath = [...path, '']
+  return findFirstFormLocation(madeUpChildPath) === fieldLocation
 }
 
-/** Builds the entry of a path. `otherVersions` is given if only other chart versions have the path. */
-function buildSettingEntry(catalog: Catalog, path: Path, otherVersions: Lifetime | null = null): SearchEntry {
-  const isInSelectedVersion = !otherVersions
+/**
+ * Builds the entry of a setting or section. `onlyInOtherVersions` is null if the selected chart version has
+ * the path.
+ */
+function buildSettingEntry(
+  catalog: Catalog,
+  path: Path,
+  onlyInOtherVersions: Lifetime | null = null,
+): SearchEntry {
+  const isInSelectedVersion = !onlyInOtherVersions
   const setting = isInSelectedVersion ? findChartSetting(catalog, path) : null
   const pathText = formatFullPath(path)
   const isSection = setting?.hasFixedKeys === true
@@ -161,7 +169,7 @@ function buildSettingEntry(catalog: Catalog, path: Path, otherVersions: Lifetime
     stepTitle: isInSelectedVersion ? findStepTitle(editedPath) : null,
     needsLicence: (switchSetting ?? setting)?.needsLicence ?? false,
     isDeprecated: (setting?.isDeprecated ?? false) || (setting?.isRejectedByChart ?? false),
-    onlyInOtherVersions: otherVersions,
+    onlyInOtherVersions,
   }
 }
 

@@ -94,7 +94,10 @@ export function getDnsLocation(values: JsonObject): 'pods' | 'embedded' | 'none'
   return hasSeparateCorednsPods(values) ? 'pods' : 'embedded'
 }
 
-/** Returns the label of the CoreDNS pods, which changed in chart 0.22. For that chart, `chartMinor` is 22. */
+/**
+ * Returns the label of the CoreDNS pods, which changed in chart 0.22. `chartMinor` is only the number after
+ * the dot, such as 36 for chart 0.36.
+ */
 export const getCorednsLabels = (chartMinor: number): Labels => ({
   'k8s-app': chartMinor < 22 ? 'kube-dns' : 'vcluster-kube-dns',
 })
@@ -112,7 +115,10 @@ export const tenantNodeSelectorPath = ['sync', 'fromHost', 'nodes', 'selector', 
 /** Matches `dedicated=db:NoSchedule`, in which the value and the effect are optional. */
 const enforcedTolerationPattern = /^(?<key>[^=:]*)(?:=(?<value>[^:]*))?(?::(?<effect>.*))?/
 
-/** Turns an entry of `enforceTolerations` into a toleration. `*` tolerates everything. */
+/**
+ * Turns an entry of `enforceTolerations` into a toleration. The entry `*` tolerates everything. An entry that
+ * is not a string is treated like `*`.
+ */
 function parseEnforcedToleration(entry: Json): JsonObject {
   if (typeof entry !== 'string' || entry === '*') return { key: '', effect: '', operator: 'Exists' }
   const { key = '', value, effect = '' } = enforcedTolerationPattern.exec(entry)?.groups ?? {}

@@ -44,7 +44,10 @@ const maxPathLength = 30
 const maxAssignments = 500
 const maxShownJsonLength = 40
 
-/** Matches `0`, `42` or `-007`, but not `007`. */
+/**
+ * Matches `0`, `42` or `-007`. It does not match `007`, because Helm keeps a text that starts with a zero as
+ * a string.
+ */
 const integerPattern = /^(?:0|[-+]\d+|[1-9]\d*)$/
 /** Matches a JSON string, number or keyword, exactly at `lastIndex`. */
 const jsonScalarPattern = /\s*(?:"(?:\\.|[^"\\])*"|[^\s,"[\]{}]+)/y
@@ -114,6 +117,7 @@ function readPath(reader: Reader): SetPath {
   let isAfterListIndex = false
   while (path.length < maxPathLength) {
     const { text, delimiter } = readToDelimiter(reader, delimiters)
+    // In `a[0].b`, no key stands between the `]` and the next delimiter.
     if (isAfterListIndex) {
       if (text !== '') throw new SetSyntaxError(t`there is text after a list index`)
     } else {
@@ -206,8 +210,8 @@ function findJsonValueEnd(text: string, start: number): number {
     } else {
       end += scalar.length
     }
-    const isComplete = openBracketCount <= 0 && text.slice(start, end).trim() !== ''
-    if (isComplete) return end
+    const areBracketsClosed = openBracketCount <= 0
+    if (areBracketsClosed && text.slice(start, end).trim() !== '') return end
   }
   return end
 }

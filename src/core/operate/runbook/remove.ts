@@ -34,6 +34,7 @@ export function buildRemoveSection(context: RunbookContext): RunbookSection {
     ...buildNamespaceCleanupBlocks(context),
     ...buildClaimCleanupBlocks(context),
   ]
+  // These guards stop a command if kubectl's context is not the one that the user has confirmed.
   const guardedBlocks = addKubeContextGuards(context, removalBlocks)
   return { id: 'remove', title: t`Remove`, blocks: [...buildTenantVolumeWarning(context), ...guardedBlocks] }
 }
@@ -96,15 +97,15 @@ function buildNamespaceCleanupBlocks(context: RunbookContext): readonly RunbookB
         listCommand,
         t`You should see the namespaces of the workloads. The next command deletes them with everything in them.`,
       ),
-      // A guard stops a deletion in the wrong cluster. It usually looks for an object of the release, but the
-      // release may be gone by now, so this guard looks for the namespaces themselves.
+      // This guard stops the deletion if the cluster has no such namespaces. It cannot look for an object of
+      // the release instead, because the release may be gone by now.
       runbookBlock.command(prependObjectsExistGuard(listCommand, deleteCommand)),
     ]
   }
 
   if (!syncsNamespaces(context)) return []
-  // The vCluster CLI deletes synced namespaces. `buildUninstallBlocks` uses it wherever Helm's commands are
-  // allowed.
+  // If the installer allows Helm's commands, the vCluster CLI has removed the release: either the CLI is the
+  // installer, or `buildUninstallBlocks` has switched to it. The CLI deletes the synced namespaces too.
   const installer = getConfiguredInstaller(context.config)
   const wasRemovedByVclusterCli = getInstallerOperations(installer).allowsHelmCommands
   if (wasRemovedByVclusterCli) return []

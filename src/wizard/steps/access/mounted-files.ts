@@ -22,8 +22,8 @@ interface FileFlags {
 }
 
 /**
- * Adds the flag, volume and mount for a file. By default, the file comes from a ConfigMap that the user
- * creates.
+ * Adds the flag, volume and mount for a file. `volumeSource` says where the file comes from. Without it, the
+ * file comes from a ConfigMap that the user creates.
  */
 export function withFileMountedForApiServer(
   values: JsonObject,
@@ -40,6 +40,7 @@ export function withFileMountedForApiServer(
   const mount = { name: volumeName, mountPath, readOnly: true }
 
   let newValues = withApiServerFlag(values, file.flagName, `${mountPath}/${fileName}`)
+  // `apiServerVolumeOrder` keeps the volumes and mounts in a fixed order, whichever file is added first.
   newValues = withKeyedItem(
     newValues,
     volumesPath,
@@ -50,9 +51,10 @@ export function withFileMountedForApiServer(
 }
 
 /**
- * Returns a function for each of the three lists, by its dotted path, that checks whether an item belongs to
- * a file. With `flagPrefix`, such as `--oidc-`, all flags of the feature count, and not only the one for the
- * file.
+ * Returns three functions that recognise the items of a file: one for flags, one for mounts and one for
+ * volumes. Each function is stored under the dotted path of its list.
+ * @param options with a `flagPrefix` such as `--oidc-`, every flag with that prefix counts as an item of the
+ *   file.
  */
 export function buildMountedFileItemMatchers(
   file: ApiServerFile,
@@ -69,8 +71,7 @@ export function buildMountedFileItemMatchers(
 }
 
 /**
- * Checks whether a mount, whatever its name, provides the file, and no other setting of the control plane
- * mentions the path of the mount.
+ * Checks whether a mount provides the file and serves nothing else. The name of the mount does not matter.
  */
 function isMountOnlyForFile(
   mount: KeyedItem,
@@ -84,11 +85,12 @@ function isMountOnlyForFile(
   const providesFile = filePath === mountPath || filePath.startsWith(`${mountPath}/`)
   if (!providesFile) return false
 
+  // The mount serves something else if another setting of the control plane mentions its path. To find out,
+  // remove the mounts, the volumes and the related flags, and search the rest as one text.
   const otherValues = withoutOwnedValues(values, {
     ownedPaths: [mountsPath, volumesPath],
     ownsItemByListPath: { [apiServerArgsPath]: isRelatedFlag },
   })
-  // Any setting could mention the path, so all settings of the control plane are searched as one text.
   const isPathUsedElsewhere = JSON.stringify(otherValues['controlPlane'] ?? {}).includes(mountPath)
   return !isPathUsedElsewhere
 }
@@ -112,7 +114,8 @@ function isVolumeOnlyForFile(
     mountsOfVolume.length > 0 && mountsOfVolume.every((mount) => isMountOnlyForFile(mount, values, fileFlags))
   if (!isMountedOnlyForFile) return false
 
-  // For example, a sidecar could mount the volume too, so all other settings are searched as one text.
+  // Another setting, such as a sidecar, could name the volume too. To find out, remove the mounts and the
+  // volumes, and search the rest as one text.
   const otherValues = withoutOwnedValues(values, { ownedPaths: [mountsPath, volumesPath] })
   const isNamedElsewhere = JSON.stringify(otherValues).includes(`"name":"${volumeName}"`)
   return !isNamedElsewhere
