@@ -49,7 +49,7 @@ export async function loadHostFactsAndPrintSummary(
 
 /**
  * Adds a cache to `loadHostFactsAndPrintSummary`, so that files that several configurations share are read
- * and summarised only once.
+ * and summarised only once. The values files are checked only when the facts are first read.
  */
 export function createHostFactsLoader(io: ReadingIo): HostFactsLoader {
   const cache = new Map<string, Promise<HostFacts | null>>()
@@ -97,6 +97,7 @@ export function hasFacts(facts: HostFacts): boolean {
   return Object.values(facts).some((fact) => fact !== null)
 }
 
+/** Returns facts in which every field is null, which is what the parser finds in an empty text. */
 function createEmptyFacts(): HostFacts {
   return parseHostFacts({ sourceName: '', text: '' })
 }

@@ -6,6 +6,7 @@ import { hostCheckMessages as messages } from './host-messages.ts'
 import type { StatedClusterFacts } from '../../core/index.ts'
 
 // Builds the texts that describe the facts that were read from the host cluster with kubectl, and their age.
+// The hook `useAgeMs` keeps that age up to date.
 
 /** The platform, Kubernetes version, number of nodes and number of zones. Each is null if it is not known. */
 type HostOverview = ReturnType<typeof summariseHostCluster>
@@ -43,6 +44,7 @@ export function describeHost(facts: HostFacts): string {
  */
 export function describeDifferingAnswers(userAnswers: StatedClusterFacts, facts: HostFacts): string {
   const overview = summariseHostCluster(facts)
+  /** Returns the user's answer if the fact is known and differs from it; otherwise null. */
   function findDifferingAnswer<Id extends keyof HostOverview>(id: Id): StatedClusterFacts[Id] | null {
     const isDifferent = overview[id] !== null && userAnswers[id] !== overview[id]
     return isDifferent ? userAnswers[id] : null

@@ -13,6 +13,9 @@ import { stripVersionPrefix } from '../built-in-charts.ts'
 import { describeVersionsFromComments } from '../plan/header-comments.ts'
 
 // The work behind `plan --from FILE --to FILE`, shared by the command, the library and the MCP server.
+//
+// A change has two sides: the running side is read from `--from`, and the new side from `--to`. Each file is
+// either a plain values file or an installer file, such as a HelmRelease.
 
 export interface PlanSuccess {
   readonly ok: true
@@ -78,9 +81,9 @@ async function planLoadedChange(change: LoadedChange): Promise<PlanSuccess> {
 }
 
 /**
- * Implements `plan --values VERSION`: returns the text to deploy for one version of an upgrade, with its
- * secrets. That is the user's running file with new values and a new version, so the release keeps its
- * identity. If that file cannot be edited, only the values are returned.
+ * Implements `plan --values VERSION`: returns the text to deploy for one step of an upgrade, including
+ * secrets. The text is the `--from` file with the values and the chart version of the step, so the release
+ * keeps its name and namespace. If the `--from` file cannot be edited, the text is a plain values file.
  * @throws UsageError
  */
 export function createFileForUpgradeStep(
@@ -93,9 +96,11 @@ export function createFileForUpgradeStep(
     if (!change) return { ok: false }
     for (const sentence of describeVersionsFromComments(change.versionsFromComments)) io.err(`${sentence}\n`)
     const step = await findUpgradeStep(change, version)
-    if (!isOnlyValues) return rewriteRunningFile(change, step, io)
-    const valuesFile = await createStepFile(change, step, null)
-    return { ok: true, text: valuesFile.text }
+    if (isOnlyValues) {
+      const valuesFile = await createStepFile(change, step, { installerText: null })
+      return { ok: true, text: valuesFile.text }
+    }
+    return rewriteRunningFile(change, step, io)
   })
 }
 
@@ -113,8 +118,8 @@ async function findUpgradeStep(change: LoadedChange, version: string): Promise<U
 }
 
 /**
- * Puts the step into the `--from` file. If that is an installer's file, such as a HelmRelease, says what is
- * left to do.
+ * Returns the text of the `--from` file with the values and the chart version of the step. Prints on standard
+ * error what could not be written into an installer file.
  */
 async function rewriteRunningFile(
   change: LoadedChange,
@@ -122,22 +127,20 @@ async function rewriteRunningFile(
   io: ReadingIo,
 ): Promise<FileResult> {
   const { runningSide } = change
-  const runningFileText = runningSide.file
-  const newFile = await createStepFile(change, step, runningFileText)
+  const newFile = await createStepFile(change, step, { installerText: runningSide.file })
   const { text } = newFile
   const isInstallerFile = runningSide.installer !== null
   if (!isInstallerFile) return { ok: true, text }
 
-  const couldNotEditFile = newFile.kind === 'values'
-  if (couldNotEditFile) {
+  const fellBackToValuesFile = newFile.kind === 'values'
+  if (fellBackToValuesFile) {
     io.err('The values cannot be changed where they are in the file, so only the values are printed.\n')
     return { ok: true, text }
   }
-  // An installer's file gets committed, so the new text may only contain secrets that are already in such a
-  // file. The check therefore compares it with the texts of all installer files that the user gave us.
+  // The user will commit the new text, so it must not reveal a secret. A secret is allowed only if the user
+  // has already written it into an installer file.
   const fileName = runningSide.sources[0]?.name ?? ''
-  const existingInstallerTexts = joinInstallerFileTexts(change)
-  const comparison = { name: fileName, before: existingInstallerTexts, after: text }
+  const comparison = { name: fileName, before: joinInstallerFileTexts(change), after: text }
   if (addsSecretToCommittableFile(comparison, listSecrets(step.values))) {
     io.err(
       `The new values have a secret that ${fileName} does not. Refer to a Secret instead, or print only the values with --only-values.\n`,
@@ -151,11 +154,15 @@ async function rewriteRunningFile(
 }
 
 /**
- * Returns the original text with the step's version and values, or a plain values file if there is no such
- * text.
+ * Writes the chart version and the values of the step into the text of an installer file. Creates a plain
+ * values file instead if `installerText` is null or cannot be edited.
  */
-function createStepFile(change: LoadedChange, step: UpgradeStep, originalText: string | null) {
-  return createUpgradedFile(originalText, {
+function createStepFile(
+  change: LoadedChange,
+  step: UpgradeStep,
+  { installerText }: { readonly installerText: string | null },
+) {
+  return createUpgradedFile(installerText, {
     releaseName: change.config.release.name,
     ...step,
     // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
@@ -163,7 +170,7 @@ function createStepFile(change: LoadedChange, step: UpgradeStep, originalText: s
   })
 }
 
-/** Returns the text of the `--from` file, and that of the `--to` file unless it is a plain values file. */
+/** Joins the texts of the `--from` and `--to` files. A plain values file counts as empty. */
 function joinInstallerFileTexts({ runningSide, newSideAsWritten }: LoadedChange): string {
   const runningText = runningSide.file ?? ''
   const newText = newSideAsWritten.installer ? (newSideAsWritten.file ?? '') : ''

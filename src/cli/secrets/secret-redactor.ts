@@ -1,6 +1,6 @@
 import { secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 
-/** Secrets are indexed by this many first characters, so none may be shorter. */
+/** No secret may be shorter, because the redactor looks secrets up by a prefix of this length. */
 export const minSecretCharacters = 6
 /** Longer secrets are searched in pieces, which limits the work at each position. */
 const maxPieceCharacters = 64
@@ -37,6 +37,7 @@ export class SecretRedactor {
     for (let position = 0; position < text.length; position++) {
       const matchLength = this.#measureLongestMatch(text, position)
       if (matchLength === 0) continue
+      // Without `hasMatched`, a first match at position 0 would count as a continuation.
       const continuesLastMatch = hasMatched && position <= lastMatchEnd
       if (!continuesLastMatch) redactedText += text.slice(lastMatchEnd, position) + secretPlaceholder
       hasMatched = true

@@ -20,9 +20,12 @@ import { chooseDeploymentEvidence } from './upgrades.ts'
 import { buildHostlessApplyBlocks } from './without-host.ts'
 import { summariseEffect } from '../../cluster/changes/effect.ts'
 
-// Writes the instructions to return to the chart version and values that ran before a failed upgrade.
-// Rollback and restore both need them. A plan cannot know which of its upgrades will fail, so the commands
-// use the shell variables VERSION and VALUES where the upgrades differ.
+// Writes the instructions to return to the previous state after a failed upgrade. A state is a chart version
+// with its values. Both a rollback and a restore need these instructions.
+//
+// A plan may have several upgrades, and cannot know which one will fail. So the commands are written for one
+// upgrade, with the shell variables VERSION and VALUES for the chart version and the values file. The user
+// sets these variables to the state before the upgrade that failed.
 
 /** How the user undoes the change in their own files. */
 export interface FileUndoInstructions {
@@ -46,10 +49,7 @@ interface InstallerCommandOptions {
   readonly valuesFile: ShellWord
 }
 
-/**
- * Returns the instructions to apply the chart and values from before one of these upgrades, with the same
- * installer as the upgrade itself.
- */
+/** Returns the instructions to apply the previous state, with the same installer as the upgrade. */
 export function buildApplyPreviousBlocks(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
@@ -57,14 +57,16 @@ export function buildApplyPreviousBlocks(
 ): readonly RunbookBlock[] {
   const [firstUpgrade] = upgrades
   if (!firstUpgrade) return []
-  // If the plan edits the user's files in place, undoing the edits restores the old values in the same file.
-  const editsFilesInPlace = input.patchesByUpgradeId !== undefined
-  const usesValuesVariable = canPlanPassValuesFile(input) && !editsFilesInPlace
+  // The user gets the previous values back in one of three ways:
+  // 1. The plan has edited the user's files with Git patches, and `reversePatchBlocks` undo the patches.
+  // 2. The command takes a values file, and the user sets VALUES to the previous file.
+  // 3. Otherwise, the user undoes the change by hand, as `undoSentence` says.
+  const usesGitPatches = input.patchesByUpgradeId !== undefined
+  const usesValuesVariable = !usesGitPatches && canPlanPassValuesFile(input)
+  const mustUndoByHand = reversePatchBlocks === null && !usesValuesVariable
+
   const valuesFile = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
   const commandBlocks = buildInstallerCommands(input, { upgrades, firstUpgrade, valuesFile })
-
-  const canReversePatches = reversePatchBlocks !== null
-  const mustUndoByHand = !usesValuesVariable && !canReversePatches
   const versionsSentence = describePreviousVersions(upgrades)
   const blocks = [
     ...(reversePatchBlocks ?? []),
@@ -86,15 +88,15 @@ function buildInstallerCommands(
   input: PlanInput,
   { upgrades, firstUpgrade, valuesFile }: InstallerCommandOptions,
 ): readonly RunbookBlock[] {
-  const { from: previousRelease, to: failedRelease } = firstUpgrade
+  const { from: previousState, to: failedState } = firstUpgrade
   const chartVersionVariable = findVersionVariable(upgrades)
   // Standalone and Docker have no host cluster, and therefore no runbook context.
-  const previousContext = findRunbookContextOfState(input, previousRelease)
+  const previousContext = findRunbookContextOfState(input, previousState)
   if (!previousContext) {
-    const changeBack = { oldRelease: failedRelease, newRelease: previousRelease }
+    const changeBack = { oldRelease: failedState, newRelease: previousState }
     return buildHostlessApplyBlocks(input, changeBack, { valuesFile, chartVersionVariable })
   }
-  // Only an installer that leaves objects behind when they are no longer rendered (Argo CD) needs their list.
+  // Argo CD does not delete the objects that are no longer rendered, so the commands have to name them.
   const needsPruning = getInstallerOperations(input.installer).prune !== undefined
   return buildInstallerApplyBlocks({
     contextAfterChange: previousContext,
@@ -117,8 +119,8 @@ function listAddedObjects(input: PlanInput, { from, to }: PlannedUpgrade): reado
 }
 
 /**
- * Returns commands that prove that the chart from before one of these upgrades is deployed again. They read
- * the version from an object in the host cluster, so there are none for Standalone and Docker.
+ * Returns commands that prove that the previous state is deployed again. The commands read the version from
+ * an object in the host cluster, so there are none for Standalone and Docker.
  * @param shouldWaitForPods false before a restore, because the pods may not start on the newer data
  */
 export function buildPreviousVersionCheck(
@@ -126,21 +128,22 @@ export function buildPreviousVersionCheck(
   upgrades: readonly PlannedUpgrade[],
   { shouldWaitForPods }: { readonly shouldWaitForPods: boolean },
 ): readonly RunbookBlock[] {
-  // The commands are written for the last upgrade. The variable VERSION makes them fit the earlier ones too.
+  // Any upgrade can serve as the model for the commands, because VERSION stands for the chart version.
   const lastUpgrade = upgrades.at(-1)
   if (!lastUpgrade) return []
-  const { from: previousRelease, to: failedRelease } = lastUpgrade
-  const previousContext = findRunbookContextOfState(input, previousRelease)
+  const { from: previousState, to: failedState } = lastUpgrade
+  const previousContext = findRunbookContextOfState(input, previousState)
   if (!previousContext) return []
   const waitCommands = shouldWaitForPods ? buildRolloutWaits(previousContext) : []
-  // We cannot render a chart before 0.20, so we do not know which of its objects would show the version.
+  // We cannot render a legacy chart (before 0.20), so we do not know which of its objects shows the version.
   const mayReturnToLegacyChart = upgrades.some((upgrade) => startsFromLegacyChart(input, upgrade))
   if (mayReturnToLegacyChart) return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
 
-  // With several upgrades, we do not know which one is undone, so only the chart version can be checked.
-  const evidence = upgrades.length === 1 ? chooseDeploymentEvidence(failedRelease, previousRelease) : {}
-  // The evidence considers the age of the pods only if no version of the chart or of Kubernetes can prove the
-  // change.
+  // The evidence is what proves the deployment: the chart version, else the Kubernetes version, else the age
+  // of the pods. With several upgrades, we do not know which one is undone, so only the chart version is
+  // checked.
+  const evidence = upgrades.length === 1 ? chooseDeploymentEvidence(failedState, previousState) : {}
+  // The field `shouldCheckPodAge` is present, as true or false, only if neither version changes.
   const changesOnlyValues = evidence.shouldCheckPodAge !== undefined
   const expectedResult = changesOnlyValues
     ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
@@ -155,8 +158,9 @@ export function buildPreviousVersionCheck(
 }
 
 /**
- * A chart before 0.20 cannot be rendered, so `input.runningRelease` holds its values converted for a later
- * chart. The upgrade that ends at `input.runningRelease` is therefore the one that leaves the legacy chart.
+ * Checks whether an upgrade starts from a chart before 0.20. If such a chart is running, the plan begins with
+ * an extra upgrade that converts the values to the current format. Despite its name, `input.runningRelease`
+ * is then the state after that conversion.
  */
 function startsFromLegacyChart(input: PlanInput, upgrade: PlannedUpgrade): boolean {
   return input.hasLegacyValuesFormat === true && upgrade.to === input.runningRelease

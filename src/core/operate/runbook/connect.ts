@@ -29,6 +29,7 @@ const ingressPath = splitDottedPath('controlPlane.ingress')
 
 /** Explains the DNS record of the API server; returns null if it needs none. */
 export function buildDnsRecordSection({ view, config }: RunbookContext): RunbookSection | null {
+  // There is at most one step. Its commands only show the address for the record, so they change nothing.
   const [step] = buildDnsRecordSteps(view.effectiveValues, config)
   if (!step) return null
   const blocks = step.commands.map((text) =>
@@ -179,8 +180,8 @@ function formatKindAndName(object: JsonObject): string {
  */
 function buildPassthroughTest(ingress: JsonObject): readonly RunbookBlock[] {
   const quotedHost = shellQuote(read.scalarAsString(ingress, ['spec', 'rules', '0', 'host']))
-  // The options are raw shell text, because openssl takes `-name value`, and ours are printed as
-  // `--name=value`.
+  // openssl takes `-name value`, but `buildShellCommand` prints options as `--name=value`. The options are
+  // therefore passed as raw shell text.
   const opensslCommand = buildShellCommand('openssl s_client', {
     shellText: `-connect ${quotedHost}:443 -servername ${quotedHost} </dev/null`,
   })

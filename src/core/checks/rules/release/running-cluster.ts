@@ -41,7 +41,8 @@ const effectRules: readonly EffectRule[] = [
     isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['store-refused', 'store-unchecked', 'store-perhaps-unchecked', 'store-copy-unsupported'],
-    // The running store, and not the new one, decides whether the number of replicas is valid.
+    // `ha-sqlite-replicas` checks the replicas against the new store, but the cluster has to keep its old
+    // store.
     hidesAllFindingsOf: ['ha-sqlite-replicas'],
     title: 'The store of a running cluster cannot be changed',
     why: 'Virtual clusters installed before 0.33 reject another store and exit. Later ones start empty, which deletes all workloads.',
@@ -60,8 +61,8 @@ const effectRules: readonly EffectRule[] = [
     isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['tenant-emptied', 'tenant-scrambled'],
-    // As above, the running store decides about the replicas. `store-change` is hidden because this rule also
-    // names the damage.
+    // `ha-sqlite-replicas` is hidden for the same reason as above. `store-change` is hidden because this rule
+    // reports the same change, and also names the damage.
     hidesAllFindingsOf: ['ha-sqlite-replicas', 'store-change'],
     title: 'The store would start empty',
     why: 'The syncer then deletes all pods, volumes, Services and Secrets on the host cluster that the new store does not contain. If the reclaim policy is Delete, their data is lost, and going back to the old store does not restore it.',
@@ -233,6 +234,7 @@ const effectRules: readonly EffectRule[] = [
   {
     id: 'private-nodes-vpn-change',
     alsoInDeploymentModes: ['standalone', 'docker'],
+    // "Fixed" means fixed at installation. `way-fixed` is the change from pods to Standalone.
     effects: ['vpn-fixed', 'node-mode-fixed', 'way-fixed', 'machines-fixed'],
     title: 'The node type of a running cluster cannot be changed',
     why: 'Private nodes and their VPN are set up at installation. Only "vcluster create --upgrade" rejects a change of the VPN; Helm, Argo CD, Flux and Terraform accept any change.',
@@ -347,6 +349,7 @@ export const runningClusterRules: readonly Rule[] = effectRules.map(
     examples: {
       bad: badExamples,
       good: [
+        // A new installation, without a running virtual cluster.
         {},
         upgradeExample({ before: deployedEtcd, after: deployedEtcd }),
         upgradeExample({ runningChart: '0.36' }),

@@ -11,8 +11,8 @@ import {
 import { toYamlFileName } from '../../../tool-names.ts'
 import { type ChartVersionOrDetails, getChartVersionWord } from './commands.ts'
 
-// The interface through which upgrade plans and runbooks get the commands of a tool (Helm, Flux, Argo CD, …)
-// for a release that already runs.
+// The interface through which upgrade plans and runbooks get the commands for a release that already runs.
+// Each installer (Helm, Flux, Argo CD, …) implements it.
 
 /** An instruction for the user, and the commands for it in order. */
 export interface InstallerStep {
@@ -25,7 +25,7 @@ export interface InstallerStep {
 }
 
 /**
- * A release, and how it was installed: `installer` names the tool and the tool's object, such as a
+ * A release, and how it was installed. `installer` names the installer and its object, such as Flux and a
  * HelmRelease. The object may have another name and namespace than the release.
  */
 interface InstalledRelease {
@@ -36,33 +36,41 @@ interface InstalledRelease {
 /** A release with changed values. */
 interface ChangedRelease extends InstalledRelease {
   readonly chart: ChartVersionOrDetails
-  /** The values file, for tools without files of their own. */
+  /** The values file to pass, if the installer's command takes one, as `helm upgrade` does. */
   readonly file: ShellWord
   /** Further values files, which override `file`. Leaving one out would reset its settings. */
   readonly overridingValuesFiles?: readonly string[]
-  /** An earlier step has paused the tool. */
+  /** An earlier step has paused the installer. */
   readonly isPaused: boolean
 }
 
-/** A setting that makes the tool roll back or sync automatically, and the steps that turn it off and on. */
+/**
+ * A setting that makes the installer roll back or sync automatically, and the steps that turn it off and on.
+ */
 interface AutomaticRollbackOrSync {
   /** The setting as the user's file has it, such as `atomic = true`. */
   readonly setting: string
   readonly buildTurnOffStep: (installer: InstallerDetails) => InstallerStep
-  /** The user has put the setting back into their file, and this step applies that file. */
+  /**
+   * Builds the step that turns the setting on again. If unset, the user only has to put the setting back into
+   * their file.
+   */
   readonly buildTurnOnStep?: (installer: InstallerDetails) => InstallerStep
-  /** If the user's file lacks the setting, this step verifies that it is also off in the cluster. */
+  /**
+   * Builds the step that verifies that the setting is off in the cluster. It is used if the user's file lacks
+   * the setting.
+   */
   readonly buildVerifyOffStep?: (installer: InstallerDetails) => InstallerStep
-  /** While the setting is off, the tool does not undo manual changes either. */
+  /** While the setting is off, the installer does not undo manual changes either. */
   readonly turningOffPausesInstaller?: true
 }
 
-/** How a tool treats the releases that it has installed. */
+/** How an installer treats the releases that it has installed. */
 export interface InstallerOperations {
   readonly automaticRollbackOrSync?: AutomaticRollbackOrSync
   /**
-   * The tool's command takes a values file and a version. Other tools read both from a file that the user
-   * edits.
+   * True if the installer's command takes a values file and a version, as `helm upgrade` does. False if the
+   * user edits both in a file, such as a HelmRelease.
    */
   readonly takesValuesFile: boolean
   /** Set if a file defines the release, such as a HelmRelease or a Terraform file. */
@@ -71,13 +79,14 @@ export interface InstallerOperations {
     readonly usualName: string
   }
   /**
-   * Set if the tool's commands name a folder instead of a values file. The values are then in this file of
-   * the folder: `values.yaml` for the user's own chart, `kustomization.yaml` for a kustomization.
+   * Set if the installer deploys a whole folder: the user's own chart, or a kustomization. Names the file in
+   * that folder that contains the values.
    */
   readonly valuesFileInSourceFolder?: 'values.yaml' | 'kustomization.yaml'
   /**
-   * Returns the operations to use instead of these if the release is part of the user's own chart or
-   * kustomization.
+   * Returns other operations if the vCluster chart is not installed directly, and undefined if it is.
+   * `wrapper` is set if vCluster is a dependency of the user's own chart. `isRendered` is set if Kustomize
+   * renders the chart.
    */
   readonly findWrapperOperations?: (
     installer: Pick<InstallerDetails, 'wrapper' | 'isRendered'>,
@@ -85,34 +94,40 @@ export interface InstallerOperations {
   /** Users run Helm's own commands on the release, such as `helm rollback`. */
   readonly allowsHelmCommands?: true
   /**
-   * Helm's release record is in the namespace of the tool's object, such as the HelmRelease, and not in the
-   * namespace of the release.
+   * Helm's release record is in the namespace of the installer's object, such as the HelmRelease, and not in
+   * the namespace of the release.
    */
   readonly storesHelmRecordInObjectNamespace?: true
   /**
-   * Says what the tool does to a release whose name or namespace changes. If unset, the tool installs a
-   * second release and leaves the first one running.
+   * Says what the installer does to a release whose name or namespace changes. If unset, the installer
+   * creates a second release and leaves the first one running.
    */
   readonly describeRenaming?: () => string
-  /** Prints the version and state of a release that Helm has no record of. */
+  /** Builds the command that shows the version and state of a release that Helm has no record of. */
   readonly buildStatusCommand?: (installer: InstallerDetails) => PrintedCommand
-  /** Returns the title of an upgrade in a plan. */
-  readonly getUpgradeTitle?: (isPaused: boolean) => string
-  /** Returns a note on an upgrade in a plan. */
-  readonly getUpgradeNote?: () => string
   /**
-   * A command that waits after `apply` until the tool has upgraded the release. It runs before the wait for
-   * the new pods.
+   * Returns the title of the upgrade step, such as "Commit the new HelmRelease". The default is "Upgrade".
+   */
+  readonly getUpgradeTitle?: (isPaused: boolean) => string
+  /** Returns advice that is shown with the upgrade commands, such as "Do not use helm upgrade". */
+  readonly getUpgradeNote?: () => string
+  /** Returns the steps that deploy the changed values and chart version. */
+  readonly apply: (changed: ChangedRelease) => readonly InstallerStep[]
+  /**
+   * Builds the command that waits after `apply` until the installer has upgraded the release. The wait for
+   * the new pods comes after this command.
    */
   readonly buildUpgradeWaitCommand?: (installed: InstalledRelease) => PrintedCommand
-  readonly apply: (changed: ChangedRelease) => readonly InstallerStep[]
-  /** Deletes the objects that are no longer rendered, if `apply` leaves them. */
+  /**
+   * Returns the steps that delete the objects that are no longer rendered. Set if `apply` leaves such
+   * objects.
+   */
   readonly prune?: (installer: InstallerDetails, obsolete: readonly JsonObject[]) => readonly InstallerStep[]
-  /** Tells the user how to make the tool wait for the pods as long as our own commands do. */
+  /** Tells the user how to raise the installer's timeout, so that it waits long enough for the pods. */
   readonly getTimeoutAdvice?: () => string
   /**
-   * Removes the release so that the tool does not install it again. Its pods are still terminating
-   * afterwards.
+   * Returns the steps that remove the release so that the installer does not install it again. The pods are
+   * still terminating after these steps.
    */
   readonly remove: (installed: InstalledRelease) => readonly InstallerStep[]
   /** `remove` also deletes the namespaces that vCluster has synced to the host cluster. */
@@ -126,8 +141,8 @@ export interface InstallerOperations {
     installer: InstallerDetails,
   ) => readonly string[] | null
   /**
-   * The steps that pause and resume a tool which undoes manual changes; null for other tools.
-   * `isUndoneByGitOps` tells when a pause is needed.
+   * The steps that pause and resume an installer which undoes manual changes, such as Flux. Null for other
+   * installers.
    */
   readonly pauseAndResume: Readonly<
     Record<'pause' | 'resume', (installer: InstallerDetails) => InstallerStep>
@@ -135,8 +150,8 @@ export interface InstallerOperations {
 }
 
 /**
- * Returns the step that leaves the deployment to the user, because we do not know all inputs of the tool's
- * command.
+ * Returns the step that leaves the deployment to the user, for when we do not know all inputs of the
+ * installer's command.
  */
 export const buildDeployItYourselfStep = (advice = ''): InstallerStep => ({
   text: `${t`Deploy it as you usually do.`} ${advice}`.trim(),
@@ -144,8 +159,8 @@ export const buildDeployItYourselfStep = (advice = ''): InstallerStep => ({
 })
 
 /**
- * Builds the command that applies the file with the tool's object, such as a HelmRelease. Use it only if that
- * file is known to be complete.
+ * Builds the command that applies the file with the installer's object, such as a HelmRelease. Use it only if
+ * that file is known to be complete.
  */
 export const buildApplyObjectFileCommand = (installer: InstallerDetails): PrintedCommand =>
   buildShellCommand('kubectl apply', [
@@ -153,27 +168,32 @@ export const buildApplyObjectFileCommand = (installer: InstallerDetails): Printe
     toInputFileArgument(installer.fileName ?? toYamlFileName(installer)),
   ])
 
-/** Creates the common operations of a tool whose command upgrades a release with values files. */
+/** Creates the common operations of an installer whose command upgrades a release with values files. */
 export const createValuesFileOperations = (
-  upgrade: (release: Release, chart: ChartVersionOrDetails, ...files: readonly ShellWord[]) => PrintedCommand,
+  buildUpgradeCommand: (
+    release: Release,
+    chart: ChartVersionOrDetails,
+    ...files: readonly ShellWord[]
+  ) => PrintedCommand,
 ): Pick<InstallerOperations, 'takesValuesFile' | 'pauseAndResume' | 'apply'> => ({
   takesValuesFile: true,
   pauseAndResume: null,
   apply({ installer, release, chart, file, overridingValuesFiles = [] }) {
     const version = getChartVersionWord(chart)
+    // The version is either a string, or a shell variable such as $VERSION, which a sentence cannot name.
     const isVersionLiteral = typeof version === 'string'
     // `false` means that the user's command has inputs which we could not read. Unset counts as known.
     if (installer.areInputsKnown === false) {
       const advice = isVersionLiteral ? t`It must upgrade the release, with chart ${version}.` : ''
       return [buildDeployItYourselfStep(advice)]
     }
-    const filesFromRepository = installer.valuesFiles
-    // A plan that was made from the user's repository knows all values files, in Helm's order.
-    const files = filesFromRepository ?? [file, ...overridingValuesFiles]
+    // `installer.valuesFiles` is set if the plan was made from the user's repository. It lists all values
+    // files, in Helm's order.
+    const files = installer.valuesFiles ?? [file, ...overridingValuesFiles]
     return [
       {
         text: t`Apply the changed values.`,
-        commands: [upgrade({ ...release, isUpgrade: true }, chart, ...files)],
+        commands: [buildUpgradeCommand({ ...release, isUpgrade: true }, chart, ...files)],
       },
     ]
   },
@@ -182,9 +202,9 @@ export const createValuesFileOperations = (
 const kindsThatGitOpsRestores = ['deployment', 'service', 'statefulset']
 
 /**
- * Checks whether Flux or Argo CD would undo these commands or race with them, so that the tool must be paused
- * around them. Changes to volume claims and pods do not count: claims are not in Git, and pods are recreated
- * anyway.
+ * Checks whether Flux or Argo CD would undo a printed command or race with it, and must therefore be paused
+ * while the command runs. Changes to volume claims and pods do not count: claims are not in Git, and pods are
+ * recreated anyway.
  */
 export const isUndoneByGitOps = ({ programCalls }: Pick<PrintedCommand, 'programCalls'>): boolean =>
   programCalls.some((call) => {

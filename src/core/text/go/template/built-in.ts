@@ -86,7 +86,7 @@ export const buildHelmReleaseObject = ({ name, namespace, isUpgrade }: Release):
   Service: 'Helm',
 })
 
-/** A file of a package, by its path in the chart's folder. */
+/** A file of a chart. `name` is its path in the chart's folder. */
 export interface ChartPackageFile {
   readonly name: string
   readonly data: Uint8Array
@@ -115,6 +115,7 @@ export function buildFilesObject(files: readonly ChartPackageFile[]): GoObject {
       }),
       AsConfig: defineGoFunction([], () => formatAsYamlMap(bytesToGoString)),
       AsSecrets: defineGoFunction([], () => formatAsYamlMap(encodeBase64Bytes)),
+      // For a missing file, Helm returns Go's nil list, which is empty but becomes null in JSON.
       Lines: defineGoFunction(['string'], ([name]) =>
         files.some((file) => file.name === name)
           ? bytesToGoString(readFile(name)).replace(/\n$/, '').split('\n')
