@@ -54,6 +54,7 @@ export function summariseEntry(entry: StepEntry, state: WizardState): string {
 function summariseAnswer(question: QuestionEntry, state: WizardState): string {
   const appliedAnswer = question.read(state)
   const matchingAnswer = question.answers(state).find(({ value }) => value === appliedAnswer)
+  // If no answer matches the values, the user has written settings of their own.
   return matchingAnswer?.title ?? t`custom rules`
 }
 

@@ -76,8 +76,8 @@ function importPastedContent(event: ClipboardEvent): void {
 }
 
 /**
- * Copies the content, loads the import code, and opens the copy. The browser empties `data` after the event,
- * which may be before that code has loaded.
+ * Imports the dropped or pasted files, folders and text. They are read from `data` at once, because the
+ * browser empties `data` after the event, and the import code may load later.
  */
 function importTransfer(data: DataTransfer): void {
   const folders = [...data.items]

@@ -50,10 +50,7 @@ export function findTreeKeyboardAction(
   }
 }
 
-/**
- * `isExpanded` is neither true nor false for a row without children, so such a row does not count as
- * collapsed.
- */
+/** A row without children does not count as collapsed. Its `isExpanded` is null. */
 export function isCollapsedSection(row: TreeRow): boolean {
   return row.isExpanded === false
 }

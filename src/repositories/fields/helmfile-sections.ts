@@ -29,9 +29,11 @@ import { helmfileFieldRoles } from './tables/helmfile.ts'
 const unnamedSection = { kind: 'Helmfile', name: '' }
 
 /**
- * Returns the release, followed by the sections of the file and its bases that apply to it: defaults,
- * top-level fields, repository and environments.
+ * Returns the release, followed by the other sections that apply to it: defaults, top-level fields,
+ * repository and environments. The sections come from the Helmfile and from the files that it lists under
+ * `bases`.
  * @param releaseDocument the YAML document that has the release at `releasePath`
+ * @param readFile returns all YAML documents of a file
  */
 export function collectHelmfileSections(
   releaseDocument: TracedMap,
@@ -44,18 +46,20 @@ export function collectHelmfileSections(
   const helmfilePath = releaseDocument.location.file
   const readRelativeFile: HelmfileReader = (filePath) =>
     readFile(toNormalizedPath(helmfilePath, '..', filePath))
-  // The document with the release is repeated at the end, so that it wins when the documents are merged.
+  // Later documents win in the merge. `releaseDocument` must win, so it is added once more after all
+  // documents of its file.
   const ownDocuments = [...readFile(toNormalizedPath(helmfilePath)), releaseDocument]
   const basePaths = new Set(ownDocuments.flatMap((document) => getPlainStringList(document, ['bases'])))
   const baseDocuments = [...basePaths].flatMap(readRelativeFile)
-  const documents = [...baseDocuments, ...ownDocuments]
-  const helmfile = documents.reduce(mergeTraced)
+  const allDocuments = [...baseDocuments, ...ownDocuments]
+  const mergedHelmfile = allDocuments.reduce(mergeTraced)
 
-  const release = inheritTemplates(writtenRelease, helmfile)
-  const repository = findRepository(release, documents)
-  // "State values" are what the templates of a Helmfile read, as in `{{ .Values.shop.enabled }}`. They are
-  // appended to each field that uses them, so that changing one shows as a change of that field.
-  const appendStateValues = createStateValueAppender(helmfile, readRelativeFile)
+  const release = inheritTemplates(writtenRelease, mergedHelmfile)
+  const repository = findRepository(release, allDocuments)
+  // "State values" are the variables of a Helmfile, as in `{{ .Values.shop.enabled }}`. A state value is
+  // appended to the text of each field that uses it. A change of the value then shows as a change of the
+  // field.
+  const appendStateValues = createStateValueAppender(mergedHelmfile, readRelativeFile)
   const withStateValues = (section: InstallerObject): InstallerObject => ({
     ...section,
     content: appendStateValues(section.content),
@@ -63,23 +67,24 @@ export function collectHelmfileSections(
 
   const sections = [
     withStateValues(createReleaseSection(repository ? dropRepositoryName(release) : release)),
-    withStateValues(createDefaultsSection(helmfile, release)),
-    createTopLevelSection(helmfile),
+    withStateValues(createDefaultsSection(mergedHelmfile, release)),
+    createTopLevelSection(mergedHelmfile),
   ]
   if (repository) sections.push(withStateValues(createRepositorySection(repository)))
-  return [...sections, ...createEnvironmentSections(helmfile).map(withStateValues)]
+  return [...sections, ...createEnvironmentSections(mergedHelmfile).map(withStateValues)]
 }
 
 /**
- * Adds the fields of its templates to a release. A field that stays as the release has written it keeps its
- * line.
+ * Returns the release with the fields that it inherits from the `templates` section of the Helmfile.
+ * Unchanged fields keep their source location. Inherited fields get the location of the release.
  */
 function inheritTemplates(release: TracedMap, helmfile: TracedMap): TracedMap {
   if (!helmfile.entries.has('templates')) return release
   const inheritedRelease = applyHelmfileInheritance(toPlainJson(release), {
     templates: readTopLevelFieldAsJson(helmfile, 'templates'),
     defaultInherit: readTopLevelFieldAsJson(helmfile, 'defaultInherit'),
-    // `defaultInherit` only counts in a file that has a list of releases.
+    // `applyHelmfileInheritance` ignores `defaultInherit` unless `releases` is a list. An empty list is
+    // enough.
     releases: [],
   })
   const fields = new Map<string, TracedValue>()
@@ -106,8 +111,8 @@ function findRepository(release: TracedMap, documents: readonly TracedMap[]): Tr
 }
 
 /**
- * Shortens the chart `loft/vcluster` to `vcluster`, so that renaming a repository is no change. Its URL is
- * still compared in its own section.
+ * Shortens the chart `loft/vcluster` to `vcluster`, so that renaming a repository does not count as a change.
+ * The URL of the repository is still compared, in the repository section.
  */
 function dropRepositoryName(release: TracedMap): TracedMap {
   const [, ...chartSegments] = getStringOrEmpty(release, ['chart']).split('/')

@@ -29,14 +29,13 @@ import {
 import { describeObjectPurpose } from './object-descriptions.ts'
 import styles from './OriginPanel.module.css'
 
-// The panel below the manifests that says where the selected line comes from. It names the line's origins, or
-// else the template of the chart. An origin (a `SettingTrace`) is a setting that decides the line.
-
-/** Matches the keys that add nothing to a title: a list index such as `0`, and `enabled`. */
-const uninformativeKeyPattern = /^(?:\d+|enabled)$/
-
-/** A setting without a title is named by this many keys from the end of its path. */
-const untitledKeyCount = 2
+// The panel below the manifests that says where the selected line comes from. It shows the line's origins, or
+// else the template of the chart. An origin (a `SettingTrace`) is a setting that affects the line. Its `role`
+// says how:
+// - `value`: the setting supplies the value.
+// - `presence`: the line exists because of the setting.
+// - `extension`: the setting is empty, and its items would be added to the block of the line.
+// - `absence`: another value of the setting would add lines.
 
 interface OriginPanelProps {
   readonly explanation: ManifestExplanation
@@ -66,9 +65,10 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
   const origin = origins[originIndex]
   if (!origin) return <ChartTemplateOrigin line={line} finding={finding} />
 
-  // The user may have asked for the lines of `resources`, while the first origin is only
-  // `resources.limits.cpu`. `NextLineRunButton` then still jumps between all lines of `resources`.
+  // `listOriginsToShow` puts the requested setting first.
   const isRequestedOrigin = originIndex === 0 && requestedSettingPath !== undefined
+  // If the user asked for `resources`, the button jumps between all lines of `resources`, even if the origin
+  // is only `resources.limits.cpu`.
   const settingPathForJumps = isRequestedOrigin ? requestedSettingPath : origin.settingPath
   return (
     <>
@@ -92,8 +92,8 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
 }
 
 /**
- * Lists the origins of a line, with the requested setting first. For a line without origins, it lists the
- * settings that would add to its block.
+ * Lists the origins that the panel shows for a line. The requested setting, if there is one, always comes
+ * first.
  */
 function listOriginsToShow({
   explanation,
@@ -103,13 +103,14 @@ function listOriginsToShow({
   const isRequested = (origin: SettingTrace): boolean =>
     requestedSettingPath !== undefined && isPathPrefix(requestedSettingPath, origin.settingPath)
   if (requestedSettingPath && !line.origins.some(isRequested)) {
-    // The requested setting does not decide this line. Make up an origin with the role `absence`, which says
-    // that another value would add lines here.
+    // The requested setting does not affect this line now, so the panel says that another value would add
+    // lines.
     return [{ settingPath: requestedSettingPath, manifestPath: line.path, role: 'absence', source: 'unset' }]
   }
   if (line.origins.length > 0) {
     return [...line.origins.filter(isRequested), ...line.origins.filter((origin) => !isRequested(origin))]
   }
+  // The line has no origins of its own, so the panel shows the settings that would add to its block.
   const addsToBlockOfLine = ({ role, manifestPath }: SettingTrace): boolean =>
     role === 'extension' && isSameJson(manifestPath, line.path)
   return explanation.traces.filter(addsToBlockOfLine)
@@ -138,6 +139,7 @@ function ChartTemplateOrigin({
 
 /** Shows the title and the value of a setting, with a button that opens its field. */
 function SettingHeadline({ settingPath }: { readonly settingPath: Path }): React.JSX.Element {
+  // For a fleet, the values are those of the selected member, or else of the first member.
   const { effectiveValues, minimalOverrides } = useShownMemberState('first-member', ({ view }) => view)
   const defaults = useWizard(({ config, catalog }) => getCatalogToInstall(config, catalog).defaults)
   const valueText = formatShortValue(getAtPath(effectiveValues, settingPath))
@@ -177,6 +179,12 @@ function NextLineRunButton({
 export function FindingTitle({ finding }: { readonly finding: Finding }): React.JSX.Element {
   return <StatusText tone={finding.severity === 'error' ? 'error' : 'warning'}>{finding.title}</StatusText>
 }
+
+/** Matches the keys that add nothing to a title: a list index such as `0`, and `enabled`. */
+const uninformativeKeyPattern = /^(?:\d+|enabled)$/
+
+/** If no part of a path has a title, the setting is named by this many keys from the end of the path. */
+const untitledKeyCount = 2
 
 /**
  * Returns the title that a setting has in the form. A setting without one gets the title of the nearest list
@@ -223,15 +231,13 @@ function describeOriginRole(line: ExplainedLine, { role, manifestPath }: Setting
   return isKindLine(line) ? describeObjectPurpose(line.object) : ''
 }
 
-/**
- * Returns the remark for a line that no single setting decides. Every setting changes the configuration
- * Secret and its checksum, so those lines say what they are for.
- */
+/** Returns the remark for a line that no single setting decides. */
 function describeChartLine(line: ExplainedLine): string {
   if (line.path.at(-1) === 'vClusterConfigHash') {
     return t`A checksum of the configuration, so that the pods restart when a value changes.`
   }
   const standsForObject = isWholeObject(line.path) || isKindLine(line)
+  // The Secret with the configuration contains all settings, so "We found no setting" would be wrong there.
   if (standsForObject || line.object.isConfigSecret) return describeObjectPurpose(line.object)
   return t`We found no setting that changes this line.`
 }

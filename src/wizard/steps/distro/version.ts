@@ -27,6 +27,7 @@ import type { FormState } from '../../form/step.ts'
 /** A parsed answer. */
 interface DistroAndChart {
   readonly distro: string
+  /** The chart version, such as `0.32`. */
   readonly chart: string
 }
 
@@ -38,41 +39,33 @@ interface CatalogChange {
 /** Saved drafts contain this ID. */
 const questionId = 'version'
 
-/**
- * Matches the settings that define the kind of cluster, such as `privateNodes.enabled`. They are kept even if
- * an older chart lacks them, so that the user sees an error.
- */
-const clusterKindPathPattern =
-  /^(?:privateNodes|experimental\.docker|controlPlane\.(?:standalone|backingStore\.etcd\.external))\b/
-
 export const chartAndDistroQuestion: Question = {
   id: questionId,
   read: ({ config }) => formatAnswer({ distro: readDistroId(config.overrides), chart: config.chart }),
   listRequiredCharts,
-  applyAnswer: (state, answer, charts) => {
-    const target = parseAnswer(answer)
-    const edits = [
-      ...buildDistroEdits(state, target.distro),
-      ...buildRemoveUnsupportedAccessEdits(state, target.chart, charts),
-    ]
-    const editedConfig = applyPatch(state.config, { edits })
-    const newConfig = patchAndRegeneratePreset(editedConfig, { chart: target.chart })
-    if (target.chart === state.config.chart) return newConfig
+  applyAnswer,
+}
 
-    const catalogs = { sourceCatalog: state.catalog, targetCatalog: charts.getCatalog(target.chart) }
-    const isDowngradeOfNewCluster =
-      isNewCluster(state.config) && !isMinorAtLeast(target.chart, state.config.chart)
-    const wantedOverrides = keepBudgetsRemoved(newConfig.overrides, state.config)
-    const runningValues = state.config.cluster.previous?.values
-    let overrides = convertOverrides(
-      wantedOverrides,
-      catalogs.sourceCatalog,
-      catalogs.targetCatalog,
-      runningValues,
-    )
-    if (isDowngradeOfNewCluster) overrides = withoutSettingsMissingInTarget(overrides, catalogs)
-    return convertSavedAnswers(applyPatch(newConfig, { overrides }), catalogs)
-  },
+/** Changes the distribution, generates the starting point again, and converts the values to the new chart. */
+function applyAnswer(state: FormState, answer: string, environment: ActionEnvironment): Config {
+  const oldConfig = state.config
+  const target = parseAnswer(answer)
+  const edits = [
+    ...buildDistroEdits(state, target.distro),
+    ...buildRemoveUnsupportedAccessEdits(state, target.chart, environment),
+  ]
+  const newConfig = patchAndRegeneratePreset(applyPatch(oldConfig, { edits }), { chart: target.chart })
+  if (target.chart === oldConfig.chart) return newConfig
+
+  const sourceCatalog = state.catalog
+  const targetCatalog = environment.getCatalog(target.chart)
+  const catalogs = { sourceCatalog, targetCatalog }
+  const valuesOfRunningRelease = oldConfig.cluster.previous?.values
+  let overrides = keepBudgetsRemoved(newConfig.overrides, oldConfig)
+  overrides = convertOverrides(overrides, sourceCatalog, targetCatalog, valuesOfRunningRelease)
+  const isDowngradeOfNewCluster = isNewCluster(oldConfig) && !isMinorAtLeast(target.chart, oldConfig.chart)
+  if (isDowngradeOfNewCluster) overrides = withoutSettingsMissingInTarget(overrides, catalogs)
+  return convertSavedAnswers(applyPatch(newConfig, { overrides }), catalogs)
 }
 
 /** Returns the answer for another chart with the same distribution. */
@@ -84,7 +77,8 @@ export const toChartVersionAnswer = ({ overrides }: Config, chart: string): stri
  * because later charts lack k3s. Choosing k8s again then gives `k8s@0.37`.
  */
 export function toDistroVersionAnswer(config: Config, distro: string): string {
-  const wantedChart = findChartToRestore(config, distro) ?? config.chart
+  const chartToRestore = wasChartForcedByDistro(config) ? findEarlierChart(config, distro) : undefined
+  const wantedChart = chartToRestore ?? config.chart
   const lastSupportingChart = findLastSupportingChart(distro)
   const isWantedChartTooNew =
     lastSupportingChart !== undefined && !isMinorAtLeast(lastSupportingChart, wantedChart)
@@ -92,24 +86,25 @@ export function toDistroVersionAnswer(config: Config, distro: string): string {
 }
 
 /**
- * Choosing the current distribution may have forced an older chart. If so, this returns the chart that the
- * user last had with `newDistro`, or else with k8s, which every chart supports. Otherwise, it returns
- * undefined.
+ * Checks whether the current chart was set because the user chose a distribution that later charts lack. For
+ * example, that is true for `k3s@0.32` after `k8s@0.37`. It is false for `k3s@0.32` after `k3s@0.31`, because
+ * the user then chose the chart.
  */
-function findChartToRestore(config: Config, newDistro: string): string | undefined {
+function wasChartForcedByDistro(config: Config): boolean {
   const currentDistro = readDistroId(config.overrides)
-  // The current distribution can only have forced the chart if this is the last one that supports it.
-  if (config.chart !== findLastSupportingChart(currentDistro)) return undefined
-  const savedAnswers = parseSavedAnswers(config)
-  const [previousAnswer] = savedAnswers
-  // After `k8s@0.37`, the user reached `k3s@0.32` by choosing k3s, which forced the chart. After `k3s@0.31`,
-  // they reached it by choosing the chart themselves.
-  const wasChartForced = previousAnswer !== undefined && previousAnswer.distro !== currentDistro
-  if (!wasChartForced) return undefined
-  const findSavedChart = (distro: string) => savedAnswers.find((answer) => answer.distro === distro)?.chart
-  return findSavedChart(newDistro) ?? findSavedChart('k8s')
+  if (config.chart !== findLastSupportingChart(currentDistro)) return false
+  const [previousAnswer] = parseSavedAnswers(config)
+  return previousAnswer !== undefined && previousAnswer.distro !== currentDistro
 }
 
+/** Returns the chart that the user last had with `distro`, or else with k8s, which every chart supports. */
+function findEarlierChart(config: Config, distro: string): string | undefined {
+  const savedAnswers = parseSavedAnswers(config)
+  const answerWithDistro = savedAnswers.find((answer) => answer.distro === distro)
+  return (answerWithDistro ?? savedAnswers.find((answer) => answer.distro === 'k8s'))?.chart
+}
+
+/** Returns the newest chart that has a distribution, or undefined if the distribution is still supported. */
 function findLastSupportingChart(distro: string): string | undefined {
   return distros.find(({ id }) => id === distro)?.lastChartMinor
 }
@@ -119,8 +114,8 @@ function formatAnswer({ distro, chart }: DistroAndChart): string {
 }
 
 /**
- * Splits an answer such as `k3s@0.32` at the first `@`, because the ID of a user's chart package contains one
- * too.
+ * Splits an answer such as `k3s@0.32`. Only the first `@` separates, because the ID of a chart package that
+ * the user supplied contains an `@` too.
  */
 function parseAnswer(answer: string): DistroAndChart {
   const [distro = '', ...chartParts] = answer.split('@')
@@ -158,12 +153,12 @@ function buildDistroEdits(state: FormState, distro: string): readonly Edit[] {
 function buildRemoveUnsupportedAccessEdits(
   { config, view }: FormState,
   targetChart: string,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): readonly Edit[] {
   const accessMethod = findAccessMethod(view.effectiveValues)
   if (!isNewCluster(config) || !accessMethod) return []
   const enablingPath = accessMethod.enabledBy.path.split('.')
-  const isSupported = findChartSetting(charts.getCatalog(targetChart), enablingPath) !== null
+  const isSupported = findChartSetting(environment.getCatalog(targetChart), enablingPath) !== null
   return isSupported ? [] : buildAccessMethodEdits(view, internalOnlyAccessAnswer)
 }
 
@@ -176,12 +171,23 @@ function keepBudgetsRemoved(overrides: JsonObject, oldConfig: Config): JsonObjec
   return hasRestoredBudgets ? withoutDisruptionBudgets(overrides) : overrides
 }
 
-/** Converts the values that are saved for the answers to all other questions. */
+/**
+ * The wizard saves the values of earlier answers, to restore them when the user switches back. This converts
+ * the saved values of all other questions to the new chart.
+ */
 function convertSavedAnswers(config: Config, { sourceCatalog, targetCatalog }: CatalogChange): Config {
   const convertValues = (values: JsonObject) => convertOverrides(values, sourceCatalog, targetCatalog)
   return rewriteSavedValues(config, convertValues, { exceptQuestionId: questionId })
 }
 
+/** Matches the settings that define the kind of cluster, such as `privateNodes.enabled`. */
+const clusterKindPathPattern =
+  /^(?:privateNodes|experimental\.docker|controlPlane\.(?:standalone|backingStore\.etcd\.external))\b/
+
+/**
+ * Removes the settings that the source chart has and the target chart lacks. Settings that define the kind of
+ * cluster stay, so that the user sees an error for them.
+ */
 function withoutSettingsMissingInTarget(values: JsonObject, catalogs: CatalogChange): JsonObject {
   // The difference to an empty map lists every setting as a removal.
   const allRemovals = diffValues(values, {})

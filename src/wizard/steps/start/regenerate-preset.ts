@@ -31,19 +31,16 @@ import {
   generateStartingPointFile,
 } from './write.ts'
 
-// Generates a starting point again when its inputs change, and keeps the user's edits. A starting point,
-// called a preset in this file, is a ready-made configuration such as "Highly available". Its generated file
-// is stored in `config.start.text`, so the user's edits are the difference between that file and
-// `config.overrides`.
-
-const bytesPerGi = 2 ** 30
-
-/** Matches the comment lines at the top of a file, such as `# Highly available\n`. */
-const leadingCommentsPattern = /^(?:#.*\n)*/
+// Generates a preset again when its inputs change, and keeps the user's edits. Imported names call a preset a
+// "starting point".
+//
+// `config.start.text` is the file that was last generated for the preset. The values in that file are the
+// "baseline". Wherever `config.overrides` differs from the baseline, the user has made an edit.
 
 /**
- * Applies a patch, and generates the preset again for the new name, chart, platform, backing store or
- * `selection` of preset and options. Values and list items that the user has changed or added stay.
+ * Applies a patch, such as a new name or platform, and then generates the preset again. Values and list items
+ * that the user has changed or added stay.
+ * @param selection the preset and the options to generate; by default the current ones
  */
 export function patchAndRegeneratePreset(
   config: Config,
@@ -57,7 +54,8 @@ export function patchAndRegeneratePreset(
   const userChoices = isSamePreset ? { userValues, store: readStoreId(config.overrides) } : { userValues }
   const patchedConfig = applyPatch(config, patch)
   const newPreset = generateStartingPointFile(selection, patchedConfig, userChoices)
-  // In the merge, whatever differs from the base counts as an edit by the user, and stays.
+  // The merge keeps whatever the user has changed compared with `mergeBase`, and takes the rest from the new
+  // preset.
   const mergeBase = isSamePreset ? completeBaseline(config, baseline, userValues) : baseline
   return applyPatch(patchedConfig, {
     overrides: mergeValuesThreeWay({
@@ -76,8 +74,8 @@ export function patchAndRegeneratePreset(
 }
 
 /**
- * Returns the values against which the user's edits are measured: those in the preset's file, with the
- * backing store that is currently selected.
+ * Returns the baseline. If the user has switched the backing store since the preset was generated, the
+ * baseline is switched to that store too.
  */
 export function getPresetBaseline(config: Config): JsonObject {
   const fileValues = parseValuesOrEmpty(config.start.text)
@@ -104,9 +102,11 @@ export function isStartingPointEdited(config: Config, { defaults }: Catalog): bo
   return !isSameJson(minimiseOverrides(defaults, presetValues), minimiseOverrides(defaults, currentValues))
 }
 
+const bytesPerGi = 2 ** 30
+
 /**
- * Returns the size that the user has given the data volume, which every preset keeps, or null if the user has
- * set none.
+ * Returns the size that the user has given the data volume, or null if the user has set none. This size stays
+ * when the preset changes.
  */
 export function getCustomVolumeSizeGi(config: Config): number | null {
   const sizePath = `${dataClaimPaths[readStoreId(config.overrides)]}.size`
@@ -118,8 +118,8 @@ export function getCustomVolumeSizeGi(config: Config): number | null {
 }
 
 /**
- * Returns the text of the user's values file after the preset has changed. An unedited file is replaced. In
- * an edited file, only the generated first lines and the TODO comments change.
+ * Returns the text of the user's values file after the preset has changed. An unedited file is replaced by
+ * `newPresetText`. In an edited file, only the comments that the preset wrote are replaced.
  */
 export function updateGeneratedComments(config: Config, newPresetText: string): string {
   const { text, start, invalidText } = config
@@ -127,6 +127,8 @@ export function updateGeneratedComments(config: Config, newPresetText: string): 
   // user's changes are found by comparing with it once the YAML is valid again.
   const hasInvalidYaml = invalidText !== null
   if (hasInvalidYaml) return text
+  // The header is a comment that a downloaded file has in addition to the preset's text. It records the chart
+  // version and the release, and stays as it is.
   const header = readFileHeader(text)
   const body = removeFileHeader(text)
   const isUnedited = body === start.text
@@ -135,8 +137,10 @@ export function updateGeneratedComments(config: Config, newPresetText: string): 
 }
 
 /**
- * Adds the settings of a switched backing store to the baseline, and updates values that earlier releases of
- * the wizard wrote. Otherwise both would count as the user's edits, and would never be generated again.
+ * Corrects the baseline for two kinds of generated values that would otherwise count as the user's edits, and
+ * so never be updated:
+ * - settings that the preset writes for a backing store to which the user has switched
+ * - values that an earlier release of the wizard wrote differently
  */
 function completeBaseline(config: Config, baseline: JsonObject, userValues: JsonObject): JsonObject {
   const storeAdditions = listStoreSettingsMissingFromBaseline(config, baseline, userValues)
@@ -147,8 +151,9 @@ function completeBaseline(config: Config, baseline: JsonObject, userValues: Json
 }
 
 /**
- * If the user has switched the backing store on the page "All settings", the baseline lacks settings of that
- * store. This lists those that the user's file has with exactly the value that the preset would write.
+ * Lists the settings that the preset writes for the user's backing store, but that `getPresetBaseline` did
+ * not add when it switched the store. A setting counts only if the user's file has exactly the preset's value
+ * for it.
  */
 function listStoreSettingsMissingFromBaseline(
   config: Config,
@@ -156,6 +161,7 @@ function listStoreSettingsMissingFromBaseline(
   userValues: JsonObject,
 ): readonly PathChange[] {
   const store = readStoreId(config.overrides)
+  // On the page "All settings", the user can switch the store without generating the preset again.
   const isStoreSwitched = store !== readStoreId(parseValuesOrEmpty(config.start.text))
   if (!isStoreSwitched) return []
   const presetValues = generateStartingPointValues(config.start, config, { userValues, store })
@@ -165,6 +171,7 @@ function listStoreSettingsMissingFromBaseline(
   })
 }
 
+/** Replaces the comments that a preset writes: those at the top of the file, and the TODO comments. */
 function replacePresetComments(text: string, oldPresetText: string, newPresetText: string): string {
   const textWithNewHeading = replaceLeadingComments(text, oldPresetText, newPresetText)
   return updateTodosForNewStart(textWithNewHeading, oldPresetText, newPresetText)
@@ -175,12 +182,16 @@ function replaceLeadingComments(text: string, oldPresetText: string, newPresetTe
   const oldComments = getLeadingComments(oldPresetText)
   const startsWithOldComments = oldComments !== '' && text.startsWith(oldComments)
   if (startsWithOldComments) return getLeadingComments(newPresetText) + text.slice(oldComments.length)
-  // A file from an old link may start with a title that the preset no longer has. Only that line is replaced.
+  // A file from an old link may start with a heading that the preset no longer has. Only that line is
+  // replaced.
   const [oldFirstLine = ''] = text.split('\n', 1)
   const [newFirstLine = ''] = newPresetText.split('\n', 1)
   const areBothHeadings = isStartingPointHeading(oldFirstLine) && isStartingPointHeading(newFirstLine)
   return areBothHeadings ? newFirstLine + text.slice(oldFirstLine.length) : text
 }
+
+/** Matches the comment lines at the top of a file, such as `# Highly available\n`. */
+const leadingCommentsPattern = /^(?:#.*\n)*/
 
 function getLeadingComments(text: string): string {
   return leadingCommentsPattern.exec(text)?.[0] ?? ''

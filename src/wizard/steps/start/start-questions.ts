@@ -44,40 +44,43 @@ export const platformQuestion: Question = {
   applyAnswer: ({ config }, answer) => {
     const platform = platformIds.find((id) => id === answer) ?? null
     const configWithPlatform = applyPatchAndAdapt(config, { cluster: { platform } })
-    const hasHostCluster = !resolveDeploymentMode(configWithPlatform)
+    const hasHostCluster = resolveDeploymentMode(configWithPlatform) === null
     if (!hasHostCluster) return configWithPlatform
     return replaceUntouchedDefaultPreset(configWithPlatform, getDefaultPresetId(platform))
   },
 }
 
 /**
- * An answer is a preset's ID, such as `ha`, or stands for the user's own values: `own:ha` if they began as
- * that preset, and `own:` if they came from a file.
+ * An answer has one of three forms:
+ * - `ha`: the preset with this ID.
+ * - `own:ha`: the user's own values, which began as the preset `ha`. Applying this answer selects that
+ *   preset.
+ * - `own:`: the user's own values from a file. Applying this answer keeps the values, and forgets the preset.
  */
 export const presetQuestion: Question = {
   id: 'preset',
   read: readSelectedPresetAnswer,
-  applyAnswer: ({ config }, answer, charts) => {
+  applyAnswer: ({ config }, answer, environment) => {
     const presetId = getPresetIdOfAnswer(answer)
     const isFromFile = presetId === null
     if (isFromFile) return applyPatch(config, { start: emptyStartingPoint })
-    return selectPreset(config, presetId, charts)
+    return selectPreset(config, presetId, environment)
   },
 }
 
 /**
- * Extends `presetQuestion` by the answer `team`, for the values that a team provides to start from. `read`
- * never returns that answer, because the values then count as the user's own.
+ * Extends `presetQuestion` by the answer `team`, which starts from the values that a team provides. Once
+ * applied, those values count as the user's own, so `read` never returns `team`.
  */
 export const buildTeamQuestion = (teamPreset: {
   readonly title: string
   readonly values: JsonObject
 }): Question => ({
   ...presetQuestion,
-  applyAnswer: (state, answer, charts) =>
+  applyAnswer: (state, answer, environment) =>
     answer === 'team'
       ? withTeamValues(state.config, teamPreset)
-      : presetQuestion.applyAnswer(state, answer, charts),
+      : presetQuestion.applyAnswer(state, answer, environment),
 })
 
 /** Builds the question for an option, such as `option.offline`, with the answers `on` and `off`. */
@@ -94,44 +97,45 @@ export function buildOptionQuestion(questionId: string): Question {
  * Switches to Docker, to Standalone or, for any other answer, to a host cluster. It selects the preset that
  * was last used in that mode, or else the mode's default.
  */
-export function switchDeploymentMode(config: Config, answer: string, charts: ActionEnvironment): Config {
+export function switchDeploymentMode(config: Config, answer: string, environment: ActionEnvironment): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
   if (mode === resolveDeploymentMode(config)) return config
   const platform = mode ? platformByDeploymentMode[mode] : config.cluster.platform
   // The default preset of Docker and of Standalone has the name of its mode as its ID.
   const defaultPresetId = mode ?? getDefaultPresetId(platform)
   const presetAnswer = findLastPresetAnswer(config, mode) ?? defaultPresetId
-  let newConfig = changeAnswer(config, presetQuestion, presetAnswer, charts)
-  // `start.isGiven` marks a preset that the wizard chose as a default. Switching the mode does not count as
-  // the user choosing a preset, so the mark is kept.
+  let newConfig = changeAnswer(config, presetQuestion, presetAnswer, environment)
+  // The stored field `isGiven` is true if the wizard chose the preset, not the user. Changing the preset has
+  // cleared the field. It is set again, because the user has chosen only a mode.
   const wasPresetChosenByWizard = config.start.isGiven
   if (wasPresetChosenByWizard)
     newConfig = applyPatch(newConfig, { start: { ...newConfig.start, isGiven: true } })
-  return changeAnswer(newConfig, platformQuestion, platform ?? unknownPlatformAnswer, charts)
+  return changeAnswer(newConfig, platformQuestion, platform ?? unknownPlatformAnswer, environment)
 }
 
-/** Selects a platform. That implies a host cluster, so Standalone or Docker is left first. */
-export function switchPlatform(config: Config, answer: string, charts: ActionEnvironment): Config {
-  const configOnHost = switchDeploymentMode(config, hostClusterModeAnswer, charts)
-  return changeAnswer(configOnHost, platformQuestion, answer, charts)
+/** Selects a platform. A platform implies a host cluster, so this first switches to a host cluster. */
+export function switchPlatform(config: Config, answer: string, environment: ActionEnvironment): Config {
+  const configOnHost = switchDeploymentMode(config, hostClusterModeAnswer, environment)
+  return changeAnswer(configOnHost, platformQuestion, answer, environment)
 }
 
 /**
- * Applies a preset. With a preset of only one replica, the form disables the switch for spreading over zones,
- * so the user could no longer turn it off. In that case, the switch is turned off before the preset is
- * applied.
+ * Applies a preset. If the preset has only one replica, this also turns off spreading over zones. The form
+ * disables that switch for one replica, so the user could no longer turn it off.
  */
-function selectPreset(config: Config, presetId: string, charts: ActionEnvironment): Config {
+function selectPreset(config: Config, presetId: string, environment: ActionEnvironment): Config {
   const presetChange = planPresetChange(config, presetId)
-  const oldState = buildFormState(config, charts)
-  const newState = buildFormState(applyPresetChange(config, presetChange, charts), charts)
-  const isSpreadOverZones = zoneSwitch.read(oldState) === 'on'
-  if (!isSpreadOverZones) return newState.config
+  const oldState = buildFormState(config, environment)
+  const newState = buildFormState(applyPresetChange(config, presetChange, environment), environment)
+  const wasSpreadOverZones = zoneSwitch.read(oldState) === 'on'
+  if (!wasSpreadOverZones) return newState.config
   const { controlPlaneReplicas } = deriveTopology(newState.view.effectiveValues, config.chart)
-  const disablesZoneSwitch = controlPlaneReplicas <= 1
-  if (!disablesZoneSwitch) return newState.config
+  const hasOnlyOneReplica = controlPlaneReplicas <= 1
+  if (!hasOnlyOneReplica) return newState.config
+
+  // Start over from the old config: turn the switch off first, and then apply the preset again.
   const configWithoutZoneSpread = applyEditsToConfig(oldState, zoneSwitch.applyAnswer(oldState, 'off'))
-  return applyPresetChange(configWithoutZoneSpread, presetChange, charts)
+  return applyPresetChange(configWithoutZoneSpread, presetChange, environment)
 }
 
 interface PresetChange {
@@ -148,12 +152,12 @@ function planPresetChange(config: Config, presetId: string): PresetChange {
   }
 }
 
-function applyPresetChange(config: Config, change: PresetChange, charts: ActionEnvironment): Config {
+function applyPresetChange(config: Config, change: PresetChange, environment: ActionEnvironment): Config {
   // Node count, zones and installer (`tool`) do not carry over between a host cluster, Standalone and Docker.
   const clusterReset = change.keepsDeploymentMode ? {} : { nodes: null, zones: null, tool: undefined }
   const resetConfig = applyPatch(config, { cluster: clusterReset })
   // `changeAnswer` saves the settings of the old backing store, for when the user selects it again.
-  const configWithStore = changeAnswer(resetConfig, backingStoreQuestion, change.backingStoreId, charts)
+  const configWithStore = changeAnswer(resetConfig, backingStoreQuestion, change.backingStoreId, environment)
   return withPreset(configWithStore, change.presetId)
 }
 

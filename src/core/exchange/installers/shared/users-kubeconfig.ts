@@ -12,6 +12,9 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 const kubeconfigFile = 'oidc.kubeconfig'
 const clusterCaFile = 'cluster-ca.crt'
 
+/** Stands in for an unknown server URL. The note of the step asks the administrator to replace it. */
+const placeholderServerUrl = 'https://ADDRESS'
+
 /** The scopes that put a claim into the token. Source: OpenID Connect Core 1.0, section 5.4. */
 const scopesByClaim: ReadonlyMap<string, string> = new Map([
   ['email', 'email'],
@@ -33,7 +36,7 @@ export const buildOidcKubeconfigSteps: ListFromValues<PostInstallStep> = (values
       runsInVirtualCluster: true,
       title: t`Create the kubeconfig for users`,
       note: formatNote(values, serverUrl),
-      commands: listKubeconfigCommands(release.name, serverUrl ?? 'https://ADDRESS', loginArguments),
+      commands: listKubeconfigCommands(release.name, serverUrl ?? placeholderServerUrl, loginArguments),
     },
   ]
 }
