@@ -15,8 +15,8 @@ import { getWizardState } from '../base/state/store.ts'
 import { readChosenFilesOrFolder } from '../import/many-files.ts'
 import styles from './UpgradePane.module.css'
 
-// To offer a patch for a running virtual cluster, the page needs the files that install it. After a reload or
-// from a link, it has only the values, so this panel asks for the files.
+// The page can offer a change to a running virtual cluster as a patch for the user's files. After a reload or
+// from a link, the page has only the values and not the files. This panel then asks for the files.
 
 interface AskForFilesProps {
   readonly runningRelease: RunningReleaseState
@@ -70,8 +70,8 @@ function detachFromFolder(runningRelease: RunningReleaseState): void {
 }
 
 /**
- * Uses the files as the source of the running virtual cluster. Returns false if no cluster in them matches
- * its names, version and values.
+ * Looks for the running virtual cluster in the files. If its names, version and values match, stores the
+ * files, updates the config from them and returns true. Otherwise, changes nothing and returns false.
  */
 async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   const { findRunningClusterInFiles } = await import('../../repositories/edit/file-change.ts')
@@ -80,20 +80,24 @@ async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   const { config } = getWizardState()
   const runningRelease = config.cluster.previous
   if (!clusterInFiles || !runningRelease) return false
-  const { installer, values } = buildPreviousRelease(
+
+  // Read the installer and the values from the files. The last two arguments are fallbacks for details of the
+  // installer that the files do not state.
+  const { installer, values: valuesInFiles } = buildPreviousRelease(
     clusterInFiles.importedRelease,
     runningRelease.chart,
     config.release,
     resolveInstaller(config).tool,
   )
-  // The config may come from a link or a draft, which have placeholders instead of secrets. The files have
-  // the real secrets.
-  const configFromFiles = { ...config, overrides: values }
-  const { overrides: overridesWithSecrets } = fillSecretPlaceholdersInConfig(config, configFromFiles)
-  const releaseFromFiles = { ...runningRelease, installer, values, label: clusterInFiles.uniqueLabel }
+  const previous = { ...runningRelease, installer, values: valuesInFiles, label: clusterInFiles.uniqueLabel }
+
+  // A config from a link or a draft has placeholders instead of secrets. Fill in the real secrets from the
+  // files.
+  const sourceOfSecrets = { ...config, overrides: valuesInFiles }
+  const { overrides } = fillSecretPlaceholdersInConfig(config, sourceOfSecrets)
+
   setUserFiles(files)
-  // Like any opened file, this change is applied exactly as given, without adapting other settings to it.
-  const patch = { overrides: overridesWithSecrets, cluster: { previous: releaseFromFiles } }
-  dispatch({ type: 'edit-without-follow-ups', patch })
+  // As whenever a file is opened, no other settings are adapted to this edit.
+  dispatch({ type: 'edit-without-follow-ups', patch: { overrides, cluster: { previous } } })
   return true
 }

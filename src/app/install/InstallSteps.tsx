@@ -69,8 +69,8 @@ export function findMainInstallStep({ steps }: InstallGuide): InstallStep | unde
 }
 
 /**
- * Downloads the files for the selected installer (`tool`). The page already asks how to handle secrets, so no
- * dialog needs to ask again.
+ * Downloads the files for the selected installer. The page already asks how to handle secrets, so no dialog
+ * needs to ask again.
  */
 export function downloadInstallFiles(): void {
   void startDownload('installer-files', { areSecretOptionsShown: true })
@@ -106,7 +106,8 @@ function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
 function describeEnvironment(formatId: DownloadFormatId) {
   const standaloneOrDockerInstaller = findHostlessInstaller(getDownloadFormat(formatId))
   if (!standaloneOrDockerInstaller) return { hasHostCluster: true, runsInUserShell: true }
-  // Only Standalone saves the values on a server. Its commands run there, whatever shell the user has.
+  // Standalone has a command that saves the values on a server, and Docker has none. The commands of
+  // Standalone run on that server, whatever shell the user has.
   const runsOnServer = standaloneOrDockerInstaller.saveValuesOnServerCommand !== undefined
   return { hasHostCluster: false, runsInUserShell: !runsOnServer }
 }
@@ -144,9 +145,9 @@ function ShellChoice(): React.JSX.Element {
  * Previews the files that belong to a step. If the values must be downloaded instead of pasted, the first
  * step that reads files says why and offers the download instead.
  */
-function StepFiles({ step, guide }: Omit<StepProps, 'targetId'>): React.JSX.Element | null {
-  const valuesFileReason = guide.valuesFileReason
-  if (!valuesFileReason) {
+function StepFiles({ step, guide }: Pick<StepProps, 'step' | 'guide'>): React.JSX.Element | null {
+  const reasonForDownload = guide.valuesFileReason
+  if (!reasonForDownload) {
     const stepFiles = guide.files.filter((file) => findStepForFile(guide.steps, file) === step)
     return <FilePreviews files={stepFiles} />
   }
@@ -154,7 +155,7 @@ function StepFiles({ step, guide }: Omit<StepProps, 'targetId'>): React.JSX.Elem
   if (step !== firstStepWithFiles) return null
   return (
     <>
-      <p>{messages.downloadHintsByReason[valuesFileReason]()}</p>
+      <p>{messages.downloadHintsByReason[reasonForDownload]()}</p>
       <DownloadLine files={guide.files} />
     </>
   )

@@ -40,19 +40,19 @@ function indexOptions(rows: readonly OptionRow[]): Map<string, OptionAvailabilit
 }
 
 /**
- * Returns a function that unpacks a table. Most values files have no flags, so a table is unpacked on first
- * use.
+ * Returns a function that converts a generated JSON file into a table. Most values files have no flags, so
+ * the conversion happens on first use.
  */
-function createTableLoader<Table extends Omit<KubernetesOptionTable, 'byName'>>(
-  generatedTable: Table,
-  selectRows: (table: Table) => readonly OptionRow[],
+function createTableLoader<GeneratedJson extends Pick<KubernetesOptionTable, 'oldest' | 'latest'>>(
+  generatedJson: GeneratedJson,
+  selectRows: (json: GeneratedJson) => readonly OptionRow[],
 ): () => KubernetesOptionTable {
   let optionTable: KubernetesOptionTable | undefined
   return () => {
     optionTable ??= {
-      oldest: generatedTable.oldest,
-      latest: generatedTable.latest,
-      byName: indexOptions(selectRows(generatedTable)),
+      oldest: generatedJson.oldest,
+      latest: generatedJson.latest,
+      byName: indexOptions(selectRows(generatedJson)),
     }
     return optionTable
   }
@@ -68,8 +68,9 @@ export const getFeatureGates = createTableLoader(gateTable, ({ rows }) => [
 ])
 
 /**
- * Flags that all components have in versions that the generated table does not cover. Sources: the binaries
- * of 1.20.3 and 1.25.3, and the options in k8s.io/apiserver and k8s.io/component-base v0.35.0 and v0.36.0.
+ * All components share these flags. They are missing from the generated JSON, because they exist only in
+ * older or newer versions than it covers. Sources: the binaries of 1.20.3 and 1.25.3, and the options in
+ * k8s.io/apiserver and k8s.io/component-base v0.35.0 and v0.36.0.
  * @checked 2026-12-25
  */
 const flagsOutsideGeneratedRange: readonly OptionRow[] = [

@@ -21,16 +21,16 @@ import {
 import { buildControlPlaneWorkload, runValueValidators } from './templates/statefulset.ts'
 import { chart as newerChart } from './v0.28.ts'
 
-// The Helm templates of vCluster chart 0.27, written as their differences from chart 0.28. It has two
-// experimental features that chart 0.28 dropped: generic sync, and the isolated control plane, whose pods can
-// run in another cluster.
+// The Helm templates of vCluster chart 0.27, written as their differences from chart 0.28. Chart 0.27 has two
+// experimental features that chart 0.28 dropped: generic sync, and the isolated control plane. An isolated
+// control plane can also be "remote", which means that its pods run in another cluster.
 
 const partsOfNewerChart = newerChart.versionSpecific
 
 const whenControlPlaneIsolated = whenTruthy('experimental.isolatedControlPlane.enabled')
 
-// In these RBAC tables, an entry with `after` is inserted after the named one. Any other entry replaces the
-// entry with the same name in chart 0.28.
+// Each of the next three tables changes the same table of chart 0.28. An entry `{ after, add }` inserts the
+// value of `add` after the named entry. Any other entry replaces the entry with the same name.
 const roleRules = replaceRemoveOrInsertEntries(partsOfNewerChart.roleRules, {
   endpoints: grantRulesWhen(
     whenAny(whenTruthy('sync.toHost.endpoints.enabled'), isControlPlaneRemote),

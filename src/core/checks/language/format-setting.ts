@@ -47,12 +47,17 @@ export function formatSettingTypeName(chartData: EditorChartData, setting: Typed
     const isItemTypeInformative = itemType !== undefined && itemType !== 'any' && itemType !== 'object'
     if (isItemTypeInformative) return t`list of ${translateTypeName(itemType)}`
   }
+  // Only a struct has `fieldTypeTexts`, the types of its fields. The nearest struct is then the setting
+  // itself.
   const isKubernetesStruct = type === 'object' && Boolean(setting.kubernetesType?.fieldTypeTexts)
   if (isKubernetesStruct && setting.nearestStructName) return setting.nearestStructName
   return translateTypeName(type)
 }
 
-/** Prefers the name of a Kubernetes struct, which is more precise than the type in the chart's schema. */
+/**
+ * Returns the type of a list's items. Prefers the name of a Kubernetes struct, such as `Toleration`, which is
+ * more precise than the type in the chart's schema.
+ */
 function findItemType({ catalog }: EditorChartData, listSetting: TypedSetting): string | undefined {
   if (listSetting.kubernetesType) {
     const kubernetesItemType = parseKubernetesType(listSetting.kubernetesType.itemTypeText)

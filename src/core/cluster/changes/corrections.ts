@@ -15,8 +15,8 @@ import { getReleaseDistro } from './distro-effects.ts'
 import { readKubernetesTag, readEtcdTagWithDigest } from './release-versions.ts'
 
 // Some changes would damage a running virtual cluster, for example a smaller volume. Each such effect lists
-// the steps that remedy it. This file turns those steps into corrections: edits of the new values that avoid
-// the effect, usually by keeping the running value.
+// its remedy steps. Some of these steps are corrections: edits of the new values that avoid the effect,
+// usually by keeping the running value. This file builds and applies the corrections.
 
 /** A change to the new values that removes an effect. */
 export interface ValueCorrection {
@@ -36,16 +36,11 @@ export interface CorrectedRelease {
   /** The effects that no value can avoid. If there are any, the change is not possible. */
   readonly unavoidableEffects: readonly ChangeEffect[]
   readonly release: RenderedRelease
+  /** All effects that remain after the corrections. */
   readonly effects: readonly ChangeEffect[]
 }
 
-/**
- * How the user still gets a change that an upgrade alone cannot make: by manual steps, or only with a second
- * virtual cluster.
- */
-export type UpgradeWorkaround = 'steps' | 'new-cluster'
-
-/** The steps that correct the new values before anything changes in the cluster. */
+/** The remedy steps that correct the new values before anything changes in the cluster. */
 const correctingSteps: ReadonlySet<RemedyStepId> = new Set([
   'one-replica',
   'keep-value',
@@ -55,30 +50,10 @@ const correctingSteps: ReadonlySet<RemedyStepId> = new Set([
 ])
 
 /**
- * Those of the `correctingSteps` that give up the change. The user then gets it only with a new virtual
- * cluster.
- */
-const changeAbandoningSteps: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
-
-/** The steps that the user carries out by hand, so that the change can be made. */
-const manualSteps: ReadonlySet<RemedyStepId> = new Set([
-  'orphan-statefulset',
-  'orphan-service',
-  'move-data-first',
-  'try-on-a-copy',
-  'newest-etcd-35-first',
-])
-
-/**
- * One correction can require another: back on SQLite, 3 replicas are too many. This limit is never reached in
- * practice.
+ * One correction can require another. For example, after a correction that keeps SQLite, 3 replicas must be
+ * reduced to 1. This limit is never reached in practice.
  */
 const maxRounds = 12
-
-const securitySection = 'controlPlane.statefulSet.security'
-
-/** Matches a text of one line without `{`, which would start JSON or a template. */
-const plainLinePattern = /^[^\n{]+$/
 
 /**
  * Corrects the new values one effect at a time, because each correction can change the remaining effects.
@@ -99,9 +74,11 @@ export function correctHarmfulEffects(
     correctedRelease = render(correction.edits.reduce(applyEditToValues, correctedRelease.overrides))
     effects = listChangeEffects(runningRelease, correctedRelease)
   }
+  // If an effect still needs a correction now, we have found none for it.
+  const unavoidableEffects = effects.filter(needsValueCorrection)
   return {
     corrections,
-    unavoidableEffects: effects.filter(needsValueCorrection),
+    unavoidableEffects,
     release: correctedRelease,
     effects,
   }
@@ -113,7 +90,7 @@ function findNextCorrection(
   effects: readonly ChangeEffect[],
 ): EffectCorrection | null {
   const effectsToCorrect = effects.filter(needsValueCorrection)
-  // Reducing replicas comes last, because keeping the old store may make it unnecessary.
+  // Reducing replicas comes last, because keeping the running backing store may make it unnecessary.
   const replicaEffects = effectsToCorrect.filter(({ remedySteps }) => remedySteps.includes('one-replica'))
   const otherEffects = effectsToCorrect.filter((effect) => !replicaEffects.includes(effect))
   for (const effect of [...otherEffects, ...replicaEffects]) {
@@ -123,20 +100,14 @@ function findNextCorrection(
   return null
 }
 
-/** Checks whether the new values must be corrected first, which may change all other effects. */
+/** Checks whether one of the effect's remedy steps is a correction of the new values. */
 export function needsValueCorrection({ remedySteps }: ChangeEffect): boolean {
   return remedySteps.some((step) => correctingSteps.has(step))
 }
 
-export function findUpgradeWorkaround({ remedySteps }: ChangeEffect): UpgradeWorkaround | undefined {
-  if (remedySteps.some((step) => changeAbandoningSteps.has(step))) return 'new-cluster'
-  if (remedySteps.some((step) => manualSteps.has(step))) return 'steps'
-  return undefined
-}
-
 /**
- * Returns the correction that avoids an effect, or null if no value can avoid it. The effect's first remedy
- * step decides the kind of correction.
+ * Returns the correction that avoids an effect, or null if no value can avoid it. An effect lists its
+ * correcting step first, so the first remedy step decides the kind of correction.
  */
 export function findValueCorrection(
   runningRelease: RenderedRelease,
@@ -148,6 +119,7 @@ export function findValueCorrection(
   if (firstStep === 'keep-kubernetes') return buildKubernetesCorrection(runningRelease, newRelease)
   if (firstStep === 'keep-etcd') return buildEtcdCorrection(runningRelease)
   if (firstStep === 'set-fsgroup') return buildFsGroupCorrection(newRelease)
+  // For `keep-value` and any other step, go back to the running values.
   return buildRestoringCorrection(runningRelease, newRelease, effect)
 }
 
@@ -157,15 +129,19 @@ function buildSingleReplicaCorrection(): ValueCorrection {
   return { title: t`Use ${String(replicaCount)} replica`, edits: [{ op: 'set', path, value: replicaCount }] }
 }
 
+/** Keeps the Kubernetes version that runs now. */
 function buildKubernetesCorrection(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
 ): ValueCorrection {
-  // Each distribution has its own tags; those of k8s are plain versions, so `v1.30.2-k3s1` becomes `v1.30.2`.
+  // If the distribution changes, the suffix of the running distribution is dropped. For example, from k3s to
+  // k8s, `v1.30.2-k3s1` becomes `v1.30.2`.
   const isSameDistro = getReleaseDistro(runningRelease) === getReleaseDistro(newRelease)
   const runningTag = isSameDistro
     ? getKubernetesTagToCarryOver(runningRelease, newRelease)
     : readKubernetesTag(runningRelease).replace(/[-+].*$/, '')
+  // The setting for the version differs between charts and distributions, so its path is taken from this
+  // edit.
   const { path: kubernetesVersionPath } = buildKubernetesVersionEdit(newRelease, runningTag)
   return buildTagCorrection(kubernetesVersionPath, runningTag)
 }
@@ -183,6 +159,7 @@ function buildTagCorrection(path: Path, imageTag: string): ValueCorrection {
 
 /** Sets fsGroup to the ID of the new user, who can then use the existing files. */
 function buildFsGroupCorrection(newRelease: RenderedRelease): ValueCorrection {
+  const securitySection = 'controlPlane.statefulSet.security'
   const userId =
     readReleaseValue(newRelease, `${securitySection}.containerSecurityContext.runAsUser`) ??
     readReleaseValue(newRelease, `${securitySection}.podSecurityContext.runAsUser`)
@@ -191,8 +168,8 @@ function buildFsGroupCorrection(newRelease: RenderedRelease): ValueCorrection {
 }
 
 /**
- * Gives the settings that cause an effect their old values. If none of them differs, their whole section is
- * restored.
+ * Restores the running values of the settings that cause an effect. If none of these settings has changed,
+ * restores the effect's fallback section instead. Returns null if there is nothing to restore.
  */
 function buildRestoringCorrection(
   runningRelease: RenderedRelease,
@@ -215,8 +192,8 @@ function buildRestoringCorrection(
 }
 
 /**
- * Builds the edits that restore the old values at, above or below the paths, as far as the new chart has
- * these settings.
+ * Builds the edits that restore the running values at, above or below the paths. Skips settings that the new
+ * chart does not have.
  */
 function buildRestoringEdits(
   runningRelease: RenderedRelease,
@@ -228,11 +205,16 @@ function buildRestoringEdits(
   return diffValues(runningRelease.effectiveValues, newRelease.effectiveValues)
     .filter(({ path }) => shouldRestore(path) && supportsSetting(newRelease.catalog, path))
     .map(({ path, before }): Edit => {
-      const oldValue = before ?? null
+      const runningValue = before ?? null
       const newDefault = getAtPath(newRelease.catalog.defaults, path) ?? null
-      return isSameJson(oldValue, newDefault) ? { op: 'unset', path } : { op: 'set', path, value: oldValue }
+      return isSameJson(runningValue, newDefault)
+        ? { op: 'unset', path }
+        : { op: 'set', path, value: runningValue }
     })
 }
+
+/** Matches a text of one line without `{`, which would start JSON or a template. */
+const plainLinePattern = /^[^\n{]+$/
 
 /**
  * Names the value only if it is a number or a one-line text. A section, a boolean or a manifest would mean
@@ -244,9 +226,10 @@ function formatKeepTitle(value: Json | undefined): string {
 }
 
 /**
- * Migrates the data from deployed to embedded etcd, or returns null for any other change. The migration
- * setting keeps the old etcd running until its data is copied, so the old settings of its StatefulSet are
- * restored too. Source: vcluster-docs migrate-etcd-backing-store.mdx, chart/templates/etcd-statefulset.yaml.
+ * Returns the correction that migrates the data from deployed to embedded etcd, or null for any other change.
+ * Deployed etcd keeps running until its data is copied, so the correction also restores the running settings
+ * of its StatefulSet. Source: vcluster-docs migrate-etcd-backing-store.mdx,
+ * chart/templates/etcd-statefulset.yaml.
  */
 export function buildEtcdMigration(
   runningRelease: RenderedRelease,
@@ -260,4 +243,32 @@ export function buildEtcdMigration(
     title: t`Migrate the data`,
     edits: [enableMigration, ...buildRestoringEdits(runningRelease, newRelease, [statefulSetPath])],
   }
+}
+
+/**
+ * How the user can still get a change that an upgrade alone cannot make: by manual steps, or with a new
+ * virtual cluster.
+ */
+export type UpgradeWorkaround = 'steps' | 'new-cluster'
+
+/** These remedy steps undo the user's change, because the running virtual cluster cannot take it. */
+const stepsThatUndoChange: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
+
+/** These remedy steps make the change possible. The user carries them out by hand. */
+const manualSteps: ReadonlySet<RemedyStepId> = new Set([
+  'orphan-statefulset',
+  'orphan-service',
+  'move-data-first',
+  'try-on-a-copy',
+  'newest-etcd-35-first',
+])
+
+/**
+ * Returns the workaround for the change that causes an effect, or undefined if its remedy steps call for
+ * none.
+ */
+export function findUpgradeWorkaround({ remedySteps }: ChangeEffect): UpgradeWorkaround | undefined {
+  if (remedySteps.some((step) => stepsThatUndoChange.has(step))) return 'new-cluster'
+  if (remedySteps.some((step) => manualSteps.has(step))) return 'steps'
+  return undefined
 }

@@ -12,8 +12,8 @@ export type LabelAlternative = readonly LabelRequirement[]
 const operators: readonly string[] = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']
 
 /**
- * An affinity is skipped if the node selector's labels times its terms exceed this. That keeps the work
- * linear.
+ * The labels of the node selector are copied once for each term of the node affinity. If that would make more
+ * copies than this, the affinity is skipped, so that a huge input stays fast.
  */
 const maxCopiedLabelCount = 1000
 
@@ -47,7 +47,9 @@ export function labelsToRequirements(labels: JsonObject): readonly LabelRequirem
 
 /** Converts a selector with `matchLabels` and `matchExpressions` to requirements. */
 export function selectorToRequirements(selector: JsonObject): readonly LabelRequirement[] {
-  return [...labelsToRequirements(read.object(selector, ['matchLabels'])), ...termToRequirements(selector)]
+  const labelRequirements = labelsToRequirements(read.object(selector, ['matchLabels']))
+  // A selector has `matchExpressions` in the same form as a term of a node affinity.
+  return [...labelRequirements, ...termToRequirements(selector)]
 }
 
 /** Formats requirements for the option `--selector` of kubectl: `disk=ssd,pool in (a,b)`. */

@@ -21,9 +21,9 @@ export interface Destination extends NetworkEndpoint {
     | 'external-etcd'
     | 'database'
     | 'host-api'
-    | 'identity'
+    | 'identity' // The server that gives pods their cloud credentials on GKE or EKS.
     | 'proxy'
-    | 'issuer'
+    | 'issuer' // An OpenID Connect issuer.
     | 'bucket'
   /** The setting that causes the connection. */
   readonly path: Path
@@ -37,7 +37,7 @@ export interface Destination extends NetworkEndpoint {
 const openPorts: ReadonlySet<number> = new Set([443, 6443, 8443])
 const maxPort = 65_535
 
-const upToLoginEndPattern = /.*@/
+const upToAtSignPattern = /.*@/
 const schemePattern = /^\w+:\/\//
 const pathOrQueryStartPattern = /[/?]/
 const portPattern = /:(?<port>\d{1,5})$/
@@ -67,7 +67,7 @@ export function parseNetworkEndpoint(
 
 /** Reduces `https://user@host:8443/path` to `host:8443`. */
 function extractHostAndPort(url: string): string {
-  const fromHostOnwards = url.replace(upToLoginEndPattern, '').replace(schemePattern, '')
+  const fromHostOnwards = url.replace(upToAtSignPattern, '').replace(schemePattern, '')
   const [hostAndPort = ''] = fromHostOnwards.split(pathOrQueryStartPattern)
   return hostAndPort
 }

@@ -22,6 +22,7 @@ import {
 // The commands of an upgrade plan for virtual clusters without a host cluster ("hostless"): Standalone, which
 // runs as a service on Linux machines, and the Docker driver.
 
+/** The values files that the commands read, and an optional shell variable that holds the chart version. */
 type FilesAndVersion = Pick<ChangeToApply, 'valuesFile' | 'overridingValuesFiles' | 'chartVersionVariable'>
 
 /** A chart version with its values, and the one that replaces it. */
@@ -72,15 +73,13 @@ export function buildHostlessApplyBlocks(
   filesAndVersion: FilesAndVersion,
 ): readonly RunbookBlock[] {
   const { deploymentMode } = input.runningRelease
-  const blocks: RunbookBlock[] = []
-  // The installers `standalone` and `docker` have the same IDs as their deployment modes. Their upgrade
-  // commands are inferred, not tested, so they need a warning. Any other installer prints its own commands.
-  const isInstalledByModeTool = deploymentMode === input.installer.tool
-  if (isInstalledByModeTool && changesVersion(change)) {
-    blocks.push(buildUntestedUpgradeWarning({ deploymentMode }))
-  }
+  // The installers `standalone` and `docker` have the same IDs as their deployment modes. We have not tested
+  // the upgrade commands of these two installers, so a warning comes first. With another installer, such as
+  // vCluster Platform, there is no warning.
+  const usesStandaloneOrDockerInstaller = input.installer.tool === deploymentMode
+  const needsWarning = usesStandaloneOrDockerInstaller && changesVersion(change)
   return [
-    ...blocks,
+    ...(needsWarning ? [buildUntestedUpgradeWarning({ deploymentMode })] : []),
     ...buildInstallerBlocks(input, change, filesAndVersion),
     runbookBlock.titledCommand(
       t`Check the service and its nodes`,
@@ -94,6 +93,7 @@ function changesVersion({ oldRelease, newRelease }: ReleaseChange): boolean {
   return oldRelease.catalog.chartVersion !== newRelease.catalog.chartVersion
 }
 
+/** Returns the installer's own commands that apply the new chart version and values. */
 function buildInstallerBlocks(
   input: PlanInput,
   change: ReleaseChange,
@@ -106,15 +106,16 @@ function buildInstallerBlocks(
   const chart = { chartVersion: chartVersionVariable ?? catalog.chartVersion }
   const installerSupport = installerSupportById[installer.tool]
 
-  // With Standalone, `apply` only replaces the settings, so a new version needs the upgrade command instead.
-  const isStandalone = installer.tool === 'standalone'
-  const standaloneInstaller = isStandalone ? findHostlessInstaller(installerSupportById.standalone) : null
-  if (standaloneInstaller && changesVersion(change)) {
+  // For Standalone, `operations.apply` below only replaces the settings. A new version needs the upgrade
+  // command instead.
+  const isStandaloneUpgrade = installer.tool === 'standalone' && changesVersion(change)
+  const standaloneCommands = isStandaloneUpgrade ? findHostlessInstaller(installerSupport) : null
+  if (standaloneCommands) {
     const { steps: mergeSteps, file: mergedFile } = planStandaloneValuesFile(
       valuesFile,
       overridingValuesFiles,
     )
-    const upgradeCommand = standaloneInstaller.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
+    const upgradeCommand = standaloneCommands.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
     return [
       ...convertInstallerStepsToBlocks(mergeSteps),
       runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),
@@ -138,9 +139,9 @@ function findHostlessCluster(
   { catalog, overrides }: RenderedRelease,
 ): HostlessCluster | null {
   const config = { ...input.config, release: getReleaseForCommands(input) }
-  // The machines are planned as for a new installation, with the installer `standalone` or `docker`.
-  const installerId = input.runningRelease.deploymentMode
-  const newCluster = { ...config.cluster, previous: null, tool: installerId }
-  const machines = planMachines({ ...config, cluster: newCluster, overrides })
+  // `planMachines` derives the deployment mode from the installer. To make it use the mode of the running
+  // release, we describe a new installation whose installer (`tool`) is that mode: `standalone` or `docker`.
+  const newInstallation = { ...config.cluster, previous: null, tool: input.runningRelease.deploymentMode }
+  const machines = planMachines({ ...config, cluster: newInstallation, overrides })
   return machines ? { config, catalog, machines } : null
 }

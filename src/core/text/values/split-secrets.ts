@@ -2,8 +2,15 @@ import type { JsonObject, Path } from '../json.ts'
 import { getAtPath, setAtPath, unsetAtPath } from './tree.ts'
 import { addTodoComment } from './todo-comments.ts'
 
-// A download can move secret settings into a secrets file, a second values file in `do-not-commit/`. The main
-// file then lists them in a comment. This file splits the values, and writes and reads that comment.
+// A download can split the values into a main file and a secrets file, which is in `do-not-commit/`. The main
+// file then ends with the "secrets comment", which lists the settings that were moved:
+//
+//   # Also needs these settings, kept in do-not-commit/
+//   # - controlPlane.backingStore.database.external.dataSource
+//   # - controlPlane.statefulSet.env
+//
+// This file splits the values and writes the secrets comment. It also reads the comment, to tell which
+// settings are missing when only the main file is available.
 
 /** Two values trees that Helm merges into the original. */
 interface SplitValues {
@@ -11,18 +18,22 @@ interface SplitValues {
   readonly secret: JsonObject
 }
 
-/** A release that was read from files, with the notes about what could not be read. */
-interface ReleaseWithNotes {
+/** A release that was imported from files. */
+interface ImportedValues {
   readonly values: JsonObject
+  /**
+   * Messages from the import. `mayHideAnySetting` marks a message about a source of values that is missing.
+   */
   readonly notes: readonly { readonly mayHideAnySetting?: boolean }[]
 }
 
 /**
- * Downloads contain this comment, so it is never translated or reworded. A line such as `# - a."b.c"` follows
- * for each setting.
+ * The first line of the secrets comment. Existing downloads contain it, so it is never translated or
+ * reworded.
  */
 const commentTitle = '# Also needs these settings, kept in do-not-commit/'
 const listItemPrefix = '# - '
+/** Matches the whole secrets comment. The group `list` has all lines after the title. */
 const secretsCommentPattern = new RegExp(
   String.raw`^ *${commentTitle}\r?\n(?<list>(?: *${listItemPrefix}.*(?:\r?\n)?)*)`,
   'm',
@@ -61,8 +72,8 @@ function cutPathAtFirstList(values: JsonObject, path: Path): Path {
 }
 
 /**
- * Returns the settings that the comment in a main file lists as kept in the secrets file, except those that
- * `knownValues` already contain.
+ * Returns the paths that are listed in the secrets comment of a main file, but are missing from
+ * `knownValues`.
  */
 export function listPathsLeftInSecretsFile(mainFileText: string, knownValues: JsonObject): readonly Path[] {
   const list = secretsCommentPattern.exec(mainFileText)?.groups?.['list'] ?? ''
@@ -77,8 +88,10 @@ function parseListedPath(text: string): Path {
 }
 
 /**
- * Appends a comment that lists the settings which `splitSecrets` moved into the secrets file. It replaces an
- * existing comment, and keeps the settings from it that `values` lack.
+ * Appends the secrets comment to the text of a main file. If the text already has a secrets comment, the new
+ * comment replaces it. The user may have opened that text without its secrets file, so the new comment also
+ * lists the settings that are still missing.
+ * @param values all values, including the secret ones
  */
 export function appendSecretsFileComment(
   text: string,
@@ -86,8 +99,9 @@ export function appendSecretsFileComment(
   secretPaths: readonly Path[],
 ): string {
   if (secretPaths.length === 0) return text
+  const stillMissingPaths = listPathsLeftInSecretsFile(text, values)
   const movedPaths = secretPaths.map((path) => cutPathAtFirstList(values, path))
-  const listedPaths = [...listPathsLeftInSecretsFile(text, values), ...movedPaths]
+  const listedPaths = [...stillMissingPaths, ...movedPaths]
   const listLines = new Set(
     listedPaths.map((path) => `${listItemPrefix}${path.map(formatListedKey).join('.')}\n`),
   )
@@ -106,8 +120,8 @@ function formatListedKey(key: string): string {
 }
 
 /**
- * Replaces the comment about the secrets file with a to-do comment for each missing setting. This is for a
- * main file that is opened without its secrets file.
+ * Replaces the secrets comment with a to-do comment for each missing setting. This is for a main file that is
+ * opened without its secrets file. The to-do comments call the secrets file "the second file".
  */
 export function convertSecretsCommentToTodos(text: string, values: JsonObject): string {
   const missingPaths = listPathsLeftInSecretsFile(text, values).slice(0, maxTodoComments)
@@ -117,13 +131,13 @@ export function convertSecretsCommentToTodos(text: string, values: JsonObject): 
 }
 
 /**
- * Returns the settings of a release that may be set in a source that we cannot read. Our own downloads list
- * exactly which settings are in their secrets file. Only without such a list does a note about missing values
- * put all settings in doubt.
- * @param valuesFiles the files with the release's values
+ * Returns the settings of a release that may be set in a source that we cannot read:
+ * - If a secrets comment lists missing settings, the result is exactly those settings.
+ * - Otherwise, if the import reports a missing source of values, the result stands for all settings.
+ * - Otherwise, the result is empty.
  */
 export function listUnreadableSettings(
-  { notes, values }: ReleaseWithNotes,
+  { notes, values }: ImportedValues,
   valuesFiles: readonly { readonly text: string }[],
 ): readonly Path[] {
   const pathsInSecretsFile = valuesFiles.flatMap(({ text }) => listPathsLeftInSecretsFile(text, values))
