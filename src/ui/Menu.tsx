@@ -20,7 +20,7 @@ interface MenuProps extends Omit<ButtonProps, 'onClick' | 'children' | 'title'> 
   readonly items: () => readonly MenuItem[]
 }
 
-/** A button that opens a menu. Arrow keys move the selection; Escape and Tab close the menu. */
+/** A button that opens a menu. Arrow keys move the focus; Escape and Tab close the menu. */
 export function Menu({ label, items, ...buttonProps }: MenuProps): React.JSX.Element {
   const [isOpen, setOpen] = useState(false)
   const menuId = useId()

@@ -84,7 +84,7 @@ function assertCompatibleOptions(options: ClusterOptions, kubectlOutputFiles: re
     if (hasKubectlOutput) throw new UsageError('--run reads the cluster, so it takes no file')
     return
   }
-  // Without `--run`, the format `kubectl` is rejected with the usual message for an invalid choice.
+  // The format `kubectl` needs `--run`. This call throws the usual error for an invalid choice.
   parseChoiceOrThrow('--output', options.output, ['text', 'json'])
   if (options.context !== undefined) throw new UsageError('--context needs --run')
   if (valuesFiles && !hasKubectlOutput) throw new UsageError('-f needs a file with the output of kubectl')
@@ -154,10 +154,13 @@ async function checkAndReport(
   options: ClusterOptions,
   noFactsMessage: string,
 ): Promise<ExitCode> {
-  const valuesFiles = options.file
-  const checkResults = valuesFiles ? await checkHostRequirements(io, facts, options) : null
-  // If the values cannot be imported, the reason is already printed.
-  if (valuesFiles && !checkResults) return 1
+  let checkResults: readonly AnsweredCheck[] | null = null
+  const hasValuesFiles = Boolean(options.file)
+  if (hasValuesFiles) {
+    checkResults = await checkHostRequirements(io, facts, options)
+    // Null means that the values cannot be imported. The reason is already printed.
+    if (!checkResults) return 1
+  }
 
   const whyUnusable = explainUnusableFacts(facts, noFactsMessage)
   const isUsable = whyUnusable === null

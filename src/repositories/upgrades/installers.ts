@@ -38,6 +38,7 @@ export function addScriptAndModuleClusters(
   repository: EvaluatedRepository,
   textsByFilePath: TextsByFilePath,
 ): EvaluatedRepository {
+  // Tracing uses these two functions to find the lines on which a release's name and version are written.
   const findWord = createWordFinder(textsByFilePath)
   const getLines = memoize((filePath) => (textsByFilePath.get(filePath) ?? '').split('\n'))
   const evaluatedFilePaths = new Set<string>()
@@ -100,6 +101,8 @@ function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): r
  */
 function formatReleaseKey({ installation, mergedValues }: ReleaseWithValues): string {
   const { kind, release: nameAndNamespace, chart, unmergedInputs } = installation.parsedInstallation
+  // A name with a variable is unknown, so its spelling is compared instead: `preview-${PR}` gives
+  // `preview-*`.
   const nameOrWildcards = nameAndNamespace.name ?? toNameWithWildcards(unmergedInputs.rawReleaseName ?? '')
   const valuesFilePaths = mergedValues.files.map(({ filePath }) => filePath)
   // Only commands can be duplicates. Each block and each call of a module is a release of its own.
@@ -140,13 +143,13 @@ function unwrapLocalChart(
 ): readonly TracedCluster[] {
   const dependencies = repository.listWrapperClusters(chartFolder, cluster.values)
   if (dependencies.length === 0) return [cluster]
-  // `hasUnknownInputs` keeps us from offering our own Helm command in place of the user's. Our command
-  // installs the plain vCluster chart, and would lose whatever else the wrapper chart has. Terraform needs no
-  // Helm command.
-  const needsUsersHelmCommand = cluster.tool !== 'terraform'
+  // The wrapper chart may contain more than vCluster. That content counts as an unknown input, because a Helm
+  // command that we print would install the plain vCluster chart without it. For Terraform, we print no Helm
+  // command.
+  const hasUnknownInputs = cluster.tool !== 'terraform'
   return dependencies.map(({ version, versionRange, values, wrapperChart }) => ({
     ...cluster,
-    hasUnknownInputs: needsUsersHelmCommand,
+    hasUnknownInputs,
     version,
     versionRange,
     values,

@@ -16,11 +16,14 @@ import type { ImportedCluster, TracedClusterWithFiles } from './imported-cluster
 import { type UnevaluatedInputs, listUnevaluatedInputs } from './unevaluated-inputs.ts'
 import { isNamespaceObjectPrunable, mapNamespacesToPrunability } from './pruning.ts'
 
-// Evaluates one version of a repository, such as the base of a pull request, into a snapshot that can be
-// compared with another. Its paths are relative to its folder, because the two versions are in different
-// folders.
+// Evaluates one version of a repository, such as the base of a pull request, into a snapshot. Two snapshots
+// can then be compared. The two versions are in different folders, so the file paths in a snapshot are
+// relative to the folder of its version.
+//
+// A virtual cluster is either traced or read from a single file. "Traced" means that we followed its
+// installation through the repository, and know the file and line of each value.
 
-/** The files of one version of a repository. Their names begin with the folder. */
+/** One version of a repository. The name of each file is a path that begins with `folder`. */
 export interface RepositoryVersion {
   readonly folder: string
   readonly files: readonly NamedFile[]
@@ -33,34 +36,39 @@ export interface ClusterSnapshot extends Pick<
 > {
   readonly name: string
   readonly namespace: string | null
+  /** The fields by which the installer identifies the release. */
   readonly identity: ReleaseIdentity
-  /** Whether its Namespace would be deleted if it left Git; undefined if it is not in Git. */
+  /**
+   * Whether removing the cluster's Namespace object from Git would delete the namespace. Undefined if we know
+   * of no such object in Git.
+   */
   readonly isNamespacePrunable: boolean | undefined
   /**
-   * The Flux and Argo CD objects that install it, the nearest first, with file paths relative to the folder.
+   * The Flux and Argo CD objects that install the cluster. The first is its HelmRelease or Application, and
+   * each further object applies the one before.
    */
   readonly gitOpsOwners: NonNullable<TracedCluster['gitOpsOwners']>
-  /** The path of its file below the folder. */
+  /** The relative path of the file that installs the cluster. */
   readonly filePath: string
   /**
-   * Tells apart clusters of the same name, such as those of two overlays. It is made of the first file that
-   * leads to the cluster, and its host cluster.
+   * Tells apart clusters of the same name, such as those of two overlays. It is the path of the file in which
+   * the installation starts. With Flux or Argo CD, the key can also name the host cluster.
    */
   readonly comparisonKey: string
-  /** Whether its file alone determines its name, chart version and values. */
+  /** Whether one file alone determines the name, chart version and values. */
   readonly isDefinedInOneFile: boolean
-  /** An exact version or a range. */
+  /** The chart version: an exact version or a range. */
   readonly version: string | null
   readonly values: JsonObject
-  /** The objects or blocks that install it; null for scripts and plain values files. */
+  /** The objects or blocks that install the cluster; null for scripts and plain values files. */
   readonly definition: InstallerDefinition | null
-  /** The encrypted texts that it uses, by name. */
+  /** The encrypted texts among the values, by the name of their source, such as a Secret. */
   readonly encryptedTexts: ReadonlyMap<string, string>
-  /** For example, `Secret audit, key values.yaml`. */
+  /** The sources of values that we cannot read, such as `Secret audit, key values.yaml`. */
   readonly unreadableValueNames: ReadonlySet<string>
-  /** The parts of its script or module that we could not evaluate. */
+  /** The parts of the installing script or Terraform module that we could not evaluate. */
   readonly unevaluatedInputs: readonly UnevaluatedInputs[]
-  /** The files that its values are read from, if it was traced through the repository. Otherwise empty. */
+  /** The files from which a traced cluster is read. Empty for a cluster from a single file. */
   readonly evaluatedFilePaths: readonly string[]
 }
 
@@ -70,7 +78,7 @@ export interface ClusterSnapshot extends Pick<
 export interface RepositorySnapshot {
   readonly clusters: readonly ClusterSnapshot[]
   readonly importProblems: readonly ImportProblem[]
-  /** The files by their path below the folder. */
+  /** The files by their relative path. */
   readonly filesByPath: ReadonlyMap<string, NamedFile>
   readonly getRelativePath: (file: NamedFile) => string
 }
@@ -83,10 +91,7 @@ interface RepositoryContext {
   readonly isPrunableByNamespace: ReadonlyMap<string, boolean>
 }
 
-/**
- * These facts are known in more detail if a cluster was traced through the repository, and not just read from
- * a single file.
- */
+/** The facts that are computed differently for a traced cluster and for a cluster from a single file. */
 type SourceDependentFacts = Omit<
   ClusterSnapshot,
   | 'file'
@@ -97,9 +102,6 @@ type SourceDependentFacts = Omit<
   | 'isNamespacePrunable'
   | 'unevaluatedInputs'
 >
-
-/** Matches the placeholder of an unreadable value, such as `${Secret in db.yaml}`. */
-const placeholderNamePattern = /\$\{(?<name>[^}]*)\}/
 
 export async function createRepositorySnapshot({
   folder,
@@ -114,8 +116,12 @@ export async function createRepositorySnapshot({
   for await (const batch of importClustersInBatches(files)) batches.push(batch)
   const clusters = batches.flatMap((batch) => batch.clusters)
   const importProblems = batches.flatMap((batch) => batch.importProblems)
-  // A problem in a template or in a copy of the chart is irrelevant, because no virtual cluster is missed.
-  const relevantProblems = importProblems.filter((problem) => !problem.hidesNoCluster)
+  const relevantProblems = importProblems.filter((problem) => {
+    // Nothing installs a template or a copy of the chart, so a problem there makes us miss no virtual
+    // cluster.
+    const isInTemplateOrChartCopy = problem.hidesNoCluster
+    return !isInTemplateOrChartCopy
+  })
 
   const textsByFilePath = new Map(files.map((file) => [getRelativePath(file), file.text]))
   const context: RepositoryContext = {
@@ -200,42 +206,59 @@ function getSingleFileFacts(
   }
 }
 
-/** Selects the unevaluated inputs that belong to the installer of one cluster. */
+/** Selects the unevaluated inputs of the script or module that installs a cluster. */
 function selectUnevaluatedInputs(
-  { file, importedRelease, tracedCluster }: ImportedCluster,
+  cluster: ImportedCluster,
   context: RepositoryContext,
 ): readonly UnevaluatedInputs[] {
-  // Only scripts and modules have unevaluated inputs. Their comparison key is just the path of their file.
-  const installerFile = tracedCluster
-    ? tracedCluster.getFile(tracedCluster.comparisonKey ?? tracedCluster.file)
-    : file
-  const installerPath = context.getRelativePath(installerFile)
-  const inputsOfFile = context.unevaluatedInputs.filter((inputs) => inputs.filePath === installerPath)
-  const inputsOfRelease = inputsOfFile.filter((inputs) => inputs.releaseName === importedRelease.release.name)
-  // If none has the name of the release, any of those in its file may affect it.
+  const scriptOrModulePath = context.getRelativePath(getScriptOrModuleFile(cluster))
+  const releaseName = cluster.importedRelease.release.name
+  const inputsOfFile = context.unevaluatedInputs.filter((inputs) => inputs.filePath === scriptOrModulePath)
+  const inputsOfRelease = inputsOfFile.filter((inputs) => inputs.releaseName === releaseName)
+  // If no inputs have the name of the release, any inputs in the same file may affect the release.
   return inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile
 }
 
 /**
- * Returns undefined if the Namespace is not in Git. One that a Kustomization no longer lists has left Git,
- * even if its file is still there.
+ * Returns the script or module that installs a cluster. For Flux or Argo CD, the result is some other file,
+ * which has no unevaluated inputs.
+ */
+function getScriptOrModuleFile({ file, tracedCluster }: ImportedCluster): NamedFile {
+  if (!tracedCluster) return file
+  // For a script or module, the comparison key is just the path of that file.
+  const filePath = tracedCluster.comparisonKey ?? tracedCluster.file
+  return tracedCluster.getFile(filePath)
+}
+
+/**
+ * Checks whether removing the cluster's Namespace object from Git would delete the namespace. Returns
+ * undefined if we know of no such object in Git.
  */
 function isNamespacePrunable(
   { tracedCluster, importedRelease }: ImportedCluster,
   { isPrunableByNamespace }: RepositoryContext,
 ): boolean | undefined {
-  if (tracedCluster?.namespaceObject) return isNamespaceObjectPrunable(tracedCluster.namespaceObject)
-  // Without a Kustomization that applies the HelmRelease, we do not know which files Flux applies. A
-  // Namespace in any file then counts. The first owner of a cluster is its own HelmRelease.
-  const isAppliedByOtherObject = (tracedCluster?.gitOpsOwners?.length ?? 0) > 1
-  const isBareHelmRelease = importedRelease.installer?.tool === 'flux' && !isAppliedByOtherObject
-  return isBareHelmRelease ? isPrunableByNamespace.get(importedRelease.release.namespace ?? '') : undefined
+  const appliedNamespaceObject = tracedCluster?.namespaceObject
+  if (appliedNamespaceObject) return isNamespaceObjectPrunable(appliedNamespaceObject)
+  if (importedRelease.installer?.tool !== 'flux') return undefined
+
+  // The first owner is the HelmRelease. A second owner, such as a Kustomization, applies the HelmRelease and
+  // tells us which files Flux applies. A Namespace in any other file counts as removed from Git.
+  const ownerCount = tracedCluster?.gitOpsOwners?.length ?? 0
+  const areAppliedFilesKnown = ownerCount > 1
+  if (areAppliedFilesKnown) return undefined
+
+  // Flux may apply any file, so a Namespace in any file counts.
+  return isPrunableByNamespace.get(importedRelease.release.namespace ?? '')
 }
 
 /**
- * Collects the encrypted texts of whole values files and of single values. A single value is named by the
- * text in its placeholder.
+ * Matches the placeholder that stands for an encrypted value. In `${Secret in db.yaml}`, the name is
+ * `Secret in db.yaml`.
  */
+const placeholderNamePattern = /\$\{(?<name>[^}]*)\}/
+
+/** Collects the encrypted texts of whole values files and of single values, by the name of their source. */
 function collectEncryptedTexts({ values, unreadableValues }: TracedCluster): ReadonlyMap<string, string> {
   const textsByName = new Map<string, string>()
   for (const { name, encryptedText } of unreadableValues) {

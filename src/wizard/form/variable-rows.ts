@@ -35,6 +35,7 @@ export const envVariableRowShape: RowShape = {
     {
       title: () => t`value`,
       property: 'value',
+      // Shown between the name and the value, as in `NAME=value`.
       separator: '=',
       parse: (text, cells) => (isFromSecret(cells) ? parseSecretReference(text) : { ok: true, value: text }),
       getRowPlaceholder: (cells) => (isFromSecret(cells) ? 'SECRET/KEY' : undefined),
@@ -93,7 +94,8 @@ function convertRowToVariable({ source, ...nameAndValue }: JsonObject): JsonObje
 /** Validates a text of the form `SECRET/KEY`, and returns it trimmed. */
 function parseSecretReference(text: string): Parsed<string> {
   const reference = text.trim()
-  const { secretName = '' } = secretReferencePattern.exec(reference)?.groups ?? {}
-  if (parsersByFormat['dns-subdomain'](secretName).ok) return { ok: true, value: reference }
+  const secretName = secretReferencePattern.exec(reference)?.groups?.['secretName']
+  const isValid = secretName !== undefined && parsersByFormat['dns-subdomain'](secretName).ok
+  if (isValid) return { ok: true, value: reference }
   return { ok: false, reason: t`Enter SECRET/KEY, such as database/password.` }
 }

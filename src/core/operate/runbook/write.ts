@@ -75,14 +75,14 @@ export interface CommandTarget {
 
 /** Builds a kubectl command for the host cluster, without a namespace. */
 export const kubectlWithoutNamespace = (
-  { context }: CommandTarget,
+  { context: kubectlContext }: CommandTarget,
   verb: string,
   ...parts: readonly CommandPart[]
 ): PrintedCommand =>
   buildShellCommand(
     `kubectl ${verb}`,
     ...parts,
-    ...(context === undefined ? [] : [['--context', context] as const]),
+    ...(kubectlContext === undefined ? [] : [['--context', kubectlContext] as const]),
   )
 
 /** Builds a kubectl command in the namespace of the release. */
@@ -109,6 +109,11 @@ export interface Runbook {
 /** Writes a section; null if it does not apply to the configuration. */
 export type SectionWriter = (context: RunbookContext) => RunbookSection | null
 
+function chainOneOrMoreCommands(commands: PrintedCommand | readonly PrintedCommand[]): PrintedCommand {
+  const commandList = [commands].flat()
+  return chainCommands(...commandList)
+}
+
 /** Creates each kind of block. */
 export const runbookBlock = {
   text: (text: string): RunbookBlock => ({ kind: 'text', text }),
@@ -125,7 +130,7 @@ export const runbookBlock = {
   /** Joins commands so that they stop at their first error. `note` is the expected result. */
   command: (commands: PrintedCommand | readonly PrintedCommand[], note?: string): RunbookBlock => ({
     kind: 'command',
-    ...chainCommands(...[commands].flat()),
+    ...chainOneOrMoreCommands(commands),
     ...(note === undefined ? {} : { note }),
   }),
   /** Like `command`, with a title that says what the commands do. */
@@ -136,7 +141,7 @@ export const runbookBlock = {
   ): RunbookBlock => ({
     kind: 'command',
     title,
-    ...chainCommands(...[commands].flat()),
+    ...chainOneOrMoreCommands(commands),
     ...(note === undefined ? {} : { note }),
   }),
 }
@@ -157,6 +162,7 @@ export const convertInstallerStepsToBlocks = (steps: readonly InstallerStep[]): 
 
 /** Returns one block per requirement of the host cluster, with the command that checks it. */
 export const buildHostCheckBlocks = (checks: readonly HostCheck[]): readonly RunbookBlock[] =>
-  checks.map(({ command: checkCommand, title }) =>
-    runbookBlock.command(wrapRawShellText(checkCommand, { changeScope: 'nothing' }), `${title}.`),
-  )
+  checks.map(({ command: checkCommand, title }) => {
+    const expectedResult = `${title}.`
+    return runbookBlock.command(wrapRawShellText(checkCommand, { changeScope: 'nothing' }), expectedResult)
+  })

@@ -1,13 +1,15 @@
-/**
- * The header comment of a downloaded values file. It records what the values cannot: the chart version, the
- * release, the platform and the starting point (the ready-made configuration that the user began with). We
- * parse it again on import, so it is never translated or reworded:
- *
- *     # Highly available on Amazon EKS, vCluster 0.38.0
- *     # Name shop, namespace vcluster-shop, 3 zones.
- *
- * The second line also has the platform and the starting point, if the first does not name them.
- */
+// Reads and writes the header comment of a downloaded values file. The header records what the values cannot:
+// the chart version, the release, the platform and the starting point. We parse the header again on import,
+// so it is never translated or reworded. It consists of a version line and a name line:
+//
+//     # Highly available on Amazon EKS, vCluster 0.38.0
+//     # Name shop, namespace vcluster-shop, 3 zones.
+//
+// The name line also has the platform and the starting point, if the version line does not name them.
+//
+// A file without a header can have a minor-only line instead, such as `# Small, vCluster 0.38`. The files of
+// the starting points do. Adding a header turns that line into the version line.
+
 export interface FileHeader {
   readonly version: string
   readonly platform: string | null
@@ -15,7 +17,8 @@ export interface FileHeader {
   readonly name: string
   readonly namespace: string
   /**
-   * The ID of the starting point, if there is one, followed by the IDs of its options: `['ha', 'offline']`.
+   * The IDs of the starting point and of the chosen options: `['ha', 'offline']`. Without a starting point,
+   * there are only options: `['offline']`.
    */
   readonly origin: readonly string[]
 }
@@ -63,32 +66,29 @@ const wordsByOption: WordsById = {
  */
 export const chartVersionCommentPrefix = '# Chart version: '
 
-const defaultTitlePrefix = '# For vCluster '
-
-// The two lines of the header are matched separately, because the user may write comments between them.
+/** The text before the version, if the file has no minor-only line that provides one. */
+const defaultVersionPrefix = '# For vCluster '
 
 /**
- * Matches the first line. In `# Small, vCluster 0.38.0`, the title is everything before the version, the
- * minor is `0.38`, and the patch suffix is `.0`.
+ * Matches the version line, such as `# Small, vCluster 0.38.0` or `# For vCluster 0.38.0`. In the first
+ * example, the version prefix is `# Small, vCluster `, the minor is `0.38`, and the patch suffix is `.0`.
  */
 const versionLinePattern =
-  /^(?<title>#.{0,100}(?:,|For) vCluster )(?<minor>\d+\.\d+)(?<patchSuffix>\.[\w.+-]{1,60}) *(?=\r?$)/m
+  /^(?<versionPrefix>#.{0,100}(?:,|For) vCluster )(?<minor>\d+\.\d+)(?<patchSuffix>\.[\w.+-]{1,60}) *(?=\r?$)/m
 /**
- * Matches the second line, such as `# Name shop, namespace team, 3 zones.`, whose details are `, 3 zones`.
+ * Matches the name line with its line break. In `# Name shop, namespace team, 3 zones.`, the details are
+ * `, 3 zones`. It is matched separately, because the user may write comments between the two lines.
  */
 const nameLinePattern =
   /^# ?Name (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})(?<details>(?:, [\w -]{1,40}){0,8})\. *\r?\n/m
-/**
- * Matches the first line without a full header, as in a starting point. It has only the minor:
- * `# Small, vCluster 0.38`.
- */
-const minorOnlyLinePattern = /^(?<title>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
+/** Matches a minor-only line with its line break, such as `# Small, vCluster 0.38`. */
+const minorOnlyLinePattern = /^(?<versionPrefix>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
 const zoneCountPattern = /\b(?<zoneCount>[1-9]\d?) zone/
 const fullVersionPattern = /^\d+\.\d+\.[\w.+-]+$/
 const trailingVersionPattern = /[\d.]+(?=\s*$)/
 
-// Version 1.3 of the wizard wrote a legacy header: these three lines below the title, of which the last is
-// optional.
+// Version 1.3 of the wizard wrote a legacy header below a minor-only line. The legacy header has the
+// following three lines, of which the last is optional.
 
 /** Matches `# Chart 0.38.0, platform eks, zones 3.` */
 const legacyChartPattern =
@@ -110,10 +110,10 @@ export function readFileHeader(text: string): FileHeader | null {
 function readCurrentHeader(text: string): FileHeader | null {
   const { name, namespace = '', details = '' } = nameLinePattern.exec(text)?.groups ?? {}
   if (!name) return null
-  const { title = '', minor, patchSuffix = '' } = versionLinePattern.exec(text)?.groups ?? {}
+  const { versionPrefix = '', minor, patchSuffix = '' } = versionLinePattern.exec(text)?.groups ?? {}
   if (!minor) return null
   const findIdInEitherLine = (wordsById: WordsById): string | undefined =>
-    listMentionedIds(wordsById, details)[0] ?? listMentionedIds(wordsById, title)[0]
+    listMentionedIds(wordsById, details)[0] ?? listMentionedIds(wordsById, versionPrefix)[0]
   const startingPointId = findIdInEitherLine(wordsByStartingPoint)
   const optionIds = listMentionedIds(wordsByOption, details)
   const zoneCount = zoneCountPattern.exec(details)?.groups?.['zoneCount']
@@ -154,19 +154,19 @@ function readLegacyHeader(text: string): FileHeader | null {
 }
 
 /**
- * Removes the header, except for its first line, whose version is cut to the minor:
+ * Removes the header, in the current or the legacy format. A version line is kept as a minor-only line:
  * `# Small, vCluster 0.38.0` becomes `# Small, vCluster 0.38`.
  */
 export function removeFileHeader(text: string): string {
   const withoutCurrentHeader = nameLinePattern.test(text)
-    ? text.replace(nameLinePattern, '').replace(versionLinePattern, '$<title>$<minor>')
+    ? text.replace(nameLinePattern, '').replace(versionLinePattern, '$<versionPrefix>$<minor>')
     : text
   return withoutCurrentHeader.replaceAll(new RegExp(legacyHeaderPattern, 'gm'), '')
 }
 
 /**
- * Replaces or adds the header. It is left out if a name is invalid, so that a line break in a name cannot
- * inject values.
+ * Replaces or adds the header. If a name is invalid, the result has no header, so that a line break in a name
+ * cannot inject values.
  */
 export function setFileHeader(text: string, header: FileHeader): string {
   const existingHeader = readFileHeader(text)
@@ -174,30 +174,32 @@ export function setFileHeader(text: string, header: FileHeader): string {
     return setHeaderVersion(text, header.version)
 
   const textWithoutHeader = removeFileHeader(text)
-  const titleMatch = minorOnlyLinePattern.exec(textWithoutHeader)
-  const title = titleMatch?.groups?.['title'] ?? defaultTitlePrefix
+  const minorOnlyMatch = minorOnlyLinePattern.exec(textWithoutHeader)
+  const versionPrefix = minorOnlyMatch?.groups?.['versionPrefix'] ?? defaultVersionPrefix
   const lineBreak = text.includes('\r\n') ? '\r\n' : '\n'
-  const versionLine = title + header.version
-  const nameLine = formatNameLine(header, title) + lineBreak
+  const versionLine = versionPrefix + header.version
+  const nameLine = formatNameLine(header, versionPrefix) + lineBreak
   const canBeReadBack =
     matchesCompletely(versionLinePattern, versionLine) && matchesCompletely(nameLinePattern, nameLine)
   if (!canBeReadBack) return textWithoutHeader
+
   const headerText = versionLine + lineBreak + nameLine
-  return titleMatch
-    ? textWithoutHeader.replace(titleMatch[0], () => headerText)
-    : headerText + textWithoutHeader
+  if (!minorOnlyMatch) return headerText + textWithoutHeader
+  const [minorOnlyLine] = minorOnlyMatch
+  return textWithoutHeader.replace(minorOnlyLine, () => headerText)
 }
 
-/** Formats the second line of the header. It leaves out what the title in the first line says already. */
-function formatNameLine(header: FileHeader, title: string): string {
+/** Formats the name line. It leaves out what the prefix of the version line says already. */
+function formatNameLine(header: FileHeader, versionPrefix: string): string {
   const { name, namespace, platform, zones } = header
-  const [startingPointId = ''] = header.origin
   const platformText = wordsByPlatform[platform ?? '']
-  const startingPointText = wordsByStartingPoint[startingPointId]
+  // Only the first ID can be a starting point. If it is an option instead, the text is undefined.
+  const [firstId = ''] = header.origin
+  const startingPointText = wordsByStartingPoint[firstId]
   const parts = [`# Name ${name}, namespace ${namespace}`]
-  if (platformText && !title.includes(platformText)) parts.push(platformText)
+  if (platformText && !versionPrefix.includes(platformText)) parts.push(platformText)
   if (zones) parts.push(zones === 1 ? '1 zone' : `${zones} zones`)
-  if (startingPointText && !title.includes(startingPointText)) parts.push(`from ${startingPointText}`)
+  if (startingPointText && !versionPrefix.includes(startingPointText)) parts.push(`from ${startingPointText}`)
   for (const id of header.origin) {
     const optionText = wordsByOption[id]
     if (optionText) parts.push(optionText)
@@ -216,17 +218,15 @@ function isSameExceptVersion(left: FileHeader, right: FileHeader): boolean {
   return serialize(left) === serialize(right)
 }
 
-/**
- * Sets the version in the header and title of one of our downloads. A text without a header stays as it is.
- */
+/** Sets the chart version in the header. A text without a header stays as it is. */
 export function setHeaderVersion(text: string, version: string): string {
   const header = readFileHeader(text)
   if (!header || !fullVersionPattern.test(version)) return text
   const isLegacyHeader = legacyHeaderPattern.test(text)
-  if (!isLegacyHeader) return text.replace(versionLinePattern, `$<title>${version}`)
-  // A legacy header has the full version in its `# Chart` line, and only the minor in the title line above.
+  if (!isLegacyHeader) return text.replace(versionLinePattern, `$<versionPrefix>${version}`)
+  // A legacy header has the full version in its `# Chart` line. The minor-only line above it must change too.
   const minor = version.split('.', 2).join('.')
   return text
     .replace(legacyHeaderPattern, (headerText) => headerText.replace(header.version, version))
-    .replace(minorOnlyLinePattern, (titleLine) => titleLine.replace(trailingVersionPattern, minor))
+    .replace(minorOnlyLinePattern, (line) => line.replace(trailingVersionPattern, minor))
 }

@@ -65,6 +65,7 @@ export function expandResourceSet(resourceSet: TracedMap, repository: Repository
     return renderUniqueObjects(resourceSet, inputsToRender, repository)
   } catch (error) {
     if (!(error instanceof NotEvaluatedError)) throw error
+    // A template that fails is a mistake in the ResourceSet.
     reportGap(error.message, { isOurLimitation: false })
     return []
   }
@@ -129,13 +130,13 @@ function renderResourcesTemplate(
   return result.documents
 }
 
-/**
- * Returns a copy even if the resource has no templates, because each rendering creates an object of its own.
- */
+/** Renders the templates in the keys and values of one item of `resources`. */
 function renderResource(resource: TracedValue, context: RenderContext): TracedValue {
   const renderValue = (scalar: TracedScalar) => renderScalar(scalar, context)
   const renderKey = (key: TracedScalar) => String(renderText(key, context).value)
-  return mapScalarsAndKeys({ ...resource }, renderValue, renderKey)
+  // Each input must get an object of its own, even if the resource has no templates and so stays unchanged.
+  const resourceCopy = { ...resource }
+  return mapScalarsAndKeys(resourceCopy, renderValue, renderKey)
 }
 
 /**

@@ -120,8 +120,11 @@ function findIntendedEffect(misspeltEffect: string): string | undefined {
 }
 
 /** Reports a toleration that is nothing but a key, such as `pool`. It matches only taints without a value. */
-function checkBareKey(context: RuleContext, { path, text: key }: EnforcedToleration): readonly RawFinding[] {
-  if (!parseLabelKey(key).ok) return []
+function checkBareKey(context: RuleContext, { path, text }: EnforcedToleration): readonly RawFinding[] {
+  // A text with `=` or `:` is not a valid key.
+  const isBareKey = parseLabelKey(text).ok
+  if (!isBareKey) return []
+  const key = text
   const message = t`"${key}" does not tolerate a taint such as ${key}=VALUE. Write "${key}:" for any value.`
   const anyValueFix = fix.toConfirm(t`Tolerate any value`, editList.replace(context, path, `${key}:`))
 

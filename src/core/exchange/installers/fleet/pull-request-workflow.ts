@@ -97,7 +97,8 @@ export function createPullRequestWorkflowWriter(installerCommands: InstallerScri
  * values.
  */
 function buildSecretValuesFiles({ getSecretValues }: FleetInput): FleetOutput['files'] {
-  if (!getSecretValues) return []
+  const hasSecretValues = getSecretValues !== null
+  if (!hasSecretValues) return []
   return [
     createFileWithSecretsWarning(secretValuesFile, dumpYaml(getSecretValues(secretValuesNamePlaceholder))),
   ]
@@ -219,7 +220,8 @@ function listTemporaryValuesFiles({
   getClusterOverrides,
 }: FleetInput): readonly TemporaryValuesFile[] {
   const files: TemporaryValuesFile[] = []
-  if (getSecretValues) files.push(buildTemporarySecretsFile())
+  const hasSecretValues = getSecretValues !== null
+  if (hasSecretValues) files.push(buildTemporarySecretsFile())
   const nameDependentValues = getClusterOverrides(placeholderRelease.name)
   if (Object.keys(nameDependentValues).length > 0) files.push(buildNameDependentFile(nameDependentValues))
   return files
@@ -242,8 +244,8 @@ function buildTemporarySecretsFile(): TemporaryValuesFile {
 }
 
 /**
- * Builds the file for the values that contain the name of the virtual cluster. These values are written into
- * the workflow, where a GitHub expression replaces the placeholder for the name.
+ * Builds the file for a virtual cluster's own values, which are the values that contain its name. They are
+ * written into the workflow, where a GitHub expression replaces the placeholder for the name.
  */
 function buildNameDependentFile(valuesWithPlaceholder: JsonObject): TemporaryValuesFile {
   // GitHub would evaluate a `${{` in the user's values.
