@@ -19,7 +19,7 @@ interface CopyAndDownloadButtonsProps {
 interface VisibleTab {
   /** Both buttons are disabled while this is null. */
   readonly getText: (() => string) | null
-  /** Replaces the download of the generated files. */
+  /** If set, the Download button calls this instead of downloading the generated files. */
   readonly customDownload?: (() => void) | undefined
 }
 

@@ -23,12 +23,13 @@ interface FaultySettingProps {
  * values file, and a link to its field.
  */
 export function FaultySetting({ setting, isFileForOtherCluster }: FaultySettingProps): React.JSX.Element {
+  // `versions` is a remark such as "from 0.24 on".
   const { path, value: valueText, versions: chartVersionNote } = setting
   const hasMatchingFile = hasOpenValuesFile() && !isFileForOtherCluster
   const findingMessages = useFindingMessages(path)
   const title = chooseTitle(path)
   const hasValue = valueText !== null
-  // A value that is shown serves as the link to the field. If there is no value, a button is needed instead.
+  // The user opens the field by clicking the value. Without a value, a separate button does that.
   const needsFieldButton = !hasValue && hasMatchingFile && hasFormField(path)
   return (
     <div className={styles['setting']}>

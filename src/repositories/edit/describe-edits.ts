@@ -32,7 +32,9 @@ import type { BlockedEditTask } from './write-back.ts'
 /** The usual number of unchanged lines around a hunk. */
 const minContextLineCount = 3
 
-/** An instruction refers to values.yaml instead of quoting a longer value. */
+/**
+ * An instruction does not quote a longer value. It refers to the values.yaml that the wizard writes instead.
+ */
 const maxShownValueLength = 80
 
 /** Matches the files in which a chart lists its dependencies, such as `app/Chart.yaml`. */
@@ -97,15 +99,18 @@ function occursOnce(text: string, lines: Hunk['lines'], sign: '+' | '-'): boolea
  */
 export function listManualInstructions(task: BlockedEditTask): readonly string[] {
   const { cluster, changes, newChartVersion, obstacles } = task
-  const settingInstructions = changes.map((change) => formatLocatedInstruction(task, change))
+  const settingInstructions = changes.map((change) => formatSettingInstruction(task, change))
   if (newChartVersion === null) return settingInstructions
   // An obstacle has the path of its setting, so the one without a path is about the chart version.
   const versionObstacle = obstacles.find(({ path }) => path === null)?.reason
   return [formatVersionInstruction(cluster, newChartVersion, versionObstacle), ...settingInstructions]
 }
 
-/** Formats the instruction for one setting, with its location and the reason why we could not write it. */
-function formatLocatedInstruction(
+/**
+ * Formats the whole instruction for one setting: where to edit, what to change, and the obstacle that kept us
+ * from writing it.
+ */
+function formatSettingInstruction(
   { cluster, obstacles, suggestedFiles }: BlockedEditTask,
   change: PathChange,
 ): string {
@@ -118,11 +123,11 @@ function formatLocatedInstruction(
   // The explanation "It comes from a variable" would be wrong for a setting that does not exist yet.
   const isNewSetting = change.before === undefined
   const obstacleToExplain = obstacle === 'indirect' && isNewSetting ? undefined : obstacle
-  return addLocationAndReason(formatChangeInstruction(change, pathPrefix), location, obstacleToExplain)
+  return addLocationAndObstacle(describeChange(change, pathPrefix), location, obstacleToExplain)
 }
 
 /** Tells the user how to change one setting by hand, such as "Set a.b to 1." It never shows a secret. */
-function formatChangeInstruction({ path, after }: PathChange, pathPrefix: Path): string {
+function describeChange({ path, after }: PathChange, pathPrefix: Path): string {
   const name = formatPath([...pathPrefix, ...path])
   if (after === undefined) return t`Remove ${name}.`
   const valuesWithOnlyThisSetting = setAtPath({}, path, after)
@@ -142,8 +147,9 @@ function formatSecretInstruction(name: string): string {
  * vCluster as a dependency, has vCluster's values below a key.
  */
 function findClusterPathPrefix({ tracedCluster, importedRelease }: ImportedCluster): Path {
-  const prefixFromRepository = tracedCluster?.wrapperChart?.key
-  return prefixFromRepository ?? toPathPrefix(importedRelease.wrapperKey)
+  // A traced cluster already has that key as a path.
+  const tracedKeyPath = tracedCluster?.wrapperChart?.key
+  return tracedKeyPath ?? toPathPrefix(importedRelease.wrapperKey)
 }
 
 /**
@@ -154,7 +160,7 @@ function toPathPrefix(wrapperKey: string | undefined): Path {
   return wrapperKey === undefined ? [] : [wrapperKey]
 }
 
-function addLocationAndReason(
+function addLocationAndObstacle(
   instruction: string,
   location: string | null,
   obstacle: EditObstacle | undefined,
@@ -176,7 +182,7 @@ function formatVersionInstruction(
     return `${instruction} ${t`Change Chart.yaml, and run helm dependency update.`}`
   }
   const isDependency = versionLine !== null && dependencyFilePattern.test(versionLine.file)
-  const text = addLocationAndReason(instruction, findVersionLocation(cluster), obstacle)
+  const text = addLocationAndObstacle(instruction, findVersionLocation(cluster), obstacle)
   return isDependency ? `${text} ${t`Then run helm dependency update.`}` : text
 }
 
@@ -201,7 +207,7 @@ export function planManualUpgrade(input: PlanInput): Plan {
       instructions.push(describeVersionChange(input, t`your file`, newVersion))
     }
     for (const change of diffValues(from.overrides, to.overrides)) {
-      instructions.push(formatChangeInstruction(change, pathPrefix))
+      instructions.push(describeChange(change, pathPrefix))
     }
     // Without the name of a patch file, the plan shows the instructions instead of `git apply`.
     patchesByUpgradeId.set(id, { name: null, files: [], instructions })

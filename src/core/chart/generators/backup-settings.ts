@@ -57,7 +57,8 @@ export function isBackupJob(manifest: string): boolean {
   if (!manifest.includes(backupAppLabel)) return false
   const { kind, object } = readEmbeddedManifest(manifest)
   if (kind !== 'CronJob') return false
-  if (!object) return true
+  const canBeParsed = Boolean(object)
+  if (!canBeParsed) return true
   return readScalar(manifest, [...podTemplatePath, 'metadata', 'labels', 'app']) === backupAppLabel
 }
 
@@ -97,6 +98,7 @@ function readSecretName(manifest: string): string {
 /** Returns the image that takes the snapshot if the user has replaced etcd's image, and otherwise null. */
 export function findCustomSnapshotImage(manifest: string): string | null {
   const imagePath = [...findNamedItemPath(manifest, [...podSpecPath, 'initContainers'], 'snapshot'), 'image']
+  // The job that we generate computes the image from etcd's values with a Helm template.
   if (isManifestValueComputed(manifest, imagePath)) return null
   return readScalar(manifest, imagePath) || null
 }
@@ -144,8 +146,8 @@ function setSecretName(manifest: string, name: string): string {
   const isOnlyNameChanged = name !== '' && readSecretName(manifest) !== ''
   if (isOnlyNameChanged) return setManifestValue(manifest, [...envFromPath, '0', 'secretRef', 'name'], name)
   const envSources = name ? [{ secretRef: { name } }] : []
-  const preferredYaml = formatSecretEnvSources(name)
-  return setManifestValue(manifest, envFromPath, envSources, preferredYaml)
+  const envSourcesAsYaml = formatSecretEnvSources(name)
+  return setManifestValue(manifest, envFromPath, envSources, envSourcesAsYaml)
 }
 
 /** The S3 provider follows the endpoint, unless the user chose one. */
@@ -165,11 +167,8 @@ export function adaptBackupUser(manifest: string, { isOpenShift }: Pick<BackupJo
   if (isChangedByUser) return manifest
   const userFields: JsonObject = isOpenShift ? {} : { runAsUser: fixedUserId, fsGroup: fixedUserId }
   const newContext = { runAsNonRoot, ...userFields, ...otherFields }
-  const singleLineYaml = formatFlowValue(newContext, {
-    isJson: false,
-    newlineWithIndent: null,
-    indentStep: '',
-  })
+  const singleLineStyle = { isJson: false, newlineWithIndent: null, indentStep: '' }
+  const singleLineYaml = formatFlowValue(newContext, singleLineStyle)
   return setManifestValue(manifest, securityContextPath, newContext, singleLineYaml)
 }
 

@@ -15,10 +15,7 @@ export interface OpenQuestion {
 
 const questionFacts: readonly OptionalFactId[] = ['platform', 'nodes', 'zones', 'kubeVersion', 'licence']
 
-/**
- * Returns the ID that stands for the answer "not sure". The config stores it in `confirmedChecks`, along with
- * the IDs of everything else that the user has ticked off.
- */
+/** Returns the ID under which the config stores the answer "not sure" to the question about a fact. */
 export const getNotSureAnswerId = (fact: OptionalFactId): string => `unsure/${fact}`
 
 /** Answers all questions with "not sure". Used where nobody can be asked, as on the command line. */

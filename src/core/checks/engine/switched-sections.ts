@@ -20,19 +20,20 @@ export interface SwitchedSection {
   readonly dottedPath: string
   /** The settings in the section that apply even while it is disabled. */
   readonly alwaysActiveKeys?: readonly string[]
-  /**
-   * Other switches that enable the section too. Rules also read them to see whether the user has decided
-   * about the section, so a section with `isInUse` may have them as well.
-   */
+  /** The dotted paths of other switches that can enable the section too. */
   readonly otherSwitchPaths?: readonly string[]
   /**
-   * Decides whether the section is in use, where its switches alone do not tell. It replaces the test of the
-   * switches in `isDisabled`.
+   * Decides whether the section is in use, if reading its switches is not enough. If this function is
+   * present, it alone decides. `otherSwitchPaths` then only tells rules which further switches affect the
+   * section.
    */
   readonly isInUse?: (context: ValuesContext) => boolean
-  /** Enabling the section changes the kind of virtual cluster or has prerequisites, so no fix offers that. */
+  /**
+   * No fix offers to enable the section, because that changes the kind of virtual cluster or has
+   * prerequisites.
+   */
   readonly hasNoEnablingFix?: true
-  /** The rule that reports its unused settings. The default is `options-without-switch`. */
+  /** The rule that reports the ignored settings of the section. The default is `options-without-switch`. */
   readonly reportingRuleId?: RuleId
 }
 
@@ -41,9 +42,9 @@ const advancedPath = 'controlPlane.advanced'
 const quotaAndLimitSwitchPaths = ['policies.resourceQuota.enabled', 'policies.limitRange.enabled']
 
 /**
- * The sections that have a switch; outer ones come first. Source: loft-sh/vcluster chart/templates,
- * pkg/controllers/resources/register.go, pkg/server, pkg/etcd/client.go and pkg/k8s/k8s.go of v0.24.2 and
- * v0.36.1.
+ * The sections that have a switch. A section comes before the sections inside it. Source: loft-sh/vcluster
+ * chart/templates, pkg/controllers/resources/register.go, pkg/server, pkg/etcd/client.go and pkg/k8s/k8s.go
+ * of v0.24.2 and v0.36.1.
  * @checked 2026-12-27
  */
 export const switchedSections: readonly SwitchedSection[] = [
@@ -190,25 +191,28 @@ function isDisabled(context: ValuesContext, section: SwitchedSection): boolean {
 }
 
 /**
- * Finds the disabled section into which edits would move a value. Moves within a section do not count, nor do
- * moves of a whole section or of its switch, because they do not change what is in use.
+ * Finds the disabled section into which edits would move a value, so that the value loses its effect. Edits
+ * are a move if they unset an old path and set a new one, as for a renamed setting.
  */
 export function findDisabledMoveTarget(
   context: ValuesContext,
   edits: readonly Edit[],
 ): SwitchedSection | undefined {
-  const removedPaths = edits.filter(({ op }) => op === 'unset').map(({ path }) => path)
+  const oldPaths = edits.filter(({ op }) => op === 'unset').map(({ path }) => path)
   const setEdits = edits.filter((edit) => edit.op === 'set')
-  const isMove = removedPaths.length > 0 && setEdits.length > 0
+  const isMove = oldPaths.length > 0 && setEdits.length > 0
   if (!isMove) return undefined
-  const editedContext = { ...context, values: edits.reduce(applyEditToValues, context.values) }
-  for (const addedPath of setEdits.flatMap((edit) => listLeafPaths(edit.value, edit.path))) {
-    const section = findDisabledSection(editedContext, addedPath)
+
+  const contextAfterMove = { ...context, values: edits.reduce(applyEditToValues, context.values) }
+  const newPaths = setEdits.flatMap((edit) => listLeafPaths(edit.value, edit.path))
+  for (const newPath of newPaths) {
+    const section = findDisabledSection(contextAfterMove, newPath)
     if (!section) continue
-    const comesFromSameSection = removedPaths.some((removedPath) => containsPath(section, removedPath))
-    if (comesFromSameSection) continue
-    const isSwitchEdited = edits.some((edit) => isPathPrefix(edit.path, getSwitchPath(section)))
-    if (!isSwitchEdited) return section
+    // A value that moves within the disabled section had no effect before either.
+    const isMoveWithinSection = oldPaths.some((oldPath) => containsPath(section, oldPath))
+    // If the switch moves too, alone or with its whole section, it was already off at its old path.
+    const isSwitchMovedToo = edits.some((edit) => isPathPrefix(edit.path, getSwitchPath(section)))
+    if (!isMoveWithinSection && !isSwitchMovedToo) return section
   }
   return undefined
 }

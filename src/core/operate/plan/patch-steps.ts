@@ -14,9 +14,9 @@ import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { FilePatch, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 
-// An upgrade plan can edit the user's repository through one Git patch for each upgrade. This file writes the
-// instructions to check, apply, commit and reverse these patches. If a change has no patch file, the user
-// makes it by hand.
+// An upgrade plan can edit the user's repository through one patch for each upgrade. This file writes the
+// instructions to check, apply, commit and reverse these patches. Most patches are files for `git apply`. A
+// patch without a file is a list of changes that the user makes by hand.
 
 /** Returns the instructions to check that the first patch applies, before anything changes. */
 export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[] {
@@ -222,7 +222,7 @@ function buildCommitBlocks(
       ),
     )
   }
-  // An installer has no commit effect if its files are not meant for Git.
+  // `commitEffect` says what committing the installer's files does. It is null if they are not meant for Git.
   const keepsFilesInGit = installerSupportById[input.installer.tool].commitEffect !== null
   if (trackedFiles.length === 0 || !keepsFilesInGit) return blocks
 

@@ -244,16 +244,16 @@ function checkDefaultQuotaCapacity(context: RuleContext): readonly RawFinding[] 
   const userKeys = Object.keys(readQuotaInUserFile(context))
   const defaultKeys = podLimitingKeys.filter((key) => !userKeys.includes(key))
   const defaultCapacities = listCapacities(context, defaultKeys)
-  const podsWithinUserKeys = findFewestPods(listCapacities(context, userKeys))
-  const podsWithinDefaults = findFewestPods(defaultCapacities)
-  if (podsWithinDefaults >= podsWithinUserKeys) return []
+  const podLimitOfUserKeys = findLowestPodCount(listCapacities(context, userKeys))
+  const podLimitOfDefaultKeys = findLowestPodCount(defaultCapacities)
+  if (podLimitOfDefaultKeys >= podLimitOfUserKeys) return []
   // The rules `quota-too-small` and `quota-no-room` report a quota into which no pod fits.
-  if (podsWithinDefaults <= 0) return []
+  if (podLimitOfDefaultKeys <= 0) return []
 
   const limitingKeys = defaultCapacities
-    .filter(({ podCount }) => podCount === podsWithinDefaults)
+    .filter(({ podCount }) => podCount === podLimitOfDefaultKeys)
     .map(({ key }) => key)
-  const message = t`About ${podsWithinDefaults} pods of tenants fit into the default quota (${limitingKeys.join(', ')}).`
+  const message = t`About ${podLimitOfDefaultKeys} pods of tenants fit into the default quota (${limitingKeys.join(', ')}).`
   return [{ paths: limitingKeys.map((key) => [...quotaPath, key]), message }]
 }
 
@@ -267,15 +267,15 @@ function listCapacities(context: RuleContext, keys: readonly string[]): readonly
   return capacities
 }
 
-/** Returns the number of pods that fit into all of these keys, which is infinite without any key. */
-function findFewestPods(capacities: readonly KeyCapacity[]): number {
+/** Returns the pod count of the key that allows the fewest pods, or Infinity if there are no keys. */
+function findLowestPodCount(capacities: readonly KeyCapacity[]): number {
   return Math.min(...capacities.map(({ podCount }) => podCount))
 }
 
 /** Reminds a user who has changed the quota of the keys that still have their default. */
 function checkRemainingDefaultKeys(context: RuleContext): readonly RawFinding[] {
-  const hasChangedAmount = Object.keys(read.object(context.overrides, quotaPath)).length > 0
-  if (!isPolicyRendered(context, quotaEnabledPath) || !hasChangedAmount) return []
+  const hasChangedQuota = Object.keys(read.object(context.overrides, quotaPath)).length > 0
+  if (!isPolicyRendered(context, quotaEnabledPath) || !hasChangedQuota) return []
   // The user's file may also repeat a default, such as `count/pods: 20`, which the overrides omit. The user
   // knows of such a key, and needs no reminder.
   const userKeys = new Set(Object.keys(readQuotaInUserFile(context)))

@@ -32,8 +32,8 @@ interface GatedField {
   readonly key: string
   readonly isUsedByItem: (item: Json) => boolean
   /**
-   * The first Kubernetes minor version that ignores the field, such as 34 for 1.34. Earlier ones reject it or
-   * do not know it. Null if all versions up to the last one ignore it.
+   * The first Kubernetes minor version that ignores the field, such as 34 for 1.34. Earlier versions reject
+   * the field or do not know it. Null if every version up to `lastIgnoringMinor` ignores the field.
    */
   readonly firstIgnoringMinor: number | null
   readonly lastIgnoringMinor: number
@@ -112,6 +112,7 @@ function reportFieldUses(field: GatedField, values: JsonObject): readonly RawFin
       findings.push({
         paths: [[...listPath, String(index), field.key]],
         message: field.describeEffect(read.string(item, ['name'])),
+        // This has an effect only while the version is unknown: the user is then asked for it.
         missingFact: 'kubeVersion',
       })
     }
