@@ -15,6 +15,7 @@ export const messages = {
   optionalStepsAndHelp: () => t`Optional steps and help`,
   remainingFindingsLabel: () => t`Open errors and warnings`,
   goToSetting: () => t`Go to setting`,
+  /** Precedes the fixes that replace features which need a licence from vCluster Platform. */
   freeAlternativesPrompt: () => t`No Platform?`,
   fillInBeforeInstall: () => t`Fill in before you install:`,
   pasteOutputButton: () => t`Paste the output`,

@@ -23,12 +23,15 @@ interface Located {
 export interface TracedScalar extends Located {
   readonly kind: 'scalar'
   readonly value: null | boolean | number | string
-  /** Locates each line of a multi-line string, if those are lines of a file too. */
+  /** For a multi-line string that is written over several lines of a file, returns where each line is. */
   readonly locateLine?: LineLocator | undefined
   /** The encrypted text, if `value` is only a placeholder for it. */
   readonly encryptedText?: string | undefined
   readonly isQuoted?: true
 }
+
+/** A string with the line that determines it. */
+export type TracedString = TracedScalar & { readonly value: string }
 
 export interface TracedList extends Located {
   readonly kind: 'list'
@@ -139,9 +142,6 @@ export function getTracedString(root: TracedValue | undefined, path: Path): Trac
 /** Returns the string at a path without its line, or an empty string if there is none. */
 export const getStringOrEmpty = (root: TracedValue | undefined, path: Path): string =>
   getTracedString(root, path)?.value ?? ''
-
-/** A string with the line that determines it. */
-export type TracedString = TracedScalar & { readonly value: string }
 
 /** Checks whether the value at a path is `true`. */
 export function isTracedTrue(root: TracedValue | undefined, path: Path): boolean {
@@ -259,7 +259,10 @@ export function* walkTracedLeaves(
 
 const sizesByNode = new WeakMap<TracedValue, number>()
 
-/** Counts the values and characters that a tree has when it is written. Shared parts count each time. */
+/**
+ * Estimates the written size of a tree: 1 for each value, plus 1 for each character of a scalar. A part that
+ * occurs several times counts each time.
+ */
 export function measureTracedSize(node: TracedValue): number {
   if (node.kind === 'scalar') return 1 + String(node.value).length
   const children = node.kind === 'list' ? node.items : [...node.entries.values()]

@@ -39,13 +39,13 @@ export interface PathOrigin {
   /** The file that contains the path. */
   readonly filePath: string
   /**
-   * If that file is in a Terraform module, this is the file that calls the module. Terraform runs in its
-   * folder.
+   * If `filePath` is in a Terraform module, this is the file that calls the module. Terraform runs in the
+   * folder of the calling file.
    */
   readonly moduleCallerPath?: string | undefined
   /**
-   * A script can run in its own folder or in any above it, but Terraform and Helmfile run in that of their
-   * file.
+   * A script can run in its own folder or in any folder above. Terraform and Helmfile run in one known
+   * folder.
    */
   readonly isScript: boolean
 }
@@ -66,7 +66,7 @@ export function listCandidatePaths(
   if (hasExternalPlaceholder(relativePath) || outsideRepositoryPattern.test(relativePath)) return []
 
   const startFolder = getFolderPath(startsAtModuleFolder ? filePath : moduleCallerPath)
-  // Terragrunt's `get_repo_root()` is a folder above the file, too.
+  // Terragrunt's `get_repo_root()` is the root of the repository, which can be any folder above the file.
   const mayStartHigherUp = isScript || writtenPath.includes('get_repo_root')
   const folders = mayStartHigherUp ? listFolderAndParents(startFolder) : [startFolder]
   return folders.map((folder) => toNormalizedPath(folder, relativePath))

@@ -5,19 +5,21 @@ import { changeEffectRuleIds } from '../rules/release/running-cluster.ts'
 import { createUpgradeSimulator, type SimulateUpgrade, type UpgradeOutcome } from './simulate-upgrade.ts'
 
 // A fix that is right for a new installation can harm a virtual cluster that is already running. This file
-// simulates the upgrade that each fix would cause, and removes a risky fix or makes the user confirm it.
+// simulates the upgrade that each fix would cause. The outcome decides what happens to the fix:
+// - `harmless`: the fix stays as it is.
+// - `needs-manual-steps`: the user must confirm the fix.
+// - `harmful`: the fix is removed. If the running values are unknown, the user must confirm it instead.
+// - `unknown`: the user must confirm the fix, unless the finding is an error.
 
 interface FixWithOutcome {
   readonly fix: Fix
   readonly outcome: UpgradeOutcome
 }
 
+/** The fixes of these rules can at most restart pods. */
 const ruleIdsWithoutSimulation = new Set(rules.filter((rule) => rule.skipsFixSimulation).map(({ id }) => id))
 
-/**
- * Adapts fixes to a virtual cluster that is or may be running. A fix that Kubernetes would reject there must
- * be confirmed, and one that would break the virtual cluster is removed.
- */
+/** Returns the findings with their fixes adapted to a virtual cluster that is running, or may be running. */
 export function adaptFixesToRunningCluster(
   findings: readonly Finding[],
   context: RuleContext,
@@ -32,10 +34,17 @@ export function adaptFixesToRunningCluster(
   const isNewInstallation = simulateUpgrade === null
   if (isNewInstallation) return findings
 
-  const harmlessRuleIds = findRulesWithHarmlessFixes(findingsOfSimulatedRules, simulateUpgrade, context)
+  // To save renders, the main fixes of each rule are first simulated together. Usually they are harmless, and
+  // need no simulation of their own.
+  const jointlyHarmlessRuleIds = findRulesWithJointlyHarmlessFixes(
+    findingsOfSimulatedRules,
+    simulateUpgrade,
+    context,
+  )
   const predictOutcome = (finding: Finding, fix: Fix): UpgradeOutcome => {
-    const isProvenHarmless = fix === finding.fix && harmlessRuleIds.has(finding.rule)
-    if (isProvenHarmless || !needsSimulation(fix, context)) return 'harmless'
+    const isMainFix = fix === finding.fix
+    if (isMainFix && jointlyHarmlessRuleIds.has(finding.rule)) return 'harmless'
+    if (!needsSimulation(fix, context)) return 'harmless'
     return simulateUpgrade(fix.patch.edits ?? [])
   }
   return findings.map((finding) => {
@@ -51,7 +60,8 @@ function listFixes({ fix, alternatives = [] }: Finding): readonly Fix[] {
 }
 
 /**
- * The user may have given the running values, or only have said that this is an upgrade, as with `--upgrade`.
+ * Checks whether the user has given the running values, or has said that this is an upgrade, as with
+ * `--upgrade`. Otherwise the virtual cluster may or may not be running.
  */
 function isKnownToBeRunning(context: RuleContext): boolean {
   const areRunningValuesKnown = context.runningCluster !== null
@@ -59,8 +69,8 @@ function isKnownToBeRunning(context: RuleContext): boolean {
 }
 
 /**
- * If the virtual cluster is known to be running, every fix is simulated. Otherwise only safe fixes are,
- * because they are applied without confirmation.
+ * If the virtual cluster is known to be running, every fix needs a simulation. Otherwise only safe fixes need
+ * one, because they are applied without confirmation.
  */
 function needsSimulation(fix: Fix, context: RuleContext): boolean {
   return isKnownToBeRunning(context) || fix.kind === 'safe'
@@ -78,15 +88,15 @@ function shouldAdaptFixes({ rule, fix }: Finding, context: RuleContext): boolean
 }
 
 /**
- * Finds the rules that have several findings whose main fixes are harmless together. That is the usual case,
- * and trying the fixes at once takes one render instead of many.
+ * Simulates all main fixes of a rule at once, and returns the rules for which the outcome is harmless. A rule
+ * with only one fix to simulate is left out, because no render would be saved.
  */
-function findRulesWithHarmlessFixes(
+function findRulesWithJointlyHarmlessFixes(
   findings: readonly Finding[],
   simulateUpgrade: SimulateUpgrade,
   context: RuleContext,
 ): ReadonlySet<string> {
-  const harmlessRuleIds = new Set<string>()
+  const jointlyHarmlessRuleIds = new Set<string>()
   for (const ruleId of new Set(findings.map(({ rule }) => rule))) {
     const mainFixes = findings
       .filter(({ rule }) => rule === ruleId)
@@ -95,9 +105,9 @@ function findRulesWithHarmlessFixes(
       .filter((fix) => needsSimulation(fix, context))
     if (mainFixes.length <= 1) continue
     const combinedEdits = mainFixes.flatMap((fix) => fix.patch.edits ?? [])
-    if (simulateUpgrade(combinedEdits) === 'harmless') harmlessRuleIds.add(ruleId)
+    if (simulateUpgrade(combinedEdits) === 'harmless') jointlyHarmlessRuleIds.add(ruleId)
   }
-  return harmlessRuleIds
+  return jointlyHarmlessRuleIds
 }
 
 /**
@@ -105,7 +115,7 @@ function findRulesWithHarmlessFixes(
  * the message of the finding gets a warning.
  */
 function applyOutcomes(finding: Finding, fixes: readonly FixWithOutcome[], context: RuleContext): Finding {
-  // Without the running values, harm is only a guess. Such a fix stays, but must be confirmed.
+  // Without the running values, the outcome `harmful` is only a guess, so harmful fixes are not removed.
   const areRunningValuesKnown = context.runningCluster !== null
   const remainingFixes = areRunningValuesKnown ? fixes.filter(({ outcome }) => outcome !== 'harmful') : fixes
   const [mainFix, ...alternatives] = remainingFixes.map((remainingFix): Fix =>

@@ -24,7 +24,8 @@ const plainValuePattern = new RegExp(`${wordSource}(?: (?!${keySource})${wordSou
 
 /**
  * Reads a map or list as Go prints it, such as `map[a:1 b:2]` or `[map[a:1] map[a:2]]`. Returns null if the
- * text is truncated, malformed or nested too deeply, as do the helpers below. The format itself has no null.
+ * text is truncated, malformed or nested too deeply. The format has no null of its own, so null means failure
+ * in all functions of this file.
  */
 export function readGoValue(text: string): Json {
   const cursor = { text, position: 0 }

@@ -5,12 +5,15 @@ import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import type { InstalledBy } from './result.ts'
 
 // Reads how Argo CD manages an imported release: the name of its Application, the ApplicationSet that
-// generates it, and whether it syncs automatically. Names in capitals are placeholders for names that we
-// cannot know.
+// generates it, and whether it syncs automatically.
+//
+// A name is "literal" if it is written out, such as `shop`, and is no template, such as `{{team}}-vcluster`.
+// Only literal names are used. In place of other names, the user may see a placeholder in capitals.
 
 /**
- * Describes Argo CD as the installer of a release. `object` is an Application or an ApplicationSet, and
- * `applicationPath` leads from it to the Application.
+ * Describes Argo CD as the installer of a release.
+ * @param object an Application or an ApplicationSet
+ * @param applicationPath leads from `object` to the Application, or to the template for Applications
  */
 export function readArgoInstaller(
   object: JsonObject,
@@ -18,14 +21,13 @@ export function readArgoInstaller(
   argoSource: ArgoSource,
 ): InstalledBy {
   let installer: InstalledBy = { tool: 'argo-cd', ...findOwningApplicationSet(object) }
-  // An Application without a literal name is assumed to be named like its release. If an ApplicationSet names
-  // the two differently, that assumption is wrong, so we use a placeholder.
+  // If the result has no name, the Application counts as named like its release. That is wrong for an
+  // ApplicationSet that gives Applications and releases different names, so the name starts as a placeholder.
   const needsNamePlaceholder = object['kind'] === 'ApplicationSet' && !isNamedLikeRelease(argoSource)
   if (needsNamePlaceholder) installer = { ...installer, name: 'APPLICATION' }
   if (isSyncAutomated(object, applicationPath)) installer = { ...installer, isAutomatic: true }
 
-  // A literal name, such as `shop`, wins over the placeholder. `toNameAndNamespace` leaves out a template
-  // such as `{{team}}-vcluster`.
+  // A literal name replaces the placeholder. `toNameAndNamespace` returns only the names that are literal.
   const writtenName = readNonEmptyText(object, [...applicationPath, 'metadata', 'name'])
   const literalNames = toNameAndNamespace(writtenName, readArgoNamespace(object))
   return { ...installer, ...literalNames }
@@ -42,21 +44,17 @@ function isSyncAutomated(object: JsonObject, applicationPath: readonly string[])
   return isObject(automatedPolicy) && automatedPolicy['enabled'] !== false
 }
 
-/**
- * Finds the ApplicationSet that generates the Application: the object itself, or its owner if it was read
- * from a cluster.
- */
+/** Returns the ApplicationSet that generates the Application as its only owner, or `{}` if there is none. */
 function findOwningApplicationSet(object: JsonObject): Pick<InstalledBy, 'owners'> {
   const kind = 'ApplicationSet'
+  // An Application that was read from a cluster names its ApplicationSet in an owner reference.
   const ownerReferences = read.objectList(object, ['metadata', 'ownerReferences'])
-  const metadataOrReference =
-    object['kind'] === kind ? object['metadata'] : ownerReferences.find((owner) => owner['kind'] === kind)
-  if (metadataOrReference === undefined) return {}
-  const literalNames = toNameAndNamespace(
-    readNonEmptyText(metadataOrReference, ['name']),
-    readArgoNamespace(object),
-  )
-  return { owners: [{ kind, name: 'APPLICATIONSET', namespace: 'NAMESPACE', ...literalNames }] }
+  const ownerReference = ownerReferences.find((owner) => owner['kind'] === kind)
+  const mapWithName = object['kind'] === kind ? object['metadata'] : ownerReference
+  if (mapWithName === undefined) return {}
+  const placeholders = { name: 'APPLICATIONSET', namespace: 'NAMESPACE' }
+  const literalNames = toNameAndNamespace(readNonEmptyText(mapWithName, ['name']), readArgoNamespace(object))
+  return { owners: [{ kind, ...placeholders, ...literalNames }] }
 }
 
 function readArgoNamespace(object: JsonObject): string {

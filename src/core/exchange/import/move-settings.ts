@@ -35,8 +35,8 @@ interface TargetChart {
 }
 
 /**
- * Migrates the values and their text, with a note for each moved or dropped setting. Typos and settings of
- * later charts stay, with their notes.
+ * Migrates the values and their text, with a note for each moved or dropped setting. Misspelled keys and
+ * settings of later charts stay where they are, and are noted as unknown.
  */
 export async function migrateSettingsToTargetMinor(release: ImportedRelease): Promise<ImportedRelease> {
   const { targetMinor } = release
@@ -114,8 +114,8 @@ function moveLegacyKey(values: JsonObject, path: Path, chart: TargetChart): Valu
 }
 
 /**
- * Edits the user's YAML so that it yields the new values. Returns null if there is none, or if the edit
- * fails.
+ * Edits the user's YAML text so that it yields the new values. Returns null if there is no text, or if the
+ * edit fails.
  */
 function updateValuesFileText(text: string | null, values: JsonObject): string | null {
   if (text === null) return null

@@ -31,17 +31,6 @@ const firstSingleImageChartMinor = 25
 const apiServerTagPath = buildComponentTagPath('apiServer')
 const componentsBesidesApiServer = ['controllerManager', 'scheduler']
 
-/** Matches `v1.31.1`. */
-const releaseTagPattern = /^v1\.\d+\.\d+$/
-/** Matches the variants of the single image, such as `v1.35.0-fips`. */
-const variantTagPattern = /^v1\.\d+\.\d+-(fips|full|fips-full)$/
-/** Matches the pre-releases of the component images, such as `v1.32.0-rc.1`. */
-const preReleaseTagPattern = /^v1\.\d+\.\d+-(alpha|beta|rc)\.\d+$/
-/** Matches a version with any suffix, such as `v1.32.1-own`. */
-const suffixedTagPattern = /^v1\.\d+\.\d+-[\w.-]+$/
-/** Matches the start of `1.32`, `v1.32` and `v1.32.1-full`. */
-const looseVersionPattern = /^v?1\.(?<minor>\d+)(?:\.(?<patch>\d+))?/
-
 export const kubernetesTagRules: readonly Rule[] = [
   {
     id: 'k8s-component-skew',
@@ -227,10 +216,20 @@ function isBrokenByFullSuffix(tag: string): boolean {
   return tag.endsWith('-full') || hasDigest(tag)
 }
 
+/** Matches `v1.31.1`. */
+const releaseTagPattern = /^v1\.\d+\.\d+$/
+/** Matches the variants of the single image, such as `v1.35.0-fips`. */
+const variantTagPattern = /^v1\.\d+\.\d+-(fips|full|fips-full)$/
+/** Matches the pre-releases of the component images, such as `v1.32.0-rc.1`. */
+const preReleaseTagPattern = /^v1\.\d+\.\d+-(alpha|beta|rc)\.\d+$/
+
 function hasOfficialTagFormat(tag: string, chartMinor: number): boolean {
   if (releaseTagPattern.test(tag)) return true
   return hasSingleImage(chartMinor) ? variantTagPattern.test(tag) : preReleaseTagPattern.test(tag)
 }
+
+/** Matches a version with any suffix, such as `v1.32.1-own`. */
+const suffixedTagPattern = /^v1\.\d+\.\d+-[\w.-]+$/
 
 /**
  * A custom repository can have any tag. In a custom registry, the default repository can have a version with
@@ -245,6 +244,9 @@ function mayBeCustomTag({ values, catalog }: RuleContext, imagePath: Path, tag: 
   const hasCustomRegistry = hasGlobalRegistry || differsFromDefault([...imagePath, 'registry'])
   return hasCustomRegistry && suffixedTagPattern.test(tag)
 }
+
+/** Matches the start of `1.32`, `v1.32` and `v1.32.1-full`. */
+const looseVersionPattern = /^v?1\.(?<minor>\d+)(?:\.(?<patch>\d+))?/
 
 /**
  * Returns `v1.32.1` for `1.32.1` or `v1.32.1-full`. For a version without a patch number, returns the tag of

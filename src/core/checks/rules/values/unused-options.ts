@@ -24,7 +24,9 @@ import {
 // Many sections of the values have a switch (`enabled`), and their other settings do nothing while it is off.
 // These rules report settings that the user changed in such a section without turning it on.
 
-/** A section that is off only by default, and the changed settings in it that have no effect. */
+/**
+ * A section that is off and whose switch the user has not set, with the changed settings that have no effect.
+ */
 interface UnusedSettings {
   readonly section: SwitchedSection
   readonly unusedPaths: readonly Path[]
@@ -35,26 +37,6 @@ interface UnusedSettings {
  * `reportingRuleId`.
  */
 const generalRuleId: RuleId = 'options-without-switch'
-/** An empty list, an empty string and null configure nothing. */
-const emptyValuesAsJson = ['[]', '""', 'null']
-/** Matches the sections that private nodes ignore anyway, such as `sync.toHost.pods`. */
-const ignoredByPrivateNodesPattern = /^(?:sync|policies|sleepMode)\b/
-
-/**
- * These settings of a distribution decide how Kubernetes behaves. Registries, resources and security contexts
- * are not among them, because they are often set for all distributions alike.
- */
-const behaviourSettingKeys = [
-  'extraArgs',
-  'command',
-  'env',
-  'version',
-  'image.tag',
-  'config',
-  'apiServer.extraArgs',
-  'controllerManager.extraArgs',
-  'scheduler.extraArgs',
-]
 
 // Data for the examples of the rules.
 const threeMembers = { statefulSet: { highAvailability: { replicas: 3 } } }
@@ -123,6 +105,9 @@ export const otherDistroSettingsRule: Rule = {
   },
 }
 
+/** Matches the sections that private nodes ignore anyway, such as `sync.toHost.pods`. */
+const ignoredByPrivateNodesPattern = /^(?:sync|policies|sleepMode)\b/
+
 function checkDisabledSections(context: RuleContext): readonly RawFinding[] {
   const hasPrivateNodes = read.isTrue(context.values, ['privateNodes', 'enabled'])
   const findings: RawFinding[] = []
@@ -146,14 +131,17 @@ function buildEnableOrRemoveFix(section: SwitchedSection, removablePaths: readon
   const canOfferEnabling = !section.hasNoEnablingFix
   if (canOfferEnabling)
     return fix.toConfirm(t`Enable ${section.dottedPath}`, editValue.set(getSwitchPath(section), true))
+  // Several unused settings can have the same removable path. The map keeps one edit for each path.
   const removeEditsByPath = new Map(removablePaths.map((path) => [formatPath(path), editValue.unset(path)]))
   return fix.toConfirm(t`Remove the settings`, ...removeEditsByPath.values())
 }
 
 /**
- * Returns the outermost path below the section that contains the unused setting, but nothing that works
- * without the switch. For `selector.all` in `sync.fromHost.nodes`, that is not `selector`, because
- * `selector.labels` always works.
+ * Returns the shortest path below the section that can be removed to get rid of an unused setting. For
+ * example, the unused setting `quota.pods` gives `quota`.
+ *
+ * Some settings work even while their section is off, and must not be removed. In `sync.fromHost.nodes`,
+ * `selector.labels` always works, so the unused setting `selector.all` gives `selector.all`, not `selector`.
  */
 function findLargestRemovableAncestor(section: SwitchedSection, unusedPath: Path): Path {
   const alwaysActivePaths = (section.alwaysActiveKeys ?? []).map((key) =>
@@ -168,19 +156,36 @@ function findLargestRemovableAncestor(section: SwitchedSection, unusedPath: Path
   return unusedPath
 }
 
-/** Reports the first relevant setting of each distribution that does not run. */
+/**
+ * These settings of a distribution decide how Kubernetes behaves. Other settings, such as registries and
+ * security contexts, are often set for all distributions alike, so they are no sign of a mistake.
+ */
+const behaviourSettingKeys = [
+  'extraArgs',
+  'command',
+  'env',
+  'version',
+  'image.tag',
+  'config',
+  'apiServer.extraArgs',
+  'controllerManager.extraArgs',
+  'scheduler.extraArgs',
+]
+
+/** Reports one unused setting for each distribution that does not run. */
 function checkOtherDistros(context: RuleContext): readonly RawFinding[] {
   const activeDistro = resolveDistro(context.values, context.chartMinor)
   const activeDistroPath = splitDottedPath(`controlPlane.distro.${activeDistro}`)
-  // Resources count only if the active distribution has none, because they were then probably meant for it.
+  // If the user has set `resources` only for a distribution that does not run, they were probably meant for
+  // the active one. In that case, `resources` is reported too.
   const hasActiveResources = getAtPath(context.overrides, [...activeDistroPath, 'resources']) !== undefined
-  const relevantKeys = hasActiveResources ? behaviourSettingKeys : [...behaviourSettingKeys, 'resources']
+  const reportedKeys = hasActiveResources ? behaviourSettingKeys : [...behaviourSettingKeys, 'resources']
 
   const findings: RawFinding[] = []
   for (const { section, unusedPaths } of listUnusedSettings(context, 'distro-settings-unused')) {
     const isUnused = (dottedPath: string): boolean =>
       unusedPaths.some((unusedPath) => isPathPrefix(splitDottedPath(dottedPath), unusedPath))
-    const unusedSetting = relevantKeys.map((key) => `${section.dottedPath}.${key}`).find(isUnused)
+    const unusedSetting = reportedKeys.map((key) => `${section.dottedPath}.${key}`).find(isUnused)
     if (unusedSetting === undefined) continue
     const path = splitDottedPath(unusedSetting)
     findings.push({
@@ -209,15 +214,20 @@ function listUnusedSettings(context: RuleContext, ruleId: RuleId): readonly Unus
 }
 
 /**
- * Checks whether the file sets the switch, or has a placeholder for another switch that also enables the
- * section. Someone who writes `enabled: false` keeps the settings on purpose.
+ * Checks whether the user has decided if the section is on. Someone who writes `enabled: false` keeps the
+ * settings on purpose.
  */
 function isSwitchSetByUser(context: RuleContext, section: SwitchedSection): boolean {
   // Unlike `overrides`, this includes an `enabled: false` that only repeats the chart default.
   const writtenValues = context.overridesAsWritten ?? context.overrides
   if (getAtPath(writtenValues, getSwitchPath(section)) !== undefined) return true
+  // Some sections can also be enabled by another switch. If that switch is a placeholder such as
+  // `${ENABLED}`, the section may be on.
   return context.placeholderPaths.some((path) => section.otherSwitchPaths?.includes(formatPath(path)))
 }
+
+/** An empty list, an empty string and null configure nothing. */
+const emptyValuesAsJson = ['[]', '""', 'null']
 
 /** Checks whether a setting has a value that is neither its default nor empty. */
 function hasCustomValue({ overrides, catalog }: RuleContext, path: Path): boolean {

@@ -40,6 +40,10 @@ interface MergeOptions {
 /** sprig offers these a second time, under names such as `mustMerge`. */
 const namesWithMustAlias = ['merge', 'mergeOverwrite', 'deepCopy']
 
+/**
+ * Each definition starts with the types of the fixed parameters. `defineGoFunctionWithRestArgs` then takes
+ * the type of all further arguments.
+ */
 export const mapFunctions: GoFunctionTable = addMustPrefixedAliases(
   {
     dict: defineGoFunctionWithRestArgs([], 'any', (_, keysAndValues) => buildMap(keysAndValues)),
@@ -79,7 +83,7 @@ export const mapFunctions: GoFunctionTable = addMustPrefixedAliases(
   namesWithMustAlias,
 )
 
-/** `dict "a" 1 "b"` yields `{ a: 1, b: '' }`. */
+/** A last key without a value gets an empty string: `dict "a" 1 "b"` yields `{ a: 1, b: '' }`. */
 function buildMap(keysAndValues: readonly GoValue[]): GoMap {
   const map: GoMap = {}
   for (let keyIndex = 0; keyIndex < keysAndValues.length; keyIndex += 2) {
@@ -141,7 +145,7 @@ function readNestedKey(args: readonly GoValue[]): GoValue {
   return value
 }
 
-/** Excludes maps of any other Go type, such as `map[string]string`. */
+/** Checks for the Go type `map[string]interface {}`. A `map[string]string`, for example, does not count. */
 function isOrdinaryMap(value: GoValue): value is GoMap {
   return isGoMap(value) && getGoType(value) === 'map[string]interface {}'
 }
