@@ -37,7 +37,10 @@ export function CheckList(props: CheckListProps): React.JSX.Element {
 
 type SwitchProps = Omit<React.ComponentProps<'input'>, 'type' | 'role' | 'children'>
 
-/** A native checkbox with the switch role. It must be labelled elsewhere. */
+/**
+ * A native checkbox with the switch role. Its `label` has no text and only enlarges the clickable area, so
+ * the caller must name the switch.
+ */
 export function Switch(props: SwitchProps): React.JSX.Element {
   return (
     <label className={styles['line']}>

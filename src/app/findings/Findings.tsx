@@ -73,22 +73,22 @@ export default function Findings(): React.JSX.Element {
 }
 
 /**
- * Checks whether the overall status, such as `2 warnings`, says only what the heading of a group below it
- * says.
+ * Checks whether the status line at the top of the page would only repeat the headings of the groups below.
  */
 function doesStatusRepeatHeading(readiness: Readiness, view: DerivedView): boolean {
-  const repeatsWarningsHeading =
-    readiness.title === messages.headingsBySeverity.warning(readiness.warningCount)
-  if (repeatsWarningsHeading) return true
-  // If the page was opened from a URL that lacks some values of a running cluster, only the status says so.
+  // For example, the status and the heading both say "2 warnings".
+  const warningsHeading = messages.headingsBySeverity.warning(readiness.warningCount)
+  if (readiness.title === warningsHeading) return true
+  // The status says "Effect unknown" if the page's URL has left out some values. No heading says that.
   if (view.runningChanges?.hasMissingValues) return false
-  // The status counts the values to correct or fill in, and so do the headings of their groups.
-  return readiness.state === 'unfilled'
+  // A status such as "2 values to correct" repeats the heading of the group that lists those values.
+  const doesStatusCountValues = readiness.state === 'unfilled'
+  return doesStatusCountValues
 }
 
 /**
- * Says which rules were checked, and links to the check of the host cluster if the values need anything from
- * it.
+ * Says which rules were checked. If the values have requirements on the host cluster, it also links to the
+ * dialog that checks them.
  */
 function CheckedRulesNote({ isChecking }: { readonly isChecking: boolean }): React.JSX.Element {
   const chartMinor = useWizard((state) => state.config.chart)
@@ -142,10 +142,10 @@ function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
   const [isAcceptDialogOpen, setAcceptDialogOpen] = useState(false)
   const isFileParsable = useWizard((state) => state.config.invalidText === null)
   const isClusterRunning = useWizard((state) => state.config.cluster.previous !== null)
-  // Accepting writes a comment next to the setting, so it needs a setting in a file that can be parsed. A
-  // finding has a `filePosition` only if no setting locates it.
-  const hasNoSettingToComment = Boolean(finding.filePosition)
-  const canBeAccepted = isFileParsable && !hasNoSettingToComment && !finding.isEnforcedByTeam
+  // Accepting a finding writes a comment next to its setting in the values file. A finding with a
+  // `filePosition` points to a line and column instead of a setting.
+  const pointsToSetting = !finding.filePosition
+  const canBeAccepted = isFileParsable && pointsToSetting && !finding.isEnforcedByTeam
 
   const stepTitle = findStepTitle(finding, isClusterRunning) ?? messages.allSettings()
   const links = [{ title: messages.goToStep(stepTitle), onClick: () => goToFinding(finding) }]
@@ -179,17 +179,15 @@ function hasFormField(path: Finding['paths'][number]): boolean {
   return findFirstFormLocation(path) !== null
 }
 
-/**
- * Goes to where the user can resolve a finding: the field of its setting, or else another input, or else its
- * step.
- */
+/** Goes to the place in the form where the user can resolve a finding. */
 function goToFinding(finding: Finding): void {
   const path = finding.paths.find(hasFormField) ?? finding.paths[0]
   if (path) {
     goToSettingField(path)
     return
   }
-  // A finding without a path is about something other than the values, such as the chart version.
+  // A finding without a path is about something other than the values, such as the chart version. If that has
+  // no input of its own, the step of the finding is opened.
   const wasInputOpened = tryOpenInputOutsideValues(finding)
   if (!wasInputOpened) navigate(findStepForFinding(finding, getWizardState()))
 }

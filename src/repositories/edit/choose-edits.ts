@@ -59,8 +59,8 @@ interface EditRequest {
 }
 
 /**
- * Checks whether a new setting may already be among values that we cannot read. No choice of file avoids
- * that.
+ * Checks whether a setting that looks new may already be among values that we cannot read, such as encrypted
+ * ones.
  */
 export function mayBeInUnreadableValues({ cluster }: ClusterEditTask, change: PathChange): boolean {
   const unreadableSettings = listUnreadableSettings(cluster.importedRelease, listClusterFiles(cluster))
@@ -70,8 +70,8 @@ export function mayBeInUnreadableValues({ cluster }: ClusterEditTask, change: Pa
 }
 
 /**
- * Checks whether a change would overwrite a variable that we could not evaluate, such as `${memory}`. Its
- * value is set in another file, which would then have no effect.
+ * Checks whether a change would overwrite a variable that we could not evaluate, such as `${memory}`. The
+ * variable is defined in another file, and that definition would then have no effect.
  */
 export const replacesVariable = ({ path, before, after }: PathChange): boolean =>
   after !== undefined && hasExternalPlaceholder(before, path) && !hasExternalPlaceholder(after, path)
@@ -81,20 +81,19 @@ export function chooseEditInTracedFiles(request: EditRequest): FileEdit | EditOb
   const { cluster, change } = request
   if (replacesVariable(change)) return 'indirect'
   const currentPlace = findPlaceOfSetting(cluster, change.path)
-  // A new setting has no old value whose form in the file could stand in the way.
   const isNewSetting = change.before === undefined
   if (isNewSetting) return chooseKeyEdit(request, currentPlace)
 
-  // An existing value that is in no block of YAML may be a parameter such as `--set`.
+  // An existing setting that is in no place may come from a parameter such as `--set`.
   if (!currentPlace) return createParameterEdit(cluster, change) ?? 'indirect'
-  const isWrittenLiterally = isSameJson(readValueInPlace(currentPlace, change.path), change.before)
+  const isWrittenLiterally = isSameJson(readWrittenValue(currentPlace, change.path), change.before)
   if (!isWrittenLiterally) return editTransformedValue(cluster, currentPlace, change) ?? 'indirect'
   return chooseKeyEdit(request, currentPlace)
 }
 
 /**
- * Chooses the place in which to set a YAML key. The first attempt replaces the value in `currentPlace`, where
- * it is set now, if that is safe. In all other cases, `pickNewPlace` decides.
+ * Returns an edit that sets or removes a YAML key, in a place that is safe for the other virtual clusters.
+ * @param currentPlace the place that has the setting now; null if no place has it
  */
 function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): FileEdit | EditObstacle {
   const { cluster, change, chartDefaults, sharing, failedAttemptCount } = request
@@ -102,11 +101,14 @@ function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): 
   const candidatePlaces = listCandidatePlaces(cluster, change)
   const safePlaces = rankPlaces(listSafePlaces(candidatePlaces, change, sharing), request)
   const isFirstAttempt = failedAttemptCount === 0
+
+  // Prefer to change the setting where it is.
   if (isFirstAttempt && currentPlace) {
     const samePlace = safePlaces.find((place) => formatPlaceKey(place) === formatPlaceKey(currentPlace))
     if (samePlace) return { ...samePlace, path, value: after }
   }
 
+  // Otherwise add the setting to another place, or override it there.
   const newPlace = pickNewPlace(safePlaces, currentPlace, request)
   if (!newPlace) {
     const hasUnsafeCandidate = candidatePlaces.length > safePlaces.length
@@ -120,9 +122,10 @@ function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): 
 }
 
 /**
- * Picks among places that are sorted from best to worst. A new setting goes into the best one. An override of
- * an existing setting goes into the best one that only this cluster reads. Retries try those unshared places
- * one after the other.
+ * Picks one of the places, which are sorted from best to worst. A place is "unshared" if only this cluster
+ * reads it.
+ * - The first attempt takes the best place. To override `currentPlace`, it takes the best unshared place.
+ * - Retries take the unshared places one after the other, starting with the best.
  */
 function pickNewPlace(
   rankedPlaces: readonly ValuesPlace[],
@@ -135,37 +138,38 @@ function pickNewPlace(
     const earlierRetryCount = failedAttemptCount - 1
     return unsharedPlaces[earlierRetryCount]
   }
-  const overridesExistingSetting = currentPlace !== null
-  return overridesExistingSetting ? unsharedPlaces[0] : rankedPlaces[0]
+  return currentPlace ? unsharedPlaces[0] : rankedPlaces[0]
 }
 
-const readValueInPlace = ({ block, keysAboveValues }: ValuesPlace, path: Path): Json | undefined =>
+const readWrittenValue = ({ block, keysAboveValues }: ValuesPlace, path: Path): Json | undefined =>
   getAtPath(parseBlockContent(block) ?? {}, [...keysAboveValues, ...path])
 
 /**
- * Edits a value that reaches Helm in another form than the file has. Only two such values can be edited: a
- * boolean word, and the script of the backup job. Otherwise the file has a variable, which an edit would
- * overwrite, and the result is null.
+ * Edits a value that the installer transforms, so that Helm gets something other than what the file says.
+ * Returns null except in the two cases below, because the file then has a variable that an edit would
+ * overwrite.
  */
 function editTransformedValue(
   cluster: TracedClusterWithFiles,
   place: ValuesPlace,
   change: PathChange,
 ): FileEdit | null {
-  const valueInFile = readValueInPlace(place, change.path)
-  // The file has a word such as `yes`. Our YAML parser reads that as a boolean, but Kustomize passes it to
-  // Helm as a string.
+  const valueInFile = readWrittenValue(place, change.path)
+  // Case 1: the file has a word such as `yes`. Our YAML parser reads that as a boolean, but Kustomize passes
+  // it to Helm as a string.
   const isBooleanWord = typeof valueInFile === 'boolean' && typeof change.before === 'string'
   if (isBooleanWord) return createTextToBooleanEdit(cluster, change)
-  // Flux may have substituted the shell variables in the script of the backup job.
-  const repairedJobText = restoreVariablesInBackupJob(valueInFile, change)
-  if (repairedJobText === null || !isWritableFile(place.file)) return null
-  return { ...place, path: change.path, value: repairedJobText }
+
+  // Case 2: the value is the shell script of an S3 backup job, in which Flux has substituted variables. The
+  // new script is written with the user's variables put back. For any other value, the call returns null.
+  const scriptWithVariables = restoreVariablesInBackupJob(valueInFile, change)
+  if (scriptWithVariables === null || !isWritableFile(place.file)) return null
+  return { ...place, path: change.path, value: scriptWithVariables }
 }
 
 /**
- * Lists the places from which a setting would reach vCluster. A secret must go into the secrets folder, which
- * is kept out of Git, if the cluster has a place there.
+ * Lists the places from which a setting would reach vCluster. For a secret, it lists only the places in the
+ * secrets folder, if there are any. That folder is kept out of Git.
  */
 function listCandidatePlaces(
   cluster: TracedClusterWithFiles,
@@ -183,7 +187,10 @@ function listCandidatePlaces(
   return isSecret ? placesForSecrets : places
 }
 
-/** Keeps the places in which a change affects no installed virtual cluster that should not get it. */
+/**
+ * Keeps the places in which an edit does no harm to other virtual clusters. A "side effect" means that the
+ * change also reaches clusters that are not intended to get it.
+ */
 function listSafePlaces(
   places: readonly ValuesPlace[],
   change: PathChange,
@@ -196,10 +203,10 @@ function listSafePlaces(
     const effect = sharing.predictEditEffect(place, change)
     if (effect.sideEffect === 'none') return true
     if (effect.sideEffect === 'forbidden') return false
-    // The side effect is `tolerable`: it reaches only releases that have no installer, such as drafts. That
-    // is accepted if one edit serves several clusters, or if there is no better place.
-    const servesSeveralClusters = effect.intendedClusterCount > 1
-    return servesSeveralClusters || !canAvoidSideEffects
+    // The side effect is `tolerable`: the unintended clusters have no installer, so they probably do not run.
+    // We accept that if the edit saves separate edits for several clusters, or if there is no better place.
+    const isIntendedForSeveralClusters = effect.intendedClusterCount > 1
+    return isIntendedForSeveralClusters || !canAvoidSideEffects
   })
 }
 
@@ -209,7 +216,7 @@ function rankPlaces(
   { cluster, change, sharing }: EditRequest,
 ): readonly ValuesPlace[] {
   const valuesFiles = listValuesFiles(cluster)
-  const countServedClusters = (place: ValuesPlace): number =>
+  const countIntendedClusters = (place: ValuesPlace): number =>
     sharing.predictEditEffect(place, change).intendedClusterCount
   const isValuesFile = ({ file }: ValuesPlace): boolean => valuesFiles.includes(file)
   // An example is `birch.yaml` or `values-birch.yaml` for the release `birch`.
@@ -217,7 +224,7 @@ function rankPlaces(
     isValuesFile(place) && getBaseName(place.file.name).includes(cluster.name.value)
   return sortByPreferences(places, [
     isInGit,
-    countServedClusters,
+    countIntendedClusters,
     // Fewer readers are better.
     (place) => -sharing.listClustersUsingPlace(place).length,
     isValuesFile,
@@ -227,8 +234,8 @@ function rankPlaces(
 }
 
 /**
- * Puts the places first for which a preference gives true or a higher number. Each preference only decides if
- * those before it give a tie.
+ * Sorts places by the first preference, with `true` and higher numbers first. Each later preference only
+ * breaks ties.
  */
 function sortByPreferences(
   places: readonly ValuesPlace[],
@@ -245,7 +252,7 @@ function sortByPreferences(
 
 /** Counts the leading keys of `path` that already exist in a place: 2 for `a.b.c` if the place has `a.b`. */
 const countExistingKeys = (place: ValuesPlace, path: Path): number =>
-  path.filter((_, index) => readValueInPlace(place, path.slice(0, index + 1)) !== undefined).length
+  path.filter((_, index) => readWrittenValue(place, path.slice(0, index + 1)) !== undefined).length
 
 function isInGit({ file }: ValuesPlace): boolean {
   return !isInSecretsFolder(file.name)

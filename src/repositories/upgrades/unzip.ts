@@ -58,7 +58,7 @@ export async function unzip(
     return { name: entry.name, readerOrUnreadReason: readContent }
   })
   const files = await readRelevantEntries(folderEntries)
-  if (unpacker.hasTooMuchText())
+  if (unpacker.isOverTotalLimit())
     return reject(
       t`The zip file contains more than ${zipLimits.unpackedBytes / bytesPerMebibyte} MiB of text.`,
     )
@@ -103,7 +103,7 @@ function createLimitedUnpacker(archive: ZipArchive) {
     return unpackZipEntry(archive, entry, maxBytes)
   }
   const isOverTotalLimit = (): boolean => totalBytes.normalFiles > zipLimits.unpackedBytes
-  return { unpack, hasTooMuchText: isOverTotalLimit }
+  return { unpack, isOverTotalLimit }
 }
 
 /** Creates the folder entry for a symbolic link, whose content is the path of its target. */
@@ -115,10 +115,12 @@ function createSymlinkEntry(
   const isUnreadable = typeof content === 'string'
   if (isUnreadable) return createAlwaysReportedEntry(name, 'damaged')
   const writtenTarget = decodeUtf8(content)
+  // The target is relative to the folder that contains the link.
   const targetPath = toNormalizedPath(name, '..', writtenTarget)
   const leavesArchive = writtenTarget.startsWith('/') || targetPath.split('/')[0] === '..'
   if (leavesArchive) {
-    // A folder may contain anything, so a link to one is always reported.
+    // The user is always told about a link that may be a folder, because the folder may contain files that we
+    // need.
     const mayBeFolder = !fileExtensionPattern.test(name)
     return mayBeFolder
       ? createAlwaysReportedEntry(name, 'outside')

@@ -24,10 +24,7 @@ export interface VclusterSection {
 /** Matches a line such as `vcluster:` or `vcluster: # comment`, whose value follows on the next lines. */
 const blockKeyPattern = /:\s*(#.*)?$/
 
-/**
- * At most this many spaces are removed from a line. This also keeps the width finite for a block without
- * content.
- */
+/** At most this many spaces are removed from the start of a line. */
 const maxIndentWidth = 40
 
 /**
@@ -66,7 +63,8 @@ function findSection(text: string, sectionPath: Path): Pick<VclusterSection, 'te
 function extractKeyText(text: string, key: string, value: Json): string {
   const lines = text.split(/\r\n?|\n/)
   const keySpan = createYamlLocator(text)([key])
-  // A key that is not written in the text has no line number to keep, so its value goes after the last line.
+  // If the key cannot be located in the text, there is no line number to keep. Its value then goes after the
+  // last line.
   if (!keySpan) return joinLinesFromIndex(lines.length, dumpMapLines(value))
 
   const keyLineIndex = keySpan.startLine - 1
@@ -100,6 +98,7 @@ function findBlockEnd(lines: readonly string[], startIndex: number): number {
 
 function removeCommonIndent(lines: readonly string[]): string[] {
   const contentLines = lines.filter((line) => !isBlankOrComment(line))
+  // Without content lines and without the limit, the minimum would be Infinity.
   const indentWidth = Math.min(...contentLines.map(measureIndent), maxIndentWidth)
   return lines.map((line) => (isBlankOrComment(line) ? line.trimStart() : line.slice(indentWidth)))
 }

@@ -18,16 +18,16 @@ const anyName = ''
 interface RenderedRbac {
   readonly manifests: readonly Manifest[]
   readonly effectiveValues: JsonObject
-  /**
-   * Whether the control plane needs a ClusterRole that the values disable; see `needsDisabledClusterRole`.
-   */
+  /** Whether the control plane needs a ClusterRole that the values disable. */
   readonly lacksClusterRole?: boolean
 }
 
 /**
  * Lists a check for each binding that the user must create, because the values disable the chart's binding.
- * The commands list the service accounts of all bindings. `kubectl auth can-i` would mislead before an
- * upgrade, because it still sees the bindings that the upgrade deletes.
+ *
+ * Each check has a `kubectl get` command that shows the existing bindings with their service accounts.
+ * `kubectl auth can-i` would mislead before an upgrade, because it still sees the bindings that the upgrade
+ * deletes.
  */
 export function listRbacBindingChecks(rendered: RenderedRbac, { namespace }: Release): readonly HostCheck[] {
   const { manifests, effectiveValues } = rendered
@@ -68,6 +68,7 @@ function hasUserBinding(
   serviceAccount: string,
 ): boolean {
   return manifests.some(({ source, object }) => {
+    // The chart renders the user's own manifests through this template.
     const isUserManifest = source === 'templates/manifests.yaml'
     if (!isUserManifest || object?.['kind'] !== bindingKind) return false
     const subjects = read.objectList(object, ['subjects'])

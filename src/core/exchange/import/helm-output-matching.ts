@@ -12,14 +12,15 @@ export interface MatchedValues {
   readonly candidateFacts: readonly HelmFacts[]
 }
 
-/** These limit the work, because each output is compared with every release. Nobody pastes this many. */
+// Each output is compared with every release, so the work is limited. A real session stays far below both
+// limits.
 const maxOutputs = 200
 const maxCandidates = 2000
 
 const identifyingFactNames = ['name', 'namespace', 'revision'] as const
 
 /**
- * Finds the candidates for each set of values in a session.
+ * Finds the releases to which each set of values in a session may belong.
  * @param mentionedReleases one entry for each release that the session mentions
  */
 export function matchValuesWithFacts(
@@ -27,24 +28,27 @@ export function matchValuesWithFacts(
   mentionedReleases: readonly HelmFacts[],
 ): readonly MatchedValues[] {
   const valueSets = dropRedundantComputedValues(outputs.printedValues.slice(0, maxOutputs))
+  // A release is "inspected" if the session has an output about it alone, such as that of `helm status`.
   const inspectedReleases = mergeFactsByRelease(outputs.singleReleaseFacts.slice(0, maxOutputs))
   return valueSets.map((printedValues, index) => {
-    const possibleReleases = mentionedReleases
+    const candidates = mentionedReleases
       .filter((facts) => canBeSameRelease(facts, printedValues.facts))
       .slice(0, maxCandidates)
     const hasReleaseName = printedValues.facts.name !== undefined
-    if (hasReleaseName) return { printedValues, candidateFacts: possibleReleases }
+    if (hasReleaseName) return { printedValues, candidateFacts: candidates }
 
-    // Somebody who inspected one release, as with `helm status`, probably asked for its values, too.
-    const likelyReleases = selectInspectedReleases(possibleReleases, inspectedReleases)
+    // Without a name, we guess: somebody who inspected a release probably asked for its values, too.
+    const inspectedCandidates = selectInspectedReleases(candidates, inspectedReleases)
     if (valueSets.length === 1) {
-      const candidates = likelyReleases.length > 0 ? likelyReleases : possibleReleases
-      return { printedValues, candidateFacts: candidates.filter(canBeVclusterRelease) }
+      const bestCandidates = inspectedCandidates.length > 0 ? inspectedCandidates : candidates
+      return { printedValues, candidateFacts: bestCandidates.filter(canBeVclusterRelease) }
     }
-    // With as many releases as sets of values, the first set belongs to the first release, and so on.
-    // Releases of other charts stay in the list here, because they keep the two orders aligned.
-    const releaseAtSameIndex = likelyReleases.length === valueSets.length ? likelyReleases[index] : undefined
-    return { printedValues, candidateFacts: releaseAtSameIndex ? [releaseAtSameIndex] : [] }
+
+    // Several sets of values are paired by position: the first set with the first inspected release, and so
+    // on. Releases of other charts are not filtered out, because that would shift the positions.
+    const canPairByPosition = inspectedCandidates.length === valueSets.length
+    const pairedRelease = canPairByPosition ? inspectedCandidates[index] : undefined
+    return { printedValues, candidateFacts: pairedRelease ? [pairedRelease] : [] }
   })
 }
 
@@ -80,13 +84,13 @@ function dropRedundantComputedValues(valueSets: readonly PrintedValues[]): reado
   return valueSets.filter((printedValues) => !isRedundant(printedValues))
 }
 
-/** Keeps the facts about the inspected releases, in the order in which those were inspected. */
+/** Returns the candidates that were inspected, in the order of `inspectedReleases`. */
 function selectInspectedReleases(
-  releases: readonly HelmFacts[],
+  candidates: readonly HelmFacts[],
   inspectedReleases: readonly HelmFacts[],
 ): readonly HelmFacts[] {
   return inspectedReleases.flatMap(({ name, namespace }) =>
-    releases.filter((facts) => facts.name === name && facts.namespace === namespace),
+    candidates.filter((facts) => facts.name === name && facts.namespace === namespace),
   )
 }
 

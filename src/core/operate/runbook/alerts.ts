@@ -113,10 +113,10 @@ function describeAlertCoverage(renderedAlerts: ReadonlySet<unknown>): readonly R
   if (missingAlerts.length > 0) {
     blocks.push(runbookBlock.text(t`Not available with these settings: ${missingAlerts.join(', ')}.`))
   }
-  // The current PrometheusRule defines both of these alerts whenever there is etcd. If the one for the size
-  // is missing, the rule in the values is outdated or was edited.
   const isEtcdWatched = renderedAlerts.has('VClusterEtcdQuorumLost')
   const isEtcdSizeWatched = renderedAlerts.has('VClusterEtcdSizeUnknown')
+  // The current PrometheusRule defines both alerts whenever there is etcd. If the size alert is missing, the
+  // rule in the values is outdated or was edited.
   if (isEtcdWatched && !isEtcdSizeWatched) {
     blocks.push(
       runbookBlock.warning(
@@ -134,6 +134,7 @@ function buildBackupPeriodWarning(
 ): readonly RunbookBlock[] {
   const jobPeriodSeconds = getBackupPeriodSeconds(view.effectiveValues)
   if (jobPeriodSeconds === alertPeriodSeconds) return []
+  // `$backupPeriod` is a Go template variable in the user's PrometheusRule.
   return [
     runbookBlock.warning(
       t`The alerts do not match the backup schedule. Set $backupPeriod to ${jobPeriodSeconds}.`,

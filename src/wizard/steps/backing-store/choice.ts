@@ -49,8 +49,8 @@ function switchStore(config: Config, store: Store): Config {
   const needsMigration = store === 'embedded-etcd' && runsDeployedEtcd(config)
   if (needsMigration) return applyPatch(config, { edits: buildMigrationEdits(config) })
   const overrides = withBackingStore(config.overrides, store, buildStartingPointInput(config))
-  // The values that the starting point has generated depend on the store, so they are adapted. The user's own
-  // values stay.
+  // The preset (the starting point) has generated values for the old store, so they are generated again. The
+  // user's own values stay.
   return patchAndRegeneratePreset(applyPatch(config, { overrides }))
 }
 
@@ -59,7 +59,8 @@ function switchStore(config: Config, store: Store): Config {
  * installed values, the values in the wizard stand in for them.
  */
 function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
-  const installedValues = cluster.previous?.values ?? (release.isUpgrade ? overrides : {})
+  const assumedValues = release.isUpgrade ? overrides : {}
+  const installedValues = cluster.previous?.values ?? assumedValues
   return (
     getAtPath(installedValues, [...deployedEtcdPath, 'enabled']) === true &&
     getAtPath(installedValues, [...embeddedEtcdPath, 'enabled']) !== true

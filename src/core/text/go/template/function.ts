@@ -23,13 +23,15 @@ export interface ArgumentTypes {
   map: GoMap
 }
 
-/** Returns the argument if its type matches the parameter, and throws Go's error otherwise. */
+/**
+ * Returns the argument if its type matches the parameter, and throws Go's error otherwise. `undefined` stands
+ * for a pipeline without a result, and `null` for an explicit nil.
+ */
 export function convertArgument(value: GoValue, type: ParameterType): GoValue | number {
   if (type === 'any') return value ?? null
   if (type === 'string') return typeof value === 'string' ? value : throwTypeMismatch(value, type)
   if (type === 'map') {
-    // A pipeline without a result (`undefined`) counts as an empty map, but an explicit nil (`null`) is
-    // rejected.
+    // A pipeline without a result counts as an empty map, but nil is rejected.
     if (value === undefined) return {}
     return isGoMap(value) ? value : throwTypeMismatch(value, 'map[string]interface {}')
   }
@@ -55,8 +57,8 @@ export type GoFunctionTable = Readonly<Record<string, GoFunction>>
 type Arguments<P extends readonly ParameterType[]> = { -readonly [K in keyof P]: ArgumentTypes[P[K]] }
 
 /**
- * Defines a function with a fixed number of parameters. The caller converts the arguments to the parameter
- * types.
+ * Defines a function with a fixed number of parameters. The template engine converts the arguments to the
+ * parameter types before it calls `run`.
  */
 export const defineGoFunction = <const P extends readonly ParameterType[]>(
   parameters: P,
