@@ -45,12 +45,14 @@ export function FailureCards(): React.JSX.Element {
   const selectedAnswer = useQueuedAnswer('failures') ?? appliedAnswer
   const previews = useDeferredSelector(selectFailureAnswerPreviews)
   const areOutputsReady = useWizard((state) => state.areOutputsReady)
-  const isAppliedNotGuaranteed = useWizard(isAppliedAnswerNotGuaranteed)
+  const isAppliedNotGuaranteed = useWizard(toleratesFewerFailuresThanPromised)
 
   function findPreview(answer: Answer): FailureAnswerPreview | undefined {
     if (!areOutputsReady) return undefined
     const preview = previews.find((candidate) => candidate.answer === answer)
     if (!preview || answer !== appliedAnswer) return preview
+    // A preview ignores the known nodes of the host cluster. For the applied answer, we have a check that
+    // uses them.
     return { ...preview, isNotGuaranteed: isAppliedNotGuaranteed }
   }
 
@@ -73,11 +75,8 @@ export function FailureCards(): React.JSX.Element {
   )
 }
 
-/**
- * Checks whether fewer nodes can fail than the applied answer promises. Unlike a preview, this takes the
- * known nodes of the host cluster into account.
- */
-function isAppliedAnswerNotGuaranteed({ config, view }: WizardState): boolean {
+/** Checks whether fewer nodes can fail than the applied answer promises. */
+function toleratesFewerFailuresThanPromised({ config, view }: WizardState): boolean {
   const installation = buildInstallationModel(config, view)
   return installation !== null && findMissedFailureTolerance(installation) !== null
 }

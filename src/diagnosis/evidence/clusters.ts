@@ -24,27 +24,6 @@ export const syncedNamePattern =
 /** Matches the kubectl context that `vcluster connect` creates: vcluster_NAME_NAMESPACE_CONTEXT. */
 export const vclusterConnectContextPattern = /^vcluster_(?<name>[a-z0-9-]+?)_(?<namespace>[a-z0-9-]+?)(?:_|$)/
 
-/** Match messages that name a virtual cluster. */
-const clusterMessagePatterns: readonly RegExp[] = [
-  /system:serviceaccount:(?<namespace>[a-z0-9-]+):vc-(?:workload-)?(?<name>[a-z0-9-]+)/g,
-  /release (?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+?)(?:\.v\d+)? with chart vcluster@/g,
-  // The Service of a control plane, as the vCluster CLI and Helm name it: dev.vcluster-dev.svc
-  /(?<![a-z0-9-])(?<name>[a-z0-9][a-z0-9-]*)\.(?<namespace>vcluster-\k<name>)(?=[.,:/"' ]|$)/gm,
-  /(?:control plane|vCluster) (?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+)(?= |$)/gm,
-  /(?:virtual cluster|[Vv]cluster) "?(?<name>[a-z0-9-]+)"? (?:already exists in|in) namespace (?<namespace>[a-z0-9-]+)/g,
-  /virtual cluster "(?<name>[a-z0-9-]+)" has status/g,
-  /"vc-config-(?<name>[a-z0-9-]+)"/g,
-  /quota: vc-(?<name>[a-z0-9-]+),/g,
-  /pods? "(?<name>[a-z0-9-]+)-\d+" is forbidden.*\b(?:syncer|loft-sh\/vcluster)\b/g,
-]
-
-/** Match lines that can only be about a control-plane pod. */
-const controlPlaneLinePatterns: readonly RegExp[] = [
-  /pod\/(?<cluster>[a-z0-9-]+)-\d+\s+(?:Stopping|Created|Started) container:? "?(?:syncer|vcluster)\b/,
-  // While it waits, the vCluster CLI reports no other pods.
-  /^\[?\d\d:\d\d:\d\d\]? \[?(?:warn|info)\]?\s+Pod (?<cluster>[a-z0-9-]+)-\d+: /,
-]
-
 /** A text with more lines than this is treated as a log, and only searched in part. */
 const maxShortTextLines = 20_000
 
@@ -54,32 +33,8 @@ const maxShortTextLines = 20_000
  */
 const promisingLogLinePattern = /serviceaccount:|-x-|with chart/
 
-/** Words that the patterns can capture in place of a cluster's name, such as the placeholder `NAME`. */
+/** Words that a pattern can capture in place of a cluster's name, such as the placeholder `NAME`. */
 const ignoredNames = ['', 'vcluster', 'pod', 'NAME']
-
-/** Matches the label `vcluster.loft.sh/managed-by=dev` of a synced object. */
-const managedByLabelPattern = /vcluster\.loft\.sh\/managed-by=(?<cluster>[a-z0-9-]+)/
-
-/** Matches the labels `app=vcluster` and `app=vcluster-etcd`. */
-const chartLabelPattern = /\bapp=vcluster(?:-etcd)?(?![\w-])/
-
-/** Matches `vcluster-0.30.0` in the CHART column of `helm list`. */
-const chartCellPattern = /^vcluster-v?\d/
-
-/** Matches the chart in a Helm command, such as `loft/vcluster` or `vcluster-0.30.0.tgz`. */
-const chartArgumentPattern = /(?:^|\/)vcluster(?:$|-\d|:)/
-
-/**
- * Matches `443/TCP,10250/TCP`. A control plane's Service has port 443 for the API, and 10250, where it stands
- * in for the kubelets.
- */
-const controlPlanePortsPattern = /^443(?::\d+)?\/TCP,10250\b/
-
-/**
- * Matches the suffix of a Deployment's pod (`-7d9f8b6c5d-x2k4p`), a ReplicaSet (`-7d9f8b6c5d`) or a
- * StatefulSet's pod (`-0`).
- */
-const podSuffixPattern = /-[0-9a-f]{6,10}-[a-z0-9]{5}$|-[0-9a-f]{8,10}$|-\d+$/
 
 /**
  * Returns the virtual clusters that the pasted output proves to exist. A name such as `web-0` is no proof:
@@ -113,6 +68,21 @@ export function findClustersInOutput(output: ParsedOutput): VirtualClusters {
   return clusters
 }
 
+/** Matches the label `vcluster.loft.sh/managed-by=dev` of a synced object. */
+const managedByLabelPattern = /vcluster\.loft\.sh\/managed-by=(?<cluster>[a-z0-9-]+)/
+
+/** Matches the labels `app=vcluster` and `app=vcluster-etcd`. */
+const chartLabelPattern = /\bapp=vcluster(?:-etcd)?(?![\w-])/
+
+/** Matches `vcluster-0.30.0` in the CHART column of `helm list`. */
+const chartCellPattern = /^vcluster-v?\d/
+
+/**
+ * Matches `443/TCP,10250/TCP`. A control plane's Service has port 443 for the API, and 10250, where it stands
+ * in for the kubelets.
+ */
+const controlPlanePortsPattern = /^443(?::\d+)?\/TCP,10250\b/
+
 /** Returns the virtual cluster that an object's name, labels, images or table row identify, if any. */
 function findClusterOfObject(object: PastedObject): string | undefined {
   const { name, labelsText, images, kind, cellsByColumn } = object
@@ -127,30 +97,33 @@ function findClusterOfObject(object: PastedObject): string | undefined {
   const isWorkload = kind === 'statefulset' || kind === 'deployment'
   if (hasVclusterImage) return isWorkload ? name : stripPodSuffix(name)
 
-  const isVclusterRelease = kind === 'release' && chartCellPattern.test(cellsByColumn['CHART'] ?? '')
+  const isVclusterHelmRelease = kind === 'release' && chartCellPattern.test(cellsByColumn['CHART'] ?? '')
   const isControlPlaneService =
     kind === 'service' && controlPlanePortsPattern.test(cellsByColumn['PORT(S)'] ?? '')
-  const hasClusterName = isVclusterRelease || isControlPlaneService || kind === 'vcluster'
-  return hasClusterName ? name : undefined
+  const isRowOfVclusterList = kind === 'vcluster'
+  const isNamedLikeCluster = isVclusterHelmRelease || isControlPlaneService || isRowOfVclusterList
+  return isNamedLikeCluster ? name : undefined
 }
 
+const controlPlaneKindPattern = /^(?:pod|statefulset|deployment|replicaset|persistentvolumeclaim|event)$/
+
 /**
- * Adds the cluster `dev` if an object such as the pod `dev-0` has a namespace or an Argo CD Application
- * `vcluster-dev`. The vCluster CLI and most pipelines follow this convention.
+ * Adds the clusters that follow the naming convention of the vCluster CLI and most pipelines. For example,
+ * the pod `dev-0` proves the cluster `dev` in two cases:
+ * - The pod is in the namespace `vcluster-dev`.
+ * - The output also shows an Argo CD Application named `vcluster-dev`.
  */
 function addByNamingConvention(output: ParsedOutput, addCluster: AddCluster): void {
-  // An empty kind is an unknown one.
-  const controlPlaneKindPattern = /^(?:pod|statefulset|deployment|replicaset|persistentvolumeclaim|event|)$/
+  // The table rows are added because they include events, which `output.objects` lacks.
   for (const object of [...output.objects, ...output.rowObjectsByLine.values()]) {
     // Images are better evidence than names, and `findClusterOfObject` has already judged them.
-    if (object.images.length > 0 || !controlPlaneKindPattern.test(object.kind)) continue
+    if (object.images.length > 0) continue
+    const isKindUnknown = object.kind === ''
+    const mayBelongToControlPlane = isKindUnknown || controlPlaneKindPattern.test(object.kind)
+    if (!mayBelongToControlPlane) continue
+
     const namespace = object.namespace ?? output.findSection(object.lineIndex).command?.namespace
-    // A StatefulSet has exactly the cluster's name. `team-1` in the namespace `vcluster-team-1` must
-    // therefore keep its `-1`, which looks like the suffix of a pod.
-    const isNamedLikeNamespace = object.name === namespace?.replace(/^vcluster-/, '')
-    // The volume claim `data-dev-0` belongs to the pod `dev-0`.
-    const podName = object.name.replace(/^data-/, '')
-    const clusterName = isNamedLikeNamespace ? object.name : podNameToClusterName(podName)
+    const clusterName = guessClusterName(object.name, namespace)
     const conventionalName = `vcluster-${clusterName}`
     const followsConvention =
       namespace === conventionalName ||
@@ -158,6 +131,19 @@ function addByNamingConvention(output: ParsedOutput, addCluster: AddCluster): vo
     if (followsConvention) addCluster(clusterName, namespace)
   }
 }
+
+/** Returns `dev` for the StatefulSet `dev`, the pod `dev-0` and the volume claim `data-dev-0`. */
+function guessClusterName(objectName: string, namespace: string | undefined): string {
+  // The StatefulSet `team-1` in the namespace `vcluster-team-1` must keep its `-1`, which only looks like the
+  // suffix of a pod.
+  const isNamedLikeNamespace = objectName === namespace?.replace(/^vcluster-/, '')
+  if (isNamedLikeNamespace) return objectName
+  const podName = objectName.replace(/^data-/, '')
+  return podNameToClusterName(podName)
+}
+
+/** Matches the chart in a Helm command, such as `loft/vcluster` or `vcluster-0.30.0.tgz`. */
+const chartArgumentPattern = /(?:^|\/)vcluster(?:$|-\d|:)/
 
 function addFromCommands(output: ParsedOutput, addCluster: AddCluster): void {
   const searchedLogLineCount = 30
@@ -180,6 +166,13 @@ function addFromCommands(output: ParsedOutput, addCluster: AddCluster): void {
   }
 }
 
+/** Match lines that can only be about a control-plane pod. */
+const controlPlaneLinePatterns: readonly RegExp[] = [
+  /pod\/(?<cluster>[a-z0-9-]+)-\d+\s+(?:Stopping|Created|Started) container:? "?(?:syncer|vcluster)\b/,
+  // The vCluster CLI prints `12:00:00 warn Pod dev-0: ...` while it waits for the control plane.
+  /^\[?\d\d:\d\d:\d\d\]? \[?(?:warn|info)\]?\s+Pod (?<cluster>[a-z0-9-]+)-\d+: /,
+]
+
 function addFromControlPlaneLines(output: ParsedOutput, addCluster: AddCluster): void {
   for (const [lineIndex, line] of output.allLines.entries()) {
     for (const pattern of controlPlaneLinePatterns) {
@@ -196,6 +189,20 @@ function completeNamespacesFromKubelet(lines: readonly string[], clusters: Virtu
     if (cluster) cluster.namespace ??= namespace
   }
 }
+
+/** Match messages that name a virtual cluster. */
+const clusterMessagePatterns: readonly RegExp[] = [
+  /system:serviceaccount:(?<namespace>[a-z0-9-]+):vc-(?:workload-)?(?<name>[a-z0-9-]+)/g,
+  /release (?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+?)(?:\.v\d+)? with chart vcluster@/g,
+  // The Service of a control plane, as the vCluster CLI and Helm name it: dev.vcluster-dev.svc
+  /(?<![a-z0-9-])(?<name>[a-z0-9][a-z0-9-]*)\.(?<namespace>vcluster-\k<name>)(?=[.,:/"' ]|$)/gm,
+  /(?:control plane|vCluster) (?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+)(?= |$)/gm,
+  /(?:virtual cluster|[Vv]cluster) "?(?<name>[a-z0-9-]+)"? (?:already exists in|in) namespace (?<namespace>[a-z0-9-]+)/g,
+  /virtual cluster "(?<name>[a-z0-9-]+)" has status/g,
+  /"vc-config-(?<name>[a-z0-9-]+)"/g,
+  /quota: vc-(?<name>[a-z0-9-]+),/g,
+  /pods? "(?<name>[a-z0-9-]+)-\d+" is forbidden.*\b(?:syncer|loft-sh\/vcluster)\b/g,
+]
 
 function addFromMessages(lines: readonly string[], addCluster: AddCluster): void {
   const text = lines.join('\n')
@@ -229,6 +236,12 @@ export function isShortenedSyncedName(name: string): boolean {
 function podNameToClusterName(podName: string): string {
   return stripPodSuffix(podName).replace(/-etcd$/, '')
 }
+
+/**
+ * Matches the suffix of a Deployment's pod (`-7d9f8b6c5d-x2k4p`), a ReplicaSet (`-7d9f8b6c5d`) or a
+ * StatefulSet's pod (`-0`).
+ */
+const podSuffixPattern = /-[0-9a-f]{6,10}-[a-z0-9]{5}$|-[0-9a-f]{8,10}$|-\d+$/
 
 /**
  * Removes the ordinal or random suffix from the name of a pod or ReplicaSet, which leaves its workload's

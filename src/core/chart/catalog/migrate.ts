@@ -12,8 +12,13 @@ import { getBuiltInChartMinor } from './other-versions.ts'
 // Migrates the user's overrides to a newer chart version, following the entries of the table `movedSettings`.
 // A section can move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`.
 //
-// A part is migrated if the table gives it a new place, or says that the newer chart does not need it. Any
-// other part is "ineffective" if removing it changes nothing, and otherwise "dropped": the user loses it.
+// Each part of an outdated setting ends in one of three ways:
+// - "migrated": it gets a new place, or the table says that the newer chart does not need it.
+// - "ineffective": it cannot be migrated, but removing it changes nothing.
+// - "dropped": it cannot be migrated, and the user loses it.
+//
+// A migration has two results. Its `values` are ready for the newer chart, so they lack the dropped parts.
+// Its `moves` are edits that lose nothing, so they leave the dropped parts in place.
 
 /**
  * The edits that rewrite one setting of an older chart for a newer one. They leave its dropped parts alone.
@@ -39,7 +44,8 @@ export interface Migration {
 interface OutdatedSetting {
   readonly entry: MovedSetting
   readonly oldValue: Json
-  readonly migratableParts: readonly MovedSettingPart[]
+  /** The parts for which the table has a new place, or which the newer chart does not need. */
+  readonly partsInTable: readonly MovedSettingPart[]
 }
 
 /** What can be carried over from an outdated setting. */
@@ -61,7 +67,7 @@ interface UnmigratedParts {
  * Migrates the user's settings from any older chart to this one. A value that is already at the new path
  * wins. Typos and settings of later charts stay, so that the chart rejects them.
  *
- * Migrating in several steps gives the same result as migrating at once. The exception are settings that one
+ * Migrating in several steps gives the same result as migrating at once. The exceptions are settings that one
  * version rejects and the next accepts again (volume snapshots in 0.36).
  */
 export function migrateValues(originalOverrides: JsonObject, catalog: Catalog): Migration {
@@ -69,8 +75,8 @@ export function migrateValues(originalOverrides: JsonObject, catalog: Catalog): 
   for (const entry of movedSettings) {
     const oldValue = getAtPath(migration.values, entry.oldPath)
     if (oldValue === undefined || !shouldApplyEntry(entry, oldValue, catalog)) continue
-    const migratableParts = listMigratableParts(entry, oldValue, originalOverrides)
-    migration = migrateSetting({ entry, oldValue, migratableParts }, migration, catalog)
+    const partsInTable = listPartsInTable(entry, oldValue, originalOverrides)
+    migration = migrateSetting({ entry, oldValue, partsInTable }, migration, catalog)
   }
   return migration
 }
@@ -79,11 +85,13 @@ export function migrateValues(originalOverrides: JsonObject, catalog: Catalog): 
  * Checks whether the value is written for an older chart, and whether this entry is the one to migrate it.
  */
 function shouldApplyEntry(entry: MovedSetting, value: Json, catalog: Catalog): boolean {
+  // The minor version is undefined for a chart package from the user. Only its settings decide then.
   const chartMinor = getBuiltInChartMinor(catalog)
-  const isChartBeforeMove =
-    chartMinor !== undefined && !isMinorAtLeast(chartMinor, `0.${entry.removedInMinor}`)
+  const minorOfMove = `0.${entry.removedInMinor}`
+  const isChartBeforeMove = chartMinor !== undefined && !isMinorAtLeast(chartMinor, minorOfMove)
   if (isChartBeforeMove) return false
-  if (entry.oldType) return hasOutdatedType(entry, value, catalog)
+  const changesOnlyType = entry.oldType !== undefined
+  if (changesOnlyType) return hasOutdatedType(entry, value, catalog)
   const isPreferredEntry = chooseEntry(entry.oldPath, catalog) === entry
   return isPreferredEntry && !supportsSetting(catalog, entry.oldPath)
 }
@@ -97,8 +105,9 @@ function hasOutdatedType({ oldPath, oldType }: MovedSetting, value: Json, catalo
 }
 
 /**
- * A setting that moved twice has an entry for each successor. This chooses the first whose successor the
- * chart has, or else the very first.
+ * Returns the entry to use for an old path. A setting that moved twice, from `a` to `b` and later to `c`, has
+ * the entries `a` to `b` and `a` to `c`. The first entry whose successor exists in the chart wins. If no
+ * successor exists, the first entry wins.
  */
 function chooseEntry(oldPath: Path, catalog: Catalog): MovedSetting | undefined {
   const entries = movedSettings.filter((entry) => isSameJson(entry.oldPath, oldPath))
@@ -108,7 +117,7 @@ function chooseEntry(oldPath: Path, catalog: Catalog): MovedSetting | undefined 
   return entryWithSuccessor ?? entries[0]
 }
 
-function listMigratableParts(
+function listPartsInTable(
   entry: MovedSetting,
   oldValue: Json,
   originalOverrides: JsonObject,
@@ -126,7 +135,7 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
   const unmigratedParts = findUnmigratedParts(setting, migratedParts, migration)
   const allDroppedPaths = [...migration.droppedPaths, ...unmigratedParts.droppedPaths]
 
-  // The move removes the whole old setting only if that loses nothing.
+  // If a part is dropped, the move must leave that part in place, so it unsets the other parts one by one.
   const hasDroppedParts = allDroppedPaths.some((path) => isPathPrefix(oldPath, path))
   const pathsToUnset = hasDroppedParts
     ? [...migratedParts.oldPaths, ...unmigratedParts.ineffectivePaths]
@@ -165,7 +174,7 @@ function buildEdits(pathsToUnset: readonly Path[], leavesToSet: readonly PathVal
   ]
 }
 
-/** Unlike the edits of the move, this removes the old setting together with its dropped parts. */
+/** Removes the whole old setting, including its dropped parts, and sets the new leaves. */
 function replaceOldSetting(
   overrides: JsonObject,
   oldPath: Path,
@@ -178,12 +187,12 @@ function replaceOldSetting(
 
 /** Finds the new path and value of each part that the user has set. */
 function migrateParts(
-  { entry, migratableParts }: OutdatedSetting,
+  { entry, partsInTable }: OutdatedSetting,
   overrides: JsonObject,
   catalog: Catalog,
 ): MigratedParts {
   const migratedParts: MigratedParts = { oldPaths: [], newLeaves: [] }
-  for (const part of migratableParts) {
+  for (const part of partsInTable) {
     const partPath = [...entry.oldPath, ...part.subpath]
     const partValue = getAtPath(overrides, partPath)
     if (partValue === undefined || partValue === null) continue

@@ -46,8 +46,8 @@ export const googleMachineTypePatterns = {
 export const hyperdiskTypeAndClassName = 'hyperdisk-balanced'
 
 /**
- * The disk types behind the usual names of classes, for classes whose parameters were not read, or that the
- * user must create.
+ * The disk types behind the usual names of storage classes. We go by the name if the parameters of a class
+ * are unknown, or if the class does not exist yet.
  * Source: aws-ebs-csi-driver docs/parameters.md; the manuals of EKS and GKE; OpenShift 4.20, "GCP PD CSI
  * Driver Operator".
  * @checked 2026-12-25

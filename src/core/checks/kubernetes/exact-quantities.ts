@@ -45,6 +45,8 @@ export function parseQuantityToBillionths(quantity: string | number): bigint | n
   // A suffix without digits is zero, except that Kubernetes rejects a bare Pi or Ei.
   if (digits === '') return suffix === 'Pi' || suffix === 'Ei' ? null : 0n
   const mantissa = BigInt(digits) * 1024n ** BigInt(factor.binaryExponent)
+  // `digits` lacks the decimal point: `1.25` became 125. Subtracting the length of the fraction makes up for
+  // that.
   const billionths = scaleByPowerOfTen(
     mantissa,
     billionthsExponent + factor.decimalExponent - fraction.length,

@@ -45,6 +45,12 @@ import {
 
 // Builds the table that shows a change to a running virtual cluster: one row for each changed setting, with
 // its old and new value and its effects. The row without a path, the "version row", is for the chart version.
+//
+// Each row belongs to the group of its worst effect. From worst to harmless, the groups are:
+// - `take-back`: the change causes damage, so the user should revert it.
+// - `refused`: Helm, Kubernetes or the control plane rejects the change.
+// - `restarts`: pods restart.
+// - `at-once`: the change applies without a restart.
 
 /** One changed setting and its effects. */
 export interface ChangedValueRow {
@@ -63,9 +69,7 @@ export interface ChangedValueRow {
   readonly upgradeWorkaround?: UpgradeWorkaround | undefined
   /** Names what the change permanently removes; missing if it removes nothing. */
   readonly lossTitle?: string
-  /**
-   * The new version has renamed the setting, or removed it while it had no effect. `explanation` tells which.
-   */
+  /** Set if the new chart has renamed the setting, or has removed a setting that had no effect. */
   readonly isMigratedSetting?: true
 }
 
@@ -81,8 +85,8 @@ interface SettingEffects {
 }
 
 /**
- * The IDs of the effects of the whole change, which are shown once above the settings of their group. In
- * these IDs, `away` means unavailable for a while, and `rolling` means that pods restart one at a time.
+ * The effects that belong to the whole change, and therefore to no row. In these IDs, `away` means
+ * unavailable for a while, and `rolling` means that pods restart one at a time.
  */
 export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
   'half-applied',
@@ -103,8 +107,6 @@ export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
   'no-restart',
 ])
 
-const distroPath = splitDottedPath('controlPlane.distro')
-
 /**
  * Builds one row per changed setting, the worst first. Defaults that only the version changes share the
  * version row. `effects` are those between the two releases.
@@ -122,8 +124,8 @@ export function buildChangeRows(
     effectiveValues: moves.reduce(applyMove, unmigratedOldRelease.effectiveValues),
   }
   const isRejected = newRelease.helmRejections.length > 0
-  const installsOnHostCluster = !isRejected && !newRelease.deploymentMode
-  const losses = installsOnHostCluster ? listLostProtections(oldRelease, newRelease) : []
+  const hasHostCluster = !newRelease.deploymentMode
+  const losses = hasHostCluster && !isRejected ? listLostProtections(oldRelease, newRelease) : []
   const appliesWithoutRestart = hasEffect(effects, 'no-restart')
   const defaultGroup = appliesWithoutRestart ? 'at-once' : 'restarts'
   const rows = groupEffectsPerSetting(oldRelease, newRelease, effects).map((setting) => {
@@ -143,8 +145,8 @@ function hasEffect(effects: readonly ChangeEffect[], ...effectIds: readonly Effe
 }
 
 /**
- * Lists the running settings that the new chart has renamed or removed, and that the new values have migrated
- * accordingly.
+ * Lists the running settings that the new chart has renamed or removed. A setting counts only if the user has
+ * adapted the new values: the old setting is gone or changed, and its replacement, if there is one, is set.
  */
 function listMigratedSettings(
   oldRelease: RenderedRelease,
@@ -219,9 +221,11 @@ function groupEffectsPerSetting(
   return [...entriesByPath.values()]
 }
 
+const distroPath = splitDottedPath('controlPlane.distro')
+
 /**
- * If the chart stays the same, an effect without a setting of its own usually comes from the Kubernetes
- * version.
+ * Picks a changed setting for effects whose cause is not known. While the chart stays the same, the usual
+ * cause is the Kubernetes version, which is set below `controlPlane.distro`.
  */
 function guessCausingSetting(changedPaths: readonly Path[]): Path | null {
   return changedPaths.find((path) => isPathPrefix(distroPath, path)) ?? changedPaths[0] ?? null
@@ -257,11 +261,11 @@ function buildRow(
   }
 }
 
-/**
- * If both values look the same, for example after redaction, the row says in words that the setting changes.
- */
+/** Returns the words that replace a new value that looks like the old one, for example after redaction. */
 function describeInvisibleChange(worstEffect: ChangeEffect | undefined): string {
-  return worstEffect?.name === 'setting-dropped' ? t`off on the way` : t`changed`
+  // An upgrade can pass through a chart version that lacks the setting. Its feature is off during that time.
+  const isMissingInIntermediateChart = worstEffect?.name === 'setting-dropped'
+  return isMissingInIntermediateChart ? t`off on the way` : t`changed`
 }
 
 function shouldOfferOldValue(effect: ChangeEffect): boolean {
@@ -284,7 +288,10 @@ function addLoss(row: ChangedValueRow, losses: readonly LostProtection[]): Chang
   }
 }
 
-/** Adds the restart to a row with manual steps, because the heading of their group does not mention it. */
+/**
+ * Adds a sentence about the restart to a refused change that the user can still make with manual steps. The
+ * heading of the group `refused` does not mention a restart.
+ */
 function addRestartNote(row: ChangedValueRow, effects: readonly ChangeEffect[]): ChangedValueRow {
   const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
   if (!needsManualSteps) return row
@@ -295,8 +302,8 @@ function addRestartNote(row: ChangedValueRow, effects: readonly ChangeEffect[]):
 }
 
 /**
- * Describes the restart that follows the manual steps `orphan-statefulset` and `orphan-service`, which leave
- * the pods running. Returns null if neither step is needed, or if nothing restarts.
+ * Describes the restart that follows "orphaning": the user deletes a StatefulSet or Service by hand, but
+ * leaves the pods running. Returns null if no effect asks for orphaning, or if nothing restarts.
  */
 export function describeRestartAfterOrphaning(effects: readonly ChangeEffect[]): string | null {
   const needsOrphaning = effects.some(
@@ -310,10 +317,7 @@ export function describeRestartAfterOrphaning(effects: readonly ChangeEffect[]):
   return `${t`The upgrade replaces the control-plane pods.`} ${summariseEffect('api-away')}`
 }
 
-/**
- * Adds to the version row what happens to Kubernetes and etcd. A row without an explanation also gets a
- * sentence about what restarts.
- */
+/** Adds notes to the version row, mainly on the versions of Kubernetes and etcd. */
 function addVersionNotes(
   row: ChangedValueRow,
   oldRelease: RenderedRelease,
@@ -330,25 +334,33 @@ function addVersionNotes(
     ...describeEtcdChange(oldRelease, newRelease),
     ...describeApproximatedCharts(oldRelease, newRelease),
   ]
-  // If the upgrade does something worse than a restart, for example if it is refused, that remains the main
-  // explanation. The notes join the main explanation only in the group `restarts`.
+  // A main explanation of something worse than a restart, such as a refusal, must stand alone. So the notes
+  // join the main explanation only in the group `restarts`.
   if (row.group !== 'restarts') return { ...row, furtherExplanations: [...row.furtherExplanations, ...notes] }
 
-  // A note with both Kubernetes versions makes the general sentence about a new minor version redundant.
-  const redundantSentence = kubernetesNotes.length > 0 ? summariseEffect('kubernetes-minor') : null
-  const sentences: string[] = []
+  // A Kubernetes note names both versions. It replaces the general sentence about a new minor version.
+  const isRedundant = (sentence: string): boolean =>
+    kubernetesNotes.length > 0 && sentence === summariseEffect('kubernetes-minor')
   const hasExplanation = row.explanation !== ''
-  if (!hasExplanation) {
-    sentences.push(describeRestartedComponents(effects))
-    if (isKubernetesUnchanged(oldRelease, newRelease)) sentences.push(t`Kubernetes is unchanged.`)
-  } else if (row.explanation !== redundantSentence) {
-    sentences.push(row.explanation)
-  }
+  const openingSentences = hasExplanation
+    ? [row.explanation].filter((sentence) => !isRedundant(sentence))
+    : describePlainRestart(oldRelease, newRelease, effects)
   return {
     ...row,
-    explanation: [...sentences, ...notes].join(' '),
-    furtherExplanations: row.furtherExplanations.filter((sentence) => sentence !== redundantSentence),
+    explanation: [...openingSentences, ...notes].join(' '),
+    furtherExplanations: row.furtherExplanations.filter((sentence) => !isRedundant(sentence)),
   }
+}
+
+/** Returns the sentences for a new chart version whose only effect is a restart. */
+function describePlainRestart(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  effects: readonly ChangeEffect[],
+): readonly string[] {
+  const sentences = [describeRestartedComponents(effects)]
+  if (isKubernetesUnchanged(oldRelease, newRelease)) sentences.push(t`Kubernetes is unchanged.`)
+  return sentences
 }
 
 function describeRestartedComponents(effects: readonly ChangeEffect[]): string {

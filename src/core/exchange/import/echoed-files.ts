@@ -43,12 +43,14 @@ interface StringStatement {
 }
 
 interface Redirection {
-  /** Null if the output goes to another command. */
+  /** The file name as the script writes it, with any quotes. Null if the output goes to another command. */
   readonly quotedFileName: string | null
   readonly isAppended: boolean
 }
 
-/** Matches `echo -e `, `printf ` or `export NAME=` before a quote. */
+/**
+ * Matches what comes before the opening quote in `echo -e "a"` or `printf "a"`, or else in `export NAME="a"`.
+ */
 const echoOrAssignmentPattern =
   /(?<![\w-])(?<program>echo|printf)[ \t]+(?<flags>-[en]+[ \t]+)?(?=["'])|^[ \t]*(?:export |local )?(?<variable>\w+)=(?=["'])/gm
 /**

@@ -5,13 +5,16 @@ import { isSameJson } from './tree.ts'
 
 // A YAML map can inherit entries from anchors through a merge key, as in `<<: *defaults`. This file decides
 // whether merge keys and aliases still work after an edit has changed or removed anchors.
+//
+// `state.valuesByAnchor` has the value that each anchor will have after the edit, or undefined if the edit
+// removes the anchor. Anchors that the edit has not visited are missing from that map.
 
 /** What happens to the merge key of a map that is edited. */
 export interface MergeKeyPlan {
   readonly shouldRemoveMergeKey: boolean
   /**
-   * The entries that need not be written in the map: those that the merge key provides after the edit, or all
-   * entries if the map is unchanged.
+   * The entries that the edit need not write into the map, because the merge key provides them. An unchanged
+   * map needs no writing at all, so all of its entries are listed.
    */
   readonly inheritedValues: JsonObject
 }
@@ -73,10 +76,9 @@ export function hasBrokenAlias(state: PatchState, node: YamlNode, isBelowMergeKe
     return node.children.some((child) => hasBrokenAlias(state, child.value, isBelowMergeKey || child.isMerge))
   }
   const anchorName = node.anchor ?? ''
-  const isAnchorKnown = state.valuesByAnchor.has(anchorName)
-  if (!isAnchorKnown) return false
+  const isAnchorVisited = state.valuesByAnchor.has(anchorName)
+  if (!isAnchorVisited) return false
   const valueAfterEdit = state.valuesByAnchor.get(anchorName)
-  // An anchor that the edit removes stays in `valuesByAnchor`, without a value.
   const isAnchorRemoved = valueAfterEdit === undefined
   return isBelowMergeKey ? !isObject(valueAfterEdit) : isAnchorRemoved
 }

@@ -21,6 +21,9 @@ import type { Destination } from '../../../cluster/topology/network-endpoint.ts'
 
 // The control plane connects to "destinations" outside its pod, such as a database, an OIDC issuer or a
 // proxy. These rules report destinations that the network policy of the chart blocks.
+//
+// Another rule file uses the same check for the destination `identity`, the agent that hands out cloud
+// credentials.
 
 interface BlockageTexts {
   readonly message: string
