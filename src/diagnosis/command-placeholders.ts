@@ -8,7 +8,8 @@ import { replicaCountPaths } from './adapt-setting.ts'
 import { findControlPlaneOrEtcdPod, findSubjectPodName } from './subject-pods.ts'
 
 // The texts and commands that explain a symptom have placeholders such as `$NS` and `$POD`. This file works
-// out their values from the pasted output and the user's values file, and fills them in.
+// out their values, and fills them in. The values come from the user's values file, and from the output that
+// the user has pasted, such as that of kubectl.
 
 const placeholderNames = [
   // The namespace on the host cluster.
@@ -17,9 +18,9 @@ const placeholderNames = [
   'VC',
   // The pod with the fault, whichever component it belongs to.
   'POD',
-  // One pod of the control plane or of etcd.
+  // A pod of the control plane or of etcd: the pod with the fault if it is such a pod, or else the first one.
   'MEMBER',
-  // The URLs of all etcd members, separated by commas.
+  // The URLs of all etcd members, separated by commas. They do not depend on which pod `$MEMBER` is.
   'MEMBERS',
   // The StatefulSet that runs etcd.
   'ETCD',
@@ -33,11 +34,11 @@ const placeholderNames = [
   'HOST',
   // An object such as `Service/web`.
   'OBJECT',
-  // The size that the setting behind the fault has, such as `5Gi`.
+  // The value of the setting that causes the fault, if that value is a size such as `5Gi`.
   'SIZE',
   // The chart version.
   'VERSION',
-  // The setting that the error message names.
+  // The path of the setting that the error message names. A different setting may cause the fault.
   'SETTING',
 ] as const
 type PlaceholderName = (typeof placeholderNames)[number]
@@ -48,7 +49,7 @@ export interface PlaceholderValues extends Readonly<Record<PlaceholderName, stri
   readonly podComponent: FaultyComponent | null
   /** The volume claims of all pods of `$STS`. */
   readonly volumeClaims: readonly string[]
-  /** A broken and a healthy pod of etcd. Each is null if the text does not show one. */
+  /** A broken and a healthy pod of etcd. Each is null if the output does not show one. */
   readonly etcdPods: { readonly broken: string | null; readonly healthy: string | null }
 }
 
@@ -56,46 +57,32 @@ export type FaultyComponent = 'control-plane' | 'etcd' | 'coredns' | 'workload'
 
 /** The information from which the values of the placeholders are worked out. */
 export interface PlaceholderSources {
-  /** The object that the error is about. */
+  /** The Kubernetes object that the error is about. Its `role` is the component to which it belongs. */
   readonly subject: ObjectOfLine
   readonly cluster: VirtualCluster | null
   readonly namespace: string | undefined
   readonly errorLine?: string
-  /** The whole parsed output, unless it is about several virtual clusters. */
+  /** The parsed output. It is missing if the output is about several virtual clusters. */
   readonly evidence?: ParsedOutput | undefined
   /** The user's Helm values. */
   readonly values?: JsonObject | null
   readonly chartVersion?: string | undefined
-  /** The setting in the message. */
+  /** The path of the setting that the error message names, for `$SETTING`. */
   readonly setting?: string | undefined
-  /** The value of the setting behind the fault. */
+  /** The value of the setting that causes the fault, for `$SIZE`. */
   readonly settingValue?: string | null
   readonly unresolvedHostname?: string | undefined
-  /** Nothing in the text belongs to a virtual cluster. */
+  /** Nothing in the output belongs to a virtual cluster. */
   readonly isUnrelatedToVcluster?: boolean
   /** etcd runs within the pods of the control plane. */
   readonly hasEmbeddedEtcd?: boolean
 }
 
-/** No real cluster has more replicas of the control plane or of etcd. */
-const maxReplicas = 15
 /**
- * `$MEMBERS` is used for faults between etcd members, so it assumes at least the smallest highly available
- * cluster.
+ * `$MEMBERS` is used for faults between etcd members, so it lists at least the 3 members of the smallest
+ * highly available etcd.
  */
 const minEtcdMembers = 3
-
-const placeholderPattern = new RegExp(`\\$(${placeholderNames.join('|')})\\b`, 'g')
-/** Matches the `-0` of `team-a-0`. */
-const podOrdinalPattern = /-\d+$/
-/** Matches `Service "a" in namespace "b"`. */
-const objectMentionPattern = /\b(?<kind>[A-Z]\w+) "(?<name>[^"]+)" in namespace "/
-/** Matches `vcluster-0.36.1` and `vcluster@0.36.1-rc.1`. */
-const chartVersionPattern =
-  /\bvcluster[@-]v?(?<version>\d+\.\d+\.\d+(?:-(?:alpha|beta|rc|next)\.\d+)?)(?![\w-]|\.\d)/g
-/** Matches `https://a-etcd-0.a-etcd-headless:2379 is healthy`, from `etcdctl endpoint health`. */
-const endpointHealthPattern =
-  /\/\/(?<statefulSet>[\w-]+)-(?<ordinal>\d{1,2})\.\S+ is (?<health>healthy|unhealthy)\b/
 
 /**
  * Returns the value of each placeholder. An unknown or malformed name becomes a word in capitals, such as
@@ -108,10 +95,10 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
   const namespace = keepIfValidWord('namespace', sources.namespace) ?? 'NAMESPACE'
   const nodeName = subject.kind === 'node' ? subject.name : subject.node
   const memberPod = findControlPlaneOrEtcdPod(subject, releaseName)
-  const statefulSet = getStatefulSetName(memberPod)
+  const memberStatefulSet = getStatefulSetName(memberPod)
   const etcdStatefulSet = sources.hasEmbeddedEtcd ? releaseName : `${releaseName}-etcd`
-  const volumeClaims = listVolumeClaims(statefulSet, sources)
-  // Each replica has one volume claim.
+  const volumeClaims = listVolumeClaims(memberStatefulSet, sources)
+  // In a fault between etcd members, `memberStatefulSet` runs etcd, and has one volume claim for each member.
   const etcdMemberCount = Math.max(minEtcdMembers, volumeClaims.length)
   return {
     NS: namespace,
@@ -120,7 +107,7 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
     MEMBER: memberPod,
     MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, etcdMemberCount),
     ETCD: etcdStatefulSet,
-    STS: statefulSet,
+    STS: memberStatefulSet,
     PVC: getClaimName(memberPod),
     NODE: keepIfValidWord('name', nodeName) ?? 'NODE',
     HOST: keepIfValidWord('host', sources.unresolvedHostname) ?? 'ADDRESS',
@@ -133,6 +120,8 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
     etcdPods: findEtcdPodsByHealth(etcdStatefulSet, memberPod, sources),
   }
 }
+
+const placeholderPattern = new RegExp(`\\$(${placeholderNames.join('|')})\\b`, 'g')
 
 /** Replaces placeholders such as `$NS` in a text. */
 export const fillNamePlaceholders = (text: string, placeholderValues: PlaceholderValues): string =>
@@ -153,6 +142,9 @@ function escapeForRegExp(text: string): string {
   return text.replaceAll(/[^\w-]/g, String.raw`\$&`)
 }
 
+/** Matches the `-0` of `team-a-0`. */
+const podOrdinalPattern = /-\d+$/
+
 function getStatefulSetName(podName: string): string {
   return podName.replace(podOrdinalPattern, '')
 }
@@ -169,12 +161,19 @@ function formatEtcdUrls(statefulSet: string, namespace: string, memberCount: num
   return urls.join(',')
 }
 
+/** Matches `Service "a" in namespace "b"`. */
+const objectMentionPattern = /\b(?<kind>[A-Z]\w+) "(?<name>[^"]+)" in namespace "/
+
 /** Returns the object that a line mentions, such as `Service/web`. */
 function findMentionedObject(line: string): string | undefined {
   const mention = objectMentionPattern.exec(line)?.groups
   if (!mention) return undefined
   return keepIfValidWord('object', `${mention['kind']}/${mention['name']}`)
 }
+
+/** Matches `vcluster-0.36.1` and `vcluster@0.36.1-rc.1`. */
+const chartVersionPattern =
+  /\bvcluster[@-]v?(?<version>\d+\.\d+\.\d+(?:-(?:alpha|beta|rc|next)\.\d+)?)(?![\w-]|\.\d)/g
 
 /**
  * Returns the chart version that the user gave, or else the one in the output, if all mentions there agree.
@@ -189,9 +188,12 @@ function findChartVersion({ chartVersion, evidence }: PlaceholderSources): strin
   return versions.size === 1 ? [...versions][0] : undefined
 }
 
+/** No real cluster has more replicas of the control plane or of etcd. */
+const maxReplicas = 15
+
 /**
- * Lists the volume claims of a StatefulSet: one for each replica, and any others whose claim or pod the
- * output shows.
+ * Lists the volume claims of a StatefulSet, one for each replica. A further claim is included if the output
+ * shows that claim or its pod.
  */
 function listVolumeClaims(statefulSet: string, sources: PlaceholderSources): readonly string[] {
   const replicaCount = findReplicaCount(statefulSet, sources)
@@ -207,7 +209,9 @@ function listVolumeClaims(statefulSet: string, sources: PlaceholderSources): rea
   return claimNames
 }
 
-/** Returns the replicas of a StatefulSet according to the output, or else according to the values. */
+/**
+ * Returns the replica count of the StatefulSet of `$MEMBER`, from the output or else from the Helm values.
+ */
 function findReplicaCount(
   statefulSet: string,
   { evidence, values, subject, hasEmbeddedEtcd }: PlaceholderSources,
@@ -216,6 +220,7 @@ function findReplicaCount(
     ?.findObjectsByName(statefulSet)
     .findLast(({ replicas }) => replicas)
   const countInOutput = latestObjectWithReplicas?.replicas?.desired
+  // `$MEMBER` is a pod of deployed etcd only if the error is about deployed etcd.
   const component = subject.role === 'etcd' && !hasEmbeddedEtcd ? 'etcd' : 'control-plane'
   return countInOutput ?? Number(getAtPath(values ?? {}, replicaCountPaths[component]) ?? 1)
 }
@@ -240,6 +245,10 @@ function findEtcdPodsByHealth(
   const brokenPod = isMemberPodBroken ? memberPod : onlyUnhealthyPod
   return { broken: brokenPod ?? null, healthy: healthyPod ?? null }
 }
+
+/** Matches `https://a-etcd-0.a-etcd-headless:2379 is healthy`, from `etcdctl endpoint health`. */
+const endpointHealthPattern =
+  /\/\/(?<statefulSet>[\w-]+)-(?<ordinal>\d{1,2})\.\S+ is (?<health>healthy|unhealthy)\b/
 
 /**
  * Returns `healthy` or `unhealthy` for each pod of etcd in the output of etcdctl. The last line about a pod

@@ -114,7 +114,8 @@ interface ParseFailureButtonsProps {
  * faulty line, or to diagnose the text as an error message.
  */
 function ParseFailureButtons({ failure, onShowLine }: ParseFailureButtonsProps): React.JSX.Element {
-  if (failure.reason === 'several') {
+  const hasSeveralReleases = failure.reason === 'several'
+  if (hasSeveralReleases) {
     return (
       <AnswerButtons
         question={messages.whichRelease()}
@@ -123,7 +124,8 @@ function ParseFailureButtons({ failure, onShowLine }: ParseFailureButtonsProps):
       />
     )
   }
-  if (failure.reason === 'ambiguous') {
+  const isDistroAmbiguous = failure.reason === 'ambiguous'
+  if (isDistroAmbiguous) {
     return (
       <AnswerButtons
         question={messages.whichDistro()}

@@ -30,8 +30,11 @@ import { PlatformQuestion } from './PlatformQuestion.tsx'
 import styles from './StartStep.module.css'
 import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
 
-// The first step for a new virtual cluster. It asks where the cluster will run, which preset (ready-made
-// configuration, "starting point" on the page) it uses, and what its name is. Answers apply immediately.
+// The first step for a new virtual cluster. It asks where the virtual cluster will run, which preset it uses,
+// and what its name is. Answers apply immediately.
+//
+// A preset is a ready-made configuration, which the page calls a "starting point". The common presets are
+// cards. The special presets, which few people need, are in a collapsible section.
 
 // `SpecialPresetList` and `Restrictions` show a placeholder while they load. The other parts show nothing.
 const StartStepFindings = createComponentLoadedAfterPaint(() => import('./StartStepFindings.tsx'))
@@ -45,12 +48,9 @@ const Restrictions = createLazyComponent(() => import('./Restrictions.tsx'))
 const questionIdsWithSideEffects = ['platform', 'mode', 'preset']
 
 /**
- * Until a special preset is chosen, the closed section of the special presets names these three as examples.
+ * The summary of the special presets names three examples: "Large", "Private nodes" and "External database".
  */
 const examplePresets = specialPresets.slice(1, 4)
-
-/** Matches an environment variable for a proxy in JSON, such as `"name":"HTTPS_PROXY"`. */
-const proxyVariablePattern = /"name":"https?_proxy"/i
 
 export function StartStep(): React.JSX.Element {
   const config = useWizard((state) => state.config)
@@ -70,7 +70,7 @@ export function StartStep(): React.JSX.Element {
       {resumedWork && !isOpenedFromLink && <ResumedWorkNotice savedTimeMs={resumedWork.savedAtMs} />}
       <PlatformQuestion config={config} />
       <PresetCards config={config} />
-      <FurtherPresetOptions hasHostCluster={hasHostCluster} />
+      <OwnValuesAndSpecialPresets hasHostCluster={hasHostCluster} />
       <div className={styles['notes']}>
         <AlsoChangedSettingsNote controlId={questionIdsWithSideEffects} stepId="start" />
       </div>
@@ -90,7 +90,7 @@ export function StartStep(): React.JSX.Element {
           <PurposeField />
         </Panel>
       </fieldset>
-      {hasHostCluster && <RestrictionsSection checkedOptionIds={config.start.presetOptions} />}
+      {hasHostCluster && <RestrictionsSection checkedRestrictionIds={config.start.presetOptions} />}
       <LazyPart shouldHideInlineError>
         <StartStepFindings />
       </LazyPart>
@@ -98,11 +98,16 @@ export function StartStep(): React.JSX.Element {
   )
 }
 
-/**
- * Offers the user's own values, and a collapsible section with the special presets, which few people need.
- */
-function FurtherPresetOptions({ hasHostCluster }: { readonly hasHostCluster: boolean }): React.JSX.Element {
+/** Shows the alternatives to the preset cards: the option "Your own values", and the special presets. */
+function OwnValuesAndSpecialPresets({
+  hasHostCluster,
+}: {
+  readonly hasHostCluster: boolean
+}): React.JSX.Element {
+  // "Your own values" is chosen like a preset, so it has an ID too. That ID is null if the option is not
+  // offered.
   const { chosenId, ownValuesAnswer } = usePresetSelection()
+  // For a new virtual cluster, this state belongs to the section of the special presets.
   const isOpen = useStartStepSectionOpen()
   const chosenPreset = specialPresets.find(({ id }) => id === chosenId)
   const summary = chosenPreset
@@ -150,15 +155,15 @@ function HostRequirements(): React.JSX.Element {
 
 /** The collapsible section for restrictions such as offline operation. Its summary names those that apply. */
 function RestrictionsSection({
-  checkedOptionIds,
+  checkedRestrictionIds,
 }: {
-  readonly checkedOptionIds: readonly string[]
+  readonly checkedRestrictionIds: readonly string[]
 }): React.JSX.Element {
   const isOpen = useOpenTabAndSections(({ openSectionIds }) => openSectionIds.has(restrictionsSectionId))
   const hasProxy = useWizard(({ config }) => hasProxyVariable(config.overrides['controlPlane']))
-  const restrictionTitles = translateTitles(
-    availablePresetOptions.filter(({ id }) => checkedOptionIds.includes(id)),
-  )
+  // The config calls the restrictions "preset options". A proxy is not among them, so it is added separately.
+  const checkedRestrictions = availablePresetOptions.filter(({ id }) => checkedRestrictionIds.includes(id))
+  const restrictionTitles = translateTitles(checkedRestrictions)
   if (hasProxy) restrictionTitles.push(messages.proxy())
   const hasRestrictions = restrictionTitles.length > 0
   return (
@@ -175,6 +180,9 @@ function RestrictionsSection({
     </Panel>
   )
 }
+
+/** Matches an environment variable for a proxy in JSON, such as `"name":"HTTPS_PROXY"`. */
+const proxyVariablePattern = /"name":"https?_proxy"/i
 
 /**
  * Checks roughly whether the control plane has a proxy, which is enough for the summary. The code that reads

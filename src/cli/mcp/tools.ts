@@ -54,6 +54,7 @@ interface DiagnoseRequest {
 interface ExplainRequest {
   readonly rule?: string | undefined
   readonly query?: string | undefined
+  /** A chart version, such as `0.38`. An empty text counts as no version. */
   readonly chart?: string | undefined
 }
 
@@ -85,6 +86,7 @@ export const planTool = ({ from, to, ...options }: PlanRequest) =>
   runTool(async (secrets) => {
     const oldAndNewValues = { from: [createTextInput('from', from)], to: [createTextInput('to', to)] }
     const input = { ...parseOptionsObject(planOptions, options), ...oldAndNewValues }
+    // The option `chart` must be a version. The other tools check that when they load the chart.
     assertNotChartPath(input.chart)
     const result = await planChange(input, { secrets })
     return { text: result.ok ? formatPlan(result) : '', stderrLines: result.stderrLines }

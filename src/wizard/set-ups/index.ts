@@ -24,8 +24,9 @@ import { nodeSelectionSetUp } from '../steps/scheduling/node-selection-set-up.ts
 const networkPolicyTestSetUp: SetUp = { listPostInstallSteps: listNetworkPolicyTestSteps }
 
 /**
- * Owns no settings. Some switches need further software on the host cluster: the host path mapper, or the
- * agent of vCluster Platform. This set-up checks for both, and has the steps that install the mapper.
+ * Owns no settings. Some features of vCluster need further software on the host cluster: the host path
+ * mapper, or the agent of vCluster Platform. This set-up checks for both, and has the steps that install the
+ * mapper.
  */
 const hostSoftwareSetUp: SetUp = {
   listHostChecks: listMapperAndAgentChecks,

@@ -63,13 +63,6 @@ const severalWordsPattern = /^.*?\p{L}+(?:[ ,]+[\p{L}'’]+){3,}/u
 /** Only the start of a line is searched for words, because that pattern is slow on long lines. */
 const maxExaminedLineLength = 300
 
-/** Matches the fence of a code block in Markdown, or the `<<EOF` of a here-document. */
-const blockStartPattern = /^\s*(?:```|~~~)|<<-?["']?\w/
-/** Matches a typical top-level setting of vCluster. */
-const vclusterSectionPattern = /^(?:controlPlane|sync|telemetry|policies|networking):/m
-/** Matches a top-level key without a value in its line, such as `experimental:`. */
-const sectionKeyPattern = /^[a-z]\w*:\s*$/m
-
 /** Explains why a text that is not YAML has no values. Returns null if it can be YAML. */
 export function explainOtherLanguage(text: string): ImportFailure | null {
   const languageName = detectOtherLanguage(text)
@@ -112,6 +105,11 @@ function describeMissingValues(): string {
   return t`This text contains neither values nor a command that installs vCluster.`
 }
 
+/** Matches the fence of a code block in Markdown, or the `<<EOF` of a here-document. */
+const blockStartPattern = /^\s*(?:```|~~~)|<<-?["']?\w/
+/** Matches a top-level key without a value in its line, such as `experimental:`. */
+const sectionKeyPattern = /^[a-z]\w*:\s*$/m
+
 /**
  * A guide with code blocks, or a script with here-documents, is not valid YAML as a whole, and that error
  * does not help the user. Returns a better failure for such a text, or null if `yamlFailure` should be
@@ -138,9 +136,13 @@ export function explainUnreadableGuide(text: string, yamlFailure: ImportFailure)
   return createImportFailure('unrecognised', describeMissingValues())
 }
 
+/** Matches a typical top-level setting of vCluster. */
+const vclusterSectionPattern = /^(?:controlPlane|sync|telemetry|policies|networking):/m
+
 /** Returns the first YAML error in a code block or here-document that looks like vCluster values. */
 function findErrorInValuesBlocks(text: string): ImportFailure | null {
-  // The strings of `echo` are left out, because their lines do not correspond to those of the text.
+  // A script can also write a file with `echo "…"`. Such a quoted string is left out, because its lines do
+  // not correspond to the lines of the text.
   const blocks = findInlineFiles(text).filter((content) => !content.isQuotedString)
   for (const block of blocks) {
     if (!vclusterSectionPattern.test(block.text)) continue

@@ -26,7 +26,7 @@ export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } fro
 
 /**
  * The functions that build the sections for a virtual cluster on a host cluster, in order. Each returns one
- * section, or null if it does not apply. Only the alerts have several sections.
+ * section, or null if it does not apply. Only `buildAlertSections` returns a list, so it has its own type.
  */
 const sectionBuilders: readonly (SectionWriter | typeof buildAlertSections)[] = [
   buildPrerequisitesSection,
@@ -59,8 +59,8 @@ export function buildRunbook(input: RunbookInput): Runbook {
   const { chartVersion } = input.catalog
   const context = collectRunbookContext(input)
   const title = t`Runbook: ${name} in ${namespace}, vCluster ${chartVersion}`
-  // The context describes the rendered control plane, so there is none if the chart rejects the values, for
-  // example.
+  // The context describes the rendered control plane. It is null without one, as when the chart rejects the
+  // values.
   const isControlPlaneRendered = context !== null
   if (!isControlPlaneRendered) return { title, sections: [buildNoRunbookSection(input)] }
 

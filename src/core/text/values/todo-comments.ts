@@ -8,15 +8,28 @@ import { commentWidth, unwrapComments, wrapComment } from './wrap-comment.ts'
 
 // A to-do comment marks a setting that the user still has to fill in. This file finds, adds and removes such
 // comments in a values text.
+//
+// Usually the key of the setting is missing, and the comment stands in its place. If parent keys are missing
+// too, the comment names them with dots. A long description is wrapped onto continuation lines:
+//
+//   ingress:
+//     # host: TO FILL IN, the address of the API
+//     # spec.tls: TO FILL IN,
+//     #   a long description
+//
+// The key can also exist with an incomplete value, such as a node selector without the name of the pool. The
+// comment then stands above the key.
 
-/** A comment in place of a key whose value is still missing: `# host: TO FILL IN, the address of the API`. */
 export interface TodoComment {
+  /** The path of the setting, from the top of the values. */
   readonly path: Path
   /** What the value is: `the address of the API`. */
   readonly description: string
-  /** The key that can replace the comment on the same line; null if its parent maps are missing, too. */
+  /**
+   * The key if the comment names only one, such as `host`. It is null for dotted keys, such as `spec.tls`.
+   */
   readonly key: string | null
-  /** The offsets of the comment in the first document. */
+  /** The offsets of the comment in the first YAML document of the text. */
   readonly start: number
   readonly end: number
 }
@@ -45,20 +58,10 @@ const todoMarker = 'TO FILL IN'
 /** Matches `# tls.host: TO FILL IN, the address`. The description is optional. */
 const todoPattern = /^# ?(?<dottedKeys>[\w-]+(?:\.[\w-]+)*): TO FILL IN(?:, *(?<description>.*?))?\s*$/
 
-/**
- * A long description is wrapped onto continuation lines with this prefix. Unlike commented-out YAML, they
- * have no colon.
- */
+/** Each continuation line starts with this prefix. */
 const continuationPrefix = '#   '
+/** The regular expression for one continuation line. Unlike commented-out YAML, such a line has no colon. */
 const continuationLineSource = String.raw` *${continuationPrefix}\w[^:\r\n]*`
-const continuationLinePattern = new RegExp(`^${continuationLineSource}$`)
-/** Matches all continuation lines at the start of a text, each with the line break before it. */
-const continuationLinesPattern = new RegExp(String.raw`^(?:\r?\n${continuationLineSource}(?=[\r\n]|$))+`)
-/**
- * Matches a description of only words and commas. Other descriptions are not wrapped, because their lines
- * might not be recognised as continuation lines.
- */
-const wrappableDescriptionPattern = /^\w[\w ,]*$/
 
 /** Returns the to-do comments of a values text, or none if the text cannot be parsed. */
 export function findTodoComments(text: string): readonly TodoComment[] {
@@ -66,7 +69,7 @@ export function findTodoComments(text: string): readonly TodoComment[] {
   return document ? findDocumentTodos(document) : []
 }
 
-/** Returns the to-do comments of a document, each with the path of its missing key. */
+/** Returns the to-do comments of a document, each with the path of its setting. */
 export function findDocumentTodos(document: ValuesDocument): readonly TodoComment[] {
   const findParentPath = createParentPathFinder(document)
   const todos: TodoComment[] = []
@@ -74,16 +77,20 @@ export function findDocumentTodos(document: ValuesDocument): readonly TodoCommen
     const parsedTodo = parseTodo(document.source, comment)
     if (!parsedTodo) continue
     const { relativePath, start, end } = parsedTodo
-    const hasParentMap = relativePath.length === 1
-    const key = hasParentMap ? (relativePath[0] ?? null) : null
+    const key = relativePath.length === 1 ? (relativePath[0] ?? null) : null
     const path = [...findParentPath(parsedTodo), ...relativePath]
     todos.push({ description: parsedTodo.description, start, end, key, path })
   }
   return todos
 }
 
+/** Matches all continuation lines at the start of a text, each with the line break before it. */
+const leadingContinuationLinesPattern = new RegExp(
+  String.raw`^(?:\r?\n${continuationLineSource}(?=[\r\n]|$))+`,
+)
+
 /**
- * Parses a comment with its continuation lines. Returns null if it is no to-do comment on a line of its own.
+ * Parses a comment with its continuation lines. Returns null unless it is a to-do comment on its own line.
  */
 function parseTodo(source: string, comment: YamlComment): ParsedTodo | null {
   if (!comment.isOnOwnLine) return null
@@ -92,7 +99,7 @@ function parseTodo(source: string, comment: YamlComment): ParsedTodo | null {
   if (dottedKeys === undefined) return null
   // A wrapped description starts on the next line, so the first line ends with the marker and a comma.
   const isWrapped = source.endsWith(`${todoMarker},`, end)
-  const continuationMatch = isWrapped ? continuationLinesPattern.exec(source.slice(end)) : null
+  const continuationMatch = isWrapped ? leadingContinuationLinesPattern.exec(source.slice(end)) : null
   const continuationText = continuationMatch?.[0] ?? ''
   return {
     relativePath: dottedKeys.split('.'),
@@ -104,8 +111,8 @@ function parseTodo(source: string, comment: YamlComment): ParsedTodo | null {
 }
 
 /**
- * Returns a function that finds the path of the map that a comment is in, by its indentation. Call it for the
- * comments in the order of the text, because it passes over the keys only once.
+ * Returns a function that finds the path of the map that a comment is in, by the comment's indentation. The
+ * function walks through the keys only once, so it must get the comments in the order of the text.
  */
 function createParentPathFinder({ source, root }: ValuesDocument): (todo: ParsedTodo) => Path {
   const keys = walkYamlKeys(root)
@@ -124,8 +131,8 @@ function createParentPathFinder({ source, root }: ValuesDocument): (todo: Parsed
 }
 
 /**
- * Returns the keys that enclose the text after `key`, the outermost first: those that are indented less than
- * `key`, and `key` itself.
+ * Returns the keys that enclose the text after `key`, the outermost first. These are `key` itself, and the
+ * earlier enclosing keys that are indented less than `key`.
  */
 function enterKey(
   enclosingKeys: readonly EnclosingKey[],
@@ -144,8 +151,7 @@ function canHaveIndentedChildren({ kind, isFlow }: YamlNode): boolean {
 }
 
 /**
- * Adds a to-do comment for a missing key, in its map or else in the nearest parent map without braces.
- * Returns the same text if that is not possible, as in JSON.
+ * Adds a to-do comment for the setting at `path`. Returns the same text if that is not possible, as in JSON.
  */
 export function addTodoComment(text: string, path: Path, description: string): string {
   const document = parseValuesDocumentCached(text)
@@ -159,26 +165,32 @@ export function addTodoComment(text: string, path: Path, description: string): s
 }
 
 /**
- * Finds the deepest parent of a path that can take a comment line, and the place within it. Without such a
- * parent, the comment goes to the end of the document.
+ * Returns where the to-do comment for a path goes, and the keys that it names there. It goes into the deepest
+ * existing parent that can take a comment line, or else to the end of the document.
  */
 function planTodoInsertion(
   { root, source }: ValuesDocument,
   path: Path,
 ): InsertionPoint & { readonly relativePath: Path } {
   const nodesOnPath = root ? [root, ...findChildrenAlongPath(root, path).map(({ value }) => value)] : []
-  // The value itself is no parent. It may exist and lack only a part, such as a node selector without the
-  // name of the pool.
+  // If the setting itself exists, its value is the last node on the path, and is left out here.
   const parents = nodesOnPath.slice(0, path.length)
   const parentDepth = parents.findLastIndex(canTakeCommentLine)
   const siblings = parents[parentDepth]?.children ?? []
   const [firstSibling] = siblings
-  if (!firstSibling) return { offset: source.length, column: 0, relativePath: path }
+  const hasUsableParent = firstSibling !== undefined
+  if (!hasUsableParent) return { offset: source.length, column: 0, relativePath: path }
+
   const column = firstSibling.start - findSourceLine(source, firstSibling.start).start
   const relativePath = path.slice(parentDepth)
-  const offset =
-    chooseOffsetAmongSiblings(source, siblings, relativePath[0], column) ??
-    findOffsetAbove(source, firstSibling, column)
+  // The comment goes above the first key that it names, if that key exists.
+  const namedChild = findChild(siblings, relativePath[0])
+  if (namedChild) return { offset: findOffsetAbove(source, namedChild, column), column, relativePath }
+  // Otherwise it goes below `enabled`, or else to the top of the parent.
+  const enabledChild = siblings.find((child) => child.key === 'enabled')
+  const offset = enabledChild
+    ? findOffsetBelow(source, enabledChild)
+    : findOffsetAbove(source, firstSibling, column)
   return { offset, column, relativePath }
 }
 
@@ -186,23 +198,9 @@ function canTakeCommentLine(node: YamlNode): boolean {
   return node.children.length > 0 && !node.isFlow && !node.hasUnsupportedSyntax
 }
 
-/**
- * A comment goes above its key or list item if that exists, and otherwise below `enabled`. Returns null if
- * neither exists.
- */
-function chooseOffsetAmongSiblings(
-  source: string,
-  siblings: readonly YamlChild[],
-  todoKey: string | undefined,
-  column: number,
-): number | null {
-  const existingChild = siblings.find((child, index) => {
-    const keyOrListIndex = child.keyNode ? child.key : String(index)
-    return keyOrListIndex === todoKey
-  })
-  if (existingChild) return findOffsetAbove(source, existingChild, column)
-  const enabledChild = siblings.find((child) => child.key === 'enabled')
-  return enabledChild ? findOffsetBelow(source, enabledChild) : null
+/** Finds an entry of a map by its key, or an item of a list by its index. */
+function findChild(children: readonly YamlChild[], keyOrIndex: string | undefined): YamlChild | undefined {
+  return children.find((child, index) => (child.keyNode ? child.key : String(index)) === keyOrIndex)
 }
 
 function findOffsetBelow(source: string, child: YamlChild): number {
@@ -210,14 +208,16 @@ function findOffsetBelow(source: string, child: YamlChild): number {
 }
 
 /**
- * Returns the offset above a child and its comments. A child that shares its line with a dash has no room
- * above it, so the offset below it is used.
+ * Returns the offset above a child and its comments. A child that shares its line with a dash, as in
+ * `- name: a`, has no room above it. The result is then the offset below the child.
  */
 function findOffsetAbove(source: string, child: YamlChild, column: number): number {
   const lineStart = findSourceLine(source, child.start).start
   const startsLine = source.slice(lineStart, child.start).trim() === ''
   return startsLine ? skipCommentsAbove(source, lineStart, column) : findOffsetBelow(source, child)
 }
+
+const continuationLinePattern = new RegExp(`^${continuationLineSource}$`)
 
 /**
  * Moves up from the start of a line past the comment lines that explain a nested key, so that a to-do comment
@@ -235,6 +235,12 @@ function skipCommentsAbove(source: string, lineStart: number, column: number): n
   const isPartOfTodo = lineText.includes(todoMarker) || continuationLinePattern.test(lineText)
   return isCommentInColumn && !isPartOfTodo ? skipCommentsAbove(source, lineAbove.start, column) : lineStart
 }
+
+/**
+ * Matches a description of only words and commas. Other descriptions are not wrapped, because their lines
+ * might not be recognised as continuation lines.
+ */
+const wrappableDescriptionPattern = /^\w[\w ,]*$/
 
 /** Formats the lines of a to-do comment that starts at a column, without their indentation. */
 function formatTodoComment(dottedKeys: string, description: string, column: number): readonly string[] {

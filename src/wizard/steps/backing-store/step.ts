@@ -14,7 +14,10 @@ const sqlitePath = `${backingStorePath}.database.embedded`
 const externalDatabasePath = `${backingStorePath}.database.external`
 const externalEtcdPath = `${backingStorePath}.etcd.external`
 
-const etcdQuotaHelp = 'The volume needs 2.5 times the size of etcd’s quota.'
+/**
+ * The example for the flags of etcd sets `--quota-backend-bytes`, which is the quota that this text means.
+ */
+const etcdFlagsHelp = 'The volume needs 2.5 times the size of etcd’s quota.'
 
 const defineFlagsField = (sectionPath: string, texts: { help: string; example: string }): FieldEntry => ({
   path: `${sectionPath}.extraArgs`,
@@ -117,7 +120,7 @@ export const backingStoreStep: Step = {
         {
           title: 'Flags, snapshots and defragmentation',
           entries: [
-            defineFlagsField(embeddedEtcdPath, { help: etcdQuotaHelp, example: yamlExamples.etcdArgs }),
+            defineFlagsField(embeddedEtcdPath, { help: etcdFlagsHelp, example: yamlExamples.etcdArgs }),
             {
               path: `${embeddedEtcdPath}.snapshotCount`,
               title: 'Snapshot count',
@@ -145,7 +148,7 @@ export const backingStoreStep: Step = {
           title: 'Extra flags',
           entries: [
             defineFlagsField(`${deployedEtcdPath}.statefulSet`, {
-              help: etcdQuotaHelp,
+              help: etcdFlagsHelp,
               example: yamlExamples.etcdArgs,
             }),
           ],

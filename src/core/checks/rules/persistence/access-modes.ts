@@ -6,7 +6,8 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
-// These rules check the access modes of the volume claims of the control plane and of etcd.
+// These rules check the access modes of the volume claims of the control plane and of etcd. Their findings
+// are hidden while several backing stores are enabled, because the rules must know which store is used.
 
 /** Returns the message for the access modes of a claim, or null if they are fine. */
 type AccessModeCheck = (modes: JsonArray, claim: VolumeClaimSettings) => string | null
@@ -23,8 +24,8 @@ export const accessModeRules: readonly Rule[] = [
     docs: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes'],
     check: (context) => checkEachClaim(context, describeUnusableMode),
     examples: {
-      bad: [accessModeExample('RWO'), etcdAccessModeExample('ReadOnlyMany')],
-      good: [accessModeExample('ReadWriteOncePod'), {}],
+      bad: [controlPlaneAccessModeExample('RWO'), etcdAccessModeExample('ReadOnlyMany')],
+      good: [controlPlaneAccessModeExample('ReadWriteOncePod'), {}],
     },
   },
   {
@@ -40,10 +41,10 @@ export const accessModeRules: readonly Rule[] = [
     check: (context) => checkEachClaim(context, describeMultipleModes),
     examples: {
       bad: [
-        accessModeExample('ReadWriteOnce', 'ReadWriteMany'),
+        controlPlaneAccessModeExample('ReadWriteOnce', 'ReadWriteMany'),
         etcdAccessModeExample('ReadWriteOnce', 'ReadWriteOncePod'),
       ],
-      good: [accessModeExample('ReadWriteOnce'), {}],
+      good: [controlPlaneAccessModeExample('ReadWriteOnce'), {}],
     },
   },
   {
@@ -55,8 +56,8 @@ export const accessModeRules: readonly Rule[] = [
     docs: ['etcd-io/website content/en/docs/v3.6/op-guide/hardware.md'],
     check: (context) => checkEachClaim(context, describeReadWriteMany),
     examples: {
-      bad: [accessModeExample('ReadWriteMany'), etcdAccessModeExample('ReadWriteMany')],
-      good: [accessModeExample('ReadWriteOnce'), {}],
+      bad: [controlPlaneAccessModeExample('ReadWriteMany'), etcdAccessModeExample('ReadWriteMany')],
+      good: [controlPlaneAccessModeExample('ReadWriteOnce'), {}],
     },
   },
 ]
@@ -97,7 +98,7 @@ function describeReadWriteMany(modes: JsonArray, { componentName }: VolumeClaimS
     : t`ReadWriteMany usually means a network file system, which can corrupt the data of the control plane.`
 }
 
-function accessModeExample(...accessModes: JsonArray): RuleExample {
+function controlPlaneAccessModeExample(...accessModes: JsonArray): RuleExample {
   return ruleExample.volumeClaim({ accessModes })
 }
 
