@@ -97,7 +97,7 @@ export function createFileForUpgradeStep(
     for (const sentence of describeVersionsFromComments(change.versionsFromComments)) io.err(`${sentence}\n`)
     const step = await findUpgradeStep(change, version)
     if (isOnlyValues) {
-      const valuesFile = await createStepFile(change, step, { installerText: null })
+      const valuesFile = await createStepFile(change, step, { originalText: null })
       return { ok: true, text: valuesFile.text }
     }
     return rewriteRunningFile(change, step, io)
@@ -127,7 +127,7 @@ async function rewriteRunningFile(
   io: ReadingIo,
 ): Promise<FileResult> {
   const { runningSide } = change
-  const newFile = await createStepFile(change, step, { installerText: runningSide.file })
+  const newFile = await createStepFile(change, step, { originalText: runningSide.file })
   const { text } = newFile
   const isInstallerFile = runningSide.installer !== null
   if (!isInstallerFile) return { ok: true, text }
@@ -154,15 +154,15 @@ async function rewriteRunningFile(
 }
 
 /**
- * Writes the chart version and the values of the step into the text of an installer file. Creates a plain
- * values file instead if `installerText` is null or cannot be edited.
+ * Writes the chart version and the values of the step into the text of the user's file. Creates a new
+ * values file instead if `originalText` is null or cannot be edited.
  */
 function createStepFile(
   change: LoadedChange,
   step: UpgradeStep,
-  { installerText }: { readonly installerText: string | null },
+  { originalText }: { readonly originalText: string | null },
 ) {
-  return createUpgradedFile(installerText, {
+  return createUpgradedFile(originalText, {
     releaseName: change.config.release.name,
     ...step,
     // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
@@ -170,7 +170,7 @@ function createStepFile(
   })
 }
 
-/** Joins the texts of the `--from` and `--to` files. A plain values file counts as empty. */
+/** Joins the text of the `--from` file with that of the `--to` file, if that is an installer file too. */
 function joinInstallerFileTexts({ runningSide, newSideAsWritten }: LoadedChange): string {
   const runningText = runningSide.file ?? ''
   const newText = newSideAsWritten.installer ? (newSideAsWritten.file ?? '') : ''
