@@ -27,6 +27,7 @@ export function HelmCommandsSection(): React.JSX.Element {
     <section className={styles['part']}>
       <h2>{messages.fromClusterHeading()}</h2>
       <CommandBlock text={helmListCommand} />
+      {/* The style sheet emphasises this line if `data-listed` is true. */}
       <p aria-live="polite" data-listed={hasReleases}>
         {hasReleases ? messages.helmListResult(releases.length) : messages.pasteHelmListHint()}
       </p>

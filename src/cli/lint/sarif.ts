@@ -4,6 +4,8 @@ import { toLogSafeJson } from '../safe-text.ts'
 import { describeRuleVersions, documentedRules, formatManualReference } from '../documented-rules.ts'
 import type { LocatedFinding } from './locate.ts'
 
+const jsonIndent = 2
+
 const sarifLevelsBySeverity: Readonly<Record<Severity, string>> = {
   error: 'error',
   warning: 'warning',
@@ -29,7 +31,7 @@ export function formatSarif(findings: readonly LocatedFinding[]): string {
     version: '2.1.0',
     runs: [{ tool: { driver }, columnKind: 'utf16CodeUnits', results }],
   }
-  return `${toLogSafeJson(log, 2)}\n`
+  return `${toLogSafeJson(log, jsonIndent)}\n`
 }
 
 function describeSarifRule(id: string, firstFinding: Finding | undefined): object {
@@ -60,6 +62,7 @@ function toSarifResult({ finding, span, file }: LocatedFinding, ruleIndex: numbe
     ruleIndex,
     level: sarifLevelsBySeverity[severity],
     message: { text: fix ? `${message} Fix: ${fix.title}.` : message },
+    // A span has the same fields as a region of SARIF, such as `startLine`.
     locations: [{ physicalLocation: { artifactLocation: { uri: toFileUri(file) }, region: { ...span } } }],
   }
 }

@@ -23,14 +23,12 @@ export interface KnownMessage {
   readonly template: string
 }
 
-/**
- * The format of `vcluster-messages.json`, in which messages of the same origin are stored together. `parts`
- * are their templates.
- */
+/** The format of `vcluster-messages.json`, in which messages of the same origin are stored together. */
 export interface MessageGroup {
   readonly from: MessageOrigin
   readonly about?: string
   readonly setting?: string
+  /** The template of each message. */
   readonly parts: readonly string[]
 }
 
@@ -63,7 +61,10 @@ export async function loadMessages(): Promise<readonly KnownMessage[]> {
   )
 }
 
-/** Finds the most telling of vCluster's messages in an error text; null if the text contains none. */
+/**
+ * Finds one of vCluster's messages in an error text; null if there is none. Of several, it returns the one
+ * that is closest to the cause of the error.
+ */
 export function findVclusterMessage(text: string, messages: readonly KnownMessage[]): KnownMessage | null {
   const matches: MessageMatch[] = []
   for (const message of messages) {

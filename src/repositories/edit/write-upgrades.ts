@@ -23,11 +23,14 @@ import {
   computeEditedFiles,
 } from './write-back.ts'
 
-// The plan of a change consists of upgrades, which are applied in turn, and each of which may change the
-// chart version, the values or both. Optional upgrades come last: the change is complete without them.
+// The plan of a change consists of upgrades, which are applied in turn. Each upgrade may change the chart
+// version, the values or both. Optional upgrades come last: the change is complete without them.
 //
-// This module writes each upgrade to a copy of the user's files. That gives a patch to download, or else
-// instructions for an edit by hand.
+// This module works out how each upgrade changes the user's files:
+// 1. It makes a draft: it writes the upgrade into a copy of the files.
+// 2. If the draft succeeds, the user gets a patch to download. For a pasted file, the "patch" is the whole
+//    new text.
+// 3. Otherwise, the user gets instructions to edit the files by hand.
 
 export interface WrittenUpgrades {
   /** One patch per upgrade that could be written. */
@@ -39,7 +42,9 @@ export interface WrittenUpgrades {
   readonly files: readonly ChangedFile[]
   /** The changes to make by hand, because no edit could be verified to give the desired result. */
   readonly manualInstructions: readonly string[]
-  /** Tells the plan how the user applies each upgrade: with a patch, or by following instructions. */
+  /**
+   * Tells the plan how the user applies each upgrade. A `FilePatch` either names a patch or has instructions.
+   */
   readonly editByUpgradeId: ReadonlyMap<string, FilePatch>
 }
 
@@ -56,7 +61,8 @@ type WriteRequest = ClusterSource & { readonly planInput: PlanInput }
 
 interface WriteOptions {
   /**
-   * Whether other virtual clusters share a file with this one, and the user could choose to change them too.
+   * Whether the user could extend the change to the relatives: the other virtual clusters that share a file
+   * with this one.
    */
   readonly canIncludeRelatives: boolean
 }
@@ -72,9 +78,10 @@ interface WriteContext extends WriteOptions {
 interface WriteProgress {
   /** All of the user's files, with the patches so far applied. */
   patchedFiles: readonly NamedFile[]
-  /** The instructions of the latest required upgrade that must be made by hand. */
+  /** The instructions for the required upgrades that must be made by hand. Empty if there are none. */
   requiredInstructions: readonly string[]
   readonly patches: DownloadablePatch[]
+  /** Each file that the required upgrades have changed, with its original and its newest text. */
   readonly requiredChangeByFileName: Map<string, ChangedFile>
   readonly editByUpgradeId: Map<string, FilePatch>
 }
@@ -86,23 +93,22 @@ interface UpgradeDraft {
   readonly allFilesBefore: readonly NamedFile[]
   readonly allFilesAfter: readonly NamedFile[]
   readonly changedFiles: readonly ChangedFile[]
+  /** A task is the edit of one virtual cluster. It is blocked if it cannot be written into the files. */
   readonly blockedTasks: readonly BlockedEditTask[]
-  /** The releases without an installer that the edit changes as a side effect. */
+  /**
+   * The labels of other releases that the edit also changes. This is allowed only for releases that no
+   * installer deploys.
+   */
   readonly otherChangedReleases: readonly string[]
 }
 
-/** A file for the user to download, and how the plan tells the user to apply it. */
+/** A file for the user to download. */
 interface Download {
   readonly name: string
   readonly text: string
-  readonly planEdit: FilePatch
+  /** Tells the plan how the user applies the download. */
+  readonly howToApply: FilePatch
 }
-
-/** Matches a whole line that begins with `#`. */
-const commentLinePattern = /^\s*#.*\r?\n?/gm
-
-/** Matches the position before an extension such as `.yaml`. */
-const beforeExtensionPattern = /(?=\.\w+$)/
 
 /**
  * Makes one patch per upgrade, in order. Once an upgrade must be edited by hand, all later ones get
@@ -166,15 +172,14 @@ async function addManualInstructions(
   if (context.canIncludeRelatives && draft.blockedTasks.some(isBlockedBySharedFile)) {
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }
-  progress.editByUpgradeId.set(draft.upgrade.id, createManualPlanEdit(instructions))
-  // No patch is applied after the first manual upgrade. Each later draft thus starts from the same files, and
-  // its instructions replace the earlier ones.
+  progress.editByUpgradeId.set(draft.upgrade.id, describeManualEdit(instructions))
+  // After the first manual upgrade, every draft starts from the same files, because no more patches are
+  // applied. The instructions of a later upgrade therefore cover the earlier manual upgrades too.
   if (!draft.upgrade.isOptional) progress.requiredInstructions = instructions
 }
 
 /**
- * Lists the instructions for making one whole upgrade by hand, including the edits that we could have
- * written.
+ * Lists the instructions to make one whole upgrade by hand. They also cover the tasks that are not blocked.
  */
 async function listUpgradeInstructions({
   allFilesBefore,
@@ -201,17 +206,18 @@ function isBlockedBySharedFile({ obstacles }: BlockedEditTask): boolean {
 }
 
 /** Tells the plan that the user follows instructions. There is no patch file, so it has no name. */
-function createManualPlanEdit(instructions: readonly string[]): FilePatch {
+function describeManualEdit(instructions: readonly string[]): FilePatch {
   return { name: null, files: [], instructions }
 }
 
 async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
   const { upgrade, changedFiles, otherChangedReleases } = draft
   if (changedFiles.length === 0) return
-  // An upgrade may change only the version in the header comment. That is not worth a patch, because the next
-  // patch updates the comment too.
+  // A values file names its chart version in a comment at the top, so an upgrade may change nothing but that
+  // comment. Such an upgrade gets no patch, because the next patch updates the comment too. The last required
+  // upgrade does get one: the comment must be right in the end, because future plans read the version from
+  // it.
   const isCommentOnly = await changesOnlyComments(draft)
-  // The last required upgrade is never skipped, because we later read the running version from that comment.
   const isLastRequiredUpgrade = upgrade === context.upgrades.findLast(({ isOptional }) => !isOptional)
   if (isCommentOnly && !isLastRequiredUpgrade) return
 
@@ -222,7 +228,7 @@ async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: W
     : createPatchDownload(changedFiles, nameSuffix, context)
   const warning =
     otherChangedReleases.length > 0 ? describeOtherChangedReleases(otherChangedReleases) : undefined
-  progress.editByUpgradeId.set(upgrade.id, { ...download.planEdit, warning, isCommentOnly })
+  progress.editByUpgradeId.set(upgrade.id, { ...download.howToApply, warning, isCommentOnly })
   progress.patches.push({ name: download.name, text: download.text, files: changedFiles })
   if (!upgrade.isOptional) accumulateChanges(progress.requiredChangeByFileName, changedFiles)
   progress.patchedFiles = draft.allFilesAfter
@@ -246,11 +252,14 @@ async function changesOnlyComments({
   return tasks.every(({ changes }) => changes.length === 0)
 }
 
+/** Matches a whole line that begins with `#`. */
+const commentLinePattern = /^\s*#.*\r?\n?/gm
+
 function removeCommentLines(text: string): string {
   return text.replaceAll(commentLinePattern, '')
 }
 
-/** Tells apart the downloads of several upgrades, as in `-2-0.35.1`. */
+/** Returns a suffix that tells the downloads apart: `-2-0.35.1` for patch 2, which upgrades to 0.35.1. */
 function formatNameSuffix(patchNumber: number, upgrade: Upgrade): string {
   const numberAndLabel = `-${patchNumber} ${upgrade.targetVersionLabel}`.trim()
   return numberAndLabel.replaceAll(' ', '-')
@@ -268,15 +277,21 @@ function createPatchDownload(
   return {
     name,
     text: formatGitPatch(changedFiles),
-    planEdit: { name, files: changedFileNames, instructions: [], lockedCharts },
+    howToApply: { name, files: changedFileNames, instructions: [], lockedCharts },
   }
 }
 
-/** Offers the whole new text of a pasted file, because no patch would fit. */
+/** Matches the position before an extension such as `.yaml`. */
+const beforeExtensionPattern = /(?=\.\w+$)/
+
+/**
+ * Offers the whole new text of a pasted file, because no Git patch would fit. The user replaces the text by
+ * hand.
+ */
 function createReplacementDownload([pastedFile]: readonly ChangedFile[], nameSuffix: string): Download {
   const name = pastedFile?.name.replace(beforeExtensionPattern, nameSuffix) ?? ''
   const instructions = [t`Replace the text that you pasted with ${name} from the download.`]
-  return { name, text: pastedFile?.after ?? '', planEdit: createManualPlanEdit(instructions) }
+  return { name, text: pastedFile?.after ?? '', howToApply: describeManualEdit(instructions) }
 }
 
 /** Records the newest text of each changed file, and keeps the text that it had before its first change. */

@@ -20,14 +20,15 @@ export interface ChartVersionInText {
   readonly versionText: string | null
   /** Its minor version, if we support that. */
   readonly supportedMinor: string | null
-  /** Its minor version, if we do not support that and the text names only a range: `0.19` for `0.19.x`. */
+  /**
+   * The minor version of a range that we do not support: `0.19` for `0.19.x`. Null for an exact version,
+   * which names its minor version itself.
+   */
   readonly unsupportedRangeMinor: string | null
 }
 
 /** Matches `0.36.1` or `v0.36.1-rc.1`, but not a range. */
 const exactVersionPattern = /^v?(?<version>\d+\.\d+\.\d+(?:-[\w.]+)?)$/
-/** Matches the versions under which the vCluster chart is released: `0.37.3` or `0.37.0-rc.1`. */
-const releaseVersionPattern = /^\d+\.\d+\.\d+(?:-[a-z]+\.(?:0|[1-9]\d*))?$/
 const maxShownVersionLength = 60
 
 /** @param subchart is set if the release is that of a wrapper chart, which has vCluster as a dependency */
@@ -48,8 +49,10 @@ function getVclusterVersionText(
   { kind, chart }: FoundRelease,
   subchart: SubchartValues | null,
 ): string | null {
-  // The version in the installer of a wrapper chart, such as a HelmRelease, is that of the wrapper.
-  const isWrapperInstaller = subchart !== null && kind !== 'values'
+  // A HelmRelease or the like that installs a wrapper chart names the version of the wrapper, not of
+  // vCluster.
+  const isPlainValuesFile = kind === 'values'
+  const isWrapperInstaller = subchart !== null && !isPlainValuesFile
   if (isWrapperInstaller) return null
   const canBeVcluster =
     chart.name === null || isVclusterChart(chart.name) || hasExternalPlaceholder(chart.name)
@@ -84,6 +87,12 @@ function explainUnsupportedVersion(versionText: string, conversionMinor: string 
   const newestMinor = chartMinorsNewestFirst[0] ?? ''
   return t`Chart version ${quotedVersion} is not supported: use ${oldestMinor} to ${newestMinor}.`
 }
+
+/**
+ * Matches the versions under which the vCluster chart is released, such as `0.37.3` or `0.37.0-rc.1`, but not
+ * a custom build such as `0.37.3-mine`.
+ */
+const releaseVersionPattern = /^\d+\.\d+\.\d+(?:-[a-z]+\.(?:0|[1-9]\d*))?$/
 
 /** Returns a note if the text names a later patch release than the latest one that we know. */
 export async function listNewerPatchNotes(chartVersion: ChartVersionInText): Promise<readonly ImportNote[]> {

@@ -63,14 +63,15 @@ function isLikelyVcluster({ chart, values }: FoundRelease, knownSettings: KnownS
     hasExternalPlaceholder(chart.name ?? '') && isLoftChartRepository(chart.repository ?? '')
   if (isUnknownLoftChart) return true
 
+  // The format is `unrelated` if no key is a vCluster setting, and `current` for the settings since 0.20.
   const format = detectValuesFormat(values, knownSettings)
   if (chart.name === null) return format !== 'unrelated'
   return format === 'current' && vclusterOnlySections.some((key) => isObject(values[key]))
 }
 
 /**
- * Keeps only the newest revision of each release. If a different release already has the label, the position
- * in the result is appended: `dev`, `prod`, `dev (3)`.
+ * Labels the releases, and keeps only the newest revision of each. If two different releases have the same
+ * label, the later one gets its position in the list as a suffix: `dev`, `prod`, `dev (3)`.
  */
 function labelDistinctReleases(releases: readonly FoundRelease[]): ReleasesByLabel {
   const releasesByLabel = new Map<string, FoundRelease>()
@@ -119,7 +120,8 @@ function findRequestedRelease(
   if (requestedName === undefined) return undefined
   const matchingReleases: FoundRelease[] = []
   for (const [label, candidate] of releasesByLabel) {
-    const acceptedNames = [label, candidate.release.name, candidate.title]
+    const { name } = candidate.release
+    const acceptedNames = [label, name, candidate.title]
     if (acceptedNames.includes(requestedName)) matchingReleases.push(candidate)
   }
   return findSoleRelease(matchingReleases)

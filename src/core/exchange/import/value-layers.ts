@@ -13,13 +13,15 @@ import { createImportFailure, type ImportFailure, type ImportNote } from './resu
 import { applySetOptions } from './set-options.ts'
 import { readTemplatedValues } from './templates.ts'
 
-// Reads and merges the values of a release for the readers of all installers, such as Flux and Argo CD. A
-// reader only describes the layers: where an object has its values, and what the installer merges before and
-// after them.
+// Reads the values of a release from an installer's object, such as a HelmRelease or an Argo CD Application.
+//
+// The values come in layers: the main layer is written in the object, and the installer may merge other
+// values before and after it. Each installer has a `ReleaseReader`, which describes these layers.
+// `buildRelease` then reads and merges them.
 
 /**
- * Reads the release that an object describes, with access to all other objects of the text. Null for other
- * kinds of objects.
+ * Reads the release that an object describes. Returns null if the object does not belong to this reader's
+ * installer.
  */
 export type ReleaseReader = (
   objectInDocument: ObjectInDocument,
@@ -32,12 +34,6 @@ export const createUnreadableObjectFailure = (
   problem: string,
 ): ImportFailure => createImportFailure('unreadable', problem, document.linesBefore + 1)
 
-/** Matches a text that is only `{{ values }}` or `${VALUES}`. */
-const solePlaceholderPattern = /^(?:\{\{[^\n]*\}\}|\$\{[^{}\n]*\})$/
-
-/** For these kinds, we can write a map of values into the object even if it has none yet. */
-const kindsWithValuesMap: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd'])
-
 /**
  * Values that the reader has decoded itself, because the object stores them in another form, such as base64.
  */
@@ -45,7 +41,7 @@ interface DecodedValues {
   readonly decodedValues: JsonObject
 }
 
-/** The values of a release, in the order in which its tool merges them: later ones win. */
+/** The values of a release, in the order in which its installer merges them: later ones win. */
 export interface ValueLayers {
   readonly baseValues?: JsonObject
   /** The values that the object itself contains. `path` leads from the object to a map or a YAML string. */
@@ -55,8 +51,8 @@ export interface ValueLayers {
 }
 
 /**
- * What a reader knows about a release, such as its title, chart and name. `buildRelease` adds the omitted
- * fields.
+ * What a reader knows about a release, such as its title, chart and name. `buildRelease` adds the other
+ * fields of `FoundRelease`.
  */
 export type DescribedRelease = Omit<
   FoundRelease,
@@ -76,8 +72,9 @@ export function buildRelease(
   if (!mainLayer.ok) return mainLayer
   const mergedLayers = mergeValues(mergeValues(baseValues, mainLayer.values), overridingValues)
   const { values, notes: setOptionNotes } = applySetOptions(mergedLayers, setOptions)
-  // The user may have pasted an excerpt, such as only the `spec`. It lacks the outer levels of its object, so
-  // it does not count as the definition of the release.
+  // The user may have pasted only an excerpt of the object, such as the content of `spec`.
+  // `omittedOuterLevels` counts the enclosing keys that are then missing. Only a whole object is recorded as
+  // the definition of the release.
   const isWholeObject = omittedOuterLevels === 0
   const definitionField = isWholeObject
     ? { definition: { format: 'yaml' as const, source: document, objectPath } }
@@ -94,10 +91,13 @@ export function buildRelease(
   }
 }
 
-/** The values that an object itself contains, with their text and their place in the document. */
+/** The values that an object itself contains. `valuesOrigin` is their place in the imported text. */
 interface MainLayer extends Pick<FoundRelease, 'ok' | 'values' | 'valuesText' | 'valuesOrigin'> {
   readonly notes?: readonly ImportNote[]
 }
+
+/** For these kinds, we can write a map of values into the object even if it has none yet. */
+const kindsWithValuesMap: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd'])
 
 function readMainLayer(
   mainValues: ValueLayers['mainValuesSource'],
@@ -106,9 +106,9 @@ function readMainLayer(
 ): MainLayer | ImportFailure {
   if ('decodedValues' in mainValues)
     return { ok: true, values: mainValues.decodedValues, valuesText: null, valuesOrigin: null }
-  // An excerpt lacks the outer levels of the object, so the path within it is shorter.
+  // In an excerpt that lacks the outer level `spec`, the path `spec.values` becomes `values`.
   const valuesPath = [...objectPath, ...mainValues.path.slice(omittedOuterLevels)]
-  // Even without values, a HelmRelease gets an origin: it marks the place where new values can be written.
+  // An object without values may still get an origin, which marks the place where new values can be written.
   const emptyLayer: MainLayer = {
     ok: true,
     values: {},
@@ -119,6 +119,9 @@ function readMainLayer(
   if (placeholder !== null) return { ...emptyLayer, notes: [buildValuesElsewhereNote(placeholder)] }
   return readInlineValues(valuesPath, document, documentValue) ?? emptyLayer
 }
+
+/** Matches a text that is only `{{ values }}` or `${VALUES}`. */
+const solePlaceholderPattern = /^(?:\{\{[^\n]*\}\}|\$\{[^{}\n]*\})$/
 
 /** Returns the placeholder if one stands for all values, as in `values: '{{values}}'`. */
 function findValuesPlaceholder(documentValue: Json, valuesPath: Path): string | null {
@@ -184,34 +187,36 @@ function readValuesFromYamlString(
 const formatFieldName = (path: Path): string => path.slice(-2).join('.')
 
 /**
- * Finds the line and column, both from 0, at which a string with YAML begins in the imported text. Usually
- * its lines follow the key's line and are indented.
+ * Finds the line and column, both from 0, at which a string with YAML begins in the imported text. `path`
+ * leads to the key of the string. The function takes the first line of the string that is not blank, and
+ * searches for that line below the key.
  */
 function locateStringValue(
-  text: string,
+  yamlText: string,
   path: Path,
   document: SourceDocument,
 ): Pick<TextOrigin, 'lineOffset' | 'columnOffset'> {
-  const { startLine, endLine } = createYamlLocator(document.text)(path) ?? { startLine: 1, endLine: 1 }
-  const keyLineIndex = startLine - 1
-  const stringLines = text.split('\n')
-  const leadingBlankLineCount = stringLines.findIndex((line) => line.trim() !== '')
-  const firstLine = stringLines[leadingBlankLineCount] ?? ''
+  const stringLines = yamlText.split('\n')
+  const indexInString = stringLines.findIndex((line) => line.trim() !== '')
+  const firstLine = stringLines[indexInString] ?? ''
   const firstContent = firstLine.trim()
 
-  // Look for the first content of the string in the lines below the key.
+  // The locator counts lines from 1. `startLine` is the line of the key, and `endLine` the last line of the
+  // string.
+  const { startLine, endLine } = createYamlLocator(document.text)(path) ?? { startLine: 1, endLine: 1 }
+  const keyIndex = startLine - 1
   const documentLines = splitLinesCached(document.text)
-  const lastLineIndex = endLine - 1
-  let lineIndex = keyLineIndex + 1
-  while (lineIndex <= lastLineIndex && documentLines[lineIndex]?.trim() !== firstContent) lineIndex++
-  // A string such as `values: "a: 1"` has no content below its key, so it begins on the key's line.
-  const isMissingBelowKey = lineIndex === lastLineIndex + 1
-  if (isMissingBelowKey) return { lineOffset: document.linesBefore + keyLineIndex, columnOffset: 0 }
+  let indexInDocument = keyIndex + 1
+  while (indexInDocument < endLine && documentLines[indexInDocument]?.trim() !== firstContent)
+    indexInDocument++
+  // A string such as `values: "a: 1"` is not found below its key, because it begins on the line of the key.
+  const isNotFound = indexInDocument === endLine
+  if (isNotFound) return { lineOffset: document.linesBefore + keyIndex, columnOffset: 0 }
 
-  const indentInDocument = (documentLines[lineIndex] ?? '').indexOf(firstContent)
+  const indentInDocument = (documentLines[indexInDocument] ?? '').indexOf(firstContent)
   const indentInString = firstLine.search(/\S/)
   return {
-    lineOffset: document.linesBefore + lineIndex - leadingBlankLineCount,
+    lineOffset: document.linesBefore + indexInDocument - indexInString,
     columnOffset: indentInDocument - indentInString,
   }
 }

@@ -30,7 +30,8 @@ export function alignLists(oldList: JsonArray, newList: JsonArray): readonly Lis
   const steps: ListEditStep[] = []
   let oldIndex = 0
   let newIndex = 0
-  // Items between two equal pairs are matched by order: changes in place first, then removals and additions.
+  // Adds the steps for the items before the next equal pair, and advances both indexes to that pair. These
+  // items are matched by order: changes in place first, then removals and additions.
   const addStepsUntil = (oldEnd: number, newEnd: number): void => {
     for (; oldIndex < oldEnd && newIndex < newEnd; oldIndex++, newIndex++) steps.push({ oldIndex, newIndex })
     for (; oldIndex < oldEnd; oldIndex++) steps.push({ oldIndex, newIndex: null })
@@ -102,8 +103,8 @@ function findLongestCommonSubsequence(oldList: JsonArray, newList: JsonArray): r
 }
 
 /**
- * Returns a lookup for the length of the longest common subsequence of the two lists, from any two indexes
- * on.
+ * Returns a function that gives the length of the longest common subsequence of `oldList.slice(oldIndex)` and
+ * `newList.slice(newIndex)`.
  */
 function tabulateCommonLengths(
   oldList: JsonArray,

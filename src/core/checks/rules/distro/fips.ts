@@ -120,14 +120,18 @@ function hasOwnNodes(context: RuleContext): boolean {
   return !hasHostCluster(context) || read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))
 }
 
-function fipsExample(settings: JsonObject = {}, chart = '0.36'): RuleExample {
+/**
+ * Builds an example in which everything is a FIPS build. Each replacement overwrites a whole section of
+ * `controlPlane`: `{ distro: {} }` removes the FIPS tag of Kubernetes.
+ */
+function fipsExample(replacements: JsonObject = {}, chart = '0.36'): RuleExample {
   return {
     chart,
     ...ruleExample.controlPlane({
       statefulSet: { image: { repository: fipsRepository } },
       distro: { k8s: { image: { tag: 'v1.35.0-fips' } } },
       coredns: { embedded: true },
-      ...settings,
+      ...replacements,
     }),
   }
 }

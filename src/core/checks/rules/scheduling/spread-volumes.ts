@@ -28,6 +28,7 @@ const aksCluster = { platform: 'aks', zones: 3 } as const
 export const spreadZonalVolumesRule: Rule = {
   id: 'spread-zonal-volumes',
   severity: 'info',
+  // If the values enable several backing stores, we cannot tell which volumes exist.
   hiddenIfSeveralEnabled: 'store',
   title: 'Each volume stays in the zone where it was created',
   why: 'Its pod can run only there. With WaitForFirstConsumer, the pods are spread before the volumes are created; later, they cannot move.',
@@ -50,7 +51,8 @@ export const spreadZonalVolumesRule: Rule = {
         ...zonalVolumesExample({ storageClass: 'premium-rwo' }, 'kubernetes.io/hostname'),
         cluster: gkeCluster,
       },
-      { ...zonalVolumesExample({ storageClass: 'premium-rwo' }) },
+      // The platform is not a cloud.
+      zonalVolumesExample({ storageClass: 'premium-rwo' }),
       { ...zonalVolumesExample({ storageClass: 'managed-csi-premium' }), cluster: aksCluster },
       {},
     ],
