@@ -52,8 +52,9 @@ export interface CodePaneProps {
   /** Underlines for findings. */
   readonly markers?: readonly EditorMarker[]
   /**
-   * Underlines for a text that the user may have edited since. They are kept apart from `markers`, so that
-   * new findings do not reset them, and Monaco can move them with the edits.
+   * Underlines from the last check of the text, which the user may have edited after that check. Monaco moves
+   * them along with the edits. They are kept apart from `markers`, so that new findings do not move them
+   * back.
    */
   readonly draftMarkers?: readonly EditorMarker[]
   /** Highlighted lines, starting at 1. */
@@ -157,6 +158,23 @@ function useMonacoEditor(props: CodePaneProps) {
   return { container, editor }
 }
 
+const highlightStyle = {
+  isWholeLine: true,
+  className: 'wizard-marked-line',
+  marginClassName: 'wizard-marked-line',
+}
+const removedBelowStyle = {
+  isWholeLine: true,
+  className: 'wizard-removed-below',
+  marginClassName: 'wizard-removed-below',
+}
+const marginBarStyle = { isWholeLine: true, marginClassName: 'wizard-barred-line' }
+const omittedLinesStyle = {
+  isWholeLine: true,
+  className: 'wizard-gap-line',
+  marginClassName: 'wizard-gap-line',
+}
+
 /** Keeps the editor's syntax, underlines, position, line marks and theme in step with the props. */
 function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
   const { languageService, markers = noMarkers, draftMarkers = noMarkers } = props
@@ -199,7 +217,7 @@ function showSyntax(editor: Editor | null, syntax: string): void {
   if (model) monaco.editor.setModelLanguage(model, syntax)
 }
 
-/** Opens the folds that hide a line, except those that match `autoFoldPattern`. */
+/** Opens the folds that hide a line. If `autoFoldPattern` is given, the folds that match it stay closed. */
 function unfoldLine(editor: Editor, line: number, autoFoldPattern?: RegExp): void {
   const folds = readFolds(editor)
   if (!folds.some((fold) => isFoldHidingLine(fold, line))) return
@@ -227,6 +245,7 @@ function scrollToLines(editor: Editor, line: number, lastLine: number): void {
   const isOutOfView = top < viewTop || bottom > viewTop + viewHeight
   if (isOutOfView) {
     const centredViewTop = (top + bottom - viewHeight) / 2
+    // If the lines do not fit, centring would hide the first of them, so the view never starts below `top`.
     editor.setScrollTop(Math.min(top, centredViewTop), Immediate)
   }
   editor.setScrollLeft(0, Immediate)
@@ -272,24 +291,6 @@ function showMarkers(editor: Editor | null, owner: string, markers: readonly Edi
   const model = editor?.getModel()
   const visibleMarkers = markers.filter(({ severity }) => severity !== 'info')
   if (model) monaco.editor.setModelMarkers(model, owner, visibleMarkers.map(toMarkerData))
-}
-
-const highlightStyle = {
-  isWholeLine: true,
-  className: 'wizard-marked-line',
-  marginClassName: 'wizard-marked-line',
-}
-
-const removedBelowStyle = {
-  isWholeLine: true,
-  className: 'wizard-removed-below',
-  marginClassName: 'wizard-removed-below',
-}
-const marginBarStyle = { isWholeLine: true, marginClassName: 'wizard-barred-line' }
-const omittedLinesStyle = {
-  isWholeLine: true,
-  className: 'wizard-gap-line',
-  marginClassName: 'wizard-gap-line',
 }
 
 /**

@@ -93,10 +93,10 @@ function fillPlaceholders(text: string, values: readonly MessageArgument[]): str
  * Translates a fixed text from a table of data, such as a step's title, a rule's reason or a setting's help.
  */
 export function translate(text: string): string {
-  // This is what `t` receives as the tag of a template without values.
+  // `t` expects the literal parts of a template: an array that also has the property `raw`.
   const templateParts = Object.assign([text], { raw: [text] })
   return t(templateParts)
 }
 
-/** Returns the English plural ending for a count. A translation that needs the count is a function. */
+/** Returns the English plural ending for a count: nothing for 1, and otherwise `s`. */
 export const pluralSuffix = (count: number): string => (count === 1 ? '' : 's')

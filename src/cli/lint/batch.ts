@@ -119,11 +119,14 @@ async function listRedactedFindings(
 ): Promise<Json> {
   const valuesText = request.values
   const { importResult, release } = await importValues(request, chart)
-  // The running release is passed on in its parsed form, and the purpose in its stored form.
-  const { previous: _unparsedRunningRelease, intent: purpose, ...hostCluster } = request.cluster
+  const { platform, nodes, zones, licence, intent: purpose } = request.cluster
+  const purposeFields = toStoredPurpose(purpose)
   const cluster = {
-    ...hostCluster,
-    ...toStoredPurpose(purpose),
+    platform,
+    nodes,
+    zones,
+    licence,
+    ...purposeFields,
     kubeVersion: request.kubeVersion,
     previous: runningRelease,
   }

@@ -46,7 +46,8 @@ function findHoveredWord(text: string, offset: number): HoveredWord | null {
   if (cursor?.isFlow) return findWordInBrackets(text, cursor)
   const node = findNodeAtOffset(parseTolerantly(text), offset)
   if (!node) return null
-  // A word inside brackets was handled by `findWordInBrackets`. The node only knows the setting around them.
+  // If the offset is inside brackets, there is no word at it, or the check above would have found one. The
+  // node is then the setting that contains the brackets, which should not be described.
   const isAfterOpeningBracket = node.valueKind === 'flow' && offset > node.valueStart
   if (isAfterOpeningBracket) return null
   return { path: getTolerantNodePath(node), start: node.start, end: node.end }
@@ -87,6 +88,7 @@ function describeSetting(chartData: EditorChartData, setting: TypedSetting): rea
 function describeAllowedValues(chartData: EditorChartData, setting: TypedSetting): readonly string[] {
   const type = formatSettingTypeName(chartData, setting)
   const lines = [setting.isRequired ? t`Type: ${type}, required` : t`Type: ${type}`]
+  // These are suggestions that the schemas do not list.
   const extraValues = chartData.listExtraValues?.(setting.path) ?? []
   const values = new Set([...listKubernetesEnumValues(setting), ...extraValues])
   values.delete('')
@@ -99,7 +101,9 @@ function describeAllowedValues(chartData: EditorChartData, setting: TypedSetting
 /** Says which versions have the setting, and what may keep the user from using it. */
 function describeAvailability(chartData: EditorChartData, setting: TypedSetting): readonly string[] {
   const lines: string[] = []
-  // The fields inside a Kubernetes type do not come and go with chart versions.
+  // The fields inside a Kubernetes type, such as `tolerations[0].key`, do not come and go with chart
+  // versions. Such a field has a Kubernetes type, but no node in the tree that maps the chart's settings to
+  // types.
   const isInsideKubernetesType = setting.kubernetesType !== null && setting.typeTreeNode === undefined
   const lifetime = isInsideKubernetesType ? null : chartData.findLifetime(setting.path)
   if (lifetime) lines.push(formatSettingLifetime(lifetime))

@@ -46,60 +46,19 @@ interface TopLevelLine {
   readonly lineIndex: number
 }
 
-const sectionKindsByHeading: ReadonlyMap<string, SectionKind> = new Map([
-  ['USER-SUPPLIED VALUES:', 'userValues'],
-  ['COMPUTED VALUES:', 'computedValues'],
-  ['MANIFEST:', 'manifest'],
-  ['HOOKS:', 'manifest'],
-  ['RESOURCES:', 'otherText'],
-  ['NOTES:', 'otherText'],
-])
-
 /** Only the start of a line is examined, which limits the work of the patterns. */
 const maxExaminedLineLength = 500
 
-/**
- * Matches an optional prompt that ends in a sign and a space, such as `$ ` or `~/work ❯ `, and then a command
- * such as `sudo helm list`.
- */
-const helmCommandPattern = /^(?:(?:[^\s:#][^:]{0,200})?[$#%>❯➜+] )?(?:sudo )?helm(?:\.exe)?[ \t]+[a-z-]/
-/** Matches a backslash, or the backtick of PowerShell, at the end of a line. */
-const lineContinuationPattern = /[\\`]$/
-/** Matches lines such as `WARNING: …`, `level=DEBUG …`, `W0102 10:…` or `install.go:214: …`. */
-const logLinePattern = /^(?:WARNING: |Error: |level=|[IWE]\d{4} \d\d:|\S+\.go:\d+: )/
-const indentedLinePattern = /^\s/
-
-const metadataLinePattern =
-  /^(?:NAME|NAMESPACE|CHART|VERSION|APP_VERSION|REVISION|STATUS|LAST DEPLOYED|DEPLOYED_AT|ANNOTATIONS|LABELS|DEPENDENCIES|DESCRIPTION|APPLY_METHOD|TEST SUITE):(?:\s|$)/
-const listHeaderPattern = /^NAME\s+NAMESPACE\s+(?:REVISION|CHART)\b/
-/**
- * Matches a row such as `team-a teams 3 2026-01-02 …`. Rows also appear without the header, as after `grep`.
- */
-const listRowPattern = /^[a-z\d][\w.-]*\s+[a-z\d][\w-]*\s+\d+\s+\d{4}-\d\d-\d\d\s/
-const historyHeaderPattern = /^REVISION\s+UPDATED\s/
-
-/** Matches the start of JSON, or the `null` that Helm prints for no values. */
-const jsonStartPattern = /^(?:[{[]\s*(?:["{}\]]|$)|null\s*$)/
-const jsonEndPattern = /^[}\]]/
 /** Each item of `helm list -o yaml` starts with this. */
 const yamlListItemStart = '- app_version:'
 const topLevelKeyPattern = /^["']?(?<key>[a-z][\w-]*)["']?:(?:\s|$)/
-/** Matches an indented line, a list item or an empty line, all of which belong to the key above them. */
-const nestedYamlLinePattern = /^(?:[\s-]|$)/
 
 /**
- * A marker key shows that some YAML describes a release, because values never have that key. With `-o yaml`,
- * `helm get metadata` prints the marker key `deployedAt`, and `helm status` prints `info`. The patterns match
- * the other top-level keys of these outputs.
+ * Splits the lines into sections, in two passes:
+ * 1. Find the "release YAML", which `helm get metadata -o yaml` and `helm status -o yaml` print. A single
+ *    line of it looks like a line of values, so it can only be recognised as a whole.
+ * 2. Classify all other lines one by one. Each line starts a section or continues the current one.
  */
-const siblingKeyPatternsByMarkerKey: ReadonlyMap<string, RegExp> = new Map([
-  [
-    'deployedAt',
-    /^(?:annotations|appVersion|applyMethod|chart|dependencies|labels|name|namespace|revision|status|version)$/,
-  ],
-  ['info', /^(?:apply_method|chart|config|hooks|manifest|name|namespace|version)$/],
-])
-
 export function splitTranscript(lines: readonly string[]): readonly TranscriptSection[] {
   const releaseYamlByStartIndex = findReleaseYamlSections(lines)
   const sections: TranscriptSection[] = []
@@ -116,6 +75,9 @@ export function splitTranscript(lines: readonly string[]): readonly TranscriptSe
   }
   return sections
 }
+
+/** Matches lines such as `WARNING: …`, `level=DEBUG …`, `W0102 10:…` or `install.go:214: …`. */
+const logLinePattern = /^(?:WARNING: |Error: |level=|[IWE]\d{4} \d\d:|\S+\.go:\d+: )/
 
 /**
  * Checks whether a line is a warning or a log line of `--debug`, which a terminal shows between the lines of
@@ -141,6 +103,10 @@ function addLineToSections(sections: TranscriptSection[], lines: readonly string
   else if (currentSection) currentSection.endIndex = endIndex
 }
 
+/** Matches a backslash, or the backtick of PowerShell, at the end of a line. */
+const lineContinuationPattern = /[\\`]$/
+const indentedLinePattern = /^\s/
+
 /** Decides whether a line starts a section. The checks go from the most certain signs to mere guesses. */
 function classifyLine(context: LineInContext): LineRole {
   const { line, lineAbove, currentKind } = context
@@ -159,6 +125,12 @@ function continueOrStartOutput(currentKind: SectionKind | undefined): LineRole {
   return isInOutput ? 'continuation' : 'otherText'
 }
 
+/**
+ * Matches an optional prompt that ends in a sign and a space, such as `$ ` or `~/work ❯ `, and then a command
+ * such as `sudo helm list`.
+ */
+const helmCommandPattern = /^(?:(?:[^\s:#][^:]{0,200})?[$#%>❯➜+] )?(?:sudo )?helm(?:\.exe)?[ \t]+[a-z-]/
+
 function isCommandLine({ line, lineBelow, currentKind }: LineInContext): boolean {
   if (startsWithPrompt(line)) return true
   // The `#` in `# helm get values` may be the prompt of root. But between the keys of values, it starts a
@@ -176,6 +148,23 @@ function hasValuesHeading(kind: SectionKind | undefined): boolean {
   return kind === 'userValues' || kind === 'computedValues'
 }
 
+const sectionKindsByHeading: ReadonlyMap<string, SectionKind> = new Map([
+  ['USER-SUPPLIED VALUES:', 'userValues'],
+  ['COMPUTED VALUES:', 'computedValues'],
+  ['MANIFEST:', 'manifest'],
+  ['HOOKS:', 'manifest'],
+  ['RESOURCES:', 'otherText'],
+  ['NOTES:', 'otherText'],
+])
+const metadataLinePattern =
+  /^(?:NAME|NAMESPACE|CHART|VERSION|APP_VERSION|REVISION|STATUS|LAST DEPLOYED|DEPLOYED_AT|ANNOTATIONS|LABELS|DEPENDENCIES|DESCRIPTION|APPLY_METHOD|TEST SUITE):(?:\s|$)/
+const listHeaderPattern = /^NAME\s+NAMESPACE\s+(?:REVISION|CHART)\b/
+/**
+ * Matches a row such as `team-a teams 3 2026-01-02 …`. Rows also appear without the header, as after `grep`.
+ */
+const listRowPattern = /^[a-z\d][\w.-]*\s+[a-z\d][\w-]*\s+\d+\s+\d{4}-\d\d-\d\d\s/
+const historyHeaderPattern = /^REVISION\s+UPDATED\s/
+
 /** Recognises the headings, labelled lines and tables that Helm prints. Returns null for any other line. */
 function classifyLabelOrTableLine({ line, currentKind }: LineInContext): LineRole | null {
   const kindBelowHeading = sectionKindsByHeading.get(line.trimEnd())
@@ -191,6 +180,10 @@ function classifyLabelOrTableLine({ line, currentKind }: LineInContext): LineRol
   // The table of `helm history` ends the section above it, but has nothing that we read.
   return historyHeaderPattern.test(line) ? 'otherText' : null
 }
+
+/** Matches the start of JSON, or the `null` that Helm prints for no values. */
+const jsonStartPattern = /^(?:[{[]\s*(?:["{}\]]|$)|null\s*$)/
+const jsonEndPattern = /^[}\]]/
 
 /** Recognises the start of JSON, and an item of `helm list -o yaml`. Returns null for any other line. */
 function classifyStructuredStart(context: LineInContext): LineRole | null {
@@ -209,7 +202,8 @@ function classifyStructuredStart(context: LineInContext): LineRole | null {
 }
 
 function classifyRemainingLine({ line, currentKind }: LineInContext): LineRole {
-  // Text that is not understood stays in the values, so that they are rejected instead of cut short.
+  // Within values or a manifest, any other line continues the section. A broken line thus makes the import
+  // fail. If it ended the section instead, the rest of the values would be lost without notice.
   if (canContainValues(currentKind) || currentKind === 'manifest') return 'continuation'
   if (topLevelKeyPattern.test(line)) return 'otherYaml'
   if (currentKind === 'structuredOutput') return jsonEndPattern.test(line) ? 'continuation' : 'otherText'
@@ -217,9 +211,21 @@ function classifyRemainingLine({ line, currentKind }: LineInContext): LineRole {
 }
 
 /**
- * Finds the YAML that `helm get metadata` and `helm status` print. No separator marks where this YAML ends
- * and pasted values begin. But Helm sorts its keys, so the section covers the keys around a marker key that
- * are in alphabetical order.
+ * Release YAML is recognised by a marker key that values never have: `deployedAt` for `helm get metadata`,
+ * and `info` for `helm status`. Each pattern matches the other top-level keys of the same output.
+ */
+const siblingKeyPatternsByMarkerKey: ReadonlyMap<string, RegExp> = new Map([
+  [
+    'deployedAt',
+    /^(?:annotations|appVersion|applyMethod|chart|dependencies|labels|name|namespace|revision|status|version)$/,
+  ],
+  ['info', /^(?:apply_method|chart|config|hooks|manifest|name|namespace|version)$/],
+])
+
+/**
+ * Returns the sections of release YAML by the index of their first line. No separator marks where release
+ * YAML ends and pasted values begin. But Helm sorts its keys, so a section extends from a marker key in both
+ * directions, as long as the sibling keys are in alphabetical order.
  */
 function findReleaseYamlSections(lines: readonly string[]): ReadonlyMap<number, TranscriptSection> {
   const topLevelLines = listTopLevelLines(lines)
@@ -238,9 +244,13 @@ function findReleaseYamlSections(lines: readonly string[]): ReadonlyMap<number, 
   return sectionsByStartIndex
 }
 
+/** Matches an indented line, a list item or an empty line. */
+const nestedYamlLinePattern = /^(?:[\s-]|$)/
+
 function listTopLevelLines(lines: readonly string[]): readonly TopLevelLine[] {
   const topLevelLines: TopLevelLine[] = []
   for (const [lineIndex, line] of lines.entries()) {
+    // An item of `helm list -o yaml` is a separate output, so it does not belong to the key above it.
     const belongsToKeyAbove = nestedYamlLinePattern.test(line) && !line.startsWith(yamlListItemStart)
     if (belongsToKeyAbove) continue
     topLevelLines.push({ key: topLevelKeyPattern.exec(line)?.groups?.['key'] ?? '', lineIndex })

@@ -7,12 +7,14 @@ import { toYamlFileName, type InstallerId } from '../../tool-names.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { type PlanFile, type PlanInput, type PlannedUpgrade, getInstallerForCommands } from './input.ts'
 
-// Chooses the file that each upgrade of a plan applies. A state is a chart version with its values, and an
-// upgrade applies the file of the state that it leads to. If none of the user's files has the values of a
-// state, the plan creates one.
+// Chooses the file that each upgrade of a plan applies. A state is a chart version with its values. A plan
+// leads from the running state, through any intermediate states, to the new state. The user has a file for
+// the new state, and sometimes a separate file for the running state. If neither file has the values of a
+// state, the plan creates a file.
 
 /**
- * The `file` that an upgrade applies, and the name of the file that the plan creates for its values, if any.
+ * `file` is the file that the commands of an upgrade apply. `addedFileName` is set if the plan creates a file
+ * for this upgrade. The two differ if the user has to copy the created values into their own file.
  */
 type UpgradeFile = Pick<PlannedUpgrade, 'file' | 'addedFileName'>
 
@@ -25,12 +27,18 @@ export interface StateFiles {
 type FileWithState = Pick<PlanFile, 'name' | 'state'>
 
 interface FileOptions {
-  /** An early step of the plan has the user edit the new values, to avoid an error or damage. */
+  /**
+   * Before the first upgrade, the plan has the user correct the file of the new state, to avoid an error or
+   * damage.
+   */
   readonly hasCorrections: boolean
 }
 
 /**
- * Chooses the file for each state.
+ * Chooses the file for each state. That depends on how the values reach the installer:
+ * - Git patches change the user's file, so each upgrade applies that same file.
+ * - A command such as `helm upgrade` takes a values file, so each state can have its own.
+ * - Otherwise, the user edits their file by hand for each upgrade.
  * @param states the intermediate states, then the new one
  */
 export function chooseStateFiles(
@@ -78,29 +86,30 @@ function listUsableUserFiles(
   { hasCorrections }: FileOptions,
 ): readonly FileWithState[] {
   const userFiles: FileWithState[] = []
-  const stateInUsersFile = findStateInUsersFile(input, states)
-  if (stateInUsersFile) userFiles.push({ name: getNewStateFile(input), state: stateInUsersFile })
+  const stateInNewStateFile = findStateInNewStateFile(input, states)
+  if (stateInNewStateFile) userFiles.push({ name: getNewStateFile(input), state: stateInNewStateFile })
 
   const runningFileName = input.files?.runningStateFile
-  // A file in the format before 0.20 does not contain the converted values that `runningRelease` has.
+  // A file in the values format of charts before 0.20 cannot be applied, because its values must be
+  // converted.
   if (runningFileName === undefined || input.hasLegacyValuesFormat) return userFiles
-  // If both states have one file, the corrections overwrite the running values in it.
+  // If the running state and the new state share one file, correcting that file overwrites the running
+  // values.
   const isOverwritten = hasCorrections && runningFileName === input.files?.newStateFile
   if (!isOverwritten) userFiles.push({ name: runningFileName, state: input.runningRelease })
   return userFiles
 }
 
-/**
- * Returns the last state, whose values are in the user's file for the new state. Returns undefined if
- * the plan had to migrate those values for the new chart, because the file does not have the migrated values.
- */
-function findStateInUsersFile(
+/** Returns the new state if the user's file for it can be applied, and otherwise undefined. */
+function findStateInNewStateFile(
   { migrationMessages = [] }: PlanInput,
   states: readonly RenderedRelease[],
 ): RenderedRelease | undefined {
-  const hasIntermediateStates = states.length > 1
-  const areValuesMigrated = hasIntermediateStates && migrationMessages.length > 0
-  return areValuesMigrated ? undefined : states.at(-1)
+  // If the new chart rejects the user's values, they must be migrated. In a plan with a single upgrade, the
+  // user does that in their own file. With several upgrades, the user's file stays unmigrated.
+  const hasSeveralUpgrades = states.length > 1
+  const staysUnmigrated = hasSeveralUpgrades && migrationMessages.length > 0
+  return staysUnmigrated ? undefined : states.at(-1)
 }
 
 /**
@@ -108,13 +117,13 @@ function findStateInUsersFile(
  * changes the values, the plan also creates a file, which only shows the user the new values.
  */
 function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[]): StateFiles {
-  const stateInUsersFile = findStateInUsersFile(input, states)
+  const stateInNewStateFile = findStateInNewStateFile(input, states)
   const perUpgrade: UpgradeFile[] = []
   const filesToCreate: PlanFile[] = []
   let previousState = input.runningRelease
   for (const [index, state] of states.entries()) {
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
-    if (state === stateInUsersFile) {
+    if (state === stateInNewStateFile) {
       perUpgrade.push({ file: getNewStateFile(input) })
     } else if (convertsLegacyFormat || haveValuesChanged(previousState, state)) {
       const fileToCreate = planFileForState(input, state)
@@ -143,33 +152,35 @@ function planFileForState(input: PlanInput, state: RenderedRelease): PlanFile {
 }
 
 /**
- * Returns `STEM.EXTENSION`, with `.new` appended to the stem until no input file has that name. Folders and
- * letter case are ignored.
+ * Returns a file name that none of the user's files has, ignoring folders and letter case. For example, if
+ * `values.yaml` exists, the result for `values` and `yaml` is `values.new.yaml`.
  */
 function chooseUnusedFileName({ files }: PlanInput, stem: string, extension: string): string {
   const usedNames = new Set(files?.allFileNames.map((file) => getBaseName(file).toLowerCase()))
   let name = stem
   while (usedNames.has(`${name}.${extension}`)) name += '.new'
-  // A file that the plan creates includes the secret values, so it goes into the folder of the secrets file.
+  // A file that the plan creates includes the secret values. If there is a secrets file, it goes into the
+  // same folder.
   const folderPrefix =
     files?.secretValuesFile === undefined ? '' : `${getFolderPath(files.secretValuesFile)}/`
   return `${folderPrefix}${name}.${extension}`
 }
 
 /**
- * Returns the name of the file from which the new state is applied. If the plan does not know it, it assumes
- * a name.
+ * Returns the name of the file from which the new state is applied. If the real name is unknown, returns a
+ * likely name.
  */
 export function getNewStateFile(input: PlanInput): string {
   const { files, installer } = input
   const knownName = files?.newStateFile ?? installer.fileName
   if (knownName !== undefined) return knownName
-  // Some commands name the folder of a kustomization or of a chart, in which the values have a file of their
-  // own.
+  // Some installers deploy a whole folder. The values are then in the `kustomization.yaml` of a
+  // kustomization, or in the `values.yaml` of the user's own chart.
   const { valuesFileInSourceFolder } = getInstallerOperations(installer)
   if (valuesFileInSourceFolder === 'kustomization.yaml') return valuesFileInSourceFolder
   const usesValuesFile = canPlanPassValuesFile(input) || valuesFileInSourceFolder === 'values.yaml'
   if (usesValuesFile) return chooseUnusedFileName(input, 'values', 'yaml')
+  // Otherwise, the file is named after the installer's object, such as a HelmRelease.
   return toYamlFileName(getInstallerForCommands(input))
 }
 

@@ -15,8 +15,8 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // its own setting `registry`, but `defaultImageRegistry` replaces all of those if it is set.
 
 const controlPlaneImagePath = [...valuePaths.controlPlaneStatefulSet, 'image']
-const repositoryPath = [...controlPlaneImagePath, 'repository']
-const tagPath = [...controlPlaneImagePath, 'tag']
+const controlPlaneRepositoryPath = [...controlPlaneImagePath, 'repository']
+const controlPlaneTagPath = [...controlPlaneImagePath, 'tag']
 const chartHelpersSource = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'
 
 /** The repository loft-sh/vcluster has no image tags from chart 0.25 on. */
@@ -72,13 +72,19 @@ export const imageRules: readonly Rule[] = [
     why: 'Probes, mounts and flags change between versions. Without a tag, the image always matches the chart.',
     docs: [chartHelpersSource],
     check({ values, catalog }) {
-      const tag = read.string(values, tagPath)
+      const tag = read.string(values, controlPlaneTagPath)
       // The installed patch release is unknown, so only minor versions are compared.
       if (tag === '' || parseMinorNumber(tag) === parseMinorNumber(catalog.minor)) return []
       // The rules `image-tag-v` and `image-tag-moving` report these tags.
       if (tag.startsWith('v') || tag === 'latest') return []
       const message = t`The image is ${tag}, but the chart is ${catalog.chartVersion}.`
-      return [{ paths: [tagPath], message, fix: fix.safe(t`Use the default tag`, editValue.unset(tagPath)) }]
+      return [
+        {
+          paths: [controlPlaneTagPath],
+          message,
+          fix: fix.safe(t`Use the default tag`, editValue.unset(controlPlaneTagPath)),
+        },
+      ]
     },
     examples: {
       bad: [imageExample({ tag: '0.19.5' })],
@@ -93,12 +99,12 @@ export const imageRules: readonly Rule[] = [
     docs: ['https://fluxcd.io/flux/components/helm/helmreleases/', chartHelpersSource],
     check({ values, cluster, catalog: { chartVersion } }) {
       const doesFluxAppendDigest = cluster.tracksDigest === true
-      if (!doesFluxAppendDigest || read.string(values, tagPath) !== '') return []
+      if (!doesFluxAppendDigest || read.string(values, controlPlaneTagPath) !== '') return []
       return [
         {
-          paths: [tagPath],
+          paths: [controlPlaneTagPath],
           message: t`With an OCIRepository, Flux makes the image tag VERSION+DIGEST, which is not valid. Set the tag, use a HelmRepository of type oci, or enable the feature gate DisableChartDigestTracking of helm-controller.`,
-          fix: fix.toConfirm(t`Use ${chartVersion}`, editValue.set(tagPath, chartVersion)),
+          fix: fix.toConfirm(t`Use ${chartVersion}`, editValue.set(controlPlaneTagPath, chartVersion)),
         },
       ]
     },
@@ -123,7 +129,7 @@ export const imageRules: readonly Rule[] = [
     why: 'Unlike Kubernetes, vCluster tags its images without a leading v.',
     docs: ['loft-sh/vcluster .goreleaser.yaml@v0.36.1'],
     check({ values, catalog }) {
-      const tag = read.string(values, tagPath)
+      const tag = read.string(values, controlPlaneTagPath)
       if (kubeVersionPattern.test(tag)) return [reportKubeVersionAsTag(tag)]
       if (versionWithVPattern.test(tag)) return [reportLeadingV(tag, catalog)]
       return []
@@ -227,16 +233,17 @@ export const imageRules: readonly Rule[] = [
 
 function checkDeprecatedImage(context: RuleContext): readonly RawFinding[] {
   const { values, chartMinor } = context
-  if (read.string(values, repositoryPath) !== 'loft-sh/vcluster') return []
+  if (read.string(values, controlPlaneRepositoryPath) !== 'loft-sh/vcluster') return []
   const message =
     chartMinor >= firstMinorWithoutOldImage
       ? t`There is no image loft-sh/vcluster for this version.`
       : t`The image loft-sh/vcluster is not published after 0.24.`
   const needsProImage = listEnabledProFeatures(context).length > 0
+  // The Pro image is the chart's default, so unsetting the repository selects it.
   const suggestedFix = needsProImage
-    ? fix.safe(t`Use loft-sh/vcluster-pro`, editValue.unset(repositoryPath))
-    : fix.safe(t`Use loft-sh/vcluster-oss`, editValue.set(repositoryPath, 'loft-sh/vcluster-oss'))
-  return [{ paths: [repositoryPath], message, fix: suggestedFix }]
+    ? fix.safe(t`Use loft-sh/vcluster-pro`, editValue.unset(controlPlaneRepositoryPath))
+    : fix.safe(t`Use loft-sh/vcluster-oss`, editValue.set(controlPlaneRepositoryPath, 'loft-sh/vcluster-oss'))
+  return [{ paths: [controlPlaneRepositoryPath], message, fix: suggestedFix }]
 }
 
 /**
@@ -254,6 +261,8 @@ function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonl
   if (!startsWithRegistry || usedRegistry === '') return []
 
   const edits = [editValue.set(imageRepositoryPath, otherParts.join('/'))]
+  // Move the first part to the image's own `registry`. With a default registry, that setting would have no
+  // effect.
   if (!hasDefaultRegistry) edits.push(editValue.set(usedRegistryPath, firstPart))
   const pulledImage = `${usedRegistry}/${repository}`
   return [
@@ -282,9 +291,9 @@ function checkMovingTags({ values }: RuleContext): readonly RawFinding[] {
 
 function reportKubeVersionAsTag(tag: string): RawFinding {
   return {
-    paths: [tagPath],
+    paths: [controlPlaneTagPath],
     message: t`${tag} is a version of Kubernetes, not of vCluster: set it under controlPlane.distro.k8s.`,
-    fix: fix.toConfirm(t`Use the default tag`, editValue.unset(tagPath)),
+    fix: fix.toConfirm(t`Use the default tag`, editValue.unset(controlPlaneTagPath)),
   }
 }
 
@@ -292,9 +301,9 @@ function reportLeadingV(tag: string, catalog: RuleContext['catalog']): RawFindin
   const version = tag.slice('v'.length)
   const buildFix = isPublishedPatchOfChart(version, catalog) ? fix.safe : fix.toConfirm
   return {
-    paths: [tagPath],
+    paths: [controlPlaneTagPath],
     message: t`The tag ${tag} does not exist: use ${version}.`,
-    fix: buildFix(t`Use ${version}`, editValue.set(tagPath, version)),
+    fix: buildFix(t`Use ${version}`, editValue.set(controlPlaneTagPath, version)),
   }
 }
 

@@ -32,23 +32,7 @@ interface ProxiedConnection {
 /** The chart defines this variable before the user's variables, so they can refer to it. */
 const releaseNameVariable = 'VCLUSTER_NAME'
 
-/**
- * Kubernetes cannot start a container with a longer value. The limit also protects us from nested references
- * that double the text at each step.
- */
-const maxValueLength = 131_072
-
-/** Matches the start of a placeholder that another tool fills in, such as `${NAME}` or `{{ name }}`. */
-const placeholderStartPattern = /\$\{|\{\{/
 const proxyVariableNamePattern = /^https?_proxy$/i
-
-/** These patterns match the entries of NO_PROXY for etcd, whatever the release is called. */
-const etcdEntryPatterns: Partial<Record<Destination['kind'], RegExp>> = {
-  // For example `shop-etcd`, `shop-etcd-headless` or `shop-etcd:2379`.
-  'deployed-etcd': /^[^.*]+-etcd(?:-headless)?(?::2379)?$/,
-  // For example `.shop-headless.team`.
-  'embedded-etcd': /-headless\.[^.]+$/,
-}
 
 // The examples of the rule use these settings.
 const httpsProxy = { name: 'HTTPS_PROXY', value: 'http://proxy.example.com:3128' }
@@ -91,17 +75,14 @@ function checkNoProxy(context: RuleContext): readonly RawFinding[] {
   const variables = expandVariables(context)
   const hasProxy = variables.some(({ name }) => proxyVariableNamePattern.test(name))
   const noProxy = findProxyVariable(variables, 'NO_PROXY')
-  const hasPlaceholderInEnv = context.placeholderPaths.some((placeholderPath) =>
-    placeholderPath.includes('env'),
-  )
+  // Another tool may fill in a placeholder within an `env` list, so we would not see all variables.
+  const hasPlaceholderInEnv = context.placeholderPaths.some((path) => path.includes('env'))
+  // A value is null if `expandVariables` cannot work it out.
   const isNoProxyUnknown = noProxy?.value === null || hasPlaceholderInEnv
   if (!hasProxy || isNoProxyUnknown) return []
 
-  const connections = findProxiedConnections(
-    context,
-    variables,
-    splitCommaSeparatedList(noProxy?.value ?? ''),
-  )
+  const existingEntries = splitCommaSeparatedList(noProxy?.value ?? '')
+  const connections = findProxiedConnections(context, variables, existingEntries)
   const [firstConnection] = connections
   if (!firstConnection) return []
   const { proxyVariable } = firstConnection
@@ -132,6 +113,16 @@ function expandVariables({ values, release }: RuleContext): readonly EnvVariable
   })
 }
 
+/**
+ * Kubernetes cannot start a container with a longer value. The limit also protects us from nested references
+ * that double the text at each step.
+ */
+const maxValueLength = 131_072
+
+/** Matches the start of a placeholder that another tool fills in, such as `${NAME}` or `{{ name }}`. */
+const placeholderStartPattern = /\$\{|\{\{/
+
+/** Replaces the references in one value. Returns null if a part of it is unknown, or if it gets too long. */
 function expandValue(
   writtenValue: string | null,
   valuesByName: ReadonlyMap<string, string | null>,
@@ -154,28 +145,53 @@ function findProxiedConnections(
   variables: readonly EnvVariable[],
   existingEntries: readonly string[],
 ): readonly ProxiedConnection[] {
-  const { values, release } = context
-  const { platform } = context.cluster
-  // A destination has the actual release name, as in `shop-etcd`, but its new entry may have to use a
-  // variable, as in `$(VCLUSTER_NAME)-etcd`. So the destinations are listed twice, in the same order.
-  const destinations = listEgressDestinations(values, { release, platform })
-  const newEntries = listEgressDestinations(values, {
-    release: getReleaseForNewEntries(context),
-    platform,
-  }).map(({ noProxyEntry }) => noProxyEntry)
-
   const connections: ProxiedConnection[] = []
-  for (const [index, destination] of destinations.entries()) {
-    const missingEntry = newEntries[index] ?? null
-    const needsNoEntry = missingEntry === null
-    if (needsNoEntry || !lacksNoProxyEntry(context, destination, existingEntries)) continue
-    const proxyVariableName = destination.proxyVariable
-    const ignoresProxies = proxyVariableName === null
+  for (const { destination, entry } of listDirectDestinations(context)) {
+    if (!lacksNoProxyEntry(context, destination, existingEntries)) continue
+    const ignoresProxies = destination.proxyVariable === null
     if (ignoresProxies) continue
-    const proxyVariable = findProxyVariable(variables, proxyVariableName)
-    if (proxyVariable) connections.push({ destination, proxyVariable, missingEntry })
+    const proxyVariable = findProxyVariable(variables, destination.proxyVariable)
+    if (proxyVariable) connections.push({ destination, proxyVariable, missingEntry: entry })
   }
   return connections
+}
+
+/**
+ * Lists the destinations that must bypass the proxy, each with the entry that a fix would add to NO_PROXY.
+ */
+function listDirectDestinations(
+  context: RuleContext,
+): readonly { readonly destination: Destination; readonly entry: string }[] {
+  const { values, release } = context
+  const { platform } = context.cluster
+  // The check needs the real host, such as `shop-etcd`. The fix may need `$(VCLUSTER_NAME)-etcd` instead. The
+  // two lists have the same order, and differ only in the release name.
+  const destinations = listEgressDestinations(values, { release, platform })
+  const destinationsForFix = listEgressDestinations(values, {
+    release: getReleaseForNewEntries(context),
+    platform,
+  })
+  return destinations.flatMap((destination, index) => {
+    const entry = destinationsForFix[index]?.noProxyEntry ?? null
+    return entry === null ? [] : [{ destination, entry }]
+  })
+}
+
+/**
+ * If the release name is only our default, the real name may differ. New entries then use `$(VCLUSTER_NAME)`.
+ */
+function getReleaseForNewEntries(context: RuleContext): Release {
+  return isReleaseNameOnlyDefault(context)
+    ? { ...context.release, name: `$(${releaseNameVariable})` }
+    : context.release
+}
+
+/** These patterns match the entries of NO_PROXY for etcd, whatever the release is called. */
+const etcdEntryPatterns: Partial<Record<Destination['kind'], RegExp>> = {
+  // For example `shop-etcd`, `shop-etcd-headless` or `shop-etcd:2379`.
+  'deployed-etcd': /^[^.*]+-etcd(?:-headless)?(?::2379)?$/,
+  // For example `.shop-headless.team`.
+  'embedded-etcd': /-headless\.[^.]+$/,
 }
 
 /** Checks whether a destination that must be reached directly is missing from the entries of NO_PROXY. */
@@ -189,19 +205,13 @@ function lacksNoProxyEntry(
     return !existingEntries.some((entry) => couldEntryMatchHostApi(entry, context.cluster.platform))
   }
   if (isExemptFromProxy(existingEntries, host, port)) return false
+  // For embedded etcd, the destination is the other members. A single member has nobody to connect to.
   const isOnlyEtcdMember = kind === 'embedded-etcd' && context.topology.controlPlaneReplicas === 1
   if (isOnlyEtcdMember) return false
-  // If the name of the release is unknown, an entry for any release name counts.
+  // If the release name is only our default, an entry for any release name counts.
   const anyReleasePattern = isReleaseNameOnlyDefault(context) ? etcdEntryPatterns[kind] : undefined
   if (!anyReleasePattern) return true
   return !existingEntries.some((entry) => anyReleasePattern.test(entry))
-}
-
-/** If the name of the release is unknown, new entries refer to it through the chart's variable. */
-function getReleaseForNewEntries(context: RuleContext): Release {
-  return isReleaseNameOnlyDefault(context)
-    ? { ...context.release, name: `$(${releaseNameVariable})` }
-    : context.release
 }
 
 /** Appends entries to NO_PROXY as the user wrote it, so that its references remain. */
@@ -229,8 +239,8 @@ function describeConsequence(
 ): Pick<RawFinding, 'severity' | 'message'> {
   const destinationNames = describeDestinations(destinations)
   const proxyHost = extractUncheckedHost(proxyVariable.value ?? '') ?? ''
-  // Only a proxy next to the control plane can resolve the short name of deployed etcd. Other addresses may
-  // be within the reach of any proxy.
+  // Only a proxy in the pod of the control plane, on a loopback address, can resolve the short name of
+  // deployed etcd. Any proxy might be able to reach the other destinations.
   const isCertainToFail = destinations.some(({ kind }) => kind === 'deployed-etcd') && !isLoopback(proxyHost)
   if (isCertainToFail) {
     const message = t`The control plane connects to ${destinationNames} through the proxy, and will not start. Add ${missingEntriesText} to NO_PROXY.`

@@ -26,9 +26,13 @@ import { buildTakeSnapshotBlocks, buildSnapshotExistsCheck, type SnapshotCli } f
 // The runbook's commands to back up and restore with `vcluster snapshot` and `vcluster restore`. They apply
 // to SQLite and embedded etcd, whose data is in the pods of the control plane.
 
-/** Commands for the annotation `loft.sh/paused` of the control plane. */
+/**
+ * Commands for the annotation `loft.sh/paused`, without which an older CLI cannot find a stopped control
+ * plane.
+ */
 interface PausedAnnotationCommands {
   readonly add: readonly PrintedCommand[]
+  /** Adds the annotation only if the control plane has 0 replicas. */
   readonly addIfStopped: readonly PrintedCommand[]
   readonly remove: readonly PrintedCommand[]
 }
@@ -59,7 +63,9 @@ export const snapshotProcedures: BackupProcedures = {
 }
 
 function getSnapshotCli(context: RunbookContext): SnapshotCli {
-  const { config, minor, context: kubeContext } = context
+  const { config, minor } = context
+  // The field `context` is the name of a kubectl context.
+  const kubeContext = context.context
   const { name, namespace } = config.release
   return {
     releaseName: name,
@@ -70,8 +76,8 @@ function getSnapshotCli(context: RunbookContext): SnapshotCli {
     ]),
     buildCommand: (verb, url, ...options) => {
       const allOptions: ShellOption[] = [...options, ['--namespace', namespace]]
-      // Without `--driver`, the CLI would use the one that "vcluster use driver" chose. Source:
-      // loft-sh/vcluster cmd/vclusterctl/cmd.
+      // Without `--driver`, the CLI would use the driver that "vcluster use driver" chose. `snapshot get`
+      // does not have this option. Source: loft-sh/vcluster cmd/vclusterctl/cmd.
       const needsDriver = minor >= firstMinorWithDriverOption && verb !== 'snapshot get'
       if (needsDriver) allOptions.push(helmDriverOption)
       if (kubeContext !== undefined) allOptions.push(['--context', kubeContext])
@@ -81,8 +87,9 @@ function getSnapshotCli(context: RunbookContext): SnapshotCli {
 }
 
 /**
- * The syncer's mappings are keys in the backing store that record the synced objects. A snapshot of embedded
- * etcd lists no keys, because it is one file, and private nodes have no syncer.
+ * Checks whether an intact snapshot lists the syncer's mappings: the keys in the backing store that record
+ * the synced objects. A snapshot of embedded etcd lists no keys, because it is one file. Private nodes have
+ * no syncer.
  */
 function hasSyncerMappingsInSnapshot(context: RunbookContext): boolean {
   return context.topology.store === 'sqlite' && !isEffectiveSettingTrue(context, ['privateNodes', 'enabled'])

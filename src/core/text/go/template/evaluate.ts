@@ -50,7 +50,8 @@ export interface EvaluatorEnvironment extends TemplateEngineServices {
 }
 
 /**
- * These functions read all nested values of their arguments, so the work budget is charged for each of those.
+ * These functions read all nested values of their arguments, so the work budget is charged for each nested
+ * value.
  */
 const deeplyReadingFunctions = new Set(
   `toYaml toJson toPrettyJson toRawJson mustToYaml mustToJson mustToPrettyJson mustToRawJson deepCopy mustDeepCopy deepEqual has
@@ -304,7 +305,8 @@ export class Evaluator {
     }
     const method = receiver instanceof GoObject ? receiver.methods[name] : undefined
     if (method) return this.evaluateCall(dot, name, method, callArguments)
-    // This comes before the check of the arguments, because it reports an object that we do not support.
+    // Unwrapping throws if we support the object only in part. That error must come before the one about
+    // arguments.
     const objectFields = unwrapGoObject(receiver)
     if (countArguments(callArguments) > 0) throw createGoError(`${name} is not a method but has arguments`)
     if (isGoMap(receiver)) return readMapField(receiver, name, missingKey)
@@ -398,6 +400,9 @@ function nilToNoValue(value: GoValue): GoValue {
   return value ?? undefined
 }
 
+/**
+ * Reads `.name` of a map. With `missingkey=zero`, a missing key yields the zero value of the map's entries.
+ */
 function readMapField(map: GoMap, name: string, missingKey: MissingKeyMode): GoValue {
   if (!Object.hasOwn(map, name)) {
     if (missingKey === 'error') throw createGoError(`map has no entry for key "${name}"`)
