@@ -26,9 +26,12 @@ import { type ChartLoadResult, useRenderedSides } from './render-sides.ts'
 // The output tab "Compare". It compares the current values or manifests with a baseline: the running release,
 // the chart defaults, another chart version, a shared link or the user's own draft.
 
+/**
+ * The baseline `version` means another chart version. The list of baselines has an option for each minor
+ * instead of that ID.
+ */
 type NamedBaseline = Exclude<Baseline, 'version'>
 
-/** The IDs of all baselines except another chart version, which its minor identifies. */
 const baselineIds = {
   chartDefaults: 'defaults',
   runningRelease: 'previous',
@@ -184,9 +187,10 @@ interface MissingChartProps {
 
 /** Says that a chart version is not supported, or that it could not be loaded. */
 function MissingChart({ chartMinor, reason }: MissingChartProps): React.JSX.Element {
+  const isUnsupportedVersion = reason === 'unknown'
   return (
     <div className={styles['message']}>
-      {reason === 'unknown' ? (
+      {isUnsupportedVersion ? (
         <EmptyState icon="info" title={messages.unsupportedChart(chartMinor)}>
           {messages.chooseAnotherVersion()}
         </EmptyState>

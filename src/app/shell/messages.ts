@@ -17,6 +17,7 @@ export const messages = {
   skipToForm: () => t`Skip to the form`,
   outputRegionLabel: () => t`Output`,
   outputWidth: () => t`Output width`,
+  /** The title of the view for a link that someone has shared. */
   sharedVersionTitle: () => t`Shared version`,
   search: () => t`Search all settings`,
   escapeKey: () => 'Esc',

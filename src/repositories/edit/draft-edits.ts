@@ -20,10 +20,12 @@ import type { FileSharing } from './file-sharing.ts'
 import { createVersionEdit } from './line-edits.ts'
 import { isWritableFile } from './values-places.ts'
 
-// Drafts new texts for the user's files. A task (`ClusterEditTask`) holds the changes to one virtual cluster,
-// and a setting can often be written to several files, such as a Kustomize base or its overlay.
-// `computeEditedFiles` evaluates each draft, and if a virtual cluster comes out wrong, it asks for another
-// draft, which tries the next of those files.
+// Drafts new texts for the user's files. A task (`ClusterEditTask`) holds the changes to one virtual cluster.
+//
+// A setting can often be written to several files, such as a Kustomize base or its overlay. So the caller
+// checks whether a draft gives each virtual cluster the intended values. If not, that counts as a failed
+// attempt of the task, and the caller asks for a new draft. The number of failed attempts decides which file
+// the new draft tries.
 
 /** Why one setting, or the chart version, cannot be written. */
 export interface SettingObstacle {
@@ -48,7 +50,8 @@ interface Draft {
   readonly textByFile: Map<NamedFile, string>
   /**
    * The tasks that cannot be written completely. If there are any, the caller discards the texts and drafts
-   * again without these tasks.
+   * again without these tasks. A task that is blocked after a failed attempt has an empty list, because no
+   * single setting is to blame.
    */
   readonly obstaclesByBlockedTask: Map<ClusterEditTask, readonly SettingObstacle[]>
 }
@@ -64,14 +67,9 @@ interface TaskEdits {
 const maxAttemptsPerTask = 4
 
 /**
- * A task whose earlier edits gave wrong values is blocked without obstacles, because no single setting is to
- * blame.
- */
-const noObstacleToBlame: readonly SettingObstacle[] = []
-
-/**
  * Returns the edited texts for all tasks that can be written, and the reasons why the others cannot.
- * @param failedAttemptsByTask every task to draft, with the number of its drafts that gave wrong values
+ * @param fileSharing tells which virtual clusters take values from the same file
+ * @param failedAttemptsByTask every task to draft, with the number of its failed attempts
  */
 export async function draftEdits(
   fileSharing: FileSharing,
@@ -104,8 +102,8 @@ function draftInPlaceEdits(
     const { edits, obstacles } = chooseTaskEdits(task, fileSharing, failedAttemptCount)
     const isBlocked = failedAttemptCount >= maxAttemptsPerTask || obstacles.length > 0
     if (isBlocked) {
-      const hadWrongResult = failedAttemptCount > 0
-      draft.obstaclesByBlockedTask.set(task, hadWrongResult ? noObstacleToBlame : obstacles)
+      const hasFailedBefore = failedAttemptCount > 0
+      draft.obstaclesByBlockedTask.set(task, hasFailedBefore ? [] : obstacles)
       continue
     }
     for (const edit of edits) {
@@ -154,8 +152,9 @@ function chooseSettingEdit(
   failedAttemptCount: number,
 ): FileEdit | EditObstacle {
   if (mayBeInUnreadableValues(task, change)) return 'unreadable'
+  // `tracedCluster` knows the file and line that set each value. It is null if the virtual cluster was read
+  // from a single file, without the rest of the repository.
   const { tracedCluster } = task.cluster
-  // For a file that was read on its own, we do not know which line sets which value.
   if (!tracedCluster) return 'indirect'
   return chooseEditInTracedFiles({
     cluster: tracedCluster,
@@ -179,8 +178,9 @@ function chooseVersionEdit(
 }
 
 /**
- * Falls back to rewriting the file that installs a virtual cluster. This helps with values that are not plain
- * YAML, such as a Terraform heredoc, and with files that were read on their own.
+ * Unblocks tasks by rewriting the file that installs their virtual cluster. This helps where no single line
+ * can be edited: with values that are not plain YAML, such as a Terraform heredoc, and with values that are
+ * not traced to their lines.
  */
 async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: Draft): Promise<void> {
   for (const [task, obstacles] of obstaclesByBlockedTask) {
@@ -195,8 +195,8 @@ async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: D
 }
 
 function mayRewriteClusterFile(task: ClusterEditTask, obstacles: readonly SettingObstacle[]): boolean {
-  const hadWrongResult = obstacles === noObstacleToBlame
-  if (hadWrongResult) return false
+  const isBlockedAfterFailedAttempt = obstacles.length === 0
+  if (isBlockedAfterFailedAttempt) return false
   const hasOnlyIndirectObstacles = obstacles.every(({ reason }) => reason === 'indirect')
   return hasOnlyIndirectObstacles && isWritableFile(task.cluster.file) && !task.changes.some(replacesVariable)
 }
@@ -216,8 +216,8 @@ async function rewriteClusterFile(task: ClusterEditTask, text: string): Promise<
   const releaseId = releaseIdInFile ?? importedRelease.release.name ?? uniqueLabel
   const readOptions = { release: releaseId, objectsFromOtherFiles: importedRelease.usedObjects }
   const releaseInFile = await importFileText(text, readOptions)
-  // If the file alone gives other values, some come from variables or other files, and rewriting would copy
-  // them into this one.
+  // Read alone, the file may give other values than it does within the repository. Then some values come from
+  // variables or other files, and rewriting would copy those values into this file.
   const hasAllValuesInFile = releaseInFile.ok && isSameJson(releaseInFile.values, importedRelease.values)
   if (!hasAllValuesInFile) return null
 

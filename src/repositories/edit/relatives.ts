@@ -35,10 +35,7 @@ interface ReleaseRenaming {
   readonly newRelease: Release
 }
 
-/**
- * Returns `cluster`, followed by its relatives. Clusters for which we found no installer are left out, unless
- * `cluster` has none either.
- */
+/** Returns `cluster`, followed by its relatives. */
 export function listClusterAndRelatives(
   clusters: readonly ImportedCluster[],
   cluster: ImportedCluster,
@@ -46,7 +43,9 @@ export function listClusterAndRelatives(
   const ownFilePaths = new Set(listDefiningFilePaths(cluster))
   const relatives = clusters.filter((other) => {
     if (other === cluster) return false
-    if (lacksInstaller(other) && !lacksInstaller(cluster)) return false
+    // A cluster that nothing in the repository installs is no relative of a cluster that may be installed.
+    // `isInstallerFound` is null if we cannot tell.
+    if (other.isInstallerFound === false && cluster.isInstallerFound !== false) return false
     const hasSameInstaller = other.tracedCluster?.tool === cluster.tracedCluster?.tool
     return hasSameInstaller && listDefiningFilePaths(other).some((filePath) => ownFilePaths.has(filePath))
   })
@@ -125,8 +124,8 @@ function renameReleaseInValue(value: Json | undefined, renaming: ReleaseRenaming
 }
 
 function renameReleaseInText(key: string, text: string, { oldRelease, newRelease }: ReleaseRenaming): string {
-  // A bare name such as "prod" may also be that of a storage class, so it is only replaced under the key
-  // `release`.
+  // A text that equals the release name may mean something else. For example, both the release and a storage
+  // class may be called "prod". So such a text is replaced only under the key `release`.
   if (text === oldRelease.name) return key === 'release' ? newRelease.name : text
 
   // A service hostname such as `red.team-a.svc` contains both the name and the namespace.
@@ -137,12 +136,4 @@ function renameReleaseInText(key: string, text: string, { oldRelease, newRelease
   const partsAroundNamespace = text.split(oldRelease.namespace)
   const renamedParts = partsAroundNamespace.map((part) => replaceName(part, oldRelease.name, newRelease.name))
   return renamedParts.join(newRelease.namespace)
-}
-
-/**
- * A cluster whose `isInstallerFound` is null does not count, because we cannot tell whether it has an
- * installer.
- */
-function lacksInstaller(cluster: ImportedCluster): boolean {
-  return cluster.isInstallerFound === false
 }

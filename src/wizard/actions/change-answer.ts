@@ -7,9 +7,15 @@ import { findValuesToSave, restoreSavedValues, type SavedValues } from './saved-
 import { updateSetUps } from './update-set-ups.ts'
 import { sortNewHostManifests } from '../set-ups/item-order.ts'
 
-// Changes the answer to a question, and saves the settings that the new answer removes, so that switching
-// back restores them. What must be saved is the difference between two configs: `writtenConfig`, which an
-// answer gives by itself, and `userConfig`, which also has the user's own settings.
+// Changes the answer to a question without losing the user's settings.
+//
+// For example, the user has deployed etcd with `extraArgs: [--log-level=debug]`, and chooses SQLite, which
+// removes etcd. We simulate switching back, and see that etcd would lack the flag. So we store a "saved
+// answer": the answer "deployed etcd" with the flag as its saved value. When the user chooses deployed etcd
+// again, the flag is restored.
+//
+// In the code, `writtenConfig` is what an answer gives by itself: etcd without the flag. `userConfig` also
+// has the user's own settings: etcd with the flag. The saved values are the difference between the two.
 
 /** A switch from one answer to another that is about to happen. */
 interface AnswerChange {
@@ -23,27 +29,17 @@ interface AnswerChange {
   readonly charts: ActionEnvironment
 }
 
-/**
- * Only this many of the newest saved answers are refreshed or inherited from, because each one costs several
- * simulated answers.
- */
+/** Simulating is slow, so only this many of the newest saved answers take part in it. */
 const maxSimulatedSavedAnswers = 4
 
-/**
- * Changes the answer to a question without losing the user's settings. This is the only way in which a
- * question rewrites settings.
- *
- * Example: the user has deployed etcd with `extraArgs: [--log-level=debug]`, and chooses SQLite, which
- * removes etcd. Simulating the way back shows that etcd would lack the flag, so the flag is saved. When
- * deployed etcd is chosen again, the flag is restored.
- */
+/** Changes the answer to a question. This is the only way in which a question rewrites settings. */
 export function changeAnswer(
   config: Config,
   question: Question,
   newAnswer: string,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config {
-  const change = prepareAnswerChange(config, question, newAnswer, charts)
+  const change = prepareAnswerChange(config, question, newAnswer, environment)
   if (change === null) return config
   const newConfig = writeAndRestore(change)
   return updateSavedAnswers(newConfig, change)
@@ -54,12 +50,32 @@ export function prepareAnswerChange(
   oldConfig: Config,
   question: Question,
   newAnswer: string,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): AnswerChange | null {
-  const oldAnswer = question.read(buildFormState(oldConfig, charts))
+  const oldAnswer = question.read(buildFormState(oldConfig, environment))
   if (oldAnswer === newAnswer) return null
   const savedAnswers = listSavedAnswers(oldConfig, question.id).filter(({ answer }) => answer !== oldAnswer)
-  return { question, oldConfig, oldAnswer, newAnswer, savedAnswers, charts }
+  return { question, oldConfig, oldAnswer, newAnswer, savedAnswers, charts: environment }
+}
+
+/**
+ * Writes the new answer and restores the values that were saved for it. If it was never saved, it inherits
+ * values from other saved answers.
+ */
+function writeAndRestore(change: AnswerChange): Config {
+  const { question, oldConfig, newAnswer, savedAnswers, charts: environment } = change
+  const writtenConfig = writeAnswer(oldConfig, question, newAnswer, environment)
+  const savedAnswer = savedAnswers.find(({ answer }) => answer === newAnswer)
+  const restoredConfig = savedAnswer
+    ? restoreSavedValues(savedAnswer, { configBefore: oldConfig, configAfter: writtenConfig }, environment)
+    : inheritSavedValues(writtenConfig, change)
+  if (restoredConfig === writtenConfig) return writtenConfig
+
+  // The restored values are discarded if they would make the question read as a different answer.
+  const hasNewAnswer = (config: Config): boolean =>
+    question.read(buildFormState(config, environment)) === newAnswer
+  const isNewAnswerLost = !hasNewAnswer(restoredConfig) && hasNewAnswer(writtenConfig)
+  return isNewAnswerLost ? writtenConfig : restoredConfig
 }
 
 /** Writes an answer and updates the set-ups, without restoring saved values. */
@@ -67,17 +83,65 @@ export function writeAnswer(
   config: Config,
   question: Question,
   answer: string,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config {
-  const formState = buildFormState(config, charts)
+  const formState = buildFormState(config, environment)
   if (question.read(formState) === answer) return config
-  const writtenConfig = question.applyAnswer(formState, answer, charts)
+  const writtenConfig = question.applyAnswer(formState, answer, environment)
   const overrides = sortNewHostManifests(config.overrides, writtenConfig.overrides)
-  return updateSetUps(config, applyPatch(writtenConfig, { overrides }), charts)
+  return updateSetUps(config, applyPatch(writtenConfig, { overrides }), environment)
 }
 
 /**
- * Saves the old answer in `newConfig`, which already has the new one, and refreshes the other saved answers.
+ * Writes an answer only to see the result. The answer may change the answers to other questions too. Their
+ * saved answers are then not refreshed, because that would multiply the cost.
+ */
+function simulateAnswer(config: Config, answer: string, change: AnswerChange): Config {
+  return writeAnswer(config, change.question, answer, { ...change.charts, skipsSavedAnswerUpdate: true })
+}
+
+/**
+ * Simulates switching from the old config to a saved answer. Returns the config before and after the saved
+ * values are restored.
+ */
+function simulateSavedAnswer(savedAnswer: SavedAnswer, change: AnswerChange) {
+  const writtenConfig = simulateAnswer(change.oldConfig, savedAnswer.answer, change)
+  const configsAroundWrite = { configBefore: change.oldConfig, configAfter: writtenConfig }
+  const userConfig = restoreSavedValues(savedAnswer, configsAroundWrite, change.charts)
+  return { writtenConfig, userConfig }
+}
+
+/**
+ * Adds values from other saved answers to an answer that is chosen for the first time. For example, the user
+ * chooses "Ingress" and enters an address, then chooses "Internal only", and then "Gateway". "Gateway"
+ * inherits the address, because a direct switch from "Ingress" would have kept it.
+ */
+function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config {
+  const answersToInheritFrom = change.savedAnswers.filter(hasSavedValues).slice(0, maxSimulatedSavedAnswers)
+  let config = writtenConfig
+  for (const savedAnswer of answersToInheritFrom) {
+    const inheritedValues = findInheritedValues(savedAnswer, change)
+    // An inherited value must not replace an existing one. `restoreSavedValues` may replace only the values
+    // that differ between `configBefore` and `configAfter`, so both are the same config here.
+    config = restoreSavedValues(inheritedValues, { configBefore: config, configAfter: config }, change.charts)
+  }
+  return config
+}
+
+/**
+ * Returns the values of a saved answer that would survive a switch from that answer to the new one. It
+ * simulates the switch twice, without and with the saved values, and compares the results.
+ */
+function findInheritedValues(savedAnswer: SavedAnswer, change: AnswerChange): SavedValues {
+  const beforeSwitch = simulateSavedAnswer(savedAnswer, change)
+  const writtenConfig = simulateAnswer(beforeSwitch.writtenConfig, change.newAnswer, change)
+  const userConfig = simulateAnswer(beforeSwitch.userConfig, change.newAnswer, change)
+  return findValuesToSave({ writtenConfig, userConfig }, change.charts)
+}
+
+/**
+ * Saves the old answer, and refreshes the answers that were saved earlier. `newConfig` already has the new
+ * answer.
  */
 export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Config {
   const { question, oldConfig, oldAnswer, newAnswer } = change
@@ -88,9 +152,8 @@ export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Con
 
   for (const [index, savedAnswer] of change.savedAnswers.entries()) {
     if (savedAnswer.answer === newAnswer) continue
-    // An older answer is kept as it is, or dropped if it has nothing to restore.
-    const shouldRefresh = index < maxSimulatedSavedAnswers
-    if (shouldRefresh) {
+    const isAmongNewest = index < maxSimulatedSavedAnswers
+    if (isAmongNewest) {
       answersToSave.push(refreshSavedAnswer(savedAnswer, newConfig, change))
     } else if (hasSavedValues(savedAnswer)) {
       answersToSave.push(savedAnswer)
@@ -100,69 +163,8 @@ export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Con
 }
 
 /**
- * Writes the new answer and restores the values that were saved for it. If it was never saved, it inherits
- * values from other saved answers.
- */
-function writeAndRestore(change: AnswerChange): Config {
-  const { question, oldConfig, newAnswer, savedAnswers, charts } = change
-  const writtenConfig = writeAnswer(oldConfig, question, newAnswer, charts)
-  const savedAnswer = savedAnswers.find(({ answer }) => answer === newAnswer)
-  const restoredConfig = savedAnswer
-    ? restoreSavedValues(savedAnswer, { configBefore: oldConfig, configAfter: writtenConfig }, charts)
-    : inheritSavedValues(writtenConfig, change)
-  if (restoredConfig === writtenConfig) return writtenConfig
-
-  // The restored values are discarded if they would make the question read as a different answer.
-  const hasNewAnswer = (config: Config): boolean =>
-    question.read(buildFormState(config, charts)) === newAnswer
-  const isNewAnswerLost = !hasNewAnswer(restoredConfig) && hasNewAnswer(writtenConfig)
-  return isNewAnswerLost ? writtenConfig : restoredConfig
-}
-
-/**
- * Gives an answer that is chosen for the first time the values that it would have kept from the saved
- * answers. For example, after "Ingress" with an address and then "Internal only", "Gateway" gets that
- * address, as it would have directly after "Ingress".
- */
-function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config {
-  const answersToInheritFrom = change.savedAnswers.filter(hasSavedValues).slice(0, maxSimulatedSavedAnswers)
-  let config = writtenConfig
-  for (const source of answersToInheritFrom) {
-    const inheritedValues = findInheritedValues(source, change)
-    // `restoreSavedValues` replaces only values that were written between the two configs. Here there are
-    // none, so an inherited value replaces no existing one.
-    const unchangedConfigs = { configBefore: config, configAfter: config }
-    config = restoreSavedValues(inheritedValues, unchangedConfigs, change.charts)
-  }
-  return config
-}
-
-/**
- * Returns the saved values of `source` that would survive a switch from `source` to the new answer. It
- * simulates that switch twice, without and with the saved values, and compares the results.
- */
-function findInheritedValues(source: SavedAnswer, change: AnswerChange): SavedValues {
-  const { configWithoutValues, configWithValues } = simulateSavedAnswer(source, change)
-  const writtenConfig = simulateAnswer(configWithoutValues, change.newAnswer, change)
-  const userConfig = simulateAnswer(configWithValues, change.newAnswer, change)
-  return findValuesToSave({ writtenConfig, userConfig }, change.charts)
-}
-
-/**
- * Adapts the values of a saved answer to `newConfig`. For example, while the user switches from A to B, the
- * saved answer C is rebuilt so that going on from B to C gives the same values as going from A directly to C.
- */
-function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
-  // `simulateAnswer` sets this flag, so that a simulation starts no further ones.
-  const isInsideSimulation = change.charts.skipsSavedAnswerUpdate
-  if (isInsideSimulation) return savedAnswer
-  const { configWithValues } = simulateSavedAnswer(savedAnswer, change)
-  return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig: configWithValues }, change)
-}
-
-/**
- * Builds the saved answer with which switching from `newConfig` to `answer` results in `userConfig`, the
- * config with the user's own settings.
+ * Builds a saved answer. It simulates switching from `newConfig` back to `answer`, and saves the values in
+ * which `userConfig` differs from the result.
  */
 function buildSavedAnswer(
   answer: string,
@@ -175,29 +177,20 @@ function buildSavedAnswer(
 }
 
 /**
- * Returns what switching from the old config to a saved answer gives, before and after its values are
- * restored.
+ * Builds a saved answer anew. Its values were saved for a switch from the old config, but the next switch
+ * will start from `newConfig`. That switch should give the same result.
  */
-function simulateSavedAnswer(savedAnswer: SavedAnswer, change: AnswerChange) {
-  const configWithoutValues = simulateAnswer(change.oldConfig, savedAnswer.answer, change)
-  const configsAroundWrite = { configBefore: change.oldConfig, configAfter: configWithoutValues }
-  return {
-    configWithoutValues,
-    configWithValues: restoreSavedValues(savedAnswer, configsAroundWrite, change.charts),
-  }
+function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
+  // `simulateAnswer` sets this flag, so that a simulation starts no further ones.
+  if (change.charts.skipsSavedAnswerUpdate) return savedAnswer
+  const { userConfig } = simulateSavedAnswer(savedAnswer, change)
+  return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig }, change)
 }
 
 /**
- * Writes an answer only to see the result. If it answers other questions too, their saved answers are not
- * refreshed, which would multiply the cost.
- */
-function simulateAnswer(config: Config, answer: string, { question, charts }: AnswerChange): Config {
-  return writeAnswer(config, question, answer, { ...charts, skipsSavedAnswerUpdate: true })
-}
-
-/**
- * If the question controls a set-up, removes that set-up's settings from all saved values. Otherwise, going
- * back to a saved "Quota: on" could restore old default limits, and so undo a later "Default limits: on".
+ * If the question controls a set-up, removes that set-up's settings from all saved values. For example, the
+ * saved answer "Quota: on" may contain old default limits. Restoring them would undo a later answer to the
+ * question "Default limits".
  */
 function forgetSavedSetUpValues(config: Config, question: Question): Config {
   const controlledSetUp = setUps.find((setUp) => setUp.question?.questionId === question.id)

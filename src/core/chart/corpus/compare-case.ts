@@ -23,7 +23,10 @@ export interface RecordedHelmCase {
   readonly expect: RecordedResult
 }
 
-/** Helm has either rendered the manifests, which the first three fields describe, or failed with an error. */
+/**
+ * If Helm has rendered the chart, `docs`, `config` and `configHash` are set. If it has failed, `error` and
+ * `errorKind` are set.
+ */
 interface RecordedResult {
   readonly docs?: readonly Manifest[]
   /** The text of vCluster's `config.yaml`. The Secret in `docs` has a placeholder instead. */
@@ -71,7 +74,8 @@ export function compareWithRecordedCase(
     ]
   }
   const ourManifests = ourResult.manifests
-  const helmManifests = helmResult.docs.map((manifest) => insertConfigYaml(manifest, ourResult.config))
+  const ourConfigYaml = ourResult.config
+  const helmManifests = helmResult.docs.map((manifest) => insertConfigYaml(manifest, ourConfigYaml))
   if (templateFileName) {
     const isFromTemplate = (manifest: Manifest): boolean =>
       manifest.source === `templates/${templateFileName}`

@@ -19,11 +19,15 @@ import {
   invalidNamespaceMessage,
 } from './wording.ts'
 
-// Repeats three checks that the vCluster control plane runs at startup: of the requests that it denies, of
-// the exported kubeconfig, and of the selectors for classes of the host cluster. Each rejection is a value
-// that would make it exit.
+// Repeats the checks that the vCluster control plane runs at startup on three groups of settings:
+// - the rules that deny requests;
+// - the exported kubeconfig;
+// - the selectors for classes of the host cluster, such as storage classes.
+//
+// Each rejection is a value that would make the control plane exit.
 
-const denyEntryPattern = 'experimental.denyProxyRequests.[]'
+/** `[]` stands for every item of the list. */
+const denyEntryDottedPath = 'experimental.denyProxyRequests.[]'
 const validOperations = ['create', 'get', 'update', 'patch', 'delete']
 const validScopes = ['Cluster', 'Namespaced', '*']
 const validOperators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
@@ -32,7 +36,7 @@ const httpSchemePattern = /^https?:\/\//
 // Each check exists from a certain minor version of the chart: 24 means 0.24.
 const firstMinorWithAdditionalSecrets = 24
 const firstMinorWithServerCheck = 29
-const firstSelectorMinorsByClassKind = {
+const firstMinorWithSelectorCheckByClassKind = {
   runtimeClasses: 26,
   ingressClasses: 26,
   gatewayClasses: 35,
@@ -42,11 +46,11 @@ const firstSelectorMinorsByClassKind = {
 
 /** Checks the rules that deny requests to the virtual cluster. */
 export function* checkDeniedProxyRequests({ values }: StartupInput): Generator<StartupRejection> {
-  for (const [path, value] of findSettingEntries(values, `${denyEntryPattern}.namespaces.[]`)) {
+  for (const [path, value] of findSettingEntries(values, `${denyEntryDottedPath}.namespaces.[]`)) {
     const namespace = convertScalarToText(value)
     if (!isValidNamespaceName(namespace)) yield { path, message: invalidNamespaceMessage(namespace) }
   }
-  for (const [rulePath, rule] of findSettingEntries(values, `${denyEntryPattern}.rules.[]`)) {
+  for (const [rulePath, rule] of findSettingEntries(values, `${denyEntryDottedPath}.rules.[]`)) {
     yield* checkDenyRule(rule, rulePath)
   }
 }
@@ -120,7 +124,7 @@ function hasNameOrNamespace(secret: Json): boolean {
 
 /** Checks the selectors for classes of the host cluster, even if their sync is off. */
 export function checkClassSelectors({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
-  return Object.entries(firstSelectorMinorsByClassKind)
+  return Object.entries(firstMinorWithSelectorCheckByClassKind)
     .filter(([, firstMinor]) => chartMinor >= firstMinor)
     .flatMap(([classKind]) => [...checkSelector(values, ['sync', 'fromHost', classKind, 'selector'])])
 }

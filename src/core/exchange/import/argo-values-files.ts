@@ -13,7 +13,7 @@ interface MergedValuesFiles {
   readonly values: JsonObject
   /** There is one note for each file that is missing or unreadable. */
   readonly notes: readonly ImportNote[]
-  /** The entries of `allObjects` that stand for the merged files. */
+  /** The merged files. The import represents each file as an object. */
   readonly usedObjects: readonly JsonObject[]
 }
 
@@ -55,14 +55,14 @@ export function mergeArgoValuesFiles(
 }
 
 function listValuesFileNames({ source }: ArgoSource): readonly string[] {
-  // Each item is a string itself, so it is read without a path.
+  // Without a key, `findScalarField` reads the list item itself.
   const fileNames = source.listItemReaders('helm', 'valueFiles').map((item) => item.findScalarField()?.value)
   return fileNames.filter((fileName) => fileName !== undefined)
 }
 
 /**
- * A plain name is relative to the folder of the chart. Returns null if the chart has no folder, because it is
- * in a registry.
+ * Returns the path of a values file in its repository. A name without a prefix such as `$values/` is relative
+ * to the folder of the chart. The result is then null if the chart is in a registry, and so has no folder.
  */
 function resolveFilePath(fileName: string, argoSource: ArgoSource): string | null {
   const pathInOtherSource = otherSourceFilePattern.exec(fileName)?.groups?.['filePath']

@@ -22,8 +22,11 @@ import { formatComponentName, joinNamesWithAnd, toShortText } from '../../engine
 const memoryLimitPath = [...valuePaths.controlPlaneStatefulSet, 'resources', 'limits', 'memory']
 const envPath = [...valuePaths.controlPlaneStatefulSet, 'env']
 
-/** The limits that the vendor recommends for production, in cores and bytes. */
-const productionLimits = { cpu: 4, memory: 8 * bytesPerGibibyte }
+/**
+ * The limits that the vendor recommends for production, in cores and bytes. They are higher than our own
+ * `recommendedLimits`, which only leave room for the usual load.
+ */
+const vendorProductionLimits = { cpu: 4, memory: 8 * bytesPerGibibyte }
 /** Users have reported restarts only with this CPU limit or less. */
 const maxCoresWithRestarts = 0.5
 /** From this memory limit on, the control plane should have a GOMEMLIMIT. */
@@ -180,7 +183,7 @@ export function checkProductionLimits(context: RuleContext): readonly RawFinding
   const controlPlane = findControlPlaneContainer(context)
   if (context.cluster.intent === 'development' || !controlPlane) return []
   const lowLimits: { path: Path; text: string }[] = []
-  for (const [resource, productionAmount] of Object.entries(productionLimits)) {
+  for (const [resource, productionAmount] of Object.entries(vendorProductionLimits)) {
     const { path, rawValue, amount } = readResourceAmount(context, controlPlane, 'limits', resource)
     const isLow = amount !== null && amount < productionAmount
     if (isLow) lowLimits.push({ path, text: `${toShortText(rawValue)} ${resource}` })
@@ -211,13 +214,15 @@ function checkRequestAboveLimit(
     message: t`The ${resource} request of ${formatComponentName(container)} (${requestText}) is above its limit (${toShortText(limit.rawValue)}).`,
   }
 
-  const isRequestTooLowAsLimit =
+  // The usual fix raises the limit to the request. If such a limit would still starve the control plane, the
+  // fix uses the recommended limit instead.
+  const wouldNewLimitStarve =
     container.componentName === 'control plane' && starvesControlPlane(resource, request.amount)
   const recommendedLimit = recommendedLimits[container.componentName]?.[resource]
-  if (isRequestTooLowAsLimit && recommendedLimit !== undefined) {
+  if (wouldNewLimitStarve && recommendedLimit !== undefined) {
     return [{ ...finding, fix: buildRecommendedLimitFix(limit.path, recommendedLimit) }]
   }
-  // The fix sets both settings to the quantity of the request, which may be a chart default so far.
+  // The request may be only a chart default so far, so the fix writes out the request as well as the limit.
   const edits = [request.path, limit.path].map((path) => editValue.set(path, request.rawValue ?? ''))
   return [{ ...finding, fix: fix.safe(t`Raise the limit to ${requestText}`, ...edits) }]
 }

@@ -41,6 +41,16 @@ const namesWithMustAlias = [
   'chunk',
 ]
 
+/**
+ * Returns the value as a list, or throws sprig's error. `errorPhrase` is sprig's wording for the function.
+ * For example, `find has` gives "Cannot find has on type string".
+ */
+function requireList(value: GoValue, errorPhrase: string): readonly GoValue[] {
+  const list = unwrapGoObject(value)
+  if (isGoList(list)) return list
+  throw createGoError(`Cannot ${errorPhrase} on type ${getGoKind(value)}`)
+}
+
 const append = defineGoFunction(['any', 'any'], ([list, value]) => [...requireList(list, 'push'), value])
 
 export const listFunctions: GoFunctionTable = addMustPrefixedAliases(
@@ -79,13 +89,6 @@ export const listFunctions: GoFunctionTable = addMustPrefixedAliases(
   },
   namesWithMustAlias,
 )
-
-/** `errorPhrase` completes sprig's message, odd as it may sound: "Cannot find has on type string". */
-function requireList(value: GoValue, errorPhrase: string): readonly GoValue[] {
-  const list = unwrapGoObject(value)
-  if (isGoList(list)) return list
-  throw createGoError(`Cannot ${errorPhrase} on type ${getGoKind(value)}`)
-}
 
 function dropFirstItem(list: readonly GoValue[]): GoValue {
   return list.length === 0 ? nilList : list.slice(1)
