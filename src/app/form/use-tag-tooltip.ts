@@ -30,7 +30,7 @@ export function useTagTooltip(): TagTooltip {
     tooltipPosition,
     tagProps: {
       ref: tagRef,
-      // A tag that appears under the pointer gets no `mouseenter` event.
+      // `onMouseEnter` would not do: a tag that appears under the pointer gets no such event.
       onMouseMove: ({ currentTarget }) =>
         setTooltipPosition(tooltipPosition ?? currentTarget.getBoundingClientRect()),
       onMouseLeave: () => setTooltipPosition(null),

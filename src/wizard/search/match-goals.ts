@@ -57,7 +57,10 @@ export function findGoalsInQuery(query: string): readonly GoalMatch[] {
     .slice(0, maxGoals)
 }
 
-/** Returns the ID of a lint rule if its explanation answers the query better than any setting. */
+/**
+ * Returns the rule ID of the goal that best matches the query. A goal has a rule ID only if no setting meets
+ * the goal; the lint rule then explains why.
+ */
 export function findRuleIdForSearchQuery(query: string): string | undefined {
   const [bestMatch] = findGoalsInQuery(query)
   return bestMatch?.goal.ruleId

@@ -42,7 +42,8 @@ export function* listTracedSettings(
  * example, `3` has one group: 4, or else 2.
  */
 export function listTrialValueGroups(value: Json): readonly Alternatives[] {
-  // A text of several lines, such as a manifest, gets no trial value. It is traced only by resetting it.
+  // A text of several lines, such as a manifest, gets no trial value. Its effect is found by rendering the
+  // chart with its default instead.
   if (isMultilineText(value)) return []
   // `auto` behaves like either boolean, so both need a trial.
   if (value === 'auto') return [[true], [false]]
@@ -58,6 +59,7 @@ function listAlternatives(value: Json): Alternatives {
     return [listOfStrings, listOfMaps]
   }
   if (isObject(value)) return [{ trial: 'trial' }, { trial: { enabled: true } }]
+  // What remains is a string or null.
   const isEmpty = typeof value !== 'string' || value === ''
   // An empty setting may expect a version. The chart then rejects `trial`, so a valid version follows.
   if (isEmpty) return ['trial', 'v1.30.0']

@@ -84,6 +84,7 @@ export function checkAgainstKubernetesType(typeReference: string, value: Json): 
   return problems
 }
 
+/** @param typeText a type as the schema spells it, such as `string` or `[]Toleration` */
 function checkValue(typeText: string, value: Json, visit: Visit): void {
   const isTemplate = typeof value === 'string' && value.includes('{{')
   if (value === null || isTemplate || visit.problems.length >= maxProblems) return
@@ -94,6 +95,7 @@ function checkValue(typeText: string, value: Json, visit: Visit): void {
   } else if (Array.isArray(value)) {
     checkItems(type, value, visit)
   } else if (isObject(value) && type.fieldTypeTexts) {
+    // Only a struct has fixed fields. Any other map has free keys.
     checkStruct(type, value, { ...visit, structName: type.name })
   } else if (isObject(value)) {
     checkItems(type, value, visit)

@@ -44,8 +44,8 @@ interface Reduction {
 }
 
 /**
- * No chart renders without these sections. Helm prints one near the start of all values and one near the end,
- * so a missing section shows that the text was cut off.
+ * No chart renders without these sections. When Helm prints the complete values, one section is near the
+ * start and the other near the end. A missing section therefore shows that the text was cut off.
  */
 const requiredSectionPaths = [
   ['controlPlane', 'advanced'],
@@ -81,7 +81,8 @@ async function reduceCutOffValues(values: JsonObject, hints: ImportChartHints): 
 }
 
 /**
- * Removes the defaults from complete values. If the text names no chart version, the closest one is assumed.
+ * Removes the defaults from complete values. If the text names no chart version, the version with the most
+ * similar defaults is assumed.
  */
 async function reduceCompleteValues(allValues: JsonObject, hints: ImportChartHints): Promise<Reduction> {
   const catalog = await findClosestCatalog(allValues, listPossibleMinors(allValues, hints))

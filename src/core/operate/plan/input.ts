@@ -15,9 +15,11 @@ import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 
 // The types that all parts of an upgrade plan share, and helpers that read the plan's input.
 //
-// A plan leads through "states": `runningRelease`, any intermediate versions, and `newRelease`. Each is a
-// `RenderedRelease`: a chart version with its values and rendered objects. In contrast, a plain `release` is
-// the name and namespace under which the states are installed.
+// A plan leads through "states". A state is a chart version with its values and rendered objects, and has the
+// type `RenderedRelease`. The first state is `runningRelease`, the last is `newRelease`, and intermediate
+// versions may lie between them.
+//
+// The type `Release` is something else: the name and namespace under which all states are installed.
 
 /** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
@@ -53,7 +55,10 @@ export interface InputFiles {
 export interface LockedChart {
   readonly folder: string
   readonly lockFile: string
-  /** Its folder `charts` has packed dependencies. We cannot tell whether Git ignores them. */
+  /**
+   * Whether the folder `charts` of this chart has packed dependencies. We cannot tell whether Git ignores
+   * them.
+   */
   readonly hasPackedDependencies: boolean
 }
 
@@ -104,8 +109,8 @@ export interface PlanInput {
   /** What was changed in `newRelease`, because its chart rejects the user's file. */
   readonly migrationMessages?: readonly string[]
   /**
-   * Damage that the new files would cause other than through the chart and its values. If there is any, the
-   * plan has no commands.
+   * Damage that the new files would cause apart from the chart and its values. If there is any, the plan has
+   * no commands.
    */
   readonly harmfulFileEffects?: readonly ChangeEffect[]
   /** Returns the instructions with which the user gets the files that the plan adds. */
@@ -118,15 +123,15 @@ export interface PlannedUpgrade extends Upgrade {
   readonly id: string
   /** The target of the upgrade: `0.31`, `0.28.2` or `Kubernetes 1.34`; empty if only values change. */
   readonly targetVersionLabel: string
-  /** Notes on this upgrade, if the plan has several. */
+  /** Notes for the user on this upgrade. */
   readonly notes: readonly string[]
-  /** How the values differ from those before this upgrade, if the plan has several. */
+  /** Describes how this upgrade changes the values. Empty if the plan has only one upgrade. */
   readonly changes: readonly string[]
-  /** The file that its commands apply. */
+  /** The file that the commands of this upgrade apply. */
   readonly file: string
-  /** The file that the plan adds for its values, if there is one. */
+  /** The file that the plan adds for the values of this upgrade, if there is one. */
   readonly addedFileName?: string | undefined
-  /** Set if only Kubernetes is upgraded, and the chart stays: the change of the values that does it. */
+  /** The edit that raises the Kubernetes version. Set only if the upgrade keeps the chart. */
   readonly kubernetesOnlyEdit?: Edit
   /** How to undo the upgrade: by a rollback, a restore, or a new installation. */
   readonly undoMethod: RollbackAnalysis
@@ -153,8 +158,8 @@ export function findChartOfRelease(
 }
 
 /**
- * Renders values for the release and host cluster of the plan. Every state gets the deployment mode
- * (Standalone, Docker or none) of the running state, even if its own values do not show it.
+ * Builds a state by rendering exactly this chart with `overrides`. Every state gets the deployment mode
+ * (Standalone, Docker or none) of the running state, even if `overrides` do not show that mode.
  */
 export const renderChartForPlan = (
   { config, codec, runningRelease }: PlanInput,
@@ -187,9 +192,8 @@ export function getReleaseForCommands({ config, assumedReleaseFields = [] }: Pla
 }
 
 /**
- * Returns the installer for printed commands, with the file of the new state as its file, if there is one. If
- * the installer's object, such as a HelmRelease, has the same name or namespace as the release, it gets the
- * same NAME or NAMESPACE placeholder.
+ * Returns the installer as printed commands name it. The installer's object, such as a HelmRelease, often has
+ * the name or namespace of the release. It then gets the same NAME or NAMESPACE placeholder as the release.
  */
 export function getInstallerForCommands(input: PlanInput): InstallerDetails {
   const { installer, config } = input
@@ -201,7 +205,8 @@ export function getInstallerForCommands(input: PlanInput): InstallerDetails {
 }
 
 /**
- * Re-renders a state with the name and namespace of the printed commands, if these differ from the config's.
+ * Returns the state as it is rendered under the name and namespace of the printed commands. That differs from
+ * `state` if, for example, the commands use the placeholder NAME.
  */
 export function renderStateForCommands(
   input: PlanInput,
@@ -216,32 +221,44 @@ export function renderStateForCommands(
 }
 
 /**
- * Returns the runbook facts of a state, such as object names and the backing store; null if the control plane
- * does not run in pods.
+ * Returns what the commands of a runbook need to know about a state, such as object names and the backing
+ * store. Returns null for a virtual cluster without a host cluster.
  */
 export function findRunbookContextOfState(
   input: PlanInput,
   state: RenderedRelease,
   release = getReleaseForCommands(input),
 ): RunbookContext | null {
-  const { config, runningRelease } = input
-  if (runningRelease.deploymentMode) return null
+  const hasHostCluster = !input.runningRelease.deploymentMode
+  if (!hasHostCluster) return null
   const stateForCommands = renderStateForCommands(input, state, release)
   const { catalog, overrides, topology } = stateForCommands
   const installer = getInstallerForCommands(input)
-  // A plan turns off the installer's automatic rollback or sync. For some installers, that also stops them
-  // from undoing manual changes, so the runbook need not pause them again.
-  const { automaticRollbackOrSync } = getInstallerOperations(installer)
-  const isGitOpsPaused = automaticRollbackOrSync?.turningOffPausesInstaller === true
-  // The runbook reads the installer from `config.cluster.previous`, which describes the running release. If
-  // the config lacks that field, a stand-in carries the installer.
-  const standInForPrevious = { chart: runningRelease.catalog.minor, values: {} }
-  const previous = { ...standInForPrevious, ...config.cluster.previous, installer }
+  const cluster = buildClusterWithInstaller(input, installer)
   return collectRunbookContext({
-    config: { ...config, release, cluster: { ...config.cluster, previous }, chart: catalog.minor, overrides },
+    config: { ...input.config, release, cluster, chart: catalog.minor, overrides },
     view: { ...stateForCommands, findings: [], manualHostChecks: [] },
     catalog,
     topology,
-    isGitOpsPaused,
+    isGitOpsPaused: isInstallerPausedByPlan(installer),
   })
+}
+
+/** Returns `config.cluster` with the installer in `previous.installer`, where the runbook looks for it. */
+function buildClusterWithInstaller(
+  { config, runningRelease }: PlanInput,
+  installer: InstallerDetails,
+): Config['cluster'] {
+  // `previous` may be null, so its required fields need a fallback.
+  const requiredFields = { chart: runningRelease.catalog.minor, values: {} }
+  return { ...config.cluster, previous: { ...requiredFields, ...config.cluster.previous, installer } }
+}
+
+/**
+ * Checks whether the plan has already stopped the installer from undoing manual changes. A plan turns off the
+ * installer's automatic rollback or sync, and for some installers that has this side effect.
+ */
+function isInstallerPausedByPlan(installer: InstallerDetails): boolean {
+  const { automaticRollbackOrSync } = getInstallerOperations(installer)
+  return automaticRollbackOrSync?.turningOffPausesInstaller === true
 }

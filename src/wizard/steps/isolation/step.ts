@@ -43,8 +43,9 @@ const buildPolicyRow = (policySwitch: SwitchEntry, fields: readonly FieldEntry[]
   title: policySwitch.title,
   when: (config, view) => {
     if (syncsWorkloadsToHost(config, view)) return true
-    // Workloads are not synced, so a virtual cluster that has a host cluster uses private nodes. A policy
-    // then affects only the control plane, so it is shown only while it is on.
+    // Without synced workloads, the virtual cluster either has no host cluster, or uses private nodes. With
+    // private nodes, a policy affects only the control plane, so the row is shown only while the policy is
+    // on.
     const hasHostCluster = resolveDeploymentMode(config) === null
     return hasHostCluster && policySwitch.isActive(config, view)
   },
@@ -127,7 +128,7 @@ export const podSecurityQuestion: QuestionEntry = {
   help: '',
   answers: () => [
     { value: unsetLevelAnswer, title: t`None` },
-    // "Privileged" restricts no more than "None", so `isUserDefined` offers it only if the values use it.
+    // "Privileged" restricts no more than "None". `isUserDefined` hides this answer unless the values use it.
     { value: 'privileged', title: 'Privileged', isUserDefined: true },
     { value: 'baseline', title: 'Baseline' },
     { value: 'restricted', title: 'Restricted' },
@@ -274,7 +275,8 @@ export function summariseIsolation(view: DerivedView, config: Config): string {
     policyNames.push(t`network`)
     if (!internetAccessSwitch.isActive(config, view)) policyNames.push(t`no internet`)
   }
-  if (syncsToHost && whenInValuesFile(poolLabelsPath)(config, view)) policyNames.push(t`node pool`)
+  const hasNodePool = whenInValuesFile(poolLabelsPath)
+  if (syncsToHost && hasNodePool(config, view)) policyNames.push(t`node pool`)
   const text = policyNames.join(', ')
   return text === '' ? t`None` : text.charAt(0).toUpperCase() + text.slice(1)
 }

@@ -111,8 +111,8 @@ function buildDataVolumeEdits(effectiveValues: JsonObject, answer: string): read
     return hasExistingClaim(effectiveValues) ? [buildSetOrUnsetEdit(dataVolumePath, undefined)] : []
   const volumes = getDottedValue(effectiveValues, dataVolumePath)
   const claimName = existingClaimLens.read(volumes)
-  // The lens edits only the claim's name within the list of volumes. Writing adds the volume even if the name
-  // is still undefined, and the page then asks for the name.
+  // `write` adds the volume `data` to the list if it is missing. If `claimName` is undefined, the page then
+  // asks the user for the name.
   const volumesWithClaim = existingClaimLens.write(volumes, claimName)
   return [buildSetOrUnsetEdit(dataVolumePath, volumesWithClaim)]
 }

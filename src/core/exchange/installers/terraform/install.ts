@@ -6,8 +6,8 @@ import { type InstallCommands, isValuesFile } from '../shared/install-files.ts'
 import { terraformFileName } from './files.ts'
 import { quoteHcl, formatTerraformValuesLine } from './hcl-quote.ts'
 
-// The commands that install a virtual cluster with Terraform. Embedded etcd must start with 1 replica, which
-// a temporary override file sets.
+// The commands that install a virtual cluster with Terraform. Embedded etcd must start with 1 replica. For
+// that first start, the commands write a temporary override file.
 
 /**
  * Terraform merges this file into `main.tf` because of its name
@@ -19,6 +19,7 @@ const overrideFileName = 'first_member_override.tf'
 const formatOneReplicaValues = (chart: ChartVersionOrDetails): string =>
   getChartReplicasPath(chart).reduceRight((inner, key) => `{ ${quoteHcl(key)} = ${inner} }`, '1')
 
+/** An override replaces the whole `values` list, so the override file repeats the values files. */
 function formatWriteOverrideCommand(
   valuesFileNames: readonly string[],
   chart: ChartVersionOrDetails,
