@@ -77,9 +77,9 @@ export async function applyHelmSetOptions(
   options: HelmSetOptionValues,
   valuesFromFiles: DividedValuesWithPath,
 ): Promise<DividedValues> {
-  const { imported: importedRelease, vclusterPath, wrapperValues } = valuesFromFiles
+  const { imported: release, vclusterPath, wrapperValues } = valuesFromFiles
   // The options name paths in the wrapper chart, so put the values of vCluster into it first.
-  const chartValues = setAtPath(wrapperValues, vclusterPath, importedRelease.values)
+  const chartValues = setAtPath(wrapperValues, vclusterPath, release.values)
   const { values: newChartValues, assignedPaths } = await applyAssignments(io, chartValues, options)
   if (assignedPaths.length === 0) return valuesFromFiles
   // The options may contain secrets, which must be hidden in the output like those of the files.
@@ -91,7 +91,7 @@ export async function applyHelmSetOptions(
     assignedPaths.some((assignedPath) => isPathPrefix(assignedPath, [...vclusterPath, ...path]))
   return {
     wrapperValues: setAtPath(newChartValues, vclusterPath, {}),
-    imported: await replaceValues(importedRelease, vclusterValues, isFromCommandLine),
+    imported: await replaceValues(release, vclusterValues, isFromCommandLine),
   }
 }
 
@@ -101,19 +101,22 @@ async function replaceValues(
   values: JsonObject,
   isFromCommandLine: (path: Path) => boolean,
 ): Promise<ImportedRelease> {
-  const fittingChartVersions = await findTargetAndCompatibleMinors(values)
+  // The values decide which chart versions fit the release.
+  const chartVersionFields = await findTargetAndCompatibleMinors(values)
   return {
     ...release,
     values,
-    ...fittingChartVersions,
+    ...chartVersionFields,
     // The values no longer match the text of any file.
     valuesFileText: null,
     valuesOrigin: null,
-    // `foundKeyCount` covers the whole path: the value itself was found, and not just one of its parents.
+    // `foundKeyCount` says how many keys of the path were located. An option sets the value itself, so all of
+    // them were.
     locateValue: (path) =>
       isFromCommandLine(path)
         ? { ...commandLineSpan, foundKeyCount: path.length }
         : release.locateValue(path),
+    // Only a value in a file has an original spelling, such as `0.30` for the number 0.3.
     findSpelling: (path, value) => (isFromCommandLine(path) ? null : release.findSpelling(path, value)),
   }
 }

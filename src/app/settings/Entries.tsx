@@ -95,8 +95,8 @@ function NewKeyForm({ existingKeys, onAdd }: NewKeyFormProps): React.JSX.Element
     defaultValues: { key: '' },
   })
   const typedKey = useWatch({ control, name: 'key' })
-  // The form's own errors are not used for this, because they would stay after the entry with that key is
-  // removed.
+  // Duplicates are found on each render. An error from `useForm` would stay after the user removes the
+  // existing entry.
   const isDuplicate = existingKeys.includes(typedKey)
   const submit = handleSubmit(({ key }) => {
     onAdd(key)

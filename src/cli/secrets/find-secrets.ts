@@ -8,7 +8,7 @@ import { escapeMarkdownText } from '../../core/operate/runbook/markdown.ts'
 const maxNestingDepth = 3
 /** Matches `"text"` and `'text'`. */
 const quotedTextPattern = /^(?<quote>["'])(?<content>.*)\k<quote>$/s
-/** Matches a line without spaces that is not a YAML key, which would end in a colon. */
+/** Matches a line without spaces. A line that ends in a colon is a YAML key, and does not match. */
 const singleWordPattern = /^\S*[^\s:]$/
 /** Matches a control character other than white space, or the mark for bytes that are not UTF-8. */
 const binaryCharacterPattern = /(?!\s)\p{C}|\ufffd/u
@@ -28,7 +28,8 @@ function listWithInnerSecrets(rawSecret: string, remainingDepth: number): readon
   const secret = rawSecret.trim().replace(quotedTextPattern, '$<content>')
   const directSecrets = splitIntoSecretLines(secret)
   if (remainingDepth === 0) return directSecrets
-  const innerTexts = [...listSecrets(secret), decodeBase64Text(secret)]
+  const decodedText = decodeBase64Text(secret)
+  const innerTexts = decodedText === null ? listSecrets(secret) : [...listSecrets(secret), decodedText]
   const innerSecrets = innerTexts
     .filter((text) => text !== '' && text !== secret)
     .flatMap((text) => listWithInnerSecrets(text, remainingDepth - 1))
@@ -45,12 +46,12 @@ function splitIntoSecretLines(secret: string): readonly string[] {
   return lines.filter((line) => singleWordPattern.test(line))
 }
 
-/** Returns an empty string if the input is not base64, or does not contain text. */
-function decodeBase64Text(text: string): string {
+/** Returns null if the input is not base64, or does not contain text. */
+function decodeBase64Text(text: string): string | null {
   const isBase64 = text.length % base64GroupLength === 0 && base64Pattern.test(text)
-  if (!isBase64) return ''
+  if (!isBase64) return null
   const decodedText = Buffer.from(text, 'base64').toString()
-  return binaryCharacterPattern.test(decodedText) ? '' : decodedText
+  return binaryCharacterPattern.test(decodedText) ? null : decodedText
 }
 
 /** Lists the ways in which a report may write a secret, starting with the secret itself. */

@@ -9,7 +9,7 @@ import type { RowShape } from './row-shape.ts'
 //   edit several.
 //
 // Callbacks receive the user's `Config`, the `DerivedView` that is computed from it (such as the effective
-// values), and the `Catalog` of the chart version's settings. "The summary" is the overview of all answers.
+// values), and the `Catalog` of the chart version's settings.
 
 /** The title and help text of a setting, each on one line. */
 export interface SettingHelp {
@@ -141,44 +141,47 @@ export interface AnswerOption {
   /** The label, already translated. */
   readonly title: string
   /**
-   * Represents values that the user entered, like "Custom". Offered only while it is selected or has saved
-   * values to restore.
+   * Marks an answer such as "Custom", which stands for values that the user entered. It is offered while it
+   * is selected. After the user picks another answer, it is offered only if the wizard has saved those
+   * values.
    */
   readonly isUserDefined?: true
 }
 
 /**
- * Options for a question's row in the summary. By default, the row shows the titles of the question and of
- * its answer.
+ * Says how a question appears in the summary, which is the overview of a config for a reviewer. The summary
+ * has:
+ * - a "step row" for most steps, which describes the step in a few words;
+ * - a row for each answer, with the titles of the question and the answer;
+ * - a section "Also set", with the settings that no answer explains.
+ *
+ * An answer that follows from the starting point or from other answers is normally left out.
  */
 export interface SummaryOptions {
   /**
-   * Lists the answer under "Operation", even if it is the same as in the starting point (the ready-made
-   * configuration that the user began with). Use it for answers that reviewers look for.
+   * The answer is never left out, and is listed under the heading "Operation". Use it for answers that
+   * reviewers look for.
    */
   readonly isAlwaysListed?: true
   /** A group name. If the summary lists one question of the group, it lists all of them. */
   readonly listedWithGroup?: string
-  /** The step's own summary row already includes the answer, so the question gets no row. */
+  /** The step row already includes the answer, so the question gets no row. */
   readonly isShownInStepRow?: true
   /** Returns a text to show instead of the answer's title, or null to keep the title. */
   readonly formatAnswer?: (input: FormState) => string | null
   /**
-   * The names of lenses that get no row, because `formatAnswer` or the step's row already shows their values:
-   * `['SCHEDULE', 'BUCKET']`.
+   * Fields with a lens normally get rows of their own. This lists the `partName` of those that get none,
+   * because `formatAnswer` or the step row already shows their values: `['SCHEDULE', 'BUCKET']`.
    */
   readonly hiddenLensNames?: readonly string[]
   /**
-   * Returns the edits that set the figures shown in the step's row, such as replica counts, so that the
-   * summary's section "Also set" does not repeat them.
+   * Returns the edits whose values the step row shows, such as replica counts. "Also set" leaves out these
+   * settings.
    */
   readonly listEditsShownInStepRow?: (input: FormState) => readonly Edit[]
-  /** Returns a note to show below the step's row: `Control plane × 3, etcd × 3`. */
+  /** Returns a note to show below the step row: `Control plane × 3, etcd × 3`. */
   readonly formatStepNote?: (input: FormState) => string
-  /**
-   * Marks the question that selects the starting point. To find out what the answers imply, the summary
-   * applies all other answers to the values of the starting point.
-   */
+  /** Marks the question that selects the starting point. */
   readonly isStartingPointQuestion?: true
 }
 
@@ -195,8 +198,8 @@ export interface QuestionEntry {
    */
   readonly paths: readonly string[]
   /**
-   * Dotted paths of other settings that `applyAnswer` reads. If the user returns to an earlier answer,
-   * related questions that were answered in between are undone first, and answered again afterwards.
+   * Dotted paths of other settings that `applyAnswer` reads. If the user takes back an earlier answer that
+   * wrote one of these settings, the wizard applies the answer to this question again.
    */
   readonly dependsOnPaths?: readonly string[]
   /** Describes the answer in a few words for the list of steps. An empty text adds nothing. */
@@ -318,7 +321,7 @@ export type CustomComponentName =
   | 'failures' // how many nodes may fail
   | 'nodes' // what to do about missing nodes
   | 'backups' // the rows, followed by a link to the runbook
-  | 'cloud-identity' // the host's name of a service account and what the cloud must trust, below the rows
+  | 'cloud-identity' // how to give a service account a cloud identity, below the rows
   | 'synced' // table of all kinds that can be synced, as the last collapsible section
   | 'hardening' // all limits at once, above the rows
 

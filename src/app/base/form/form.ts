@@ -6,20 +6,22 @@ import { getWizardState, subscribeBeforePaint, type WizardState } from '../state
 import { type FormField, readSuggestion } from './field.ts'
 
 // Tracks the input in form fields: what the user has typed, usually a text. Valid input is written to the
-// config at once. Invalid input stays in the form. Once its error is revealed at the field, the page also
-// reports the input in its list of "values to correct".
+// config at once. Invalid input stays in the form, and goes through two stages:
+// 1. While the user types, the error is not shown.
+// 2. When the user leaves the field, the error is "revealed". The field shows it, and the page reports the
+//    input in its list of "values to correct".
 
 /**
- * The single form of the page, shared by all steps. It holds only input: a field for which it has null shows
- * the value from the config.
+ * The single form of the page, shared by all steps. It holds the input of each field. If the input is null,
+ * the field shows the value from the config.
  */
 export const pageForm = createFormControl<Record<string, unknown>>({ mode: 'onChange' })
 
 /** Describes the last input in a field. The input itself is in `pageForm`. */
 interface FieldEdit {
   /**
-   * The parts of the field's definition that are needed here. `schema` is optional, because
-   * `restore-inputs.ts` has none for chart settings when it recreates their edits after a reload.
+   * The parts of the field's definition that are needed here. `schema` can be missing if the edit was
+   * restored after a reload of the page.
    */
   readonly field: Pick<FormField<unknown>, 'title' | 'step' | 'path' | 'read' | 'isShown'> &
     Partial<Pick<FormField<unknown>, 'schema' | 'writeSuggestion'>>
@@ -29,7 +31,7 @@ interface FieldEdit {
   readonly suggestion?: string | undefined
   /**
    * The field's value and the chart version right after the edit, used to notice later changes. It is unset
-   * until the store has processed the edit, which may first have to load code.
+   * while the edit waits in the queue of `dispatch`, which may first have to load code.
    */
   configAfterEdit?: { readonly value: Json | undefined; readonly chart: string }
 }
@@ -41,8 +43,8 @@ interface SavedInvalidInput {
   /** The value that the config had at the time. */
   readonly value: Json | undefined
   /**
-   * What the page shows about this input in its list of values to correct. `step` repeats `stepId`, because
-   * `restore-inputs.ts` reads that key, also from tabs of earlier releases.
+   * The entry for this input in the list of values to correct. `step` repeats `stepId`, because `step` is the
+   * key that is read after a reload.
    */
   readonly reminder: ReportedInvalidInput & { readonly step: string }
 }
@@ -55,10 +57,7 @@ export const mountedFieldNames = new Set<string>()
 subscribeBeforePaint(discardOutdatedInputs)
 pageForm.subscribe({ formState: { errors: true, touchedFields: true }, callback: publishInvalidInputs })
 
-/**
- * Writes valid input to the config. Invalid input is only recorded, and the field may take back what earlier
- * keystrokes wrote.
- */
+/** Writes valid input to the config. Invalid input is only recorded. */
 export function writeInputToConfig<Content, Value extends Json | undefined>(
   field: FormField<Content, Value>,
   content: Content,
@@ -75,6 +74,8 @@ export function writeInputToConfig<Content, Value extends Json | undefined>(
     edit.configAfterEdit = { value: field.read(state), chart: state.config.chart }
     publishInvalidInputs()
   }
+  // Typing `50 GB` writes the valid `50` on the way. `undoPartialValue` takes that back once the text is
+  // invalid.
   const action = parseResult.success ? field.write(parseResult.data) : field.undoPartialValue?.()
   // Without an action, an empty list is dispatched, so that `onDone` still runs after the queued actions.
   dispatch(action ?? [], { undoGroup: field.name, onDone: recordConfigAfterEdit })
@@ -89,8 +90,8 @@ export function revealInputError(name: string): void {
 }
 
 /**
- * Reveals the errors of all fields, and lists them. A field normally reveals its error only after the click
- * that leaves it, which is too late for the handler of that click.
+ * Reveals the errors of all fields, and lists the invalid inputs. A click handler needs this: if the click
+ * leaves a field, the field reveals its own error only after the handler has run.
  */
 export function revealAndListInvalidInputs(): readonly ReportedInvalidInput[] {
   // Revealing an error makes the form call `publishInvalidInputs`, which updates the store.
@@ -131,28 +132,30 @@ function isInputOutdated(name: string, edit: FieldEdit, state: WizardState): boo
   const hasValueChanged = !isSameJson(edit.field.read(state), configAfterEdit.value)
   if (hasValueChanged) return true
   if (!edit.isWrittenToConfig) return isInvalidInputOutdated(name, edit, state)
-  // Valid input is already in the config, so discarding it loses only the way in which it was typed. That is
-  // kept while the user stays at the field, with the same chart.
+  // Valid input is already in the config. The form only preserves its spelling, as long as the field is on
+  // screen and the chart version is the same.
   const hasChartChanged = state.config.chart !== configAfterEdit.chart
   return hasChartChanged || !mountedFieldNames.has(name)
 }
 
 /** Invalid input is kept even when its field is off screen, as long as the user can return to that field. */
 function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: WizardState): boolean {
-  // Another setting can make the input valid. It would then show no error, although it was never written.
+  // A change to another setting can make the input valid. The field would then show no error, although the
+  // input was never written to the config.
   const hasBecomeValid = field.schema?.safeParse(pageForm.getValues(name)).success
   if (hasBecomeValid) return true
   if (mountedFieldNames.has(name)) return false
   // Only a field in a dialog belongs to no step.
   const isInClosedDialog = !field.step
   if (isInClosedDialog) return true
-  const isRemovedFromStep = state.areOutputsReady && field.isShown?.(state) === false
-  return isRemovedFromStep
+  // Whether a field is shown can depend on findings and manifests, which are missing until `areOutputsReady`.
+  const isHiddenInStep = state.areOutputsReady && field.isShown?.(state) === false
+  return isHiddenInStep
 }
 
 /**
- * Copies the form's errors to the store `useInvalidInputStore`, which is available before the form has
- * loaded.
+ * Copies the invalid inputs to `useInvalidInputStore`, so that other parts of the page can read them without
+ * loading the form library.
  */
 function publishInvalidInputs(): void {
   const invalidInputs = listInvalidInputs()
@@ -191,9 +194,10 @@ function listInvalidInputs(): readonly SavedInvalidInput[] {
   return invalidInputs
 }
 
-/** Lists the invalid inputs whose errors are revealed. The form library calls their fields "touched". */
+/** Returns the entries for the list of values to correct: one for each input whose error is revealed. */
 function listReportedInputs(invalidInputs: readonly SavedInvalidInput[]): readonly ReportedInvalidInput[] {
   const previousInputs = useInvalidInputStore.getState().reportedInputs
+  // The form library calls a field with a revealed error "touched".
   const reportedInputs = invalidInputs
     .map((input) => input.reminder)
     .filter(({ fieldName }) => pageForm.getFieldState(fieldName).isTouched)

@@ -117,8 +117,8 @@ function validateProcMounts(
 }
 
 /**
- * The limit of a pod must cover the limit of each container, and its request must cover their requests
- * together.
+ * The limit of a pod must be at least the limit of each container. The request of a pod must be at least the
+ * sum of the containers' requests.
  */
 function validatePodLevelResources(
   { resources = {}, containers = [] }: DecodedPod,
@@ -145,7 +145,7 @@ function sumAmounts(amounts: readonly bigint[]): bigint {
   return amounts.reduce((sum, amount) => sum + amount, 0n)
 }
 
-/** `serviceAccount` is the old name of `serviceAccountName`, and counts only without it. */
+/** `serviceAccount` is the old name of `serviceAccountName`. It is ignored if `serviceAccountName` is set. */
 function validateOldServiceAccountField(pod: DecodedPod, reporter: FaultReporter): void {
   if (pod.serviceAccount && !pod.serviceAccountName) {
     reporter.rejectIfInvalid(checkDnsSubdomain(pod.serviceAccount), 'serviceAccount')

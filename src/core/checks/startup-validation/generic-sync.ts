@@ -13,6 +13,8 @@ import { missingSettingMessage, notAllowedValueMessage, usedTwiceMessage } from 
 
 // Repeats the checks of `experimental.genericSync` that the vCluster control plane runs at startup. Each
 // rejection is a value that would make it exit.
+//
+// In a dotted path, `[]` stands for every item of a list, and `*` for every key of a map.
 
 const genericSyncPath = 'experimental.genericSync'
 
@@ -94,7 +96,6 @@ function* checkResourceKinds(values: JsonObject): Generator<StartupRejection> {
   }
 }
 
-/** Checks the patches at a dotted path, in which `[]` stands for every item of a list. */
 function* checkPatches(values: JsonObject, pathPattern: string): Generator<StartupRejection> {
   for (const [path, patch] of findSettingEntries(values, pathPattern)) {
     const message = describeInvalidPatch(patch)
@@ -123,7 +124,10 @@ function* checkHookVerbs(values: JsonObject): Generator<StartupRejection> {
   }
 }
 
-/** The control plane checks imports only after its API is available, and not with private nodes. */
+/**
+ * The control plane skips this check with private nodes. It also runs it later than the other checks, once
+ * its API is available.
+ */
 function* checkImports({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
   const path = splitDottedPath(`${genericSyncPath}.import`)
   const hasImports = read.list(values, path).length > 0

@@ -6,7 +6,7 @@ import { isHostKind } from './kinds.ts'
 import { classifyStorageClassDisk, findAzureSku } from './storage-class-disk.ts'
 
 // Reduces a Kubernetes object, as `kubectl get -o json` prints it, to the fields that matter for the facts
-// about the host cluster. A missing field means that the object does not have it.
+// about the host cluster.
 
 /** The fields of a kind, without those that all objects have. */
 type KindFields<Kind extends ParsedObjectKind> = Omit<
@@ -51,6 +51,7 @@ export function readHostObject(object: JsonObject): ParsedHostObject | null {
       return { ...identity, kind, ...readPodFields(object) }
     case 'PersistentVolumeClaim':
       return { ...identity, kind, ...readClaimFields(object) }
+    // For the remaining kinds, it only matters that the object exists.
     case 'CSIDriver':
     case 'PriorityClass':
     case 'IngressClass':

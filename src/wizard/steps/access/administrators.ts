@@ -64,7 +64,7 @@ export function buildAdministratorsLens(groupsPrefix: string): Lens {
         typeof typedName === 'string' ? { apiGroup, kind: 'Group', name: groupsPrefix + typedName } : null
       const newManifests = oldGroup
         ? replaceGroup(manifests, oldGroup, newSubject)
-        : addBinding(manifests, newSubject)
+        : setWizardBinding(manifests, newSubject)
       return joinItems(virtualClusterManifestsPath, newManifests)
     },
   }
@@ -92,8 +92,9 @@ function findAdminGroup(manifests: readonly KeyedItem[], groupsPrefix: string): 
  * null.
  */
 function parseClusterAdminBinding(manifest: KeyedItem): JsonObject | null {
-  // The only element of a manifest is its text. Searching it first saves parsing most manifests.
+  // A manifest is an item whose `elements` hold a single string, its YAML text.
   const [text] = manifest.elements
+  // Searching the text first saves parsing most manifests.
   if (typeof text !== 'string' || !text.includes('cluster-admin')) return null
   const parsedYaml = parseYaml(text)
   if (!parsedYaml.ok || !isObject(parsedYaml.value)) return null
@@ -127,10 +128,10 @@ function replaceGroup(
 }
 
 /**
- * Appends the wizard's binding for a subject, if there is one. An existing binding of that name is always
- * removed; its group has another prefix.
+ * Writes the wizard's binding for a subject, or only removes the binding if `subject` is null. The binding
+ * may already exist with a group that has another prefix.
  */
-function addBinding(manifests: readonly KeyedItem[], subject: JsonObject | null): readonly KeyedItem[] {
+function setWizardBinding(manifests: readonly KeyedItem[], subject: JsonObject | null): readonly KeyedItem[] {
   const otherManifests = manifests.filter((manifest) => !isWizardAdministratorBinding(manifest))
   if (!subject) return otherManifests
   return [

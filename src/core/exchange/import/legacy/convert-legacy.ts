@@ -78,7 +78,7 @@ export function convertLegacyExcerpt(
   const rowsForAllDistros = legacyKeyMappings.filter(({ distros }) => !distros)
   const normalizedValues = normalizeSwitches(legacyValues, draft)
   convertKnownKeys(normalizedValues, rowsForAllDistros, draft)
-  // Keys that are kept unchanged get their values as written, and not the normalized values.
+  // Pass the original values, so that a key that already has the current format stays exactly as written.
   keepOrDropOtherKeys(legacyValues, rowsForAllDistros, draft, knownSettings)
   const { notes } = draft
   const values = draft.getValues()
@@ -89,8 +89,9 @@ export function convertLegacyExcerpt(
 }
 
 /**
- * Turns the values of all switches, which are the keys `enabled` and `enable`, into booleans. This comes
- * first, because the conversion of other keys depends on them.
+ * Turns the values of all switches, which are the keys `enabled` and `enable`, into booleans. As in an `if`
+ * of the old templates, every non-empty text is true, even "false". This step comes first, because the
+ * conversion of other keys depends on the switches.
  */
 function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): JsonObject {
   const keysInRows = legacyKeyMappings.flatMap(({ from: legacyKey, condition }) =>
@@ -164,7 +165,8 @@ function keepOrDropOtherKeys(
       // A single key with a dot, such as `"sync.nodes"`, only looks like a mapped path.
       const isMapped = !key.includes('.') && mappedKeys.has(path.join('.'))
       if (isMapped || isEmptyLegacyValue(value)) continue
-      if (isLegacySettingPath(path) && isObject(value)) {
+      const isLegacySection = isLegacySettingPath(path) && isObject(value)
+      if (isLegacySection) {
         visitSection(value, path)
       } else if (findKnownSettingNode(knownSettings, path)) {
         draft.writeValue(path, value)
