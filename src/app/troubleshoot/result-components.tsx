@@ -101,9 +101,7 @@ export function NameFields({ commands }: { readonly commands: readonly string[] 
   )
 }
 
-/**
- * Matches the space between two sentences: after a full stop, but not that of an abbreviation such as `e.g.`.
- */
+/** Matches the space between two sentences. The space after an abbreviation such as `e.g.` does not match. */
 const sentenceBoundaryPattern = /(?<=[^\s.]{2}\.) (?=\p{Lu})/u
 
 /** Matches the space after a colon. */
@@ -149,6 +147,7 @@ interface ExcerptProps extends Omit<Excerpt, 'line'> {
  * Quotes a part of the pasted text, and highlights the match from `start` to `end`, extended to whole words.
  */
 export function ExcerptText({ text, start, end, isSmall }: ExcerptProps): React.JSX.Element {
+  // If the match starts or ends inside a word, the rest of that word moves into the marked text.
   const textBeforeMark = text.slice(0, start).replace(trailingWordPattern, '')
   const textAfterMark = text.slice(end).replace(leadingWordPattern, '')
   const markedText = text.slice(textBeforeMark.length, text.length - textAfterMark.length)

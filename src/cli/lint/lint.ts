@@ -57,8 +57,8 @@ export const lintCommand = defineCommand({
 async function printFindings(input: LintInput, reportOptions: ReportOptions, io: Io): Promise<ExitCode> {
   const { releases, coverage, exitCode } = await runLint(input, io)
   const report = formatLintReport(releases, reportOptions, coverage)
-  // `io.out` searches the input files for secrets, in order to hide them. That time is saved if the report
-  // has only its last line, which counts the findings and quotes nothing.
+  // `io.out` hides secrets, for which it must search the input files. A report of one line only counts the
+  // findings and quotes no value, so it can skip that search.
   const isOnlySummary = reportOptions.output === 'text' && !report.trimEnd().includes('\n')
   if (isOnlySummary) await printUnredacted(io, report)
   else await io.out(report)

@@ -77,7 +77,8 @@ async function runPlanCommand(
 
   // The remaining forms are about a single change, from one file to another.
   if (options.printConfig) return printTeamSettings(options, io)
-  // Both of these options take the chart version for which the values are printed.
+  // `--values 0.36` prints the whole file for that chart version, and `--only-values 0.36` only the values in
+  // it.
   const requestedVersion = options.onlyValues ?? options.values
   if (requestedVersion !== undefined) return printFileForVersion(requestedVersion, options, io)
   return printChangePlan(options, io)
@@ -106,7 +107,8 @@ async function printNextUpgrades(
   }
   assertChartVersionSupported(options.fromChart)
   const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, inputPaths)
-  // The host facts are null if the files of `--cluster` turn out to describe a virtual cluster instead.
+  // The host facts are null if the user collected them from a virtual cluster by mistake. A message has then
+  // been printed.
   const hasNothingToReport = !hostFacts && inputPaths.length === 0
   if (hasNothingToReport) return 1
 
@@ -137,7 +139,7 @@ async function findFolderPair({ from = [], to = [] }: PlanOptions, io: Io): Prom
 }
 
 async function isFolder(path: string, io: Io): Promise<boolean> {
-  // The result is a list only if the path is a folder.
+  // For a path that is no folder, this returns no list at all.
   const filesInFolder = await io.listFilesRecursively?.(path)
   return Boolean(filesInFolder)
 }

@@ -12,23 +12,14 @@ import { findEndlessConflict } from './endless-conflict.ts'
 // zero, paused or missing, and an update conflict that never ends. The "subject" of a problem is the object
 // that has it.
 
-/** A control plane that should have a pod (`subject`), and the line of the output that suggests so. */
+/**
+ * A sign in the output that a control plane should have a pod. `lineIndex` is the line with the sign, and
+ * `subject` is the control plane.
+ */
 type ExpectedPod = Pick<ObservedProblem, 'lineIndex' | 'subject'>
-
-/** What kubectl's "No resources found" is about. */
-interface EmptyList {
-  readonly namespace: string | undefined
-  /** The virtual cluster that is known to run in this namespace. */
-  readonly cluster: VirtualCluster | undefined
-  readonly command: PastedCommand | null
-}
 
 /** Matches the status of a stopped cluster in `vcluster list`. */
 const pausedStatusPattern = /^(?:Paused|Sleeping)/
-/** Matches a command that leaves out some pods, because it has a selector, a pipe, or the name of a pod. */
-const filteringCommandPattern = /\s(?:-l|--selector|--field-selector)|\||\bpods?\/|\b(?:pods?|po) [a-z0-9]/
-const emptyListPattern = /^No resources found in (?<namespace>[a-z0-9-]+) namespace/
-const podNotFoundPattern = /^Error from server \(NotFound\): pods "(?<podName>[a-z0-9-]+)" not found/
 
 /** Finds the problems that the state of an object or the repetition of a message shows. */
 export function findStateProblems(
@@ -51,7 +42,8 @@ export function findStateProblems(
 }
 
 /**
- * Reports a control plane whose pod is absent from an output that would show it; null if no pod is missing.
+ * Reports a control plane that has no pod, or returns null. It first collects the signs in tables and
+ * messages that a control plane should have a pod. It then checks whether the output shows that pod.
  */
 export function findMissingControlPlane(parsedOutput: OutputWithClusters): ObservedProblem | null {
   // Standalone and the Docker driver run the control plane without a pod.
@@ -96,12 +88,12 @@ function createControlPlaneSubject(
 }
 
 /**
- * Returns a test for whether the output shows an expected pod. It compares the name of the virtual cluster,
- * or else the namespace.
+ * Returns a function that checks whether the output shows an expected pod. Pods are matched by the name of
+ * their virtual cluster. If the expected pod has no known virtual cluster, they are matched by namespace.
  */
 function createPodPresenceTest(objects: readonly ObjectWithCluster[]): (expectedPod: ExpectedPod) => boolean {
   const controlPlanesWithPod = objects.filter(
-    ({ object, role }) => role === 'control-plane' && showsPod(object),
+    ({ object, role }) => role === 'control-plane' && provesPodExists(object),
   )
   const clusterNames = new Set(controlPlanesWithPod.map(({ cluster }) => cluster?.name))
   const namespaces = new Set(
@@ -115,11 +107,18 @@ function createPodPresenceTest(objects: readonly ObjectWithCluster[]): (expected
   }
 }
 
-function showsPod({ kind, replicas }: PastedObject): boolean {
+/** A pod exists if the output lists the pod itself, or a workload with a ready replica. */
+function provesPodExists({ kind, replicas }: PastedObject): boolean {
   const readyReplicaCount = replicas?.ready ?? 0
   return kind === 'pod' || readyReplicaCount > 0
 }
 
+/**
+ * Tables suggest in three ways that a control plane should have a pod:
+ * 1. They list its StatefulSet or Deployment without a ready replica.
+ * 2. A complete list of pods has any pod of its virtual cluster, such as CoreDNS.
+ * 3. A complete list of pods covers all namespaces, and the user asks about that virtual cluster.
+ */
 function listPodsExpectedFromTables(
   objects: readonly ObjectWithCluster[],
   parsedOutput: OutputWithClusters,
@@ -133,13 +132,12 @@ function listPodsExpectedFromTables(
     .filter(isControlPlaneController)
     .filter(({ object }) => object.replicas?.ready === 0)
   const podsInCompleteLists = selectPodsInCompleteLists(tableRows, parsedOutput)
-  // A complete list with any pod of a virtual cluster, such as its CoreDNS, must have its control plane too.
   const podsOfVirtualClusters = podsInCompleteLists.filter(({ cluster }) => cluster !== undefined)
   const expectedPods = [...unreadyControllers, ...podsOfVirtualClusters].map(({ object, cluster }) => ({
     lineIndex: object.lineIndex,
     subject: createControlPlaneSubject(cluster, object.namespace),
   }))
-  // A complete list of all namespaces must have the control plane of the cluster that the user asks about.
+  // Only a list of all namespaces has the column NAMESPACE.
   const podInListOfAllNamespaces = podsInCompleteLists.find(
     ({ object }) => 'NAMESPACE' in object.cellsByColumn,
   )
@@ -149,6 +147,9 @@ function listPodsExpectedFromTables(
   }
   return expectedPods
 }
+
+/** Matches a command that leaves out some pods, because it has a selector, a pipe, or the name of a pod. */
+const filteringCommandPattern = /\s(?:-l|--selector|--field-selector)|\||\bpods?\/|\b(?:pods?|po) [a-z0-9]/
 
 /** Selects the pods of the host cluster that are in a list from which nothing seems to be left out. */
 function selectPodsInCompleteLists(
@@ -168,25 +169,28 @@ function selectPodsInCompleteLists(
   })
 }
 
-/** Reads the messages that kubectl prints instead of a list of pods, or instead of one pod. */
+const emptyListPattern = /^No resources found in (?<namespace>[a-z0-9-]+) namespace/
+const podNotFoundPattern = /^Error from server \(NotFound\): pods "(?<podName>[a-z0-9-]+)" not found/
+
+/** Lists the signs in two messages of kubectl: that a pod was not found, and that a list is empty. */
 function listPodsExpectedFromMessages(parsedOutput: OutputWithClusters): readonly ExpectedPod[] {
   const expectedPods: ExpectedPod[] = []
   const clustersByNamespace = indexClustersByNamespace(parsedOutput)
   for (const [lineIndex, line] of parsedOutput.evidence.allLines.entries()) {
-    const podName = podNotFoundPattern.exec(line)?.groups?.['podName']
-    const namespace = emptyListPattern.exec(line)?.groups?.['namespace']
-    if (podName === undefined && namespace === undefined) continue
+    const missingPodName = podNotFoundPattern.exec(line)?.groups?.['podName']
+    const emptyNamespace = emptyListPattern.exec(line)?.groups?.['namespace']
+    if (missingPodName === undefined && emptyNamespace === undefined) continue
     const { command } = parsedOutput.evidence.findSection(lineIndex)
     // A virtual cluster never lists its own control plane.
     const isFromVirtualCluster = command?.kubeContext?.startsWith('vcluster_')
     if (isFromVirtualCluster) continue
-    const subject =
-      podName === undefined
-        ? findControlPlaneOfEmptyList(
-            { namespace, cluster: clustersByNamespace.get(namespace), command },
-            parsedOutput,
-          )
-        : findControlPlaneOfPod(podName, command?.namespace, parsedOutput)
+    let subject: ObjectOfLine | null
+    if (missingPodName === undefined) {
+      const cluster = clustersByNamespace.get(emptyNamespace)
+      subject = findControlPlaneOfEmptyList({ namespace: emptyNamespace, cluster, command }, parsedOutput)
+    } else {
+      subject = findControlPlaneOfPod(missingPodName, command?.namespace, parsedOutput)
+    }
     if (subject) expectedPods.push({ lineIndex, subject })
   }
   return expectedPods
@@ -211,15 +215,24 @@ function findControlPlaneOfPod(
   return role === 'control-plane' ? createControlPlaneSubject(cluster, namespace) : null
 }
 
+/** A list for which kubectl printed "No resources found". */
+interface EmptyList {
+  readonly namespace: string | undefined
+  /** The virtual cluster that is known to run in this namespace. */
+  readonly cluster: VirtualCluster | undefined
+  /** Null if the user did not paste the command. */
+  readonly command: PastedCommand | null
+}
+
 /** Returns null if the list is not of pods, or no control plane is expected in its namespace. */
 function findControlPlaneOfEmptyList(
   { namespace, cluster, command }: EmptyList,
   { requestedCluster }: OutputWithClusters,
 ): ObjectOfLine | null {
   const mayBeListOfPods = !command || ['pod', 'all'].includes(command.namedObject.kind)
-  // If the user has stated no namespace, any namespace may be meant. `default` is the exception, because
-  // kubectl uses it when `--namespace` is forgotten.
-  const mayBeRequestedNamespace = requestedCluster?.namespace === undefined && namespace !== 'default'
-  const mayHaveControlPlane = cluster !== undefined || mayBeRequestedNamespace
+  // If the user has not said in which namespace the virtual cluster runs, it may run in the listed one. That
+  // is not assumed for `default`, which kubectl lists when `--namespace` is forgotten.
+  const mayBeNamespaceOfUsersCluster = requestedCluster?.namespace === undefined && namespace !== 'default'
+  const mayHaveControlPlane = cluster !== undefined || mayBeNamespaceOfUsersCluster
   return mayBeListOfPods && mayHaveControlPlane ? createControlPlaneSubject(cluster, namespace) : null
 }

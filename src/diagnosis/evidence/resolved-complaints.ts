@@ -40,19 +40,6 @@ const reasonsResolvingAllComplaints = [
   'Deleted',
 ]
 
-/** Matches the reasons of failures to sync or to grow, which also happen to an object that is ready. */
-const syncOrResizeReasonPattern = /^Sync(?:Error|Warning)|Resize|Expand/
-
-/** Matches `create Pod web-0` and `create Claim data-web-0`, as a StatefulSet reports them. */
-const creationPattern = /\b[Cc]reate (?<kindAndName>(?:Pod|Claim) \S+)/
-/** Matches `Deleted pod: web-5d9c-x2k4q` and `delete Pod web-0`. */
-const podDeletionPattern = /\b[Dd]eleted? [Pp]od:? (?<name>\S+)/
-/** Matches `Scaled down replica set web-5d9c from 1 to 0`. */
-const scaleToZeroPattern = /Scaled down replica set (?<name>\S+) (?:from \d+ )?to 0\b/
-
-/** The clocks of the components that report events differ by up to this much. */
-const clockSkewSeconds = 2
-
 /** Lists the complaints that are resolved, as a later event or the current state of their object shows. */
 export function findResolvedComplaints(
   events: readonly PastedEvent[],
@@ -67,21 +54,30 @@ export function findResolvedComplaints(
     )
 }
 
+/**
+ * Returns the newest event for each key. A key stands for what happened to which object, such as `Started`
+ * for the pod `web-0`.
+ */
 function indexNewestEvents(events: readonly PastedEvent[]): ReadonlyMap<string, PastedEvent> {
   const newestEventsByKey = new Map<string, PastedEvent>()
   for (const event of events) {
-    const key = chooseIndexKey(event)
+    const key = buildEventKey(event)
     const newestSoFar = newestEventsByKey.get(key)
-    if (!newestSoFar || isLater(event, newestSoFar)) newestEventsByKey.set(key, event)
+    if (!newestSoFar || isLaterByAgeOrLine(event, newestSoFar)) newestEventsByKey.set(key, event)
   }
   return newestEventsByKey
 }
 
+/** Matches `Deleted pod: web-5d9c-x2k4q` and `delete Pod web-0`. */
+const podDeletionPattern = /\b[Dd]eleted? [Pp]od:? (?<name>\S+)/
+/** Matches `Scaled down replica set web-5d9c from 1 to 0`. */
+const scaleToZeroPattern = /Scaled down replica set (?<name>\S+) (?:from \d+ )?to 0\b/
+
 /**
- * Returns the key of an event's object and reason. But if a workload reports that it has removed a pod or
- * ReplicaSet, this counts as the event `Deleted` of that object.
+ * Returns the key of an event, which usually consists of its object and its reason. If a workload reports
+ * that it has removed a pod or a ReplicaSet, the key has the removed object and the reason `Deleted`.
  */
-function chooseIndexKey(event: PastedEvent): string {
+function buildEventKey(event: PastedEvent): string {
   const { object, reason, message } = event
   if (reason === 'SuccessfulCreate') return buildCreationKey(event)
   if (reason === 'SuccessfulDelete') {
@@ -98,9 +94,15 @@ function buildKey({ kubeContext, namespace, kind, name }: PastedEvent['object'],
   return [kubeContext, namespace, kind, name, reason].join('/')
 }
 
+/** Matches `create Pod web-0` and `create Claim data-web-0`, as a StatefulSet reports them. */
+const creationPattern = /\b[Cc]reate (?<kindAndName>(?:Pod|Claim) \S+)/
+
 /**
- * Returns the key of the successful creation of what an event mentions. Each pod and claim of a StatefulSet
- * has its own key. The pods of another workload replace each other, so they share one.
+ * Returns the key for a `SuccessfulCreate` event of a workload. A `FailedCreate` event gives the same key, so
+ * that the success can be looked up for the failure.
+ *
+ * For a StatefulSet, the key includes the name of the pod or claim. The pods of other workloads replace each
+ * other, so their key has no such name.
  */
 function buildCreationKey({ object, message }: PastedEvent): string {
   const kindAndName = creationPattern.exec(message)?.groups?.['kindAndName'] ?? ''
@@ -118,37 +120,45 @@ function isResolvedByLaterEvent(
   ]
   for (const resolvingReason of resolvingReasons) {
     const event = newestEventsByKey.get(buildKey(object, resolvingReason))
-    if (event && isLater(event, complaint)) return true
+    if (event && isLaterByAgeOrLine(event, complaint)) return true
   }
 
   if (reason === 'FailedCreate') {
     const creation = newestEventsByKey.get(buildCreationKey(complaint))
     if (!creation) return false
-    // Without a name, a success at the same moment may be about another pod of the workload.
-    const hasObjectName = creationPattern.test(message)
-    return hasObjectName ? isLater(creation, complaint) : isClearlyLater(creation, complaint)
+    // If the failure names no pod or claim, a success at the same moment may be about another pod of the
+    // workload.
+    const namesPodOrClaim = creationPattern.test(message)
+    return namesPodOrClaim ? isLaterByAgeOrLine(creation, complaint) : isLaterByAge(creation, complaint)
   }
 
   const isContainerStartFailure = reason === 'Failed' || message.includes('Back-off pulling')
   if (!isContainerStartFailure) return false
   const containerStart = newestEventsByKey.get(buildKey(object, 'Started'))
   // A start at the same moment may be that of another container of the pod.
-  return containerStart !== undefined && isClearlyLater(containerStart, complaint)
+  return containerStart !== undefined && isLaterByAge(containerStart, complaint)
+}
+
+/** The clocks of the components that report events differ by up to this much. */
+const clockSkewSeconds = 2
+
+/**
+ * Checks whether the ages alone show that `event` happened after `other`. The later event has the smaller
+ * age.
+ */
+function isLaterByAge(event: PastedEvent, other: PastedEvent): boolean {
+  return event.ageSeconds < other.ageSeconds - clockSkewSeconds
 }
 
 /**
- * Compares the ages of two events. Ages are rounded or may be unknown (NaN), so if they do not settle it, the
- * order of the lines decides.
+ * Checks whether `event` happened after `other`. If the ages are too close or unknown (NaN), the order of the
+ * pasted lines decides.
  */
-function isLater(event: PastedEvent, other: PastedEvent): boolean {
-  if (isClearlyLater(event, other)) return true
+function isLaterByAgeOrLine(event: PastedEvent, other: PastedEvent): boolean {
+  if (isLaterByAge(event, other)) return true
   const isAgeUnknown = Number.isNaN(event.ageSeconds) || Number.isNaN(other.ageSeconds)
   const mayBeLater = isAgeUnknown || event.ageSeconds <= other.ageSeconds
   return mayBeLater && event.lineIndex > other.lineIndex
-}
-
-function isClearlyLater(event: PastedEvent, other: PastedEvent): boolean {
-  return event.ageSeconds < other.ageSeconds - clockSkewSeconds
 }
 
 function isResolvedByState(complaint: PastedEvent, state: PresentState): boolean {
@@ -169,6 +179,9 @@ function isResolvedByState(complaint: PastedEvent, state: PresentState): boolean
 function isEqualOrUnknown(first: string | undefined, second: string | undefined): boolean {
   return first === undefined || second === undefined || first === second
 }
+
+/** Matches the reasons of failures to sync or to resize, which also happen to an object that is ready. */
+const syncOrResizeReasonPattern = /^Sync(?:Error|Warning)|Resize|Expand/
 
 function isResolvedByObjectHealth(complaint: PastedEvent, object: PastedObject): boolean {
   const { kind, isReady, replicas } = object

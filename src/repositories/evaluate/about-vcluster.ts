@@ -7,7 +7,10 @@ import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.
 // Guesses from a file's text whether it has to do with vCluster, so that the rest of a repository is neither
 // parsed nor reported.
 
-/** Values need not contain the word "vcluster", so typical settings count too. */
+/**
+ * Hints that a text is about vCluster. A values file need not contain that word, so typical settings count
+ * too.
+ */
 const hintPatterns: readonly RegExp[] = [
   /v(?:irtual)?cluster|charts\.loft\.sh/,
   // Top-level settings of current and old chart versions.
@@ -47,8 +50,8 @@ export const distinctiveSettings: readonly string[] = [
 ]
 
 /**
- * Matches the signs that `jsonDefinesVcluster` looks for, in texts that cannot be parsed: templates and
- * broken files.
+ * Matches signs that a text installs the chart or has its values. It is for texts that cannot be parsed, such
+ * as templates and broken files.
  */
 const definitionPattern = new RegExp(
   [

@@ -9,8 +9,8 @@ import { useWizard } from '../state/store.ts'
 import styles from './NotASecret.module.css'
 
 // The wizard detects secrets in the user's values. This file lets the user correct a false detection with a
-// "not a secret" mark. A mark has the path and value of a setting, and a `part` if it covers only a piece of
-// that value.
+// "not a secret" mark. A mark has the path and the value of a setting. If the mark covers only a piece of the
+// value, such as the password in a URL, `part` has that piece.
 
 /**
  * Returns a function that lists the secrets in the value at a path of the overrides. It is cached for each
@@ -21,41 +21,45 @@ export const getSecretFinder = memoizePerObject(({ overrides, notSecret }: Confi
 )
 
 /**
- * Shows each secret in the value at `path`, with a button that marks it as not a secret or removes that mark.
- * Renders nothing if `path` has no string or number, as for a secret in a comment.
+ * Shows a row for each text in the value at `path` that was detected as a secret. The button in the row adds
+ * or removes the mark for that text.
  */
 export function SecretMarkToggles({ path }: { readonly path: Path }): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
-  const wholeValueMark = createNotSecretMark(config.overrides, path)
-  if (!wholeValueMark) return null
+  const markTemplate = createNotSecretMark(config.overrides, path)
+  // Only a string or number can be marked. A secret in a comment, for example, cannot.
+  if (!markTemplate) return null
+  const valueText = String(markTemplate.value)
   const savedMarks = listValidNotSecretMarks(config)
-  const valueText = String(wholeValueMark.value)
-  const markedParts = savedMarks
+
+  // Each row has the mark that its button removes or adds.
+  const rowsWithSavedMark = savedMarks
     .filter((mark) => isSameJson(mark.path, path))
-    .map((mark) => ({ mark, isMarked: true }))
+    .map((mark) => ({ mark, isSaved: true }))
   const findSecrets = getSecretFinder(config)
-  // A part that still counts as a secret comes with the mark that its button would save.
-  const secretParts = findSecrets(path).map((part) => ({
-    mark: { ...wholeValueMark, part },
-    isMarked: false,
+  const rowsWithSecret = findSecrets(path).map((secretText) => ({
+    mark: { ...markTemplate, part: secretText },
+    isSaved: false,
   }))
-  const partsInTextOrder = [...markedParts, ...secretParts].toSorted(
-    (a, b) => valueText.indexOf(a.mark.part ?? '') - valueText.indexOf(b.mark.part ?? ''),
+  const findPositionInValue = (part: string | undefined): number =>
+    part === undefined ? 0 : valueText.indexOf(part)
+  const rows = [...rowsWithSavedMark, ...rowsWithSecret].toSorted(
+    (a, b) => findPositionInValue(a.mark.part) - findPositionInValue(b.mark.part),
   )
-  const hasSeveralParts = partsInTextOrder.length > 1
+  const hasSeveralRows = rows.length > 1
   return (
     <>
-      {partsInTextOrder.map(({ mark, isMarked }) => {
-        const label = isMarked ? t`Treat as a secret` : t`Not a secret`
-        const toggledMarks = isMarked ? savedMarks.filter((other) => other !== mark) : [...savedMarks, mark]
+      {rows.map(({ mark, isSaved }) => {
+        const label = isSaved ? t`Treat as a secret` : t`Not a secret`
+        const marksAfterClick = isSaved ? savedMarks.filter((other) => other !== mark) : [...savedMarks, mark]
         return (
           <div key={mark.part ?? valueText} className={styles['value']}>
             <samp>{mark.part ?? valueText}</samp>
             <Button
               variant="link"
               size="small"
-              aria-label={`${label}: ${hasSeveralParts ? mark.part : formatPath(path)}`}
-              onClick={() => dispatchEdit({ notSecret: toggledMarks })}
+              aria-label={`${label}: ${hasSeveralRows ? mark.part : formatPath(path)}`}
+              onClick={() => dispatchEdit({ notSecret: marksAfterClick })}
             >
               {label}
             </Button>

@@ -46,6 +46,7 @@ function listBundledFormatIds({ config }: DownloadInput): readonly DownloadForma
   // Standalone and Docker run without a host cluster. Each has a single format, whose ID is that of the mode.
   const deploymentMode = resolveDeploymentMode(config)
   if (deploymentMode) return [deploymentMode]
+  // On a host cluster, the zip has every format that names a folder for it.
   return downloadFormatIds.filter((id) => getDownloadFormat(id).folderInZip !== null)
 }
 

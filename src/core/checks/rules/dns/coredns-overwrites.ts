@@ -27,26 +27,6 @@ const docs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx',
 ]
 
-/**
- * Matches the public resolvers of Google (8.8.8.8), Cloudflare (1.1.1.1) and Quad9 (9.9.9.9), also as in
- * `tls://1.0.0.1:853`.
- */
-const publicResolverPattern = /^(?:\w+:\/\/)?(?:8\.8\.[48]\.[48]|1\.[01]\.[01]\.1|9\.9\.9\.9)(?::\d+)?$/
-/**
- * Matches a plugin that resolves Services, as in `kubernetes cluster.local`, or an `import`, which may
- * contain such a plugin.
- */
-const resolvingPluginPattern = /(?:^|[\s{])(?:kubernetes|kubernetai|import)(?:[\s{}]|$)/
-/** Matches the start of a variable or a template: `{$NAME}`, `{%NAME%}` or `{{ … }}`. */
-const placeholderPattern = /\{[$%{]/
-/** Matches an object that runs pods, such as `kind: Deployment`. */
-const workloadKindPattern =
-  /\bkind["']?\s*:\s*["']?(?:Deployment|DaemonSet|StatefulSet|Replica\w+|Pod|HelmChart|HelmRelease)\b/
-/**
- * Matches a line that starts with a template, such as `{{ include "dns" . }}`, which may produce any object.
- */
-const templateLinePattern = /^\s*\{\{/m
-
 // The examples of the rules use these manifests.
 const sampleConfigMap = `apiVersion: v1\n${buildSampleManifest('ConfigMap')}`
 const sampleDeployment = `apiVersion: apps/v1\n${buildSampleManifest('Deployment')}`
@@ -167,6 +147,14 @@ function stripComments(text: string): string {
   return text.replaceAll(/#.*/g, '')
 }
 
+/**
+ * Matches a plugin that resolves Services, as in `kubernetes cluster.local`, or an `import`, which may
+ * contain such a plugin.
+ */
+const resolvingPluginPattern = /(?:^|[\s{])(?:kubernetes|kubernetai|import)(?:[\s{}]|$)/
+/** Matches the start of a variable or a template: `{$NAME}`, `{%NAME%}` or `{{ … }}`. */
+const placeholderPattern = /\{[$%{]/
+
 /** Checks whether a plugin, an import, a variable or another DNS server may resolve the names of Services. */
 function mayResolveServices(corefile: string): boolean {
   const lines = stripComments(corefile).split('\n')
@@ -185,6 +173,12 @@ function forwardsToCustomServer(line: string): boolean {
 }
 
 /**
+ * Matches the public resolvers of Google (8.8.8.8), Cloudflare (1.1.1.1) and Quad9 (9.9.9.9), also as in
+ * `tls://1.0.0.1:853`.
+ */
+const publicResolverPattern = /^(?:\w+:\/\/)?(?:8\.8\.[48]\.[48]|1\.[01]\.[01]\.1|9\.9\.9\.9)(?::\d+)?$/
+
+/**
  * The DNS of the host cluster (`/etc/resolv.conf`) and public resolvers do not know the Services of the
  * virtual cluster.
  */
@@ -192,12 +186,20 @@ function mayKnowServices(server: string): boolean {
   return server !== '/etc/resolv.conf' && !publicResolverPattern.test(server)
 }
 
-/** Returns the unparsed text of each setting with init manifests that mentions CoreDNS. */
+/** Two settings hold init manifests as text. This returns the texts that mention CoreDNS. */
 function readInitTextsAboutCoredns(values: JsonObject): readonly string[] {
   return ['manifests', 'manifestsTemplate']
     .map((key) => read.string(values, ['experimental', 'deploy', 'vcluster', key]))
     .filter((text) => text.includes('coredns'))
 }
+
+/** Matches an object that runs pods, such as `kind: Deployment`. */
+const workloadKindPattern =
+  /\bkind["']?\s*:\s*["']?(?:Deployment|DaemonSet|StatefulSet|Replica\w+|Pod|HelmChart|HelmRelease)\b/
+/**
+ * Matches a line that starts with a template, such as `{{ include "dns" . }}`, which may produce any object.
+ */
+const templateLinePattern = /^\s*\{\{/m
 
 function mayContainWorkload(manifestsText: string): boolean {
   const code = stripComments(manifestsText)
