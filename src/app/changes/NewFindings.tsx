@@ -68,8 +68,9 @@ interface FindingComparison {
 }
 
 /**
- * Checks whether the change adds a finding. A new key is not enough, because an old finding gets new paths,
- * and so a new key, if the chart renames its setting. The rule must also report more findings than before.
+ * Checks whether the change adds a finding. For that, its rule must report more findings than before, and the
+ * finding must differ from all old ones. A difference alone is not enough, because an old finding gets new
+ * paths if the chart renames its setting.
  */
 function isAddedFinding(finding: Finding, { findingsBefore, findingsAfter }: FindingComparison): boolean {
   const hasSameRuleAndSeverity = ({ rule, severity }: Finding): boolean =>
@@ -84,14 +85,18 @@ function isAddedFinding(finding: Finding, { findingsBefore, findingsAfter }: Fin
  * Returns the findings of the running release. If its chart cannot be loaded, there are none, so that every
  * finding counts as added.
  */
-function useRunningFindings(config: Config, { chart, values }: RunningReleaseState): readonly Finding[] {
-  const loadResult = use(loadCachedChart(chart))
+function useRunningFindings(
+  config: Config,
+  { chart: runningMinor, values }: RunningReleaseState,
+): readonly Finding[] {
+  const loadResult = use(loadCachedChart(runningMinor))
   return useMemo(() => {
     if (!loadResult.ok) return []
-    const runningConfig = { ...config, chart, overrides: values, text: '' }
+    // `text` is the values file that the user is editing, which does not describe the running release.
+    const runningConfig = { ...config, chart: runningMinor, overrides: values, text: '' }
     const runningView = derive(runningConfig, loadResult.chart, buildPageEnvironment())
     return runningView.findings
-  }, [config, chart, values, loadResult])
+  }, [config, runningMinor, values, loadResult])
 }
 
 /**

@@ -1,6 +1,7 @@
 import { t } from '../../i18n/index.ts'
 
-// The texts of the Troubleshoot page.
+// The texts of Troubleshoot. Its input page asks for an error text. The answer is then the cause, the
+// "Healthy" page, or the request page, which asks for the output of one more command.
 
 export const messages = {
   /** The title never depends on what the user pasted, because browsers keep titles in their history. */

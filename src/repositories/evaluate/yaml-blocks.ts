@@ -43,6 +43,7 @@ interface Entry {
   readonly line: number
 }
 
+/** The index of a file is cached for this object, so callers should pass the same object each time. */
 interface TextFile {
   readonly text: string
 }
@@ -180,6 +181,8 @@ function parseLiteralBlock(document: YamlBlock, node: YamlNode): YamlBlock | nul
   const contentStart = lineBreakOffset + 1
   const indentationPattern = new RegExp(`^ {1,${indent}}`, 'gm')
   const text = document.text.slice(contentStart, node.end).replaceAll(indentationPattern, '')
+  // The content starts below the line with the `|`. The number of that line is thus the count of lines before
+  // it.
   const linesBefore = document.offsetToFileLine(indicatorOffset)
   return parseBlock(
     { text, indent, start: document.start + contentStart, end: document.start + node.end },

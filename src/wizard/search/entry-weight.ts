@@ -15,6 +15,7 @@ const penalties = { perKeyInWizard: 0.1, perKeyOutsideWizard: 0.08, perWildcard:
 const otherChartVersionFactor = 0.05
 const deprecatedFactor = 0.2
 
+// Only fields that edit a whole setting count. A field with a lens edits just a part of one.
 const wizardFieldCount = fieldsWithoutLens.length
 const fieldPositionsByPath = indexFieldPositions()
 
@@ -32,10 +33,12 @@ export function computeSearchEntryWeight(entry: SearchEntry): number {
 
 /** Returns the position of a setting among the fields of all steps, or undefined if no step edits it. */
 function findPositionInWizard({ editedPath, stepTitle }: SearchEntry): number | undefined {
+  // `editedPath` is the path of the entry, or the `enabled` switch of a section that has one.
   const fieldPosition = fieldPositionsByPath.get(formatFullPath(editedPath))
   if (fieldPosition !== undefined) return fieldPosition
   // A setting that a step edits without a field of its own comes after the last field.
-  return stepTitle === null ? undefined : wizardFieldCount
+  const isEditedByStep = stepTitle !== null
+  return isEditedByStep ? wizardFieldCount : undefined
 }
 
 /** From the first field of the wizard to the last, the weight falls by 1. */

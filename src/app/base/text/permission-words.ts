@@ -16,7 +16,7 @@ const displayNamesByResource: Readonly<Record<string, () => string>> = {
 
 /** The part of the sentence that covers the permissions with one scope and access. */
 interface Clause extends Pick<Permission, 'scope' | 'access'> {
-  readonly format: (resourceNames: string) => string
+  readonly format: (names: string) => string
 }
 
 const clausesInOrder: readonly Clause[] = [
@@ -36,7 +36,7 @@ export function describePermissions(permissions: readonly Permission[], catalog:
     const clausePermissions = permissions.filter(
       (permission) => permission.scope === scope && permission.access === access,
     )
-    const names = shortenNameList(listResourceNames(clausePermissions, kindTitles))
+    const names = shortenNameList(listDisplayNames(clausePermissions, kindTitles))
     if (names.length > 0) clauseTexts.push(format(formatList(names)))
   }
   return clauseTexts.length > 0 ? t`Lets vCluster ${formatList(clauseTexts)}.` : ''
@@ -47,12 +47,12 @@ export function describePermissions(permissions: readonly Permission[], catalog:
  * out if its parent is listed, unless it has a fixed display name.
  * @param kindTitles supply the usual spelling, such as `ConfigMaps` for `configmaps`
  */
-function listResourceNames(
+function listDisplayNames(
   permissions: readonly Permission[],
   kindTitles: readonly string[],
 ): readonly string[] {
-  // Permissions that are limited by `resourceNames` come last: in "certain Secrets and pods", "certain" would
-  // seem to apply to both.
+  // A permission for single objects gets the word "certain", and comes last. In "certain Secrets and pods",
+  // that word would seem to apply to both.
   const sortedPermissions = permissions.toSorted(
     (a, b) => Number(a.isLimitedToNames) - Number(b.isLimitedToNames),
   )
@@ -81,6 +81,7 @@ function shortenNameList(names: readonly string[]): readonly string[] {
 
 function formatList(items: readonly string[]): string {
   const languageId = getLanguageId()
+  // British English has no comma before "and": "a, b and c".
   const locale = languageId === 'en' ? 'en-GB' : languageId
   return new Intl.ListFormat(locale).format(items)
 }

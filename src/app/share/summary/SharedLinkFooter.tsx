@@ -58,6 +58,7 @@ function continueWithConfig(chosenConfig: Config, { stepId }: { readonly stepId:
     .then(() => {
       navigate(stepId)
       setReceivedLink(null)
+      // The form is visible now, so its findings and outputs can be computed.
       return loadRulesAndTemplates()
     })
     .catch(reportLoadFailure)

@@ -92,6 +92,7 @@ function checkScope(
   limitedResources: readonly string[],
 ): Reason {
   const allowedResources = allowedResourcesByScope.get(scopeName)
+  // Only the known scopes are checked here.
   if (!allowedResources) return ''
   const forbiddenResources = limitedResources.filter(
     (name) => standardQuotaResources.includes(name) && !allowedResources.includes(name),

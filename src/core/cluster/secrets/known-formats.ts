@@ -133,8 +133,8 @@ const secretFormatsByName: Readonly<Record<string, SecretFormat>> = {
       /\bcreate secret\b(?:[^\n]|(?<=\\)\n){0,300}?--from-literal[= ]["']?[\w.-]+=["']?(?<secret>[^\s"']+)/g,
   },
   /**
-   * `HTTP_Passwd abc`. The value must not start an assignment (`=`, `:`) or a block (`{`), or be a path such
-   * as `/etc/token`.
+   * `HTTP_Passwd abc`. The value must not start an assignment (`=`, `:`) or a block (`{`). It may start with
+   * a slash, but with a second slash it counts as a path, such as `/etc/token`.
    */
   fluentBitSetting: {
     reason: 'name says secret',

@@ -8,22 +8,25 @@ import {
   createValuesFileOperations,
 } from '../shared/operations.ts'
 
-// The commands that upgrade and remove a release without a GitOps tool. There are three cases: Helm installs
-// the vCluster chart itself, Helm installs a wrapper chart that has vCluster as a dependency, or Kustomize
-// renders the chart.
+// The commands that upgrade and remove a release without a GitOps tool. There are three cases:
+//
+// 1. Helm installs the vCluster chart itself.
+// 2. Helm installs a wrapper chart, which is the user's own chart with vCluster as a dependency.
+// 3. Kustomize renders the vCluster chart.
 
 /** The operations for a release of the vCluster chart itself. */
 export const helmOperations: InstallerOperations = {
   ...createValuesFileOperations(buildHelmUpgradeCommand),
   allowsHelmCommands: true,
-  findWrapperOperations({ wrapper: wrapperValuesKey, isRendered: isRenderedByKustomize }) {
-    if (isRenderedByKustomize) return renderedChartOperations
-    const isWrapperChart = wrapperValuesKey !== undefined
+  // Returns the operations that replace these in cases 2 and 3, and undefined in case 1.
+  findWrapperOperations(installer) {
+    if (installer.isRendered) return kustomizeOperations
+    const isWrapperChart = installer.wrapper !== undefined
     return isWrapperChart ? wrapperChartOperations : undefined
   },
-  // Runbooks show this note with the upgrade command. The conflict arises because whatever scales a workload
-  // becomes the field manager of `.spec.replicas`, and Helm 4 uses server-side apply (loft-sh/vcluster
-  // pkg/lifecycle/lifecycle.go).
+  // Runbooks show this note with the upgrade command. Whoever scales a workload becomes the field manager of
+  // `.spec.replicas`. That causes a conflict in Helm 4, which uses server-side apply. Source:
+  // loft-sh/vcluster pkg/lifecycle/lifecycle.go.
   getUpgradeNote: () =>
     t`If Helm 4 reports a conflict over .spec.replicas, the workload was scaled manually, paused or restored: add --force-conflicts.`,
   remove: ({ release: { name, namespace } }) => [
@@ -40,12 +43,14 @@ export const helmOperations: InstallerOperations = {
  */
 const wrapperChartOperations: InstallerOperations = {
   ...helmOperations,
-  // The user edits the values and the version of vCluster in the folder of the wrapper chart.
+  // The command cannot pass the version of vCluster. The user edits it in the folder of the wrapper chart,
+  // whose `values.yaml` has the values.
   takesValuesFile: false,
   valuesFileInSourceFolder: 'values.yaml',
-  apply({ installer: { chartFolder, areInputsKnown = true }, release, file, overridingValuesFiles = [] }) {
-    // We can print the command only if we know the chart's folder and everything else that the release is
-    // deployed from.
+  apply({ installer, release, file, overridingValuesFiles = [] }) {
+    // `areInputsKnown` is false if the user's own command has inputs that we could not read. Our command
+    // would then lack these inputs.
+    const { chartFolder, areInputsKnown = true } = installer
     const canPrintCommand = chartFolder !== undefined && areInputsKnown
     if (!canPrintCommand) return [buildDeployItYourselfStep()]
     const upgrade = buildShellCommand(
@@ -69,7 +74,8 @@ const wrapperChartOperations: InstallerOperations = {
  * The operations for a chart in `helmCharts` of a kustomization. Kustomize only renders the chart, so there
  * is no Helm release to upgrade.
  */
-const renderedChartOperations: InstallerOperations = {
+const kustomizeOperations: InstallerOperations = {
+  // The user edits the values and the version of vCluster in `kustomization.yaml`.
   takesValuesFile: false,
   valuesFileInSourceFolder: 'kustomization.yaml',
   pauseAndResume: null, // Nothing undoes manual changes, so there is nothing to pause.
