@@ -17,11 +17,9 @@ import type { NamedText } from '../command.ts'
 // Turns the files of a folder into the list of virtual clusters that `lint` checks. A gap is a part of the
 // folder that cannot be read or evaluated.
 
-/**
- * One virtual cluster to check. It was either evaluated as Flux, Argo CD or Kustomize would build it, or
- * imported from a single file.
- */
+/** One virtual cluster to check. */
 export interface LintTarget {
+  /** The file that defines the virtual cluster. */
   readonly filePath: string
   /** The content of that file, so that a file with many virtual clusters is read only once. */
   readonly alreadyReadFile?: NamedText | undefined
@@ -30,21 +28,19 @@ export interface LintTarget {
   /** Selects the virtual cluster, if the file installs several. */
   readonly releaseIdInFile?: string
   readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
-
-  // A virtual cluster that was evaluated as Flux, Argo CD or Kustomize would build it has these fields.
-
-  /** The release with the merged values of all its sources. */
-  readonly releaseFromRepository?: ImportedRelease
-  readonly repositoryValuesFiles?: readonly NamedFile[]
   /**
-   * `traced` is the evaluated virtual cluster, with the file and line of each value. `files` is the same list
-   * as `folderFiles`.
+   * Set if the virtual cluster was evaluated across files, as Flux, Argo CD or Kustomize would build it.
+   * `traced` knows the file and line of each value. `files` are all files of the folder.
    */
   readonly repository?: { readonly traced: EvaluatedCluster; readonly files: readonly NamedFile[] }
-
-  // A virtual cluster that was imported from a single file of a folder has this field instead.
-
-  /** The release in that file, to which a script in the folder may have added a name and a version. */
+  /** The files that contribute values. It is set together with `repository`. */
+  readonly repositoryValuesFiles?: readonly NamedFile[]
+  /** The release with the merged values of those files. It is set together with `repository`. */
+  readonly releaseFromRepository?: ImportedRelease
+  /**
+   * Set instead of `repository` if all values come from one file in the folder. The release name and chart
+   * version may come from another file, such as a script that runs `helm install` with the values file.
+   */
   readonly releaseFromFolder?: ImportedRelease
 }
 
@@ -68,12 +64,13 @@ export async function findFolderTargets(files: readonly NamedFile[]): Promise<Fo
   const targets: LintTarget[] = []
   const gaps: ImportProblem[] = []
   const fileOutcomes: FileOutcome[] = []
+  // Gaps that have nothing to do with vCluster are only counted.
   let unrelatedGapCount = 0
   for await (const batch of importClustersInBatches(files)) {
     for (const cluster of batch.clusters) targets.push(toLintTarget(cluster, files))
     for (const outcome of batch.fileOutcomes) fileOutcomes.push(outcome)
     for (const problem of batch.importProblems) {
-      // Linting a broken file reports its problem, so that is not a gap.
+      // A broken file becomes a target instead of a gap, so that `lint` reports the error in it.
       if (await isBrokenByItself(problem)) targets.push({ filePath: problem.file.name })
       else gaps.push(problem)
     }
@@ -108,7 +105,7 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
   const { name, text, encoding } = file
   const target: LintTarget = {
     filePath: name,
-    // A file without a known encoding has not been decoded as text, so the check has to read it itself.
+    // A file without an encoding was not decoded as text. `lint` reads such a file again later.
     alreadyReadFile: encoding ? { name, text, encoding } : undefined,
     cluster: { uniqueLabel, isInstallerFound },
     folderFiles,

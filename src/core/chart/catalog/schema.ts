@@ -160,8 +160,8 @@ function getItemSchema(schema: JsonObject, segment: string): Json | null {
 }
 
 /**
- * Returns the schema for keys that are not defined by name: null for closed maps and scalars, `{}` if any
- * value is allowed.
+ * Returns the schema for the values of free keys. It is `{}` if any value is allowed, and null for a scalar
+ * or a map that allows only its defined keys.
  */
 function getFreeKeySchema(schema: JsonObject): Json | null {
   const type = readSchemaType(schema)

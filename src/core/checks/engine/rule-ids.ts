@@ -1,6 +1,6 @@
 /**
  * The IDs of all rules. An ID must never change, even a cryptic one, because shared links, configurations
- * saved in the browser and CI pipelines refer to it. In them, `cp` stands for control plane, `pss` for Pod
+ * saved in the browser and CI pipelines refer to it. In the IDs, `cp` stands for control plane, `pss` for Pod
  * Security Standards, and `vct` for volume claim templates.
  */
 export const ruleIds = [

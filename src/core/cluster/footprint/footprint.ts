@@ -89,8 +89,8 @@ interface ClaimFootprint {
 }
 
 /**
- * An object that the totals do not include: an existing claim, a workload without a fixed number of pods, or
- * a load balancer.
+ * An object that the totals do not include: a volume claim that must exist before the installation, a
+ * workload without a fixed number of pods, or a load balancer.
  */
 interface UncountedObject {
   readonly kind: 'DaemonSet' | 'Job' | 'CronJob' | 'LoadBalancer' | 'PersistentVolumeClaim'
@@ -107,8 +107,9 @@ const kindsWithFixedPodCount: ReadonlySet<unknown> = new Set([
 ])
 
 /**
- * Adds up the rendered workloads and CoreDNS, which only the effective values describe. This is a minimum: it
- * excludes the pods of tenants, and claims and pods that controllers of the host cluster add.
+ * Adds up the rendered workloads and CoreDNS. The chart does not render CoreDNS, so it is read from the
+ * effective values. The result is a minimum: it excludes the pods of tenants, and claims and pods that
+ * controllers of the host cluster add.
  */
 export function computeFootprint(
   manifests: readonly Manifest[],

@@ -113,8 +113,8 @@ function parseStatusOutput(storedRelease: Json): HelmFacts {
 }
 
 /**
- * In the output of `helm get metadata` and of `helm list`, the fields have the names of our facts. But
- * `helm list` has the version in the field `chart`.
+ * In the output of `helm get metadata` and of `helm list`, the fields have the names of our facts. The
+ * exception is the version: `helm list` appends it to the chart, as in `chart: vcluster-0.35.1`.
  */
 function parseMetadataOrListItem(output: Json): HelmFacts | null {
   const facts: UncheckedFacts = {}
@@ -129,8 +129,8 @@ function readTextOrNumber(output: Json, path: readonly string[]): string | null 
 }
 
 /**
- * Reads the chart, name and namespace of a release in the form in which Helm stores it, and prints it for
- * `helm status`.
+ * Reads the chart, name and namespace of a stored release. That is the JSON that Helm keeps for a release,
+ * and that `helm status` prints.
  */
 export function readStoredChartAndName(storedRelease: Json): Pick<FoundRelease, 'chart' | 'release'> {
   const readText = (...path: readonly string[]): string | null => readNonEmptyText(storedRelease, path)

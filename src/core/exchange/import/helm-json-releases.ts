@@ -14,6 +14,7 @@ import { buildRelease, type ReleaseReader, type ValueLayers } from './value-laye
 // Reads releases from what `helm list` and `helm status` print with `-o json` or `-o yaml`. Each reader
 // returns null for any other object.
 
+/** The "layers" of a release say where its values come from. Here, the values are simply empty. */
 const layersWithoutValues: ValueLayers = { mainValuesSource: { decodedValues: {} } }
 
 /**
@@ -38,9 +39,7 @@ export const readHelmListItem: ReleaseReader = (objectInDocument) => {
   })
 }
 
-/**
- * The output of `helm get metadata` has a `revision` too, but unlike `helm list`, it has a field `version`.
- */
+/** An item of `helm list` has a `revision` and no `version`. The output of `helm get metadata` has both. */
 function isHelmListItem(object: JsonObject): boolean {
   const hasRevision = readNonEmptyText(object, ['revision']) !== null
   return hasRevision && !('version' in object)

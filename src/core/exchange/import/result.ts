@@ -13,8 +13,8 @@ import type { HclBody } from './hcl.ts'
 // reads the values of a virtual cluster from a text, such as a values file, a HelmRelease or a shell script.
 
 /**
- * Creates a failed result. Line and column count from 1. For unreadable text, they are also added to the
- * message.
+ * Creates a failed result. `line` and `column` count from 1. If the reason is `unreadable`, they are also
+ * added to the message.
  */
 export function createImportFailure(
   reason: 'unreadable' | 'unrecognised',
@@ -51,10 +51,11 @@ export interface TerraformDefinition {
   readonly format: 'hcl'
   readonly type: 'helm_release' | 'module'
   readonly label: string
-  /** The arguments of the release, with the item of its loop filled in. */
+  /** The arguments of the release. If the block is a loop, such as `for_each`, they are those of one item. */
   readonly body: HclBody
-  /** The whole file, and the line on which the block starts, from 0. */
+  /** The text of the whole file. */
   readonly text: string
+  /** The line on which the block starts, counted from 0. */
   readonly line: number
 }
 
@@ -105,16 +106,17 @@ export type ImportNoteKind = 'unknown' | 'not-included' | 'converted' | 'not-con
 export interface ImportNote {
   readonly kind: ImportNoteKind
   /**
-   * A path in the values or, for values that are not included or converted, in the source. Empty for the text
-   * as a whole.
+   * The path that the note is about; empty for the text as a whole. For the kinds `not-included`, `converted`
+   * and `not-converted`, it is a path in the original text. For the other kinds, it is a path in the imported
+   * values.
    */
   readonly path: Path
   readonly message: string
-  /** The text refers to whole sets of values that are missing, so any other setting may be in them. */
+  /** A whole set of values is missing, such as a referenced ConfigMap. Any setting could be in that set. */
   readonly mayHideAnySetting?: boolean
   /**
-   * The note is about a key from before 0.20 in values that otherwise have the current format, and names the
-   * key's current path.
+   * The note is about a single key from before 0.20, in values that otherwise have the current format. The
+   * message names the current path of the key.
    */
   readonly isAboutLegacyKey?: boolean
   /** The line of the original text, from 1, if the note is about the text and not its values. */
@@ -137,16 +139,16 @@ export const createNotIncludedNote = (message: string, path: Path = []): ImportN
   message,
 })
 
-/**
- * Like `createNotIncludedNote`, but a whole set of values is missing, such as a referenced ConfigMap, so any
- * setting may be in it.
- */
+/** Creates a note about a whole set of values that is missing, such as a referenced ConfigMap. */
 export const createMissingValuesNote = (message: string, path: Path = []): ImportNote => ({
   ...createNotIncludedNote(message, path),
   mayHideAnySetting: true,
 })
 
-/** Finds the place of a value, or of its nearest ancestor. `file` is the name of one of several files. */
+/**
+ * Finds where a value, or else its nearest ancestor, is written. The result has a `file` name if several
+ * files were imported.
+ */
 export type ValueLocator = (path: Path) => (LocatedSpan & { readonly file?: string }) | null
 
 /** The chart version that an imported text asks for. */
@@ -173,8 +175,8 @@ export interface ImportedRelease {
   /** Null if the text does not show which tool installs the release. */
   readonly installer: InstalledBy | null
   /**
-   * Helm gets more than these values, for example from a Helmfile, so our own command cannot replace the
-   * user's.
+   * The installer passes more to Helm than `values`, as a Helmfile may do. So a Helm command that we print
+   * could not replace the user's installer.
    */
   readonly hasUnknownInputs?: true | undefined
   readonly definition?: ReleaseDefinition | undefined
@@ -190,8 +192,8 @@ export interface ImportedRelease {
   /** Null if the text names no chart version, or one that is not supported. */
   readonly declaredChart: DeclaredChart | null
   /**
-   * The minor version used for notes and conversion: as requested, else as in the text, else the newest
-   * possible.
+   * The minor version for which the values were converted and the notes were written. It is the version that
+   * the caller has requested, or else the one in the text, or else one that fits the values.
    */
   readonly targetMinor: string
   /** Chart minor versions that accept every key of the values, newest first. */
@@ -204,8 +206,8 @@ export interface ImportedRelease {
    */
   readonly valuesFileText: string | null
   /**
-   * The original text of a HelmRelease, an Application or a Terraform file, which `updateInstallerFile`
-   * updates. Null for any other text.
+   * The original text (not the name) of the installer's file: a HelmRelease, an Application or a Terraform
+   * file. It is kept so that changed values can be written back into it. Null for any other text.
    */
   readonly file: string | null
   /**
@@ -227,8 +229,8 @@ export interface ImportedRelease {
  * Why nothing was imported:
  * - `unreadable`: the text cannot be parsed.
  * - `unrecognised`: the text has no format that the import knows.
- * - `ambiguous`: the distribution is unclear, because the values are from before 0.20 and fit more than one.
- * - `several`: the release is unclear, because the text installs more than one virtual cluster.
+ * - `ambiguous`: the values are from before 0.20, and fit more than one distribution.
+ * - `several`: the text installs more than one virtual cluster.
  *
  * In the last two cases, the caller can retry with one of `options`.
  */
@@ -258,8 +260,8 @@ export interface ImportOptions {
   /** Whether to return an empty text as a values file without settings. */
   readonly acceptsEmpty?: boolean
   /**
-   * Whether to return a values file as Helm would read it: not converted from the format before 0.20, and
-   * even if no setting is known.
+   * Whether to read a values file as Helm would. The format from before 0.20 is then not converted, and a
+   * file without any known setting is accepted.
    */
   readonly shouldReadLikeHelm?: boolean
   /**

@@ -45,9 +45,12 @@ export function withAdmittedNamespaces(
   const newRules: Json[] = []
   for (const rule of rules) {
     const ruleNamespaces = listRuleNamespaces(rule, peersKey)
-    const keptNamespaces = ruleNamespaces.filter((name) => namespaces.includes(name))
     const isNamespaceRule = ruleNamespaces.length > 0
-    if (!isNamespaceRule) newRules.push(rule)
+    if (!isNamespaceRule) {
+      newRules.push(rule)
+      continue
+    }
+    const keptNamespaces = ruleNamespaces.filter((name) => namespaces.includes(name))
     // A rule that has lost all its peers is dropped, because it would admit everyone.
     if (keptNamespaces.length > 0) newRules.push(buildNamespaceRule(peersKey, keptNamespaces))
   }

@@ -15,9 +15,9 @@ import { listAdmittedNamespaces, withAdmittedNamespaces } from './namespace-rule
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { withDnsServerEgressRule } from '../workloads/dns-zones.ts'
 
-// Works out what the network policy must contain under network isolation, and writes it next to the user's
-// own items. Isolation blocks traffic that other features need, such as DNS or an external database. An item
-// is either a rule that allows such traffic, or an address range that is blocked.
+// Network isolation blocks traffic that other features need, such as DNS or an external database. This file
+// works out which items the lists of the network policy must contain, and writes them next to the user's own
+// items. An item is either a rule that allows traffic, or an address range that is blocked.
 
 export const networkPolicyPath = 'policies.networkPolicy'
 
@@ -114,7 +114,11 @@ export function listRequiredNetworkLists(
       items: listControlPlaneEgressRules(context, values),
     },
     { id: 'workloadEgress', path: paths.workloadEgress, items: listWorkloadEgressRules(context, values) },
-    { id: 'blockedRanges', path: `${paths.publicEgress}.except`, items: listMetadataRanges(context, values) },
+    {
+      id: 'blockedRanges',
+      path: `${paths.publicEgress}.except`,
+      items: listMetadataRangesToBlock(context, values),
+    },
   ]
   // The servers of the user's own DNS zones must be reachable too.
   return withDnsServerEgressRule(paths, values, lists)
@@ -157,8 +161,8 @@ function writeRequiredItems(
   outdatedItems: readonly Json[] = [],
 ): JsonObject {
   if (list.path === null) return values
-  const defaultItems = list.id === 'blockedRanges' ? defaultBlockedRanges : []
-  const currentItems = asList(getDottedValue(values, list.path) ?? defaultItems)
+  const chartDefaultItems = list.id === 'blockedRanges' ? defaultBlockedRanges : []
+  const currentItems = asList(getDottedValue(values, list.path) ?? chartDefaultItems)
   // Required items that are already there are taken out too, so that they always end up in the same order.
   const wizardItems = [...outdatedItems, ...list.items]
   const userItems = currentItems.filter(
@@ -169,7 +173,7 @@ function writeRequiredItems(
   const isCoveredByUser = (item: Json): boolean =>
     listAdmittedNamespaces([item], 'to').some((namespace) => userNamespaces.includes(namespace))
   const newItems = [...userItems, ...list.items.filter((item) => !isCoveredByUser(item))]
-  const isChartDefault = isSameJson(newItems, defaultItems)
+  const isChartDefault = isSameJson(newItems, chartDefaultItems)
   return withDottedValue(values, list.path, isChartDefault ? undefined : newItems)
 }
 
@@ -245,7 +249,10 @@ function listMetricsNamespaces(values: JsonObject): readonly string[] {
  * Lists the address ranges to block so that pods cannot get the credentials of their node from the metadata
  * service of a cloud.
  */
-function listMetadataRanges({ chartMinor, platform }: NetworkContext, values: JsonObject): readonly string[] {
+function listMetadataRangesToBlock(
+  { chartMinor, platform }: NetworkContext,
+  values: JsonObject,
+): readonly string[] {
   const { publicEgress } = getNetworkPolicyPaths(chartMinor)
   const isEgressEnabled = getDottedValue(values, `${publicEgress}.enabled`) !== false
   const allowedRange = getDottedValue(values, `${publicEgress}.cidr`) ?? allAddressesRange

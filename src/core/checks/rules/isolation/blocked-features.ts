@@ -37,7 +37,9 @@ const builtInRouteKinds = ['ingresses', 'gatewayApi', 'gatewayApi.httpRoutes', '
 const privateRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
 
 /**
- * Reports synced routes, or else Services replicated to the host cluster, that cannot reach the workloads.
+ * Reports that traffic from the host cluster cannot reach the workloads. Such traffic comes through synced
+ * routes, or through Services that are replicated to the host cluster. If both exist, only the routes are
+ * reported.
  */
 export function checkIngressToWorkloads(context: RuleContext): readonly RawFinding[] {
   if (!areOnlyChartPoliciesActive(context)) return []
@@ -71,6 +73,8 @@ function findRouteSyncPaths(values: JsonObject): readonly Path[] {
 /** Reports each namespace of the host cluster that has a replicated Service which workloads cannot reach. */
 export function checkEgressToHostServices(context: RuleContext): readonly RawFinding[] {
   if (!areOnlyChartPoliciesActive(context)) return []
+  // The chart's rule for public egress normally excludes the private ranges, which contain the addresses of
+  // pods.
   const mayReachHostPods = privateRanges.some((range) => publicEgressReaches(context, range))
   if (mayReachHostPods) return []
 
@@ -107,10 +111,11 @@ export function checkEgressToMetricsServer(context: RuleContext): readonly RawFi
 
   const namespace =
     read.string(values, [...metricsServerPath, 'apiService', 'service', 'namespace']) || 'kube-system'
-  const portsOfOtherServers = [...dnsPortNumbers, ...listPortsNeedingEgressRules(context)]
+  // An egress rule for only these ports was written for another server, and does not help the metrics server.
+  const unrelatedPorts = [...dnsPortNumbers, ...listPortsNeedingEgressRules(context)]
   const mayReachNamespace = createNamespaceEgressTest(
     readEgressRules(context, 'controlPlane'),
-    portsOfOtherServers,
+    unrelatedPorts,
   )
   if (mayReachNamespace(namespace)) return []
   const message = t`The control plane usually cannot reach the metrics server in ${namespace}, so kubectl top and autoscaling fail.`
@@ -126,16 +131,15 @@ function listPortsNeedingEgressRules({ values, release, cluster }: RuleContext):
 
 /**
  * Returns a function that checks whether these egress rules may allow traffic into a namespace. An egress
- * rule does not count if it names only other namespaces, or only `portsOfOtherServers`, which shows that it
- * was written for another purpose.
+ * rule is ignored if it allows only `unrelatedPorts`, such as those of DNS.
  */
 function createNamespaceEgressTest(
   egressRules: readonly Json[],
-  portsOfOtherServers: readonly number[],
+  unrelatedPorts: readonly number[],
 ): (namespace: string) => boolean {
   const allowedNamespaces = new Set<string>()
   for (const egressRule of egressRules) {
-    if (isLimitedToPorts(egressRule, portsOfOtherServers)) continue
+    if (isLimitedToPorts(egressRule, unrelatedPorts)) continue
     const namespaces = readPeerNamespaces(egressRule)
     const mayReachAllNamespaces = namespaces === null
     if (mayReachAllNamespaces) return () => true
