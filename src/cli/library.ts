@@ -91,8 +91,9 @@ async function runWithRedactedErrors<Result>(
 }
 
 /**
- * Converts the options of a library call to those of the command, where `team` is the file that `--config`
- * names. They are validated at run time, because JavaScript callers may pass anything.
+ * Converts the options of a library call to those of the command. The library's option `team` has the content
+ * of the team's file, and becomes the command's option `--config`. The options are validated at run time,
+ * because JavaScript callers may pass anything.
  * @throws UsageError
  */
 function toOptionsWithTeamFile<Table extends OptionTable>(
@@ -115,8 +116,8 @@ function toMemoryFile(name: string, content: Api.Values = ''): NamedText {
 }
 
 /** The message of a rejection is what the command would have printed on standard error. */
-function toRejection({ stderrLines: errorLines }: WithStderrLines, secrets: KnownSecrets): Api.Rejected {
-  const redactedMessage = secrets.redactText(errorLines.join(''))
+function toRejection({ stderrLines }: WithStderrLines, secrets: KnownSecrets): Api.Rejected {
+  const redactedMessage = secrets.redactText(stderrLines.join(''))
   return { ok: false, message: toLogSafeText(redactedMessage).trimEnd() }
 }
 

@@ -11,8 +11,8 @@ import type { TeamFile } from './team-file.ts'
 // command, and implements `--print-config`, which shows what applies and where it is set.
 
 /**
- * Where the team's file has the default of each option. For example, `--cluster` names a file with facts
- * about the host cluster, and its default is `cluster.facts`.
+ * Where the team's file has the default of each option. For example, the default of `--fail-on` is
+ * `lint.failOn`. The option `--cluster` names a file with host facts.
  */
 const teamSettingsByOption = {
   purpose: { section: 'cluster', key: 'purpose' },
@@ -81,9 +81,10 @@ function readTeamDefault(teamFile: TeamFile, optionKey: OptionKey): string | num
   const value = sections[section]?.[key] as string | number | undefined
   if (value === undefined) return undefined
 
-  // YAML reads a version such as `1.35` as a number, but the option takes a text.
+  // Counts stay numbers. YAML also reads a version such as `1.35` as a number, but the option takes a text.
   const isVersion = optionKey === 'kubeVersion' || optionKey === 'chart'
-  if (typeof value === 'number' && !isVersion) return value
+  const isCount = typeof value === 'number' && !isVersion
+  if (isCount) return value
   const text = `${value}`
   // The path of the host facts is relative to the team's file.
   const isRelativeFilePath = optionKey === 'cluster' && !isAbsolute(text)

@@ -11,10 +11,12 @@ import type { DiagnosisInput } from './input.ts'
 import { unknownNameWords } from './template-words.ts'
 
 // Works out which virtual cluster an error in pasted output belongs to, and compares it with the release that
-// the user asks about. The "subject" is the object that the error is about.
+// the user asks about. In this file, `cluster` always means a virtual cluster. The "subject" is the object
+// that the error is about.
 
+/** What is known about the virtual cluster that an error belongs to. */
 export interface DiagnosedCluster {
-  /** Null if the cluster is unknown, or the subject belongs to none. */
+  /** Null if the virtual cluster is unknown, or the subject belongs to none. */
   readonly cluster: VirtualCluster | null
   /** The namespace on the host cluster. */
   readonly namespace: string | undefined
@@ -23,8 +25,9 @@ export interface DiagnosedCluster {
   /** The pasted output is about another cluster than the user's values file or command-line options. */
   readonly isDifferentFromRequested: boolean
   /**
-   * Printed commands cannot hit a wrong cluster: either the name of the cluster is known, or the commands
-   * contain only placeholders, such as NAME, for the user to replace.
+   * Whether printed commands cannot hit a wrong cluster. That is so in two cases:
+   * - The cluster is known, so the commands have its name.
+   * - No name at all is known, so the commands have only placeholders, such as NAME, for the user to replace.
    */
   readonly canBeUsedInCommands: boolean
   readonly hasEmbeddedEtcd: boolean
@@ -38,34 +41,33 @@ type RequestedRelease = NonNullable<DiagnosisInput['release']>
 
 const embeddedEtcdPath = splitDottedPath('controlPlane.backingStore.etcd.embedded.enabled')
 
-/** Matches `applying object team-a/`, with which Helm 4 names the namespace of a rejected object. */
-const rejectedObjectPattern = /(?:for|applying) object (?<namespace>[a-z\d-]+)\//
-
+/** Finds the virtual cluster of one error, with its namespace and its installer. */
 export function identifyDiagnosedCluster(
   { problem, nearbyText }: ProblemDetails,
   outputWithClusters: OutputWithClusters,
   input: DiagnosisInput,
 ): DiagnosedCluster {
-  const { evidence } = outputWithClusters
+  const { evidence: parsedOutput } = outputWithClusters
   const { subject } = problem
   const requestedRelease = input.release ?? {}
   // The role `other` is proof that the subject is not part of vCluster. Without proof, the role is `unknown`.
   const isObjectOutsideVcluster = subject.role === 'other'
   const cluster = isObjectOutsideVcluster ? null : findClusterOfSubject(subject, outputWithClusters)
   const namespace =
-    findNamespaceInOutput(problem, cluster, evidence) ?? findRequestedNamespace(cluster, requestedRelease)
+    findNamespaceInOutput(problem, cluster, parsedOutput) ?? findRequestedNamespace(cluster, requestedRelease)
   return {
     cluster,
     namespace,
     isObjectOutsideVcluster,
     isDifferentFromRequested:
       !isObjectOutsideVcluster && differsFromRequestedRelease(cluster, subject, requestedRelease),
-    canBeUsedInCommands: cluster !== null || hasNoNamesForCommands(subject, requestedRelease, evidence),
+    canBeUsedInCommands:
+      cluster !== null || wouldCommandsHaveOnlyPlaceholders(subject, requestedRelease, parsedOutput),
     hasEmbeddedEtcd: usesEmbeddedEtcd(problem, input.values),
-    kubeContext: evidence.findSection(problem.lineIndex).command?.kubeContext,
+    kubeContext: parsedOutput.findSection(problem.lineIndex).command?.kubeContext,
     installer: identifyInstaller({
       statedInstaller: input.installer,
-      pastedObjects: evidence.objects,
+      pastedObjects: parsedOutput.objects,
       textAroundError: nearbyText,
       release: {
         name: cluster?.name ?? unknownNameWords.name,
@@ -84,8 +86,8 @@ export function isOutputOfVirtualCluster(diagnosedCluster: DiagnosedCluster): bo
 }
 
 /**
- * Returns the cluster that the subject belongs to or is named after. Otherwise, if only one cluster is known,
- * it returns that cluster, unless the subject may be unrelated to it.
+ * Returns the cluster that the subject belongs to or is named after. Without such proof, and if exactly one
+ * cluster is known, assumes that cluster.
  */
 function findClusterOfSubject(
   subject: ObjectOfLine,
@@ -93,8 +95,8 @@ function findClusterOfSubject(
 ): VirtualCluster | null {
   const provenCluster = subject.cluster ?? clustersNamedInText.get(subject.name ?? '')
   if (provenCluster) return provenCluster
-  // A named object on the host cluster may belong to anything else there. Nodes are the exception, because
-  // all pods share them.
+  // The assumption is too risky for a named object on the host cluster, which may belong to any other
+  // application there. Nodes are the exception, because all pods share them.
   const isNamedHostObject =
     subject.name !== undefined && !subject.isInsideVirtualCluster && subject.kind !== 'node'
   if (isNamedHostObject || knownClusters.size !== 1) return null
@@ -102,16 +104,19 @@ function findClusterOfSubject(
   return onlyCluster ?? null
 }
 
+/** Matches `applying object team-a/`, with which Helm 4 names the namespace of a rejected object. */
+const rejectedObjectPattern = /(?:for|applying) object (?<namespace>[a-z\d-]+)\//
+
 /** Returns the namespace on the host cluster, as far as the pasted output shows it. */
 function findNamespaceInOutput(
   { subject, lineIndex }: ObservedProblem,
   cluster: VirtualCluster | null,
-  evidence: ParsedOutput,
+  parsedOutput: ParsedOutput,
 ): string | undefined {
-  // A message from inside a virtual cluster names one of its own namespaces, which the host cluster does not
-  // have.
+  // A message from inside a virtual cluster names a namespace of the virtual cluster, which the host cluster
+  // does not have.
   if (subject.isInsideVirtualCluster) return cluster?.namespace
-  const errorLine = evidence.faultCandidateLines[lineIndex] ?? ''
+  const errorLine = parsedOutput.faultCandidateLines[lineIndex] ?? ''
   return (
     subject.namespace ?? rejectedObjectPattern.exec(errorLine)?.groups?.['namespace'] ?? cluster?.namespace
   )
@@ -147,10 +152,10 @@ function differsFromRequestedRelease(
 }
 
 /**
- * Checks that neither the error, nor the user, nor a pasted pod supplies a name that could get into a
- * command.
+ * Checks that there is no name to fill into the printed commands. A name could come from the subject, from
+ * the user's request, or from any pod in the pasted output.
  */
-function hasNoNamesForCommands(
+function wouldCommandsHaveOnlyPlaceholders(
   subject: ObjectOfLine,
   requestedRelease: RequestedRelease,
   { objects }: ParsedOutput,

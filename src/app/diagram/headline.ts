@@ -52,6 +52,7 @@ export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCase
   // If Helm rejects the values, no pod is ever created, so that comes before any verdict on the pods.
   const isRejectedByHelm = readiness.state === 'refused'
   if (isRejectedByHelm) return readiness
+  // The worst case has the tone `error` only if the API or DNS is down before anything has failed.
   const isDownWithoutFailure = worstCase.tone === 'error'
   if (isDownWithoutFailure) return worstCase
   if (isUnableToRun(readiness)) return readiness
@@ -85,6 +86,7 @@ export function describeNodeFailure(installation: InstallationModel, failure: Fa
   if (isDnsDown && !installation.hasPrivateNodes) {
     return { tone: 'error', title: headlines.dnsDown(failedNames), detail }
   }
+  // `seconds` is set if the API is interrupted, and then recovers by itself.
   const interruptionSecondsRange = api.seconds
   if (!interruptionSecondsRange) return { tone: 'ok', title: headlines.apiWorks(failedNames), detail }
   const [, maxSeconds] = interruptionSecondsRange
@@ -102,7 +104,7 @@ function explainWhyApiIsDown(installation: InstallationModel, failure: Failure):
 
 /** Counts the etcd members if failed nodes leave too few of them for a quorum; otherwise returns null. */
 export function findLostQuorum({ nodes, workloads }: InstallationModel, failure: Failure): LostQuorum | null {
-  // Only etcd spreads the data over several replicas.
+  // A workload that stores the cluster's data in several replicas can only be etcd, deployed or embedded.
   const etcdWorkload = workloads.find(
     ({ storesClusterData, replicaCount }) => storesClusterData && replicaCount > 1,
   )

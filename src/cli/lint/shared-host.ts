@@ -25,11 +25,15 @@ interface Placement {
   readonly namespace: string
   /** The fixed node ports, each with the path of its setting. */
   readonly pathsByNodePort: ReadonlyMap<number, Path>
-  /** This key is equal for virtual clusters that are certainly on one host cluster. */
+  /**
+   * Virtual clusters with the same key are certainly on one host cluster. The key is the path of the "start
+   * file": the outermost file that leads to the installation, such as a Flux Kustomization. If the files name
+   * another host cluster, a space and its ID follow.
+   */
   readonly certainHostKey: string
   /**
-   * This key is equal for virtual clusters that are probably on one host cluster, because their manifests are
-   * applied by hand from one folder.
+   * A coarser form of `certainHostKey`. It is also equal for virtual clusters that are only probably on one
+   * host cluster, because their manifests are applied by hand from one folder.
    */
   readonly likelyHostKey: string
   /** The line that sets the namespace, or else the name. */
@@ -40,12 +44,6 @@ const unknownNamespace = ''
 
 /** Matches `kustomization.yaml` or `kustomization.yml` in any folder. */
 const kustomizationFilePattern = /(?:^|\/)kustomization\.ya?ml$/
-
-/**
- * Before chart 0.24, virtual clusters may share a namespace. In 0.24 they need `reuseNamespace`, and later
- * they cannot.
- */
-const reuseNamespaceMinor = 24
 
 /**
  * Adds a finding to each virtual cluster that shares a namespace or a node port with another. `releases` has
@@ -72,13 +70,13 @@ export function addSharedHostFindings(
 }
 
 /** Returns null if the files do not tell for certain where the target is installed. */
-function findPlacement({ repository, cluster }: LintTarget, release: LintedRelease): Placement | null {
-  if (!repository || cluster?.isInstallerFound !== true) return null
-  const tracedCluster = repository.traced
-  const { tool, name, namespace, hostCluster, file, getFile } = tracedCluster
-  // This key consists of the file in which the installation starts, followed by the host cluster. Releases
-  // that agree in both are certainly on one host cluster.
-  const certainHostKey = tracedCluster.comparisonKey
+function findPlacement(target: LintTarget, release: LintedRelease): Placement | null {
+  if (!target.repository || target.cluster?.isInstallerFound !== true) return null
+  // `traced` is the virtual cluster as it was evaluated from the repository. `file` has the object that
+  // installs it, such as a HelmRelease.
+  const { traced } = target.repository
+  const { tool, name, namespace, hostCluster, file, getFile } = traced
+  const certainHostKey = traced.comparisonKey
   if (certainHostKey === undefined || !isDeclarativeInstaller(tool, file)) return null
   const hasPlaceholder = [name.value, namespace?.value, hostCluster].some((text) =>
     hasExternalPlaceholder(text),
@@ -96,8 +94,9 @@ function findPlacement({ repository, cluster }: LintTarget, release: LintedRelea
 }
 
 /**
- * Only declarative installers count. A script or a module can switch to another host cluster between two
- * installations, or remove the first one.
+ * Checks whether a GitOps tool or Kustomize installs the virtual cluster. With a script or a module, we
+ * cannot be sure of a conflict: it can switch to another host cluster between two installations, or remove
+ * the first one.
  */
 function isDeclarativeInstaller(tool: string, filePath: string): boolean {
   const isGitOpsTool = isInstallerId(tool) && installerTraitsById[tool].isGitOps === true
@@ -105,11 +104,11 @@ function isDeclarativeInstaller(tool: string, filePath: string): boolean {
 }
 
 /**
- * If an installation starts in the release's own file, nothing else in the repository applies that file, so
- * the user does it by hand. Such files in one folder probably go to the same host cluster. They get the same
- * key by replacing the file name with a star, as for `apps/shop.yaml` and `apps/blog.yaml`.
+ * Returns a key that files which are applied by hand from one folder have in common. For example, the keys
+ * `apps/shop.yaml` and `apps/blog.yaml` both become `apps/*`. Any other key stays as it is.
  */
 function toLikelyHostKey(certainHostKey: string, releaseFilePath: string): string {
+  // If the release's own file is the start file, nothing in the repository applies it, so the user does.
   const isAppliedByHand = certainHostKey.startsWith(releaseFilePath)
   if (!isAppliedByHand) return certainHostKey
   const folder = releaseFilePath.slice(0, releaseFilePath.lastIndexOf('/') + 1)
@@ -164,11 +163,18 @@ function listConflicts(
   return findings
 }
 
+/**
+ * Before chart 0.24, virtual clusters may share a namespace. In 0.24 they need `reuseNamespace`, and later
+ * they cannot.
+ */
+const reuseNamespaceMinor = 24
+
 function needsOwnNamespace(release: LintedRelease): boolean {
   const { config } = release.verdict
   const importResult = release.fixInputs?.importResult
   if (!config || !importResult) return false
-  // Values in the format before 0.20 are checked with a newer chart than the one that runs.
+  // Values in the format before 0.20 belong to a chart that may share a namespace. `config.chart` does not
+  // show that, because such values are checked with a newer chart.
   const hasLegacyFormat = importResult.convertedFromDistro !== null
   if (hasLegacyFormat) return false
   const chartMinor = parseMinorNumber(config.chart) ?? 0

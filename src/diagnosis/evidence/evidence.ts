@@ -41,34 +41,29 @@ export interface ParsedOutput {
  */
 export const kubeletPodPattern = /\bpod(?:[= ]|: ")(?<pod>[a-z0-9-]+)_(?<namespace>[a-z0-9-]+)\(/
 
-/** Longer texts are not searched for the kubelet's messages. */
+/**
+ * The kubelet's messages tell the namespaces of pods. To save time, longer texts are not searched for them.
+ */
 const maxSearchedLineCount = 20_000
-
-/** Of a longer line, only the start and the end are kept, before any pattern is matched against it. */
-const maxLineLength = 20_000
-const keptStartLength = 15_000
-const keptEndLength = 5000
-
-/** An output that is repeated thousands of times says nothing new, so only the latest objects count. */
-const maxObjectsPerName = 20
-
-/** Matches what narrows the output of `kubectl get`: a pipe, a name as in `pod/web`, or a selector. */
-const commandFilterPattern = /[|/]| -l|selector/
 
 /** Finds the commands and objects in the pasted lines, and which lines can report a current fault. */
 export function parsePastedOutput(pastedLines: readonly string[]): ParsedOutput {
+  // 1. Split the lines into sections, and read the objects and events in them.
   const { allLines, originalLineIndexes } = convertToCommonFormat(pastedLines)
   const { faultCandidateLines, sections, objects, rowObjectsByLine, events } = readSections(allLines)
   const findSection = createSectionFinder(sections)
   const findObjectsByName = createNameLookup(objects)
-
+  // The rows of `kubectl get events` are not among `objects` or `events`.
   const eventRows = [...rowObjectsByLine.values()].filter(({ kind }) => kind === 'event')
+
+  // 2. Fill in missing namespaces and kube contexts. This changes the objects in place.
   completeObjectsFromCommands([...objects, ...eventRows], findSection)
   if (allLines.length <= maxSearchedLineCount) completeNamespacesFromKubelet(allLines, findObjectsByName)
 
-  const eventsFromTables = eventRows.map(convertRowToEvent)
+  // 3. Ignore each event whose problem is over, as a later event or the present state of the objects shows.
+  const allEvents = [...events, ...eventRows.map(convertRowToEvent)]
   const presentState = { findObjectsByName, namespacesWithAllPodsListed: findFullyListedNamespaces(sections) }
-  const outdatedEvents = findResolvedComplaints([...events, ...eventsFromTables], presentState)
+  const outdatedEvents = findResolvedComplaints(allEvents, presentState)
   for (const { lineIndex } of outdatedEvents) {
     ignoreOutdatedEvent(lineIndex, faultCandidateLines, rowObjectsByLine)
   }
@@ -121,10 +116,18 @@ function convertToCommonFormat(pastedLines: readonly string[]) {
   return { allLines: lines.map(truncateLine), originalLineIndexes }
 }
 
+/** Of a longer line, only the start and the end are kept, before any pattern is matched against it. */
+const maxLineLength = 20_000
+const keptStartLength = 15_000
+const keptEndLength = 5000
+
 function truncateLine(line: string): string {
   if (line.length <= maxLineLength) return line
   return `${line.slice(0, keptStartLength)} … ${line.slice(-keptEndLength)}`
 }
+
+/** Matches what narrows the output of `kubectl get`: a pipe, a name as in `pod/web`, or a selector. */
+const commandFilterPattern = /[|/]| -l|selector/
 
 /** Returns the namespaces of which a command lists every pod. */
 function findFullyListedNamespaces(sections: readonly OutputSection[]): ReadonlySet<string> {
@@ -132,9 +135,11 @@ function findFullyListedNamespaces(sections: readonly OutputSection[]): Readonly
   for (const { command, tableHeading } of sections) {
     // Only a table of pods has the column RESTARTS.
     if (command?.verb !== 'get' || !tableHeading?.titles.includes('RESTARTS')) continue
-    const namesOnlyKind = command.args.length === 1
+    // In `kubectl get pods`, the only argument is the kind. A further argument would be the name of a pod.
+    const hasOnlyKindArgument = command.args.length === 1
     const hasFilter = commandFilterPattern.test(command.text)
-    if (namesOnlyKind && !hasFilter && command.namespace !== undefined) namespaces.add(command.namespace)
+    if (hasOnlyKindArgument && !hasFilter && command.namespace !== undefined)
+      namespaces.add(command.namespace)
   }
   return namespaces
 }
@@ -154,10 +159,15 @@ function completeNamespacesFromKubelet(
 function createSectionFinder(sections: readonly OutputSection[]): ParsedOutput['findSection'] {
   const sectionStartLines = sections.map(({ start }) => start)
   return (line) => {
+    // `findLineIndex` is a binary search for the last start at or before a position, so it works for sections
+    // too.
     const sectionIndex = findLineIndex(sectionStartLines, line)
     return sections[sectionIndex] ?? { start: 0, command: null, describedObject: null, tableHeading: null }
   }
 }
+
+/** An output that is repeated thousands of times says nothing new, so only the latest objects count. */
+const maxObjectsPerName = 20
 
 function createNameLookup(objects: readonly PastedObject[]): ParsedOutput['findObjectsByName'] {
   const objectsByName = groupItems(objects, ({ name }) => name)

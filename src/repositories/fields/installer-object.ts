@@ -4,8 +4,16 @@ import type { FileLine, TracedValue, TracedMap } from '../evaluate/traced.ts'
 import type { FieldRole, FieldRoleSpec, FieldTable } from './tables/field-table.ts'
 
 // Describes what installs a release, in a form that is the same for Flux, Argo CD, Terraform and Helmfile, so
-// that two versions of a repository can be compared. It also lists the fields of that description that need
-// their own comparison.
+// that two versions of a repository can be compared.
+//
+// The "release object", such as a HelmRelease, defines the release. An "owner", such as a Flux Kustomization,
+// applies, generates or calls the release object or another owner.
+//
+// A table gives each field of these objects a role. This file lists the fields whose role calls for a
+// comparison. Three roles do not:
+// - `harmless`: the field cannot affect a running release.
+// - `input`: the release's name or values are computed from the field, and are compared instead.
+// - `folder-input`: like `input`, but the field refers to other files, which must have been evaluated.
 
 /** An object, block or section that takes part in installing a release. */
 export interface InstallerObject {
@@ -16,19 +24,16 @@ export interface InstallerObject {
    * the same key are compared together.
    */
   readonly pairingKey: string
-  /** Says how a change of each field is treated. */
+  /** The table with the role of each field. */
   readonly fieldRoles: FieldTable
   readonly content: TracedMap
   /** The path of `content`, if it is only a part of the object. */
   readonly contentPath?: Path
-  /**
-   * Whether this object applies, generates or calls the release's own object, directly or through other
-   * owners.
-   */
+  /** Whether this object is an owner. */
   readonly isOwner?: boolean
   /**
-   * Several owners may apply this object, as when two Kustomizations include its folder.
-   * `InstallerDefinition.objects` follows only one of them, but this list has the pairing keys of all.
+   * The pairing keys of all owners that apply this object directly. There can be several, as when two
+   * Kustomizations include the same folder.
    */
   readonly directOwnerKeys?: readonly string[] | undefined
   /**
@@ -46,7 +51,7 @@ export interface InstallerObject {
 /** Everything that decides how one release is installed. */
 export interface InstallerDefinition {
   readonly tool: 'Flux' | 'Argo CD' | 'Terraform' | 'Helmfile'
-  /** The release's own object comes first, and its owners follow in order, the nearest first. */
+  /** The release object comes first. One chain of its owners follows, the nearest owner first. */
   readonly objects: readonly [InstallerObject, ...InstallerObject[]]
   /** Whether the whole folder was evaluated, and not only one file. */
   readonly isWholeFolderEvaluated: boolean
@@ -57,26 +62,25 @@ export interface InstallerDefinition {
 }
 
 /**
- * A field whose change does not already show in the release's name, version or values, so it needs its own
- * comparison.
+ * A field that must be compared. Argo CD writes its sync options as texts such as `Replace=true`. Such an
+ * option counts as a field `Replace` with the value `true`. A finalizer counts as a field, too.
  */
 export interface InstallerField {
   readonly object: InstallerObject
-  /** The path without list indexes, such as `spec.syncPolicy.syncOptions.Replace`. */
+  /**
+   * The path without list indexes, such as `spec.sources.repoURL` or `spec.syncPolicy.syncOptions.Replace`.
+   */
   readonly dottedPath: string
-  /** The path as it is written, with the key of an item such as `Replace=true` as its last part. */
+  /** The path with list indexes. An option or a finalizer has its name in place of an index. */
   readonly path: Path
-  /** Whether the field is written as a text such as `Replace=true`, and not as a key with a value. */
+  /** Whether the field is an option or a finalizer, and not a key with a value. */
   readonly isOptionOrFinalizer: boolean
   readonly role: Exclude<FieldRole, 'input' | 'folder-input' | 'harmless'>
   readonly value: TracedValue
   readonly location: FileLine
 }
 
-/**
- * Lists the fields that need their own comparison: those that are not harmless, and whose effect does not
- * already show in the release's name, version or values.
- */
+/** Lists the fields of all objects that must be compared. */
 export function listInstallerFields(definition: InstallerDefinition): readonly InstallerField[] {
   const fields: InstallerField[] = []
   for (const object of definition.objects) {
@@ -136,14 +140,14 @@ function resolveRole(
   { roleSpec, value, pathWithoutIndexes }: FieldNode,
   definition: InstallerDefinition,
 ): InstallerField['role'] | null {
-  // The table expects fields below this value, but the value has none, so we know nothing about its effect.
+  // The table expects fields below this value, but the value has none. The role `unchecked` says that we know
+  // nothing about the effect of a change.
   if (typeof roleSpec === 'object') return 'unchecked'
   const fieldName = pathWithoutIndexes.at(-1) ?? ''
   const role = typeof roleSpec === 'function' ? roleSpec(value, fieldName) : roleSpec
-  // A `folder-input` refers to other files. If those files were not evaluated, a change has an unknown
-  // effect, like that of a repository URL, whose role is `origin`.
+  // If the other files were not evaluated, a change has an unknown effect. The field then gets the role of a
+  // repository URL, `origin`.
   if (role === 'folder-input') return definition.isWholeFolderEvaluated ? null : 'origin'
-  // The effect of an input already shows in the release's name, version or values.
   return role === 'input' || role === 'harmless' ? null : role
 }
 
@@ -155,6 +159,7 @@ function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[
   const { value, path, pathWithoutIndexes } = parent
   const createChild = (key: string, childValue: TracedValue): FieldNode => ({
     value: childValue,
+    // The entry `*` of a table stands for all keys that the table does not list.
     roleSpec: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
     path: [...path, key],
     pathWithoutIndexes: [...pathWithoutIndexes, key],
@@ -162,8 +167,8 @@ function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[
   })
   if (value.kind === 'map') return [...value.entries].map(([key, child]) => createChild(key, child))
   if (value.kind === 'list') {
-    // The table of a list applies to each of its items. An item such as `Replace=true` gets no index, because
-    // its name, `Replace`, is added to the path later.
+    // The table of a list applies to each of its items. A text item such as `Replace=true` gets no index,
+    // because the next call of this function adds its name, `Replace`, to the path.
     return value.items.map((item, index) => ({
       ...parent,
       value: item,
@@ -172,6 +177,7 @@ function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[
     }))
   }
 
+  // The value is a text, with options or finalizers separated by commas.
   const children: FieldNode[] = []
   for (const text of String(value.value).split(',')) {
     const option = parseOption(text.trim())

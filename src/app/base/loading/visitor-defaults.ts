@@ -14,11 +14,11 @@ type DefaultConfigFields = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'
 
 /** The JSON that the build embeds in the page. */
 export interface VisitorDefaults {
-  /** The configuration, of which the Helm values are one field. */
+  /** The fields of the config. Despite the name, these are more than the Helm values. */
   readonly values: DefaultConfigFields
   /** The text of the values file, with its header. */
   readonly file: string
-  /** The results of checking this configuration, computed at build time. */
+  /** The results of checking this config, computed at build time. */
   readonly verdict?: PrecomputedResults
 }
 
@@ -39,13 +39,13 @@ let embeddedValuesFile: string | null = null
  * default chart version. Otherwise, the config is computed.
  */
 export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults()): Promise<void> {
-  const { values: embeddedConfigFields, file: embeddedFileText, verdict: checkResults } = defaults ?? {}
+  const embeddedConfigFields = defaults?.values
   const isForDefaultChart = embeddedConfigFields?.chart === initialConfig.chart
-  embeddedValuesFile = isForDefaultChart ? (embeddedFileText ?? null) : null
+  embeddedValuesFile = isForDefaultChart ? (defaults?.file ?? null) : null
 
-  // Hydration must see the results with which the HTML was built, so even unreliable ones are set. Discarding
-  // hides them after hydration.
-  setPrecomputedResults(checkResults)
+  // The build has rendered the HTML with the check results. React's hydration must render the same HTML, so
+  // the results are always set. Discarding them takes effect only after hydration.
+  setPrecomputedResults(defaults?.verdict)
   const areResultsReliable =
     isForDefaultChart && !globalThis.document?.querySelector(unreliableResultsSelector)
   if (!areResultsReliable) discardPrecomputedResults()
@@ -57,15 +57,16 @@ export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults(
 }
 
 /**
- * Applies the starting point "Highly available". New visitors get that one because its values file shows what
- * the page is for, and because it is a cluster that survives the failure of a node.
+ * Returns the config fields for the starting point "Highly available". New visitors get that starting point
+ * for two reasons: its values file is a good example of what the page can do, and its cluster survives the
+ * failure of a node.
  */
 export async function computeDefaultConfigFields(config: Config): Promise<DefaultConfigFields> {
   const { generateStartingPointFile } = await import('../../../wizard/steps/start/write.ts')
   const highlyAvailable = { presetId: 'ha', presetOptions: [] }
   const { text, values: overrides } = generateStartingPointFile(highlyAvailable, config)
-  const isChosenByPage = true
-  const start = { ...highlyAvailable, text, isGiven: isChosenByPage }
+  // `isGiven` records that the page, and not the user, has chosen the starting point.
+  const start = { ...highlyAvailable, text, isGiven: true }
   return { chart: config.chart, overrides, text, start }
 }
 

@@ -23,9 +23,9 @@ const whenClusterSecretStoresSynced = whenAny(
   whenTruthy(`${externalSecretsSyncPath}.fromHost.clusterStores.enabled`),
 )
 
+// In the next three tables, an entry replaces the entry of the same name in chart 0.29, and null removes it.
 const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
-  // Chart 0.28 can only read events, as part of this rule. So `events: null` removes the separate rule of
-  // chart 0.29.
+  // Chart 0.28 has no separate rule for events. This rule lets it read them.
   endpointsAndLogs: grantRulesWhen(
     alwaysTrue,
     buildPolicyRule(coreApiGroup, ['endpoints', 'events', 'pods/log'], rbacVerbs.getListWatch),
@@ -44,7 +44,7 @@ const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRule
   ),
 })
 
-// Chart 0.28 lacks this Helm helper, so strings in the values cannot include it.
+// Chart 0.28 lacks this Helm helper, so a template in the values cannot call it with `include`.
 const namedTemplates = replaceRemoveOrInsertEntries(newerParts.namedTemplates, {
   'vcluster.version.label': null,
 })
@@ -63,7 +63,8 @@ function getPolicyNamespace(context: TemplateContext): string {
 }
 
 /**
- * Joins the chart's name and version. Unlike later charts, this one does not make them a valid label value.
+ * Returns the chart's name and version, as YAML reads them from the quoted string in the template. Unlike
+ * later charts, this one does not make them a valid label value.
  */
 function formatChartLabel(context: TemplateContext): string {
   return printAndParseInQuotes(`${context.chart.name}-${context.chart.version}`)

@@ -106,6 +106,7 @@ function computePodUsage(pod: AdmittedPod): BillionthsByResource {
   let sidecarUsage: BillionthsByResource = {}
   let initPeakUsage: BillionthsByResource = {}
   for (const initContainer of pod.initContainers) {
+    // Init containers start in order. Each runs together with the sidecars that have started before it.
     const usageWithSidecars = sumResourceUsages([sidecarUsage, initContainer.quotaUsage])
     initPeakUsage = takeLargerAmounts(initPeakUsage, usageWithSidecars)
     const isSidecar = initContainer.restartPolicy === 'Always'
@@ -141,6 +142,7 @@ function countNodePorts({
 }: ApiServerDecoded<Core.ServiceSpec>): number {
   if (type === 'NodePort') return ports.length
   if (type !== 'LoadBalancer') return 0
+  // Without automatic allocation, only the ports that name a node port get one.
   if (allocateLoadBalancerNodePorts === false) return ports.filter(({ nodePort }) => nodePort).length
   return ports.length
 }
