@@ -23,14 +23,13 @@ import {
   type TracedMap,
 } from './traced.ts'
 
-// Finds the places in a repository at which an installation may start. The repository does not say which
-// objects are applied by hand, so this lists all candidates. `entry-point-runs.ts` then drops each candidate
-// that another candidate installs.
+// Finds the entry points of a repository: the places at which an installation may start. The repository does
+// not say which objects are applied by hand, so this file lists all candidates. A later step drops each
+// candidate that another candidate installs.
+//
+// An installer object is an object that installs others, such as a HelmRelease or an Argo CD Application.
 
-/**
- * Objects that are applied together, by hand or by a program outside of the repository, unless another entry
- * point installs them.
- */
+/** Objects that someone may apply together, by hand or with a program outside of the repository. */
 export interface EntryPoint {
   /**
    * - `flux-bootstrap`: the Flux Kustomization that Flux writes for itself.
@@ -40,12 +39,12 @@ export interface EntryPoint {
    */
   readonly kind: 'flux-bootstrap' | 'flux-self-applying' | 'kustomize-folder' | 'plain-objects'
   /**
-   * Where its objects come from. Each ID is the path of a file, the folder of a chart, or the `FILE:LINE` of
+   * Where the objects come from. Each ID is the path of a file, the folder of a chart, or the `FILE:LINE` of
    * one object.
    */
   readonly sourceIds: readonly string[]
   readonly readObjects: (sourceId: string) => readonly TracedMap[]
-  /** Finds objects that it refers to, but does not contain. */
+  /** Finds an object that the entry point refers to, but does not contain. */
   readonly findOutsideObject?: ClosestFolderObjectFinder
 }
 
@@ -61,45 +60,41 @@ const fluxBootstrapNamePattern = /^flux(?:-system)?$/
 /** With the YAML rules of Kustomize, a word such as `yes` stays a text. */
 const kustomizeDialect: YamlDialect = 'kustomize'
 
-/** The order in which files with installers are tried. */
-const fileRanks = { fluxKustomization: 0, argo: 1, other: 2 }
-
 /** Lists all possible entry points of a repository, starting with those that usually install the others. */
 export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
   const filePaths = [...repository.files.keys()].filter((file) => !isTemplateFile(repository, file))
   const includes = indexKustomizationIncludes(repository, filePaths)
   const objects = readRelevantObjects(repository, filePaths)
-  const objectsOutsideKustomize = objects.filter(({ location }) => !includes.includedFiles.has(location.file))
+  const plainObjects = objects.filter(({ location }) => !includes.includedFiles.has(location.file))
   const fluxSources = objects.filter(isFluxSource)
   const selfApplyingKustomizations = listSelfApplyingKustomizations(objects, repository)
 
-  // An entry point may refer to objects that it does not contain, and these functions find the nearest one.
-  // Any entry point may use a Flux source, such as a HelmRepository. A Kustomize folder lists its other
-  // objects itself, whereas the other entry points may also use plain objects, such as a ConfigMap in a
-  // neighbouring file.
+  // A Kustomize folder lists what it needs. From elsewhere, it may only use Flux sources, such as a
+  // HelmRepository.
   const findFluxSource = createClosestFolderObjectFinder(fluxSources)
-  const findFluxSourceOrPlainObject = createClosestFolderObjectFinder([
-    ...fluxSources,
-    ...objectsOutsideKustomize,
-  ])
-  const withOutsideObjectFinder = (
-    entryPoints: readonly EntryPoint[],
-    findOutsideObject: ClosestFolderObjectFinder,
-  ): EntryPoint[] => entryPoints.map((entryPoint) => ({ ...entryPoint, findOutsideObject }))
+  // Files, ConfigMaps and charts may also use plain objects, which are those that no kustomization.yaml
+  // includes. An example is a Secret in a neighbouring file.
+  const findFluxSourceOrPlainObject = createClosestFolderObjectFinder([...fluxSources, ...plainObjects])
 
+  const fluxEntryPoints = selfApplyingKustomizations.map(createFluxEntryPoint)
+  const fileEntryPoints = listFileEntryPoints(plainObjects, selfApplyingKustomizations, repository)
+  const configMapEntryPoints = listClusterApiEntryPoints(objects)
+  const kustomizeEntryPoints = listKustomizeEntryPoints(includes, selfApplyingKustomizations, repository)
+  const chartEntryPoints = listChartEntryPoints(repository)
   return [
-    ...selfApplyingKustomizations.map(createFluxEntryPoint),
-    ...withOutsideObjectFinder(
-      listFileEntryPoints(objectsOutsideKustomize, selfApplyingKustomizations, repository),
-      findFluxSourceOrPlainObject,
-    ),
-    ...withOutsideObjectFinder(listClusterApiEntryPoints(objects), findFluxSourceOrPlainObject),
-    ...withOutsideObjectFinder(
-      listKustomizeEntryPoints(includes, selfApplyingKustomizations, repository),
-      findFluxSource,
-    ),
-    ...withOutsideObjectFinder(listChartEntryPoints(repository), findFluxSourceOrPlainObject),
+    ...fluxEntryPoints,
+    ...addOutsideObjectFinder(fileEntryPoints, findFluxSourceOrPlainObject),
+    ...addOutsideObjectFinder(configMapEntryPoints, findFluxSourceOrPlainObject),
+    ...addOutsideObjectFinder(kustomizeEntryPoints, findFluxSource),
+    ...addOutsideObjectFinder(chartEntryPoints, findFluxSourceOrPlainObject),
   ]
+}
+
+function addOutsideObjectFinder(
+  entryPoints: readonly EntryPoint[],
+  findOutsideObject: ClosestFolderObjectFinder,
+): readonly EntryPoint[] {
+  return entryPoints.map((entryPoint) => ({ ...entryPoint, findOutsideObject }))
 }
 
 /**
@@ -121,8 +116,8 @@ function isFluxSource(object: TracedMap): boolean {
 }
 
 /**
- * Lists the Flux Kustomizations that apply the folder which contains them: first that of Flux itself, then
- * the outermost.
+ * Lists the Flux Kustomizations that apply the folder which contains them. The bootstrap Kustomization comes
+ * first, and then the others from the outermost folder to the innermost.
  */
 function listSelfApplyingKustomizations(
   objects: readonly TracedMap[],
@@ -156,7 +151,10 @@ function createFluxEntryPoint(kustomization: TracedMap): EntryPoint {
   }
 }
 
-/** Lists the files with installers that someone would apply with kubectl. */
+/**
+ * Lists the files with installer objects, which someone may apply with kubectl. A self-applying Flux
+ * Kustomization does not count, because it is an entry point of its own.
+ */
 function listFileEntryPoints(
   objects: readonly TracedMap[],
   selfApplyingKustomizations: readonly TracedMap[],
@@ -176,9 +174,12 @@ function listFileEntryPoints(
   }))
 }
 
+/** Files with a lower rank come first among the entry points. */
+const fileRanks = { fluxKustomization: 0, argo: 1, other: 2 }
+
 /**
- * Groups the files that are applied together. The Flux Kustomizations in a folder belong to one host cluster.
- * All other files are applied alone.
+ * Groups the files that are applied together. Files with Flux Kustomizations are grouped by folder, because a
+ * folder belongs to one host cluster. Every other file is a group of its own.
  */
 function groupInstallerFiles(installers: readonly TracedMap[]): readonly (readonly string[])[] {
   const fluxFiles = new Set(installers.filter(isFluxKustomization).map(({ location }) => location.file))
@@ -229,18 +230,26 @@ function readEmbeddedArgoObjects(configMap: TracedMap): readonly TracedMap[] {
 }
 
 /**
+ * Returns the key by which a Flux Kustomization is recognised among the objects of a built folder: its line
+ * and its `spec.path`. If an overlay changes that path, the result is a different Kustomization.
+ */
+function formatLineAndPathKey(object: TracedMap): string {
+  return `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
+}
+
+/**
  * Lists the Kustomize folders that no other one includes. A self-applying Flux Kustomization is an entry
- * point of its own, so it is removed from their objects.
+ * point of its own, so it is removed from the objects of these folders.
  */
 function listKustomizeEntryPoints(
   includes: KustomizationIncludes,
   selfApplyingKustomizations: readonly TracedMap[],
   repository: Repository,
 ): readonly EntryPoint[] {
-  const selfApplyingKeys = new Set(selfApplyingKustomizations.map(formatSelfApplyingKey))
+  const selfApplyingKeys = new Set(selfApplyingKustomizations.map(formatLineAndPathKey))
   const buildWithoutSelfApplying = (file: string): readonly TracedMap[] => {
     const objects = buildFolder(repository, getFolderPath(file))
-    return objects.filter((object) => !selfApplyingKeys.has(formatSelfApplyingKey(object)))
+    return objects.filter((object) => !selfApplyingKeys.has(formatLineAndPathKey(object)))
   }
   const isComponent = (file: string): boolean => {
     const [kustomization] = repository.readDocuments(file)
@@ -249,14 +258,6 @@ function listKustomizeEntryPoints(
   return listRootKustomizationFiles(includes)
     .filter((file) => !isComponent(file))
     .map((file) => ({ kind: 'kustomize-folder', sourceIds: [file], readObjects: buildWithoutSelfApplying }))
-}
-
-/**
- * Identifies a self-applying Flux Kustomization. If an overlay gives it another path, it counts as a
- * different one.
- */
-function formatSelfApplyingKey(object: TracedMap): string {
-  return `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
 }
 
 function listChartEntryPoints(repository: Repository): readonly EntryPoint[] {

@@ -13,10 +13,7 @@ import { readCurrentRoute, navigate } from './route.ts'
 export const formatSettingsRoute = (path: Path): string =>
   path.length === 0 ? 'settings' : `settings/${encodeURIComponent(formatFullPath(path))}`
 
-/**
- * The element to focus when a setting opens: its control (or its heading, if it has none), or always its
- * heading.
- */
+/** The element to focus when a setting opens. If a setting has no control, `control` focuses its heading. */
 export type FocusTarget = 'control' | 'heading'
 
 interface FocusRequest {
@@ -87,7 +84,7 @@ export function showSearchResults(text: string): void {
 /** A new search returns to the current route. One that is under way keeps the route from which it began. */
 function chooseReturnRoute(): string {
   const previousQuery = useSearchQuery.getState()
-  // With an empty text, a search is still under way as long as it lists all settings.
+  // After the user has deleted the text, the search is still under way while its results are on screen.
   const isSearchUnderWay = previousQuery.text !== '' || isShowingResults(previousQuery)
   if (isSearchUnderWay) return previousQuery.returnRoute
   return readCurrentRoute() || 'start'

@@ -59,8 +59,8 @@ const configHashLinePattern = /^(?<key> +vClusterConfigHash:).*/m
 const leadingKeyPattern = /^[^:]+: /
 
 /**
- * Lists the differences between two renderings, object by object. Workloads come first. Removed objects have
- * no lines to show, so they follow all others except the configuration Secret.
+ * Lists the differences between two renderings, object by object. The order is: workloads, other objects,
+ * removed objects (which have no lines to show), and the Secret with vCluster's configuration.
  */
 export function findManifestChanges(
   oldObjects: readonly DisplayedManifest[],
@@ -118,7 +118,7 @@ function chooseBreadcrumbKeys(change: LineChange, allChanges: readonly LineChang
     const looksTheSame = otherChange !== change && otherChange.description === description
     if (!looksTheSame) continue
     const firstDifferingIndex = parentKeys.findIndex((key, index) => key !== otherChange.parentKeys[index])
-    chosenIndexes.add(firstDifferingIndex)
+    if (firstDifferingIndex !== -1) chosenIndexes.add(firstDifferingIndex)
   }
   return parentKeys.filter((_, index) => chosenIndexes.has(index))
 }
@@ -133,7 +133,8 @@ function findLineChanges(object: DisplayedManifest, oldText: string | undefined)
   const diffParts = diffLines(removeConfigHash(oldText), removeConfigHash(object.text), {
     maxEditLength: maxChangedLines,
   })
-  if (!diffParts)
+  const hasTooManyChanges = !diffParts
+  if (hasTooManyChanges)
     return [
       { lineNumbers: [object.firstLineNumber], parentKeys: [], description: t`Many lines have changed` },
     ]

@@ -18,8 +18,8 @@ export interface ObjectInDocument {
   /** The parsed document. */
   readonly documentValue: Json
   /**
-   * Only for an excerpt: how many enclosing keys were cut off. A text that starts with `values:` instead of
-   * `spec:` lacks one.
+   * Set if the user pasted only a part of an object: the number of enclosing keys that are missing. For
+   * example, it is 1 for a HelmRelease that starts at `values:`, without `spec:`.
    */
   readonly omittedOuterLevels?: number
 }
@@ -38,7 +38,7 @@ interface DocumentContents {
   readonly firstFailure: ImportFailure | null
 }
 
-/** The longest path at which real tools nest an object. */
+/** Real tools nest an object at most this many keys deep. */
 const maxNestedPathLength = 6
 const maxShownNameLength = 60
 /** Matches `kind: HelmRelease` at the start of a line. */

@@ -10,6 +10,9 @@ import { type PlanInput, renderWithOverrides } from './input.ts'
 
 // Values that work with the running chart version may have lint findings with a later one. This file finds
 // the corrections (edits of the values) that remove such findings without a decision of the user.
+//
+// An upgrade leads from the running release to the new release, possibly through intermediate chart versions.
+// The parameter `release` is the one being corrected: an intermediate release or the new one.
 
 export interface CorrectionWithReason extends ValueCorrection {
   /** The message of the finding that the correction removes. */
@@ -60,8 +63,8 @@ function findFirstCorrection(
 }
 
 /**
- * `release` may be an intermediate version of the upgrade. If the user has already resolved its finding in
- * the new values, this returns a correction that copies the user's setting into the intermediate version.
+ * If the user has resolved the finding in the values of the new release, returns a correction that copies the
+ * user's setting into `release`.
  */
 function copySettingFromNewValues(
   input: PlanInput,

@@ -15,9 +15,9 @@ import {
 } from '../traced.ts'
 import { BuildError } from './resource.ts'
 
-// Reads and writes the fields that Kustomize's `replacements` name with a path such as
-// `spec.containers.[name=app].image`. Each segment of such a path is a key, an index, `*`, or a filter for
-// the items of a list.
+// A replacement in a kustomization copies the value of a source field into target fields. It names these
+// fields with paths such as `spec.containers.[name=app].image`. This file reads the source and changes the
+// targets. Each segment of a path is a key, an index, `*`, or a filter for the items of a list.
 
 /** A segment such as `[name=app]`. */
 interface ItemFilter {
@@ -36,7 +36,7 @@ interface FieldChange {
   readonly newFieldLocation: FileLine | null
 }
 
-interface WriteRequest extends FieldChange {
+interface FieldChangeWithPath extends FieldChange {
   /** All segments of the path, for the error message. */
   readonly fullPath: readonly string[]
 }
@@ -86,8 +86,8 @@ function findItemWithValue(
 }
 
 /**
- * Returns the tree with a change applied to every field that the target of a replacement names. Unlike in a
- * source, the value of a filter is a regular expression, and may select several items.
+ * Returns the tree with a change applied to every field that the target of a replacement names. In a target,
+ * the value of a filter is a regular expression, and may select several items.
  * @throws BuildError if a field is missing and cannot be created
  */
 export function changeAtFieldPath(
@@ -95,43 +95,48 @@ export function changeAtFieldPath(
   segments: readonly string[],
   fieldChange: FieldChange,
 ): TracedValue {
-  return writeAtPath(root, segments, { ...fieldChange, fullPath: segments })
+  return changeRecursively(root, segments, { ...fieldChange, fullPath: segments })
 }
 
-function writeAtPath(
+/**
+ * Follows `segments` down from `node`, and returns the changed node. `node` is undefined if it does not exist
+ * yet.
+ */
+function changeRecursively(
   node: TracedValue | undefined,
   segments: readonly string[],
-  request: WriteRequest,
+  fieldChange: FieldChangeWithPath,
 ): TracedValue {
   const [segment, ...remainingSegments] = segments
-  if (segment === undefined) return request.change(node)
+  const isEndOfPath = segment === undefined
+  if (isEndOfPath) return fieldChange.change(node)
+
+  // A path can continue inside a string with YAML. Parsing the string uses up no segment.
   const embeddedDocument = parseEmbeddedDocument(node)
-  if (embeddedDocument) return serializeDocument(writeAtPath(embeddedDocument, segments, request))
+  if (embeddedDocument) return serializeDocument(changeRecursively(embeddedDocument, segments, fieldChange))
 
   const childKeys = listSelectedChildKeys(node, segment)
-  if (childKeys.length === 0) {
-    const isWildcardOnEmptyNode = node !== undefined && segment === '*'
-    if (isWildcardOnEmptyNode) return node
-    return appendMatchingItem(node, segment, remainingSegments, request)
-  }
-  if (!childKeys.every((childKey) => canWriteChild(node, childKey, request)))
-    throw createMissingFieldError(request)
-  let updatedNode = node ?? createEmptyParent(request)
-  for (const childKey of childKeys) {
-    const oldChild = getTracedValue(node, [String(childKey)])
-    updatedNode = setTraced(updatedNode, [childKey], writeAtPath(oldChild, remainingSegments, request))
-  }
-  return updatedNode
+  if (childKeys.length > 0) return changeChildren(node, childKeys, remainingSegments, fieldChange)
+
+  // The segment selects nothing. That is fine for `*` on an existing node, and a filter can get a new item.
+  if (segment === '*' && node !== undefined) return node
+  const filter = parseFilter(segment)
+  if (!filter) throw createMissingFieldError(fieldChange)
+  return appendMatchingItem(node, filter, remainingSegments, fieldChange)
 }
 
 /** Lists the keys or indexes that one segment selects. They need not exist yet. */
 function listSelectedChildKeys(node: TracedValue | undefined, segment: string): PathWithIndexes {
   if (node?.kind === 'map') return segment === '*' ? [...node.entries.keys()] : [segment]
+
+  // A scalar or a missing node counts as a list without items.
   const items = getListItems(node)
   if (segment === '*') return [...items.keys()]
   const filter = parseFilter(segment)
   if (filter) return listMatchingIndexes(items, filter)
   if (listIndexPattern.test(segment)) return [Number(segment)]
+
+  // The segment is a key. A list has no keys, but a scalar or a missing node can become a map.
   return node?.kind === 'list' ? [] : [segment]
 }
 
@@ -146,45 +151,60 @@ function listMatchingIndexes(
   })
 }
 
+/** Follows the rest of the path in each selected child, and returns the parent with the changed children. */
+function changeChildren(
+  parent: TracedValue | undefined,
+  childKeys: PathWithIndexes,
+  remainingSegments: readonly string[],
+  fieldChange: FieldChangeWithPath,
+): TracedValue {
+  if (!childKeys.every((childKey) => canSetChild(parent, childKey, fieldChange)))
+    throw createMissingFieldError(fieldChange)
+  // A missing parent starts as null, which becomes a map or list once its first child is set.
+  let changedParent = parent ?? traceJson(null, requireNewFieldLocation(fieldChange))
+  for (const childKey of childKeys) {
+    const oldChild = getTracedValue(parent, [String(childKey)])
+    const newChild = changeRecursively(oldChild, remainingSegments, fieldChange)
+    changedParent = setTraced(changedParent, [childKey], newChild)
+  }
+  return changedParent
+}
+
+/** Checks whether a child exists or can be created. */
+function canSetChild(
+  parent: TracedValue | undefined,
+  childKey: string | number,
+  { newFieldLocation }: FieldChange,
+): boolean {
+  if (getTracedValue(parent, [String(childKey)])) return true
+  if (!newFieldLocation) return false
+  // A new item can be appended to a list, but must not leave a hole.
+  return typeof childKey === 'string' || childKey <= getListItems(parent).length
+}
+
 /**
- * Handles a segment that selects nothing. If it is a filter and fields may be created, the list gets a new
- * item that matches it.
+ * Appends an item that matches the filter, such as `{name: app}` for `[name=app]`, and follows the rest of
+ * the path in that item.
  */
 function appendMatchingItem(
   list: TracedValue | undefined,
-  segment: string,
+  filter: ItemFilter,
   remainingSegments: readonly string[],
-  request: WriteRequest,
+  fieldChange: FieldChangeWithPath,
 ): TracedValue {
-  const filter = parseFilter(segment)
-  if (!filter || !request.newFieldLocation) throw createMissingFieldError(request)
-  const newItem = setTraced(
-    undefined,
-    filter.pathInItem,
-    traceJson(filter.expectedValue, request.newFieldLocation),
-  )
+  const matchingValue = traceJson(filter.expectedValue, requireNewFieldLocation(fieldChange))
+  const newItem = setTraced(undefined, filter.pathInItem, matchingValue)
   const nextIndex = getListItems(list).length
-  return setTraced(list, [nextIndex], writeAtPath(newItem, remainingSegments, request))
+  return setTraced(list, [nextIndex], changeRecursively(newItem, remainingSegments, fieldChange))
 }
 
-function canWriteChild(
-  node: TracedValue | undefined,
-  childKey: string | number,
-  { newFieldLocation }: WriteRequest,
-): boolean {
-  if (getTracedValue(node, [String(childKey)])) return true
-  if (!newFieldLocation) return false
-  // A new item can be appended to a list, but must not leave a hole.
-  return typeof childKey === 'string' || childKey <= getListItems(node).length
+/** @throws BuildError if missing fields must not be created */
+function requireNewFieldLocation(fieldChange: FieldChangeWithPath): FileLine {
+  if (!fieldChange.newFieldLocation) throw createMissingFieldError(fieldChange)
+  return fieldChange.newFieldLocation
 }
 
-/** Creates a null that becomes a map or list once its first child is set. */
-function createEmptyParent(request: WriteRequest): TracedValue {
-  if (!request.newFieldLocation) throw createMissingFieldError(request)
-  return traceJson(null, request.newFieldLocation)
-}
-
-function createMissingFieldError({ fullPath }: WriteRequest): BuildError {
+function createMissingFieldError({ fullPath }: FieldChangeWithPath): BuildError {
   return new BuildError(`a replacement finds no field ${fullPath.join('.')}`)
 }
 

@@ -76,12 +76,11 @@ class PatchedDocument {
 
   private insert(pointer: Pointer, value: TracedValue): void {
     const key = pointer.at(-1)
-    const container = key === undefined ? null : this.getEditableContainer(pointer)
-    // Only a list can have a value inserted. For the root or a map, adding is the same as replacing.
-    if (key === undefined || !Array.isArray(container)) {
-      this.replace(pointer, value)
-      return
-    }
+    // For the root or a key of a map, adding is the same as replacing. Only a list has values inserted.
+    const isRoot = key === undefined
+    if (isRoot) return this.replace(pointer, value)
+    const container = this.getEditableContainer(pointer)
+    if (!Array.isArray(container)) return this.replace(pointer, value)
     const index = toInsertionIndex(key, container.length)
     const isValidIndex = Number.isInteger(index) && index >= 0 && index <= container.length
     if (!isValidIndex) throw new BuildError(`/${pointer.join('/')}: the list has ${container.length} items`)
@@ -90,11 +89,13 @@ class PatchedDocument {
 
   private replace(pointer: Pointer, value: TracedValue): void {
     const key = pointer.at(-1)
-    if (key === undefined) {
+    const isRoot = key === undefined
+    if (isRoot) {
       this.root = value
       return
     }
     const container = this.getEditableContainer(pointer)
+    // A missing key of a map is added, but an item of a list must exist.
     if (Array.isArray(container)) this.requireExistingValue(pointer)
     setChild(container, key, value)
   }

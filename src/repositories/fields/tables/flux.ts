@@ -20,6 +20,8 @@ import { createObjectTableFromSpec, labelAndAnnotationTable } from './metadata.t
 // `harmlessIfOneOfElse(values, otherRole)` makes a field harmless if its value, as text, is one of `values`.
 // Any other value gets `otherRole`, which is `unchecked` by default.
 //
+// `uncheckedUnlessFalse` makes a field harmless while it is false, and `unchecked` otherwise.
+//
 // `roleUnlessPlaceholder(role)` gives `origin` instead of `role` to a placeholder such as `${VERSION}`, from
 // which we can compute nothing.
 
@@ -96,7 +98,7 @@ const helmReleaseSpecFields: FieldTable = {
     enable: uncheckedUnlessFalse,
     ...assignRoleToFields('harmless', ['filters', 'ignoreFailures', 'timeout']),
   },
-  // The fields of `install` have no effect once the release is installed.
+  // The fields of `install` have no effect once the release is installed, so most of them are harmless.
   install: {
     ...helmActionFields,
     ...assignRoleToFields('harmless', ['createNamespace', 'remediation', 'skipCRDs', 'strategy']),

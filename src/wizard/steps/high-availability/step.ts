@@ -31,10 +31,7 @@ export const hasDnsPods: ConfigCondition = allOf(
   not(whenSettingIsTrue(`${corednsPath}.embedded`)),
 )
 
-/**
- * Defines a row with a whole number and buttons to change it. It allows 0, unless the field has another
- * format.
- */
+/** Defines a row with a whole number and buttons to change it. The default format, `natural`, allows 0. */
 function defineCounterRow(field: FieldEntry, note?: FormRow['note']): FormRow {
   const row: FormRow = { title: field.title, entries: [{ format: 'natural', hasStepper: true, ...field }] }
   return note ? { ...row, note } : row
@@ -204,6 +201,7 @@ const budgetsSection: CollapsibleSection = {
 const hostManifestsSection: CollapsibleSection = {
   title: 'Host manifests as YAML',
   summarise: (_, { manifests }) => {
+    // This template of the chart renders the host manifests.
     const count = manifests.filter(
       ({ source, object }) => object && source === 'templates/manifests.yaml',
     ).length

@@ -61,7 +61,8 @@ function isPolicyEnabled(context: TemplateContext, policyKey: PolicyKey): boolea
  */
 function readMinAndMax(context: TemplateContext): Record<string, JsonObject | null> {
   const bounds: Record<string, JsonObject | null> = {}
-  for (const boundKey of context.versionSpecific.limitRangeBounds) {
+  const supportedBoundKeys = context.versionSpecific.limitRangeBounds
+  for (const boundKey of supportedBoundKeys) {
     const quantities = context.getValue(`${limitRangePath}.${boundKey}`)
     if (isTruthyInGo(quantities)) bounds[boundKey] = emulateQuotedMapValues(quantities)
   }
