@@ -39,7 +39,7 @@ const messages = {
  */
 const chartQuestionId = 'chart'
 
-/** The step that has these rows also selects the Kubernetes distribution, and is named after that. */
+/** The ID of the form step that shows these rows. That step also selects the Kubernetes distribution. */
 const stepId = 'distro'
 
 export function ChartVersion(): React.JSX.Element {
@@ -89,6 +89,7 @@ function setRunningMinor(runningRelease: RunningReleaseState, minor: string): vo
 function VersionToInstallRow(): React.JSX.Element {
   const selectId = useId()
   const findingsId = `${selectId}-findings`
+  // The chart that the user has selected, but that is not applied yet; otherwise null.
   const queuedChartId = useQueuedAnswer(chartQuestionId)
   const loadedCatalog = useWizard((state) => state.catalog)
   const config = useWizard((state) => state.config)

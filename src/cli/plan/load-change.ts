@@ -42,8 +42,13 @@ import {
   describeVersionsFromComments,
 } from './header-comments.ts'
 
-// Loads the two sides of `plan --from FILE --to FILE`: the running release and the new one. It decides their
-// chart versions, release names and installer.
+// Loads the two sides of `plan --from FILE --to FILE`. The running side is read from `--from`, and the new
+// side from `--to`. The steps are:
+// 1. Complete the options with the defaults in the team's file.
+// 2. Read the files of both sides.
+// 3. Load the chart of each side.
+// 4. Decide the release name, the host cluster and the installer.
+// 5. Render the running side, which its chart must accept.
 
 interface ChangeCharts {
   readonly runningChart: LoadedChart
@@ -70,7 +75,7 @@ export interface LoadedChange {
   readonly runningRelease: RenderedRelease
   /** Renders values for this release and host cluster. */
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
-  /** Notes about values that a file only refers to, so that the plan may be incomplete. */
+  /** Notes about values that a file refers to but does not contain, such as those in a ConfigMap. */
   readonly missing: readonly string[]
   /** Support of the target version; null if its dates are unknown. */
   readonly newChartSupport: SupportStatus | null
@@ -97,37 +102,39 @@ type ReleaseEnvironment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
  * Reads the inputs of a plan. If they cannot be compared, prints the reason and returns null.
  * @throws UsageError
  */
-export async function loadChange(io: ReadingIo, rawOptions: PlanChangeOptions): Promise<LoadedChange | null> {
-  // The options are completed in steps: by the defaults of the team, and then by the versions in the files.
-  const userOptions = await normaliseChartOptions(io, rawOptions)
+export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promise<LoadedChange | null> {
+  const userOptions = await normaliseChartOptions(io, input)
   const firstNewFilePath = userOptions.to?.[0]
   const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
   const team = teamFile?.team ?? null
-  const options = addTeamDefaults(userOptions, 'plan', teamFile)
+  const optionsWithDefaults = addTeamDefaults(userOptions, 'plan', teamFile)
 
-  const sides = await readSides(io, options)
+  const sides = await readSides(io, optionsWithDefaults)
   if (!sides) return null
-  const optionsWithVersions = addChartVersions(options, userOptions.chart, sides)
+
+  const optionsWithVersions = addChartVersions(optionsWithDefaults, userOptions.chart, sides)
   const { runningChart, newChart } = await loadSideCharts(
     optionsWithVersions,
     sides.runningSide,
     sides.newSideWithSetFlags,
   )
   const charts: ChangeCharts = { runningChart, newChart }
-  const environment = await loadReleaseEnvironment(io, options, { sides, charts, team })
+
+  const environment = await loadReleaseEnvironment(io, optionsWithDefaults, { sides, charts, team })
 
   const renderedRunningSide = {
     ...environment.render(runningChart, sides.runningSide.values),
-    firstInstalledMinor: options.created ?? null,
+    // `--created` is the chart version with which the release was first installed.
+    firstInstalledMinor: optionsWithDefaults.created ?? null,
   }
   if (renderedRunningSide.helmRejections.length > 0) {
-    const fileNames = (options.from ?? []).map(getInputName).join(', ')
+    const fileNames = (optionsWithDefaults.from ?? []).map(getInputName).join(', ')
     io.err(explainRejectedRunningFile(fileNames, renderedRunningSide))
     for (const note of describeVersionsFromComments(sides.versionsFromComments)) io.err(`${note}\n`)
     return null
   }
   return {
-    options,
+    options: optionsWithDefaults,
     team,
     ...sides,
     charts,
@@ -145,12 +152,14 @@ async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<Cha
   if (!runningInput) return null
   const importedNewSide = await readSide(io, '--to', options.to)
   if (!importedNewSide) return null
+  // A comment at the top of a file may state its chart version. That version is dropped if a better source
+  // gives one.
   const { runningSide, newSide, versionsFromComments } = dropOverruledHeaderComments(
     options,
     runningInput.runningSide,
     importedNewSide,
   )
-  // There is no wrapper chart here, so the flags apply to the top level of the values.
+  // In a plan, `--set` always names paths in the values of vCluster, never in a chart that wraps vCluster.
   const { imported: newSideWithSetFlags } = await applyHelmSetOptions(io, options, {
     imported: newSide,
     vclusterPath: [],
@@ -166,8 +175,9 @@ async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<Cha
 }
 
 /**
- * Sets `chart` and `fromChart` to the versions that the sides need. `explicitChart` is the user's own
- * `--chart`.
+ * Returns the options with the chart version of the new side (`chart`) and, for legacy values, that of the
+ * running side (`fromChart`).
+ * @param explicitChart the user's own `--chart`; `options.chart` may instead be the team's default
  */
 function addChartVersions(
   options: PlanChangeOptions,
@@ -176,7 +186,8 @@ function addChartVersions(
 ): PlanChangeOptions {
   // A version in the file is more specific than that of the team.
   const chart = explicitChart ?? getSupportedVersion(sides.newSideWithSetFlags) ?? options.chart
-  // Legacy values are compared by way of the first chart that has the current format.
+  // Legacy values have the format before 0.20. They are converted for the oldest chart with the current
+  // format.
   if (sides.hasLegacyRunningValues) return { ...options, fromChart: oldestNonLegacyMinor, chart }
   return { ...options, chart }
 }
@@ -195,14 +206,17 @@ async function loadReleaseEnvironment(
   const release = resolveRelease(options, runningSide, newSide)
   const valuesFiles = [...(options.from ?? []), ...(options.to ?? [])]
   const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, valuesFiles)
+  // `cluster` is what the user states about the host cluster, and `host` is what kubectl has reported.
   const { cluster, host = null } = buildConfigWithoutValues(
     { ...options, upgrade: true },
     { chart: charts.newChart, release },
     hostFacts,
   )
+
   const runningWithInstaller = {
     ...runningSide,
-    // The output of the running release may not reveal a wrapper chart that the new files have.
+    // A wrapper chart has vCluster as a dependency. Values that were read from the cluster may not reveal the
+    // wrapper, while the new files do.
     wrapperKey: runningSide.wrapperKey ?? newSide.wrapperKey,
     installer: chooseInstaller(options.installer, runningSide.installer),
   }
@@ -214,15 +228,16 @@ async function loadReleaseEnvironment(
   )
 
   // The installer and the deployment mode (Standalone or Docker) hold for both sides, even if only one file
-  // shows them. So they are decided from a config that has the running release and the new values.
-  const configOfBothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
-  const deploymentMode = resolveDeploymentMode(configOfBothSides) ?? undefined
+  // shows them. So they are decided from the running release (`previous`) and the new values together.
+  const bothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
+  const deploymentMode = resolveDeploymentMode(bothSides) ?? undefined
+
   const config = { ...defaultConfig, cluster, host, release }
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
     ...renderReleaseWithGivenPatchVersion(config, chart, overrides, nodeJsEncodings),
     deploymentMode,
   })
-  return { config, installer: resolveInstaller(configOfBothSides), render }
+  return { config, installer: resolveInstaller(bothSides), render }
 }
 
 function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportStatus | null {
@@ -264,6 +279,7 @@ function listMissingValuesNotesOfSide(
 
 /** Says that the running chart would reject the file, so a comparison with it would be wrong. */
 function explainRejectedRunningFile(file: string, { catalog, helmRejections }: RenderedRelease): string {
+  // A reason starts with its path, unless there is no path or the message already names it.
   const reasons = helmRejections.map(({ path = [], message }) =>
     message.includes(formatPath(path)) ? `  ${message}` : `  ${formatPath(path)}: ${message}`,
   )

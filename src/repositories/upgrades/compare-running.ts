@@ -14,13 +14,17 @@ import {
   type AssessmentOptions,
 } from './assess-clusters.ts'
 
-// Compares the virtual clusters in the user's files with those that run in the host cluster, because an
-// upgrade must start from the version that runs, and needs a healthy virtual cluster. Texts for users call
-// these files "Git".
+// Compares the virtual clusters in the user's files with those that run in the host cluster. An upgrade must
+// start from the version that runs, and needs a healthy virtual cluster. Texts for users call the files
+// "Git".
 //
-// We learn what runs in two ways. The host facts, which are read from the output of kubectl, have the version
-// and health of each virtual cluster. A "live dump" is saved output of kubectl or Helm among the opened
-// files, such as the Secret of a release.
+// We learn what runs from two sources:
+// - A "live dump" is saved output of kubectl or Helm among the user's files, such as the Secret of a release.
+//   It is imported like any other file, so it appears as a second cluster with the same name.
+// - The host facts have the version and the health of each running virtual cluster.
+//
+// An "unused copy" is a cluster in the files that nothing installs, and that has the name of a cluster that
+// is installed. It is never compared with what runs.
 
 /**
  * The command that prints a live dump: the Secrets with the version and the values of each virtual cluster.
@@ -37,9 +41,9 @@ export const releaseSecretsCommand = formatInlineCommand(
 const standInFileName = ''
 
 /**
- * Lists the virtual clusters of the files, followed by those that run but are in no file. Sets the
- * `runningHealth` and `driftDescription` of each, and blocks its upgrade if it is down or runs another
- * version than its file has.
+ * Lists the virtual clusters of the files, followed by those that run but are in no file. Sets the health of
+ * each, and its drift: how it differs from its file. Blocks the upgrade of a cluster that is down, or that
+ * runs another version than its file has.
  * @param clustersInFiles null if no files were read
  */
 export async function compareWithRunningClusters(
@@ -47,20 +51,23 @@ export async function compareWithRunningClusters(
   facts: HostFacts | null,
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
-  const fileClusters = await mergeLiveDumps(clustersInFiles ?? [], options)
-
+  // 1. Compare the files with the live dumps.
+  const mergedClusters = await mergeLiveDumps(clustersInFiles ?? [], options)
   const runningClusters = facts?.virtualClusters
   if (!facts || !runningClusters) {
-    return fileClusters.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
+    return mergedClusters.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
   }
 
+  // 2. Add the clusters that only the host facts have.
   const allClusters = assignUniqueLabels([
-    ...(await reassessClustersWithVersionComment(fileClusters, { ...options, runningClusters })),
-    ...(await assessClustersWithoutFiles(runningClusters, fileClusters, options)),
+    ...(await reassessClustersWithVersionComment(mergedClusters, { ...options, runningClusters })),
+    ...(await assessClustersWithoutFiles(runningClusters, mergedClusters, options)),
   ])
+
+  // 3. Compare each cluster with the host facts.
   const wereFilesRead = clustersInFiles !== null
   return allClusters.map((cluster) => {
-    if (isUnusedCopy(cluster, fileClusters)) return cluster
+    if (isUnusedCopy(cluster, mergedClusters)) return cluster
     const runningCluster = findRunningCluster(runningClusters, cluster)
     if (!runningCluster)
       return { ...cluster, runningHealth: null, driftDescription: t`in Git, but does not run` }
@@ -82,8 +89,9 @@ export const describeRunningState = ({ runningHealth, driftDescription }: Assess
   [runningHealth?.text, driftDescription].filter(Boolean).join('; ') || null
 
 /**
- * The version that runs overrides the one in a header comment. The files may have been assessed before the
- * host facts were known, so such clusters are assessed again.
+ * Assesses a cluster again if only a comment in its values file states its version. Such a comment may be
+ * outdated, so the version in the host facts overrides it. The first assessment may not have had the host
+ * facts.
  */
 function reassessClustersWithVersionComment(
   clusters: readonly AssessedCluster[],
@@ -108,20 +116,21 @@ function getCurrentHealth(
 }
 
 function isLiveDump({ importedRelease, tracedCluster }: AssessedCluster): boolean {
-  return tracedCluster === null && isLiveClusterOutput(importedRelease)
+  const isFromSingleFile = tracedCluster === null
+  return isFromSingleFile && isLiveClusterOutput(importedRelease)
 }
 
 /**
- * Checks whether we know that nothing in the files installs the cluster. If we cannot tell, the field is
- * null.
+ * Checks whether we know that nothing in the files installs the cluster. `isInstallerFound` is null if we
+ * cannot tell.
  */
 function hasNoInstaller({ isInstallerFound }: AssessedCluster): boolean {
   return isInstallerFound === false
 }
 
 /**
- * An unused copy has no installer, while the files do install another cluster of the same name and namespace.
- * What runs under that name is the other cluster.
+ * Checks whether a cluster has no installer, while the files do install another cluster of the same name and
+ * namespace.
  */
 function isUnusedCopy(cluster: AssessedCluster, clusters: readonly AssessedCluster[]): boolean {
   if (!hasNoInstaller(cluster)) return false
@@ -153,22 +162,23 @@ async function mergeLiveDumps(
   const unusedCopies = clusters.filter((cluster) => isUnusedCopy(cluster, clusters))
   const candidates = clusters.filter((cluster) => !unusedCopies.includes(cluster))
   const clustersByName = groupItems(candidates, ({ name }) => name)
-  const mergedClusters: AssessedCluster[] = []
+  const keptClusters: AssessedCluster[] = []
   for (const cluster of candidates) {
     const counterpart = findCounterpart(cluster, clustersByName.get(cluster.name) ?? [])
     if (isLiveDump(cluster)) {
       // A dump is listed only if no cluster of the files takes its place.
-      if (!counterpart) mergedClusters.push(cluster)
+      if (!counterpart) keptClusters.push(cluster)
     } else {
-      mergedClusters.push(await applyVersionOfDump(cluster, counterpart, options))
+      keptClusters.push(await applyVersionOfDump(cluster, counterpart, options))
     }
   }
-  return assignUniqueLabels([...mergedClusters, ...unusedCopies])
+  return assignUniqueLabels([...keptClusters, ...unusedCopies])
 }
 
 /**
- * If the files state the version of a cluster, the upgrade is blocked unless the live dump has the same one.
- * Otherwise, the upgrade is planned from the version of the dump.
+ * Applies the running version from a live dump to a cluster of the files.
+ * - If the files state no version, or only in a comment, the upgrade is planned from the running version.
+ * - If the files state another version than the one that runs, the upgrade is blocked.
  */
 async function applyVersionOfDump(
   cluster: AssessedCluster,
@@ -262,11 +272,11 @@ function blockUpgrade(cluster: AssessedCluster, title: string, text: string): As
 /** Finds the next safe upgrade of each running virtual cluster that no file installs. */
 async function assessClustersWithoutFiles(
   runningClusters: readonly RunningVirtualCluster[],
-  fileClusters: readonly AssessedCluster[],
+  mergedClusters: readonly AssessedCluster[],
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
   const matchedRunningClusters = new Set(
-    fileClusters.map((cluster) => findRunningCluster(runningClusters, cluster)),
+    mergedClusters.map((cluster) => findRunningCluster(runningClusters, cluster)),
   )
   const assessedClusters: AssessedCluster[] = []
   for (const runningCluster of runningClusters) {

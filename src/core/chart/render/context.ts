@@ -7,9 +7,12 @@ import type { JsonObject, Json } from '../../text/json.ts'
 export { HelmError, type HelmErrorKind } from '../../text/go/helm-error.ts'
 
 // The Helm templates of the vCluster chart are ported to TypeScript functions. This file defines the context
-// that those functions get, including the parts of templates that differ between chart minor versions. Only
-// the newest version is written out in full; each older one replaces some templates and parts of its
-// successor. What patch releases changed is in `facts/old-behaviours.ts` instead.
+// that those functions get.
+//
+// Only the newest minor version of the chart is written out in full. Each older one is derived from the next
+// later one, by replacing whole templates or "parts". A part is a function or value that templates use and
+// that differs between minor versions; `VersionSpecificParts` lists them all. The differences between patch
+// releases are in `facts/old-behaviours.ts` instead.
 
 /** A rendered object as Kubernetes would read it. */
 export interface KubernetesObject {
@@ -88,8 +91,8 @@ export interface TemplateContext extends TemplateData {
   /** Works like sprig's `set`: templates that run later see the change. */
   setValue(path: string, value: Json): void
   /**
-   * Replaces the values for all templates that run later, after a template in the values may have changed
-   * them.
+   * Replaces all values for the templates that run later. A string in the values may itself be a Go template,
+   * which can change values when it is rendered.
    */
   replaceValues(values: JsonObject): void
 }
@@ -160,8 +163,8 @@ export function createContext(input: ContextInput): TemplateContext {
 }
 
 /**
- * Code shared by templates that differs between chart versions: the chart's named templates (`define`
- * blocks), and parts of large templates. An older minor version replaces only the parts that differ.
+ * All parts that differ between minor versions. A name such as `vcluster.kind` in a comment is the `define`
+ * block of the chart that the part ports.
  */
 interface VersionSpecificParts extends RbacParts, WorkloadParts, NetworkParts {
   /** The value of the `chart` label (`vcluster.version.label`). */
@@ -181,8 +184,8 @@ export interface MetricsEndpoint {
  */
 export interface NetworkParts {
   /**
-   * Returns the release name for the selectors of Services, policies and budgets; older charts omit the
-   * quotes.
+   * Returns the release name for the selectors of Services, policies and budgets. Older charts write it
+   * without quotes, so that a name such as `123` becomes a number.
    */
   getSelectorReleaseName(context: TemplateContext): string
   /** Whether the control-plane pods run in the release's namespace. */
@@ -191,19 +194,19 @@ export interface NetworkParts {
   buildExtraServicePorts(context: TemplateContext): readonly ServicePort[]
   /** The metrics endpoint of each component, in the order of the output. */
   readonly metricsEndpoints: Readonly<Record<string, MetricsEndpoint>>
-  /** How often Prometheus reads the metrics, as YAML reads it. */
+  /** Returns how often Prometheus reads the metrics, such as `30s`. */
   getScrapeInterval(context: TemplateContext): Json
   /** Combines the user's Ingress spec with the fields that the chart adds. */
   buildIngressSpec(context: TemplateContext, userSpec: Json | undefined, chartFields: JsonObject): Json
   /** Returns the namespace of the quota, the limits, and the network policy for the tenants' pods. */
   getPolicyNamespace(context: TemplateContext): string
-  /** Fields of a LimitRange besides its defaults. */
+  /** The optional fields of the LimitRange that this version renders. */
   readonly limitRangeBounds: readonly ('min' | 'max')[]
-  /** The chart's `define` blocks that strings in the values can include, and their output, by name. */
+  /** The `define` blocks of the chart that a template in the values can include, by name. */
   readonly namedTemplates: Readonly<Record<string, (context: TemplateContext) => string>>
 }
 
-/** A condition on the values (and the host) for adding a feature's rules. */
+/** A condition on the values or on the host cluster, such as whether a feature is enabled. */
 export type TemplateCondition = (context: TemplateContext) => boolean
 
 /** Returns the RBAC rules that a feature adds to a Role or ClusterRole; none if it is disabled. */
@@ -213,7 +216,7 @@ export type PolicyRulesBuilder = (context: TemplateContext) => readonly PolicyRu
 export interface PlatformKeyLocation {
   readonly createsRbac: boolean
   readonly namespace: string
-  /** Null only if an older chart gets an explicit null. */
+  /** Null only in older charts, if the values set the name to null. */
   readonly secretName: string | null
 }
 
@@ -258,7 +261,7 @@ export interface WorkloadParts {
   buildDeploymentStrategy(context: TemplateContext): DeploymentStrategy
   /** `vcluster.persistence.volumeClaim.enabled`: whether the control plane has its own volume claim. */
   isVolumeClaimEnabled(context: TemplateContext): boolean
-  /** The backing stores that are considered, as paths below `controlPlane.backingStore`. */
+  /** The backing stores that this version knows, as paths below `controlPlane.backingStore`. */
   readonly backingStores: readonly string[]
   /** Returns the distribution that the values enable. */
   chooseDistro(context: TemplateContext): ChartDistro
@@ -266,10 +269,11 @@ export interface WorkloadParts {
   getDistroName(context: TemplateContext): ChartDistro['name']
   /** The init containers of the k8s distribution. */
   buildKubernetesInitContainers(context: TemplateContext): readonly Container[]
-  /** `vcluster.k8s.image.tag` */
+  /** `vcluster.k8s.image.tag`: the tag of the Kubernetes image. */
   formatKubernetesImageTag(context: TemplateContext): string
-  /** `vcluster.vClusterConfigHash` */
+  /** `vcluster.vClusterConfigHash`: the hash of the values, which restarts the pods when it changes. */
   computeConfigHash(context: TemplateContext): string
+  /** The labels in which this version writes the release name without quotes. */
   readonly placesWithUnquotedReleaseName: readonly ReleaseLabelPlace[]
   /** The timings and thresholds of a probe. */
   buildProbeTimings(
@@ -277,10 +281,10 @@ export interface WorkloadParts {
     probe: 'livenessProbe' | 'readinessProbe' | 'startupProbe',
   ): Omit<Probe, 'httpGet'>
   buildContainerSecurityContext(context: TemplateContext): Pick<Container, 'securityContext'>
-  /** Maps the name of an environment variable to the path of the pod's field that it contains. */
+  /** The environment variables that come from fields of the pod, such as `{ POD_IP: 'status.podIP' }`. */
   readonly podFieldVariables: Readonly<Record<string, string>>
   buildUserEnv(context: TemplateContext): readonly EnvVar[]
-  /** The chart's own volumes after those for binaries, and their mounts. */
+  /** The volumes that the chart lists between the volume for binaries and the volume for data. */
   buildBaseVolumes(context: TemplateContext): readonly Volume[]
   buildBaseVolumeMounts(context: TemplateContext): readonly VolumeMount[]
   /** Mount path of the config Secret. */

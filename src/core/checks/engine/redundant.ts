@@ -17,9 +17,13 @@ interface LocationIndex {
   readonly configFields: ReadonlySet<string>
 }
 
+/** Reports a key that the chart does not know. */
 const unknownKeyRuleId: RuleId = 'value-key-unknown'
+/** Reports a value that the chart rejects. */
 const chartSchemaRuleId: RuleId = 'value-refused'
+/** Reports a value that the control plane rejects when it starts. */
 const startupErrorRuleId: RuleId = 'start-refused'
+/** Reports a rendered object that violates the schema of Kubernetes. */
 const kubernetesSchemaRuleId: RuleId = 'kubernetes-rejects'
 
 /** The rules that check the rendered objects as the API server would. */
@@ -63,9 +67,11 @@ function isAboutUntouchedDefault(finding: Finding, overrides: JsonObject): boole
 }
 
 /**
- * Drops an error of the chart's schema if another error is about the same value. Also drops any finding about
- * the value of an unknown key. Both checks look at the same list: in separate steps, a finding that the first
- * check drops could no longer hide another in the second.
+ * Drops two kinds of findings:
+ * - An error of the chart's schema, if another error is about the same value.
+ * - A finding at or below an unknown key, unless the finding reports that key.
+ *
+ * This is one step, so that a finding that is dropped here still hides the others here.
  */
 function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
   const unknownKeys = indexLocations(findings.filter(({ rule }) => rule === unknownKeyRuleId))
@@ -74,20 +80,23 @@ function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
   )
   return findings.filter((finding) => {
     if (finding.rule === chartSchemaRuleId) return !isWithinLocations(finding, specificErrors)
-    if (explainsUnknownKey(finding)) return true
+    if (reportsUnknownKey(finding)) return true
     return !isWithinLocations(finding, unknownKeys)
   })
 }
 
-function explainsUnknownKey(finding: Finding): boolean {
+/**
+ * Checks whether a finding is of the rule for unknown keys, or of a more specific rule that hides that rule.
+ */
+function reportsUnknownKey(finding: Finding): boolean {
   return (
     finding.rule === unknownKeyRuleId || listRuleIdsHiddenAtSameSetting(finding).includes(unknownKeyRuleId)
   )
 }
 
 /**
- * Drops a finding if another finding is about the same setting, and the rule of that other finding lists the
- * first one's rule in `hidesSameSettingFindingsOf`.
+ * Drops the findings that another rule hides at the same setting. A rule names the rules that it hides in
+ * `hidesSameSettingFindingsOf`.
  */
 function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
   const hiddenLocationsByRuleId = indexHiddenLocations(findings)
@@ -97,8 +106,8 @@ function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
     // An unknown section `a` is hidden only by a finding about all of it. A finding about `a.b` would leave
     // the unknown `a.c` unreported.
     if (finding.rule === unknownKeyRuleId) return !isWithinLocations(finding, hiddenLocations)
-    // An error of the chart does not always name its setting. Without a path, any hiding finding counts as a
-    // match.
+    // Some findings name no setting, such as some errors of the chart. Any finding of a hiding rule hides
+    // them.
     if (finding.paths.length === 0) return false
     return !overlapsLocations(finding, hiddenLocations)
   })
@@ -125,7 +134,10 @@ function listRuleIdsHiddenAtSameSetting(finding: Finding): readonly RuleId[] {
   return builtInRulesById.get(finding.rule)?.hidesSameSettingFindingsOf ?? []
 }
 
-/** Errors of the Kubernetes schema hide nothing here: a later step drops them if another error remains. */
+/**
+ * Drops a startup error if another error is about the same setting. Errors of the Kubernetes schema do not
+ * count, because a later step drops them in favour of the startup error.
+ */
 function dropExplainedStartupErrors(findings: Findings): Findings {
   return dropHiddenFindings(findings, {
     hidesOthers: (finding) =>
@@ -134,6 +146,7 @@ function dropExplainedStartupErrors(findings: Findings): Findings {
   })
 }
 
+/** Drops an error of the API server if a rule of another kind reports an error for the same setting. */
 function dropExplainedApiServerErrors(findings: Findings): Findings {
   return dropHiddenFindings(findings, {
     hidesOthers: (finding) => isError(finding) && !apiServerRuleIds.has(finding.rule),
@@ -145,8 +158,10 @@ function dropExplainedApiServerErrors(findings: Findings): Findings {
 function dropAmbiguousFindings(findings: Findings): Findings {
   const reportedRuleIds = new Set(findings.map(({ rule }) => rule))
   return findings.filter((finding) => {
-    if (finding.skipIfAmbiguous === undefined) return true
-    const isAmbiguous = reportedRuleIds.has(ambiguityRuleIds[finding.skipIfAmbiguous])
+    // This is a copy of `hiddenIfSeveralEnabled` of the finding's rule.
+    const neededChoice = finding.skipIfAmbiguous
+    if (neededChoice === undefined) return true
+    const isAmbiguous = reportedRuleIds.has(ambiguityRuleIds[neededChoice])
     return !isAmbiguous
   })
 }

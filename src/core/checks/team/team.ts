@@ -23,8 +23,9 @@ export interface TeamRule {
   /** The schema for each rendered object. */
   readonly objects?: JsonSchema
   /**
-   * A path in the values. The schema `values` applies to this setting only. For the schema `objects`, this is
-   * the setting at which the findings are shown.
+   * A path in the values.
+   * - In a rule with `values`, the schema applies only to this setting.
+   * - In a rule with `objects`, the findings are shown at this setting.
    */
   readonly setting?: string
   /** Limits the schema for objects to one kind, such as `Service`. */
@@ -81,7 +82,9 @@ export interface TeamConfig {
   readonly lint?: { readonly failOn?: Severity | 'never' }
   readonly plan?: { readonly chart?: string }
   readonly whatif?: {
-    /** The number of further nodes, whose taints keep the control plane off them. */
+    /**
+     * The number of tainted nodes, on which the control plane cannot run, in addition to the ordinary nodes.
+     */
     readonly tainted?: number
   }
   readonly startingPoints?: readonly TeamStartingPoint[]

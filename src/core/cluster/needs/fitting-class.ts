@@ -17,7 +17,7 @@ import { classifyStorageClass, type StorageKind } from '../../chart/facts/storag
 import type { HostFacts, HostStorageClass } from '../host/host-facts.ts'
 
 // Chooses a storage class that works on the user's host cluster: its CSI driver is installed, and the nodes
-// can attach its disks. The host's facts, if there are any, were read from the output of kubectl.
+// can attach its disks.
 
 /** Everything that is known about the host cluster, from two sources. */
 export interface StatedAndReadHostFacts {
@@ -38,10 +38,6 @@ interface IncompatibleMachines {
 const unspecifiedClassName = ''
 /** The SSD class that older versions of GKE have too. */
 const gkePremiumClassName = 'premium-rwo'
-/** The default class of AKS is called `default`. */
-const aksDefaultClassName = 'default'
-/** EKS Auto Mode names its nodes after their instances, such as `i-0123456789abcdef0`. */
-const autoModeNodeNamePattern = /^i-[0-9a-f]{17}$/
 
 /** Kinds of storage for a database, the best first. Null stands for an unknown kind. */
 const storageKindsBestFirst: readonly (StorageKind | null)[] = [
@@ -51,7 +47,7 @@ const storageKindsBestFirst: readonly (StorageKind | null)[] = [
   null,
   'local',
 ]
-/** The kind of storage counts most. Each other criterion outweighs all criteria below it together. */
+/** The points with which a class is rated. A criterion counts more than all criteria below it together. */
 const scorePoints = {
   perKindRank: 20,
   similarName: 8,
@@ -91,8 +87,10 @@ function guessFastClass({ host, cluster }: StatedAndReadHostFacts): string | nul
   if (fastStorageClass === null) return null
   const needsNewerKubernetes = findUnmetKubeVersionForClass(fastStorageClass, platform, kubeVersion) !== null
   if (!needsNewerKubernetes) return fastStorageClass
-  // Only GKE has a fast class that older versions lack. Its older SSD class creates `pd-ssd` disks.
-  const incompatibleMachines = host ? findIncompatibleMachines('pd-ssd', host).machines : []
+  // Only GKE has a fast class that older versions lack. The substitute is `premium-rwo`, but some machine
+  // types cannot attach its disks.
+  const premiumDiskType = 'pd-ssd'
+  const incompatibleMachines = host ? findIncompatibleMachines(premiumDiskType, host).machines : []
   return incompatibleMachines.length > 0 ? null : gkePremiumClassName
 }
 
@@ -119,13 +117,14 @@ function scoreClass(
 }
 
 /**
- * Chooses the class for a starting point on a cloud: one that fits, or else one to create. Returns null
- * elsewhere, where the default class is used.
+ * Chooses the class for a starting point. If no existing class fits, returns the name of a class that the
+ * user has to create. Returns null outside of a cloud, where the default class is used.
  */
 export function chooseStartingPointStorageClass(knownHost: StatedAndReadHostFacts): string | null {
   const { platform } = knownHost.cluster
   const { isCloud, fastStorageClass = null } = getPlatformFacts(platform)
   if (!isCloud) return null
+  // On GKE, no class fits if the machines cannot attach Persistent Disks. Such machines need Hyperdisk.
   const classToCreate = platform === 'gke' ? hyperdiskTypeAndClassName : fastStorageClass
   return recommendStorageClass(knownHost) ?? classToCreate
 }
@@ -186,9 +185,13 @@ function getCsiDriver({ provisioner }: HostStorageClass): string {
   return csiDriversByInTreePlugin[provisioner ?? ''] ?? provisioner ?? ''
 }
 
+/** EKS Auto Mode names its nodes after their instances, such as `i-0123456789abcdef0`. */
+const autoModeNodeNamePattern = /^i-[0-9a-f]{17}$/
+
 /**
- * Returns the CSI driver for new volumes on EKS, or null if it is unknown or the cluster has both EBS
- * drivers.
+ * Returns the CSI driver for new volumes on EKS, or null if it is unknown or the cluster has both drivers.
+ * EKS Auto Mode has a driver of its own. Any other cluster needs the driver of the EBS add-on, even if that
+ * is not installed yet.
  */
 export function detectEbsDriver(
   host: StatedAndReadHostFacts['host'],
@@ -199,6 +202,7 @@ export function detectEbsDriver(
     if (!host.csiDrivers.includes(ebsAutoMode)) return ebsAddOn
     return host.csiDrivers.includes(ebsAddOn) ? null : ebsAutoMode
   }
+  // The drivers were not read, so look for other signs of Auto Mode.
   const isAutoMode =
     // AWS uses this class name in its manual for Auto Mode.
     classNamesInValues.includes('auto-ebs-sc') ||
@@ -212,6 +216,7 @@ export function detectEbsDriver(
  * control plane of a virtual cluster.
  */
 export function findIncompatibleMachines(diskType: string, { nodes }: HostFacts): IncompatibleMachines {
+  // A node is left out only if it is known to reject ordinary pods. Null means that its taints are unknown.
   const candidateNodes = (nodes ?? []).filter((node) => node.runsControlPlane !== false)
   const machineTypes = [...new Set(candidateNodes.map((node) => node.machine ?? ''))]
   const certainlyCannotAttach = (machineType: string): boolean =>
@@ -243,12 +248,16 @@ function isPersistentDiskType(diskType: string): boolean {
 export function getGoogleDiskType(storageClass: HostStorageClass): string {
   const { name, diskType } = storageClass
   if (getCsiDriver(storageClass) !== cloudDiskDrivers.google) return ''
+  // `diskType` is undefined if the parameters of the class were not read, and null if they name no type.
   const wereParametersRead = diskType !== undefined
-  // The driver creates `pd-standard` disks if the parameters of the class name no type.
-  if (wereParametersRead) return diskType ?? 'pd-standard'
+  const defaultTypeOfDriver = 'pd-standard'
+  if (wereParametersRead) return diskType ?? defaultTypeOfDriver
   // Both GKE and OpenShift use Google's driver, each with its own class names: `premium-rwo` and `ssd-csi`.
   return guessDiskType(name, 'gke') ?? guessDiskType(name, 'openshift') ?? ''
 }
+
+/** The default class of AKS is called `default`. */
+const aksDefaultClassName = 'default'
 
 /** Checks whether a pod can move to another zone with a volume of this class. */
 export function isZoneRedundant(
@@ -256,9 +265,11 @@ export function isZoneRedundant(
   { cluster, host }: StatedAndReadHostFacts & { readonly cluster: Pick<StatedClusterFacts, 'zones'> },
 ): boolean {
   const storageClass = findHostStorageClass(name, host)
-  // Azure's zone-redundant disk types end in `_ZRS`. Without a type, we go by the built-in classes of AKS.
+  // Azure's zone-redundant disk types end in `_ZRS`.
   if (storageClass?.diskType) return storageClass.diskType.endsWith('_ZRS')
   if (cluster.platform !== 'aks') return false
+  // Without a disk type, we go by the name. Some built-in classes of AKS are zone-redundant if the cluster
+  // has several zones and a recent Kubernetes version.
   const canHaveSeveralZones = cluster.zones === null || cluster.zones > 1
   const isKubernetesTooOld = isOlderKubernetesVersion(
     cluster.kubeVersion,

@@ -71,7 +71,10 @@ function createLegacyLocator(locateInText: Locator): Locator {
   }
 }
 
-/** Undoes the rename that covers the longest start of a path. Without one, the path stays the same. */
+/**
+ * Converts a path to its name before 0.20. If several renames match the start of the path, the longest match
+ * wins. If none does, the path stays the same.
+ */
 function toLegacyPath(currentPath: Path): Path {
   const dottedPath = currentPath.join('.')
   const matchingRenames = legacyKeyRenames.filter(

@@ -42,16 +42,16 @@ export function createTerraformScope(
     const writtenValue = findWrittenValue(name, variablesAndLocals, tfvarsValues)
     const isDefinedLocal = writtenValue !== undefined && name.startsWith('local.')
     const value = isDefinedLocal ? evaluateHcl(writtenValue, scope) : writtenValue
-    // The key `set.var.teams` marks that the variable `var.teams` has the type of a set.
+    // `variablesAndLocals` also records types: it has the extra key `set.var.teams` if `var.teams` is a set.
     const hasSetType = variablesAndLocals.has(`set.${name}`)
     return hasSetType ? (toHclSet(value) ?? value) : value
   }
 }
 
 /**
- * Returns the value of a variable or local before evaluation. A loop over a variable without a default, or
- * with an empty one, would install nothing, so the value from the only `.tfvars` file of the folder is used
- * instead.
+ * Returns the value of a variable or local before evaluation. If a variable has no default or an empty one,
+ * its value is taken from the folder's `.tfvars` file, if there is exactly one. Otherwise, a `for_each` over
+ * that variable would yield no release.
  */
 function findWrittenValue(
   name: string,

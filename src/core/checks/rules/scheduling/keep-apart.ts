@@ -44,6 +44,7 @@ export const buildKeepApartFix = cachePerWorkload((context, workload): Fix => {
   // There are fewer nodes than replicas. Either some pods share a node, or the user has to add nodes.
   if (isEvenSpreadEnough(context, workload))
     return fix.toConfirm(t`Require an even spread`, buildEvenSpreadEdit(context, workload))
+  // Besides the values, this fix raises the number of nodes that the user has stated.
   const { replicas } = workload
   const statedFacts = { nodes: replicas }
   return { kind: 'confirm', title: t`Plan for ${replicas} nodes`, patch: { edits, cluster: statedFacts } }
@@ -97,6 +98,7 @@ function hasNodeForEachReplica(context: RuleContext, { replicas }: WorkloadWithP
   if (hasAutomaticNodeProvisioning(context.host)) return true
   const statedNodeCount = context.cluster.nodes
   if (statedNodeCount !== null) return statedNodeCount >= replicas
+  // The number is unknown. But if the values already need that many nodes, the fix adds no new requirement.
   return countNodesAlreadyRequired(context) >= replicas
 }
 
@@ -128,8 +130,8 @@ function isEvenSpreadEnough(context: RuleContext, workload: WorkloadWithPaths): 
 }
 
 /**
- * Returns the edits that put each pod on its own node. They use required anti-affinity, or for CoreDNS a
- * spread constraint, as the chart and the form do.
+ * Returns the edits that put each pod on its own node. CoreDNS gets a spread constraint, as in the chart and
+ * the form. The other workloads get required anti-affinity.
  */
 function buildKeepApartEdits(context: RuleContext, workload: WorkloadWithPaths): readonly Edit[] {
   if (workload.name === 'CoreDNS') return [buildEvenSpreadEdit(context, workload)]
