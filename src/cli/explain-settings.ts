@@ -69,6 +69,7 @@ function findBestMatches(query: string, index: SearchIndex): readonly SearchEntr
  * no such names, except for command-line flags.
  */
 function canAppearInValuesFile({ pathText }: SearchEntry): boolean {
+  // For such a field, `pathText` is the ID of its element in the form.
   const isPartOfValue = lensFieldsByElementId.has(pathText)
   const isFlag = pathText.includes(flagSeparator)
   return !isPartOfValue || isFlag

@@ -99,11 +99,13 @@ async function readDroppedFolders(
     const children = await listFolderEntries(folder).catch(() => null)
     if (!children) {
       const folderPath = pathPrefix.slice(0, -1) || folder.name
+      // An unreadable folder gets an entry with the reason instead of a reader.
       entries.push({ name: folderPath, readerOrUnreadReason: 'forbidden' })
       return
     }
     for (const child of children) {
-      // The parent folders have passed this check, so the name of the child is enough.
+      // This skips names such as `.git`. The parent folders have passed the check, so the name alone is
+      // enough.
       if (isInIgnoredFolder(child.name)) continue
       const filePath = `${pathPrefix}${child.name}`
       if (child.isDirectory) await collectEntries(child as FileSystemDirectoryEntry, `${filePath}/`)
@@ -229,8 +231,8 @@ function countTowardsLimits(run: ImportRun, file: File): void {
     unpackedBytes: maxTotalBytes,
     entryCount: maxFileCount,
   } = run.readers.zipLimits
-  // The reader may be given a higher limit for a file with manifests. Such a file counts only up to the usual
-  // limit, so that it does not use up the total of the whole import.
+  // YAML and Terraform files are read even if they exceed the usual limit for one file. They count only up to
+  // that limit, so that one such file does not use up the total of the whole import.
   run.totalBytes += Math.min(file.size, maxCountedBytesPerFile)
   run.fileCount++
   if (run.totalBytes > maxTotalBytes || run.fileCount > maxFileCount) throw createTooMuchContentError(run)

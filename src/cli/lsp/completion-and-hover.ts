@@ -66,7 +66,8 @@ async function loadValuesAtCursor(
   const chartData = await loadEditorChartData(chartMinor)
   if (!chartData) return null
 
-  // The lines outside the block are blanked, not removed, so the cursor has the same line number in it.
+  // `block.text` has blank lines in place of the lines outside the values, so its line numbers are those of
+  // the document.
   const earlierLines = block.text.split('\n').slice(0, cursor.line)
   const lineStartOffset = earlierLines.reduce((sum, line) => sum + line.length + 1, 0)
   const column = Math.max(0, cursor.character - block.indent)

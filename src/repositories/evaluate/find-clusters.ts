@@ -6,22 +6,24 @@ import type { Repository } from './repository.ts'
 import type { TracedCluster } from './traced-cluster.ts'
 import { toPlainJson, type TracedMap } from './traced.ts'
 
-// Decides which virtual clusters a repository really installs. It looks at one simulated run for each entry
-// point: a folder or file at which an installation may start, such as the bootstrap folder of Flux or an Argo
-// CD Application.
-//
-// An "installer" is an object that installs other things, such as an Application. A run starts with its
-// `initialObjects`, and its `nestedInstallers` are the installers that it installs in turn. A "source ID"
-// says where objects come from: the path of a file, the folder of a chart, or the `FILE:LINE` of one object.
+// Decides which virtual clusters a repository really installs. The terms in this file:
+// - An entry point is a folder or file at which applying may start, such as the bootstrap folder of Flux.
+// - An installer is an object that installs other things, such as an Argo CD Application.
+// - A run simulates applying one entry point. It starts with its `initialObjects`. Its `nestedInstallers` are
+//   the installers that other installers create, and its `installations` are the virtual clusters that it
+//   reaches.
+// - A source ID says where objects come from: a file, the folder of a chart, or the `FILE:LINE` of one
+//   object.
+// - A GitOps root is a run that is meant to install the rest of the repository.
 
 export interface RepositoryClusters {
   readonly clusters: readonly TracedCluster[]
   /**
-   * If one entry point installs the rest of the repository, these are the clusters that it does not reach:
+   * The clusters that nothing seems to install, although the repository installs others. They may be
    * commented out, excluded or applied by hand.
    */
   readonly unreferencedClusters: readonly TracedCluster[]
-  /** The files whose releases and Applications were followed. */
+  /** The files that contain the installers of all runs. */
   readonly appliedFiles: ReadonlySet<string>
   /**
    * Whether Flux, Kustomize, Argo CD or a wrapper chart says what is installed. False if the repository is
@@ -30,13 +32,14 @@ export interface RepositoryClusters {
   readonly definesWhatIsInstalled: boolean
 }
 
-/** Tells which kinds of objects in the repository install other parts of the same repository. */
+/** Says how much of the repository is installed by the repository's own objects. */
 interface RepositoryLayout {
-  /** Whether any run passes `isGitOpsRoot`. */
   readonly hasGitOpsRoot: boolean
-  /** Whether such a root exists, or Argo CD installs virtual clusters from a folder of the repository. */
+  /**
+   * True if there is a GitOps root, or if Argo CD installs virtual clusters from a folder of the repository.
+   */
   readonly installsOwnFolders: boolean
-  /** Whether another object of the repository installs an ApplicationSet. */
+  /** True if an object of the repository installs an ApplicationSet. */
   readonly installsApplicationSets: boolean
 }
 
@@ -45,15 +48,15 @@ export function findRepositoryClusters(repository: Repository): RepositoryCluste
   for (const gap of runs.flatMap(({ gaps }) => gaps)) {
     repository.reportGap(gap)
   }
-  // A wrapper chart has vCluster as a dependency. Only the wrapper charts that no run installs are added
-  // here.
+  // A wrapper chart has vCluster as a dependency. This finds the clusters of the wrapper charts that no run
+  // installs.
   const installedSourceIds = new Set(runs.flatMap((run) => [...run.installedSourceIds]))
   const wrapperChartClusters = findClustersOfAllWrapperCharts(repository, installedSourceIds)
 
   const { installedClusters, otherClusters } = splitInstalledClusters(runs, wrapperChartClusters)
   return {
     clusters: installedClusters,
-    unreferencedClusters: omitInstalledApplications(otherClusters, installedClusters),
+    unreferencedClusters: omitClustersInstalledByArgo(otherClusters, installedClusters),
     appliedFiles: listAppliedFiles(runs),
     definesWhatIsInstalled: wrapperChartClusters.length > 0 || runs.some(doesRunDefineInstallation),
   }
@@ -66,8 +69,8 @@ function splitInstalledClusters(
   const layout = detectLayout(runs)
   const installedClusters = collectClusters(runs.filter((run) => isProbablyInstalled(run, layout)))
   const otherClusters = collectClusters(runs.filter((run) => !isProbablyInstalled(run, layout)))
-  // No run installs these wrapper charts. If the repository installs its own folders, it would install these
-  // charts too if they were in use. Otherwise, we assume that they are installed by hand.
+  // A repository that installs its own folders would also install these wrapper charts if they were in use.
+  // In any other repository, we assume that they are installed by hand.
   if (layout.installsOwnFolders) {
     return { installedClusters, otherClusters: [...otherClusters, ...wrapperChartClusters] }
   }
@@ -83,16 +86,14 @@ function detectLayout(runs: readonly EntryPointRun[]): RepositoryLayout {
   }
 }
 
-/**
- * Checks whether a run is meant to install the rest of the repository: it starts at a Flux Kustomization that
- * applies its own folder, is an app of apps, or installs the file in which it starts along with other
- * installers.
- */
 function isGitOpsRoot({ entryPoint, installedSourceIds, nestedInstallers }: EntryPointRun): boolean {
+  // Both kinds are a Flux Kustomization that applies the folder which contains it.
   const isFluxRoot = entryPoint.kind === 'flux-bootstrap' || entryPoint.kind === 'flux-self-applying'
-  if (isFluxRoot || nestedInstallers.some(isArgoObject)) return true
-  const installsItself = entryPoint.sourceIds.some((sourceId) => installedSourceIds.has(sourceId))
-  return installsItself && nestedInstallers.length > 0
+  const isAppOfApps = nestedInstallers.some(isArgoObject)
+  if (isFluxRoot || isAppOfApps) return true
+  const installsOwnSource = entryPoint.sourceIds.some((sourceId) => installedSourceIds.has(sourceId))
+  const createsInstallers = nestedInstallers.length > 0
+  return installsOwnSource && createsInstallers
 }
 
 /** Checks whether a run is an Argo CD object that installs virtual clusters from files of this repository. */
@@ -104,30 +105,34 @@ function isArgoInstallFromFolder({
   return initialObjects.some(isArgoObject) && installedSourceIds.size > 0 && installations.length > 0
 }
 
+/**
+ * Guesses whether anyone applies the entry point of a run. No other run installs that entry point, so it is
+ * either applied by hand or unused.
+ */
 function isProbablyInstalled(run: EntryPointRun, layout: RepositoryLayout): boolean {
   if (isGitOpsRoot(run)) return true
-  // An ApplicationSet is usually applied by hand, unless the repository itself installs other
-  // ApplicationSets.
+  // An ApplicationSet is usually applied by hand, unless the repository installs other ApplicationSets.
   if (!layout.installsApplicationSets && run.initialObjects.some(isApplicationSet)) return true
-  // Any other run only counts if the repository has nothing that should have installed it.
+  // If there is a GitOps root, it would install an Argo CD object that is in use.
   if (run.initialObjects.some(isArgoObject)) return !layout.hasGitOpsRoot
+  // Other files and folders would be installed by a GitOps root or by an Argo CD object, if they were in use.
   return !layout.installsOwnFolders
 }
 
 /**
  * Lists the virtual clusters of some runs. With Flux, each entry point stands for its own host cluster, so
- * the same release may be listed several times.
+ * the same release may be listed several times. An Argo CD Application exists only once, so it counts only in
+ * the first run that installs it.
  */
 function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster[] {
   const clusters: TracedCluster[] = []
   const firstRunByApplication = new Map<TracedMap, EntryPointRun>()
   for (const run of runs) {
     for (const installation of run.installations) {
-      // An Application that several runs install exists only once, so only its first run counts.
       if (isInstalledByArgoOnly(installation, run)) {
-        const firstRun = firstRunByApplication.get(installation.directInstaller) ?? run
-        if (firstRun !== run) continue
-        firstRunByApplication.set(installation.directInstaller, run)
+        const application = installation.directInstaller
+        if (!firstRunByApplication.has(application)) firstRunByApplication.set(application, run)
+        if (firstRunByApplication.get(application) !== run) continue
       }
       clusters.push({ ...installation.cluster, comparisonKey: formatComparisonKey(installation, run) })
     }
@@ -136,8 +141,8 @@ function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster
 }
 
 /**
- * Checks whether an installation both starts and ends with an Argo CD object, and starts at no Flux or
- * Kustomize entry point.
+ * Checks whether Argo CD alone installs a virtual cluster, without a Flux or Kustomize entry point. A chain
+ * of installers leads to the cluster: `rootInstaller` is the first, and `directInstaller` is the last.
  */
 function isInstalledByArgoOnly(
   { rootInstaller, directInstaller }: ClusterInstallation,
@@ -148,9 +153,7 @@ function isInstalledByArgoOnly(
 
 /**
  * Returns the key that tells apart virtual clusters of the same name when two versions of a repository are
- * compared. It consists of the file in which the installation starts, and the ID of the host cluster. That ID
- * is empty for the host cluster on which the run starts, and otherwise brings its own separator, a leading
- * space.
+ * compared. It consists of the file in which the installation starts, and the ID of the host cluster.
  */
 function formatComparisonKey(
   { rootInstaller, hostClusterId }: ClusterInstallation,
@@ -158,14 +161,16 @@ function formatComparisonKey(
 ): string {
   const [firstSourceId = ''] = entryPoint.sourceIds
   const startFile = entryPoint.kind === 'kustomize-folder' ? firstSourceId : rootInstaller.location.file
+  // No separator is needed: the ID is empty for the run's own host cluster, and otherwise starts with a
+  // space.
   return `${startFile}${hostClusterId}`
 }
 
 /**
- * An unused kustomization may list an Application that is installed in another way. Its cluster must not be
- * listed twice.
+ * Omits the clusters that Argo CD already installs, so that they are not listed twice. For example, an unused
+ * kustomization may list an Application that is installed in another way.
  */
-function omitInstalledApplications(
+function omitClustersInstalledByArgo(
   clusters: readonly TracedCluster[],
   installedClusters: readonly TracedCluster[],
 ): readonly TracedCluster[] {

@@ -92,7 +92,7 @@ export async function openUserChart(chart: File | FileSystemDirectoryEntry): Pro
   }
 }
 
-/** Compares the settings of a package with those of the newest built-in chart. */
+/** Compares the settings of the opened chart with those of the newest built-in chart. */
 async function describeOpenedChart(catalog: Catalog): Promise<Pick<Notice, 'text' | 'action'>> {
   const [newestMinor = ''] = chartMinorsNewestFirst
   const newestCatalog = await loadCatalog(newestMinor)

@@ -38,12 +38,14 @@ const builtInFinalizers = ['kubernetes', 'orphan', 'foregroundDeletion']
 /** The names of these kinds may be any text that fits in one segment of a URL. */
 const kindsWithFreeNames = ['PodDisruptionBudget', 'Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding']
 
+/** Each check runs for every value of its Kubernetes type, wherever that is in a manifest. */
 export const metadataChecksByType: ChecksByKubernetesType = {
   ObjectMeta(metadata: DecodedMetadata, reporter) {
     validateAnnotations(metadata.annotations ?? {}, reporter.forField('annotations'))
     validateOwners(metadata, reporter)
   },
   PodTemplateSpec({ metadata }: ApiServerDecoded<PodTemplateSpec>, reporter) {
+    // Kubernetes accepts a workload with invalid finalizers in its template, but cannot create its pods.
     validateFinalizers(metadata?.finalizers, reporter.forField('metadata').atPodCreation())
   },
 }

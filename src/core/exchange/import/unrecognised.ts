@@ -83,7 +83,7 @@ export function explainCommonPasteMistake(documents: readonly SourceDocument[]):
       'unrecognised',
       t`"helm list" prints no values. Use the output of "helm get values" to check them.`,
     )
-  // A guide or script can show several objects without `---` between them.
+  // In a guide or script, several objects without `---` between them are no mistake.
   return hasMatch(guideOrScriptPattern) ? null : explainMissingSeparator(documents)
 }
 

@@ -15,7 +15,7 @@ const wordSeparatorPattern = /[-_\s]+/g
 const beforeCapitalPattern = /(?<=[\p{Ll}\p{Nd}])(?=\p{Lu})/gu
 /** Matches the boundary before `Server` in `HTTPServer`. */
 const afterAcronymPattern = /(?<=\p{Lu})(?=\p{Lu}\p{Ll})/gu
-/** Matches `r2x` in `Server2xx`. */
+/** Matches the boundary before a word that starts with digits, such as `2xx` in `Server2xx`. */
 const numberedWordPattern = /(?<previousLetter>\p{L})(?<wordStart>\p{Nd}+\p{Ll})/gu
 const initialPattern = /(?<=^|\s)\S/g
 
