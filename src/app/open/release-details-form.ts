@@ -52,8 +52,8 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   const enteredVersion = parseChartVersion(answers.version)
   const isParsedForEnteredVersion = useReparseForMinor(parsedImport, enteredVersion?.chartMinor)
 
-  // Validate directly instead of reading the form's errors, because a new text changes the answers and the
-  // schema without triggering validation.
+  // react-hook-form does not validate again when the user imports another text, although the answers and the
+  // schema then change. So the errors are computed on each render.
   const findError = (fieldName: 'version' | 'name' | 'namespace'): string | null =>
     findFirstIssue(schema.shape[fieldName], answers[fieldName])?.message ?? null
   const errors = {
@@ -68,16 +68,16 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
     exactChartVersion: enteredVersion?.exactChartVersion,
     installerId: installerIds.find((id) => id === answers.tool),
   }
-  // The form only asks for the names that the imported text lacks.
-  const knownName = imported.release.name ?? answers.name
-  const knownNamespace = imported.release.namespace ?? answers.namespace
+  // The name and the namespace each come from the imported text, or else from the form.
+  const releaseName = imported.release.name ?? answers.name
+  const releaseNamespace = imported.release.namespace ?? answers.namespace
   return {
     register,
     handleSubmit,
     errors,
     enteredDetails,
     isPrefilled: prefilledAnswers !== null,
-    hasNameAndNamespace: Boolean(knownName && knownNamespace),
+    hasNameAndNamespace: Boolean(releaseName && releaseNamespace),
     canOpen: !errors.name && !errors.namespace && isParsedForEnteredVersion,
   }
 }
@@ -96,23 +96,28 @@ function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | u
 }
 
 /**
- * A file from this wizard records its version and names in comments. They may be outdated, so they only
- * prefill the form. Returns null if there is nothing to prefill.
+ * Returns the answers with which the form starts, or null if there are none. A file from this wizard records
+ * its version and names in comments. Comments may be outdated, so the user must confirm them in the form.
  */
 function readAnswersFromComments(imported: ImportedRelease) {
-  // The import may already have read the version from the header comment.
-  if (imported.declaredChart?.isFromHeader) return { version: imported.exactChartVersion ?? '' }
-  // A version outside of comments, as in a HelmRelease, is reliable, so the form does not ask for it.
-  const isVersionOutsideComments = Boolean(findStatedMinor(imported))
-  if (isVersionOutsideComments) return null
-  // This also reads the comments of files from older versions of the wizard, which have no such header.
+  if (hasReliableVersion(imported)) return null
+  const hasImportReadComment = imported.declaredChart?.isFromHeader
+  if (hasImportReadComment) return { version: imported.exactChartVersion ?? '' }
+  // Older versions of the wizard wrote comments in another format, which the import does not read.
   return parseDownloadComments(imported.valuesFileText ?? '')
 }
 
+/**
+ * Checks whether the text states an exact chart version outside of comments, as a HelmRelease does. The form
+ * then does not ask for the version.
+ */
+function hasReliableVersion(imported: ImportedRelease): boolean {
+  return Boolean(findStatedMinor(imported))
+}
+
 function createAnswersSchema(imported: ImportedRelease) {
-  const isVersionOutsideComments = Boolean(findStatedMinor(imported))
-  const isAcceptedVersion = (text: string): boolean =>
-    isVersionOutsideComments || parseChartVersion(text) !== null
+  const isVersionKnown = hasReliableVersion(imported)
+  const isAcceptedVersion = (text: string): boolean => isVersionKnown || parseChartVersion(text) !== null
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
   const newestMinor = chartMinorsNewestFirst[0] ?? ''
   return z.object({

@@ -65,6 +65,7 @@ function splitChildren(
   const editableSettings: { readonly path: Path; readonly setting: ChartSetting }[] = []
   const linkedPaths: Path[] = []
   for (const [key, childNode] of schemaNode.children) {
+    // The wildcard keys `[]` and `*` stand for any list item or map entry, and are not settings themselves.
     if (isWildcardKey(key)) continue
     const path = [...sectionPath, key]
     const setting = lookUpSetting(catalog, path)
@@ -99,6 +100,8 @@ export function SettingLink({ path }: { readonly path: Path }): React.JSX.Elemen
   const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
   const value = useWizard(({ view }) => getAtPath(view.effectiveValues, path))
   const findings = useWizard(({ view }) => view.findings)
+  // A link is like a collapsed row of the settings tree, which includes the findings of the settings inside
+  // it.
   const findingCounts = countFindings(listRowFindings(findings, { path, isExpanded: false }))
   const { keyText, description } = buildSettingRowLabel({ path, value })
   return (

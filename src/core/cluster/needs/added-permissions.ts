@@ -8,7 +8,9 @@ import { read } from '../../text/values/tree.ts'
 /** What the control plane may do with one resource of the host cluster. */
 export interface Permission {
   readonly scope: 'namespace' | 'cluster'
-  /** `read` is get, list or watch; `write` is any other verb. */
+  /**
+   * `read` allows only get, list or watch. `write` allows some other verb, and counts as including `read`.
+   */
   readonly access: 'read' | 'write'
   readonly group: string
   /** As in a role: `ingresses`, `nodes/proxy`. */

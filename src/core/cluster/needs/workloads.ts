@@ -17,7 +17,7 @@ interface SectionPrerequisite {
   readonly mainPath: string
   /** Further sections that need the same from the host cluster. */
   readonly otherPaths?: readonly string[]
-  /** It gets the values at `mainPath`, or `{}` if only one of the other sections is enabled. */
+  /** `sectionValues` are the values at `mainPath`, or `{}` if only a section of `otherPaths` is enabled. */
   readonly buildChecks: (
     sectionValues: JsonObject,
     platform: Platform | null,
@@ -209,6 +209,7 @@ function buildKindExistsCheck(
     }
   }
   const selector = formatLabelSelector(requirements)
+  // `labels` takes several sets of requirements, of which one must match.
   const labelAlternatives = [requirements]
   return {
     id: `${resourceName}/${selector}`,

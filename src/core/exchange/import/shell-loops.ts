@@ -66,7 +66,7 @@ export function unrollLoops(text: string): readonly string[] {
 function parseInstallLoop(
   lines: ScriptLines,
   lineIndex: number,
-  findVariable: ShellVariableLookup,
+  lineVariables: ShellVariableLookup,
 ): Loop | null {
   const line = lines[lineIndex] ?? ''
   const header = loopHeaderPattern.exec(line)
@@ -74,7 +74,7 @@ function parseInstallLoop(
   const { indent = '', variableName = '', itemsText = '' } = header.groups ?? {}
   const loopLines = findLoopLines(lines, lineIndex, indent)
   if (!loopLines.some(isInstallLine) || !usesVariable(loopLines, variableName)) return null
-  const items = listLoopItems(itemsText, findVariable)
+  const items = listLoopItems(itemsText, lineVariables)
   if (items.length === 0) return null
   return { indent, variableName, items, textAfterHeader: line.slice(header[0].length) }
 }
@@ -109,23 +109,23 @@ function usesVariable(lines: ScriptLines, name: string): boolean {
  * Lists the items of a loop: words, `{1..3}` or `$(seq 3)`. The list is empty if any item is only known when
  * the script runs.
  */
-function listLoopItems(itemsText: string, findVariable: ShellVariableLookup): readonly string[] {
-  const range = matchNumberRange(itemsText, findVariable)
+function listLoopItems(itemsText: string, lineVariables: ShellVariableLookup): readonly string[] {
+  const range = matchNumberRange(itemsText, lineVariables)
   if (range) {
     const { first = '1', last } = range.groups ?? {}
     return listNumbers(Number(first), Number(last))
   }
   const startOffset = 0
   const { words } = readShellWords(itemsText, startOffset)
-  const items = words.flatMap((word) => expandShellArguments(word, findVariable))
+  const items = words.flatMap((word) => expandShellArguments(word, lineVariables))
   return items.every((item) => literalItemPattern.test(item)) ? items : []
 }
 
 /** Matches `{1..3}` or a call of `seq`. Either match has the group `last`, and usually `first`. */
-function matchNumberRange(itemsText: string, findVariable: ShellVariableLookup): RegExpExecArray | null {
+function matchNumberRange(itemsText: string, lineVariables: ShellVariableLookup): RegExpExecArray | null {
   const seqArguments = seqCommandPattern.exec(itemsText)?.groups?.['argumentsText']
   if (seqArguments === undefined) return braceRangePattern.exec(itemsText)
-  const expandedArguments = expandShellVariables(seqArguments.replaceAll('"', ''), findVariable)
+  const expandedArguments = expandShellVariables(seqArguments.replaceAll('"', ''), lineVariables)
   return seqArgumentsPattern.exec(expandedArguments)
 }
 

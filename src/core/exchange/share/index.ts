@@ -52,8 +52,8 @@ export interface EncodedLink {
   /** `<codec>.<payload>`, without the `#`. */
   readonly fragment: string
   /**
-   * Secrets that were replaced by a placeholder. Paths outside the values begin with `cluster`, `mutes` or
-   * `note`.
+   * Secrets that were replaced by a placeholder. A path starts in the overrides, unless its first key is
+   * `cluster`, `mutes` or `note`.
    */
   readonly replacedSecrets: readonly RedactedSecret[]
   readonly hasComments: boolean
@@ -63,7 +63,7 @@ export interface EncodedLink {
 
 /**
  * Returns the URL fragment that restores a config without its secrets: chart, release, host cluster, values,
- * accepted findings, and the place in the wizard.
+ * muted rules, and the place in the wizard.
  * @param base the configuration that an empty link represents
  */
 export function encodeLink(
@@ -76,15 +76,14 @@ export function encodeLink(
   const redactedNote = redactUserText(senderNote.trim(), ['note'], config)
   const note = redactedNote.text.slice(0, senderTextLimits.note)
   const fileText = withComments ? buildSharedFile(config, safeConfig.overrides) : null
-  // A config that was opened from an incomplete URL may still lack settings, and so does its link.
-  const omittedContent = findStillOmittedContent(config)
 
   const senderTexts: Record<string, string> = {}
   if (note !== '') senderTexts['note'] = note
   if (fileText !== null) senderTexts['file'] = fileText
   const sparseConfig = toSparseConfig(safeConfig, base, place, senderTexts)
-  // The key `x` tells the receiver what the link lacks.
-  const linkContent = omittedContent ? { ...sparseConfig, x: { ...omittedContent } } : sparseConfig
+  // The user may have opened this config from an address-bar URL, which leaves some settings out. Those that
+  // the user has not filled in since are missing from this link too.
+  const linkContent = addOmittedContent(sparseConfig, findStillOmittedContent(config))
   const fragment = writeFragment(linkContent)
   return {
     fragment,
@@ -95,23 +94,30 @@ export function encodeLink(
 }
 
 /**
- * Returns the fragment for the address bar: the allow-listed settings, and a list of those left out. Returns
- * null if it exceeds the limits of a link.
+ * Returns the fragment for the address bar. Unlike a link, it has only allow-listed settings and no free
+ * text, and lists what is left out. Returns null if the fragment exceeds the limits of a link.
  */
 export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
-  const { safeConfig: configWithoutFreeText, omittedContent } = omitFreeTextForUrl(config)
-  const { safeConfig } = redactConfigForLink(configWithoutFreeText)
-  const sparseConfig = toSparseConfig(safeConfig, base, {})
-  // The key `x` tells the receiver what the link lacks.
-  const linkContent = omittedContent ? { ...sparseConfig, x: { ...omittedContent } } : sparseConfig
+  const withoutFreeText = omitFreeTextForUrl(config)
+  const withoutSecrets = redactConfigForLink(withoutFreeText.safeConfig)
+  const sparseConfig = toSparseConfig(withoutSecrets.safeConfig, base, {})
+  const linkContent = addOmittedContent(sparseConfig, withoutFreeText.omittedContent)
   const fragment = writeFragment(linkContent)
   return describeExceededLimit(linkContent, fragment) === null ? fragment : null
 }
 
+/** Adds the key `x`, which tells the receiver what the link lacks. */
+function addOmittedContent(
+  sparseConfig: LinkContent,
+  omittedContent: ReturnType<typeof findStillOmittedContent>,
+): LinkContent {
+  return omittedContent ? { ...sparseConfig, x: { ...omittedContent } } : sparseConfig
+}
+
 /**
  * Returns the content of a link for a config: the differences from the base, under one-letter keys.
- * @param senderTexts may have the sender's `note`, and the values `file` with its comments, which then
- *   replaces the overrides
+ * @param senderTexts may have the sender's `note`, and `file`, which is the values file with its comments. A
+ *   link with `file` needs no separate overrides.
  */
 export function toSparseConfig(
   config: Config,
@@ -119,8 +125,8 @@ export function toSparseConfig(
   place: LinkPlace,
   senderTexts: JsonObject = {},
 ): LinkContent {
-  // The user can mark a value, or several parts of it, as "Not a secret". The link has a path for each mark,
-  // so a value with two marked parts is listed twice. The receiver rebuilds one mark from each path.
+  // The user can mark a value as "Not a secret". The link stores only the path of each mark. A value with two
+  // marked parts is listed twice, because the receiver rebuilds one mark from each path.
   const notSecretPaths = listValidNotSecretMarks(config).map(({ path }) => path)
   const hasValuesFile = Object.hasOwn(senderTexts, 'file')
   const parts = {
@@ -149,48 +155,51 @@ function omitIfEmpty(map: JsonObject): JsonObject | undefined {
 }
 
 /**
- * Replaces the secrets by placeholders in three places: the overrides, the reasons for accepted findings
- * (`mutes`), and the values of the running release (`cluster.previous`).
+ * Replaces the secrets by placeholders in three places: the overrides, the reasons that the user gave for
+ * muting rules, and the values of the running release.
  */
 function redactConfigForLink(config: Config): RedactedLinkConfig {
-  // A mark "Not a secret" is stale once its value has changed. It then holds the earlier value, which must
-  // not get into the link.
-  const validMarks = listValidNotSecretMarks(config)
   const redactedOverrides = redact(config.overrides, config.notSecret)
-  const replacedSecrets = [...redactedOverrides.redactedSecrets]
-
   const redactedReasons = Object.entries(config.mutes).map(([ruleId, reason]) => ({
     ruleId,
     ...redactUserText(reason, ['mutes', ruleId], config),
   }))
-  for (const reason of redactedReasons) replacedSecrets.push(...reason.replacedSecrets)
-
-  let runningRelease = config.cluster.previous
-  if (runningRelease) {
-    const { values, redactedSecrets } = redact(runningRelease.values, validMarks)
-    runningRelease = omitFileAndLabel({ ...runningRelease, values })
-    for (const { path, ...details } of redactedSecrets) {
-      replacedSecrets.push({ ...details, path: ['cluster', 'previous', 'values', ...path] })
-    }
-  }
+  // A "Not a secret" mark holds a copy of its value. If the override has changed since, the mark is no longer
+  // valid, and that earlier value must not get into the link.
+  const validMarks = listValidNotSecretMarks(config)
+  const redactedRunning = redactRunningRelease(config.cluster.previous, validMarks)
 
   const safeConfig: Config = {
     ...config,
     overrides: redactedOverrides.values,
     notSecret: redactNotSecretMarks(validMarks, redactedOverrides.values),
-    cluster: { ...config.cluster, previous: runningRelease },
+    cluster: { ...config.cluster, previous: redactedRunning.safeRelease },
     mutes: Object.fromEntries(redactedReasons.map(({ ruleId, text }) => [ruleId, text])),
   }
+  const replacedSecrets = [
+    ...redactedOverrides.redactedSecrets,
+    ...redactedReasons.flatMap((reason) => reason.replacedSecrets),
+    ...redactedRunning.replacedSecrets,
+  ]
   return { safeConfig, replacedSecrets }
 }
 
 /**
- * Returns the running release without its label and the user's own file, which is long and may contain
- * anything.
+ * Returns the running release without its secrets. It also drops the label, and the user's own file, which is
+ * long and may contain anything.
  */
-function omitFileAndLabel(runningRelease: RunningReleaseState): RunningReleaseState {
-  const { file: _, label: __, ...otherFields } = runningRelease
-  return otherFields
+function redactRunningRelease(
+  runningRelease: RunningReleaseState | null,
+  notSecretMarks: Config['notSecret'],
+): { readonly safeRelease: RunningReleaseState | null; readonly replacedSecrets: readonly RedactedSecret[] } {
+  if (!runningRelease) return { safeRelease: runningRelease, replacedSecrets: [] }
+  const { values, redactedSecrets } = redact(runningRelease.values, notSecretMarks)
+  const { file: _file, label: _label, ...safeRelease } = { ...runningRelease, values }
+  const replacedSecrets = redactedSecrets.map(({ path, ...details }) => ({
+    ...details,
+    path: ['cluster', 'previous', 'values', ...path],
+  }))
+  return { safeRelease, replacedSecrets }
 }
 
 /**

@@ -210,8 +210,8 @@ function readCollection(reader: EventReader, event: CollectionEvent): YamlNode {
 
   const node = createNode(event.type === EVENT_MAPPING ? 'map' : 'list', event.start, end)
   addAnchorAndTag(node, event, source)
-  // The bare value ends with that of the last child. An empty last value has the offset -1, so the start of
-  // that child counts instead.
+  // `unquotedEnd` leaves out closing quotes and brackets, so a collection takes it from its last child. If
+  // the value of that child is empty, its offset is -1, and the start of the child counts instead.
   node.unquotedEnd = lastChild ? Math.max(lastChild.start, lastChild.value.unquotedEnd) : event.start
   node.isFlow = isFlow
   node.children = children
@@ -255,6 +255,7 @@ function readMapEntry(reader: EventReader, minOffset: number): ChildResult {
 
   const colonOffset = skipBlank(source, keyNode.end)
   const hasColon = source[colonOffset] === ':'
+  // "Indicator" is YAML's term for the colon after a key, and for the dash before a list item.
   const afterIndicatorOffset = hasColon ? colonOffset + 1 : keyNode.end
   const value = readNode(reader, afterIndicatorOffset)
   return {

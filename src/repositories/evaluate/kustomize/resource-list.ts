@@ -33,7 +33,10 @@ export class ResourceList {
     this.set(this.resourcesByPosition.length, resource)
   }
 
-  /** Replaces the resource at a position. Null deletes it. */
+  /**
+   * Replaces the resource at a position. Null deletes it. Outdated index entries stay, so `select` checks
+   * each candidate.
+   */
   set(position: number, resource: Resource | null): void {
     this.resourcesByPosition[position] = resource
     if (!resource) return
@@ -45,6 +48,7 @@ export class ResourceList {
 
   select(selector: Selector): readonly ResourceMatch[] {
     const positions = this.listCandidatePositions(selector)
+    // This throws if the evaluation of the whole repository has done too much work.
     this.repository.chargeWorkBudget(positions.length)
     const matches: ResourceMatch[] = []
     for (const position of positions) {

@@ -32,8 +32,8 @@ export function convertSyncerFlags(legacyValues: JsonObject, draft: ConversionDr
   const args = asList(getAtPath(legacyValues, flagsPath)).slice(0, maxArguments)
   const flags = parseFlags(args, draft)
   for (const flag of flags) {
-    // The name of `secretNamespaceFlag` starts with `secretNameFlag`, so this matches both. They become one
-    // setting after the loop.
+    // This matches both `--out-kube-config-secret` and `--out-kube-config-secret-namespace`. The two flags
+    // become one setting after the loop.
     const isKubeconfigSecretFlag = flag.name.startsWith(secretNameFlag)
     if (!isKubeconfigSecretFlag) convertFlag(flag, draft)
   }
@@ -99,6 +99,7 @@ function parseFlagValue(
   draft: ConversionDraft,
 ): Json | undefined {
   const isTrue = value === '' || value === 'true'
+  // Only the kind `boolean` can convert `--flag=false`.
   if (kind === 'boolean' && value === 'false') return false
   if (kind === 'boolean' || kind === 'enables-if-true') return isTrue ? true : undefined
   if (kind === 'disables-if-true') return isTrue ? false : undefined
