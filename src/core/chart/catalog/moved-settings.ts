@@ -19,8 +19,9 @@ import {
 
 /**
  * Lists the parts of an old value that can be migrated. All other parts are lost, so an empty list means that
- * nothing carries over. `originalOverrides` still has the settings that earlier entries of the table have
- * moved away, for comparison.
+ * nothing carries over.
+ * @param originalOverrides the overrides before any setting was moved. For example, the image of the
+ *   scheduler is compared with the old image of the API server.
  */
 type PartLister = (oldValue: Json, originalOverrides: JsonObject) => readonly MovedSettingPart[]
 
@@ -102,7 +103,8 @@ export const movedSettings: readonly MovedSetting[] = [
   defineRemoval(36, 'sync.toHost.volumeSnapshots'),
   defineRemoval(36, 'sync.toHost.volumeSnapshotContents'),
   defineRemoval(36, 'sync.fromHost.volumeSnapshotClasses'),
-  // This setting has no successor, but its default `enabled: auto` can be discarded without loss.
+  // This is a removal, too. It uses `defineMove` to say that one part, the default `enabled: auto`, can be
+  // discarded without loss.
   defineMove(36, 'rbac.enableVolumeSnapshotRules', [], listSnapshotRulesParts),
 
   defineMove(29, `${secretSyncPath}.stores`, [`${secretSyncPath}.toHost.stores`]),

@@ -11,8 +11,8 @@ const newerParts = newerChart.versionSpecific
 const whenIstioEnabled = whenTruthy('integrations.istio.enabled')
 
 /**
- * Holds if any feature other than Istio must read CustomResourceDefinitions. Chart 0.24, which has no Istio
- * integration, uses it too.
+ * Holds if any feature other than Istio must read CustomResourceDefinitions. It is exported for chart 0.24,
+ * which has no Istio integration.
  */
 export const whenCrdsNeededIgnoringIstio = whenAny(
   whenTruthy('integrations.kubeVirt.enabled'),
@@ -34,7 +34,7 @@ const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
   tlsRoutes: null,
   backendTlsPolicies: null,
   referenceGrants: null,
-  // Only Istio needs ReferenceGrants, and their rule is inserted after its other rules.
+  // In chart 0.34, only Istio needs ReferenceGrants. This rule is inserted after the entry `istio`.
   istioReferenceGrants: {
     after: 'istio',
     add: grantRulesWhen(

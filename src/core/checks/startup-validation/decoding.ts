@@ -88,6 +88,7 @@ function checkOptionalDuration(value: Json): string | null {
 
 function checkInt32(value: Json): string | null {
   if (typeof value !== 'number') return null
+  // A fraction just above the maximum, such as 2147483647.5, is not reported.
   const isOutOfRange = Math.floor(value) > maxInt32 || value < minInt32
   return isOutOfRange ? t`${value} is too large: the maximum is 2147483647.` : null
 }

@@ -35,12 +35,13 @@ export function dropHeaderVersion<Release extends ImportedRelease>(release: Rele
 
 /** Without a declared version, the values are read for the newest chart that has all of their settings. */
 function removeChartVersion<Release extends ImportedRelease>(release: Release): Release {
+  // `compatibleMinors` is sorted with the newest first.
   const [newestCompatibleMinor] = release.compatibleMinors
   const targetMinor = newestCompatibleMinor ?? release.targetMinor
   return { ...release, exactChartVersion: null, declaredChart: null, targetMinor }
 }
 
-/** Returns undefined if the release has no chart version, or has it from another source. */
+/** Returns the chart version if it comes from the header, and otherwise undefined. */
 export function getVersionKnownOnlyFromHeader(release: ImportedRelease): string | undefined {
   if (!release.declaredChart?.isFromHeader) return undefined
   return release.exactChartVersion ?? undefined

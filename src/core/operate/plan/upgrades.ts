@@ -26,8 +26,8 @@ import {
 // leads from one release (a chart version with its values) to the next.
 
 /**
- * These effects need no note, because they occur at every upgrade, like a short outage, or have a step of
- * their own.
+ * These effects need no note. They either occur at every upgrade, such as a short outage of the API
+ * (`api-away`), or have a step of their own.
  */
 const routineEffects: ReadonlySet<EffectId> = new Set([
   'api-away',
@@ -37,12 +37,15 @@ const routineEffects: ReadonlySet<EffectId> = new Set([
 ])
 
 /**
- * These effects get a note although their severity is only `info`. They explain the path from etcd 3.5 to
- * 3.6.
+ * These effects get a note although their severity is only `info`. They explain that etcd first gets a late
+ * patch release of 3.5, and then goes to 3.6.
  */
 const etcdVersionEffects: ReadonlySet<EffectId> = new Set(['patch-first', 'etcd-minor'])
 
-/** Lists the upgrades to the intermediate versions, then to the new configuration if it differs. */
+/**
+ * Lists the upgrades to the intermediate chart versions, followed by `lastUpgrade`, which leads to the
+ * configuration that the user wants. `lastUpgrade` is null if nothing is left to change.
+ */
 export function planChartUpgrades(
   input: PlanInput,
   intermediateUpgrades: readonly IntermediateUpgrade[],
@@ -55,9 +58,12 @@ export function planChartUpgrades(
   // A single upgrade needs no notes or list of changes, because the plan's table of changes describes it.
   const hasSeveralUpgrades = upgrades.length > 1
   return upgrades.map((upgrade, index) => {
-    // `file` is what the commands apply. `addedFileName` is set if the plan adds a file for this upgrade's
+    const upgradeFiles = files.perUpgrade[index]
+    // The file that the commands of this upgrade apply. By default, it is the file with the user's new
     // values.
-    const { file = getNewStateFile(input), addedFileName } = files.perUpgrade[index] ?? {}
+    const file = upgradeFiles?.file ?? getNewStateFile(input)
+    // This is set if the plan creates a file for the values of this upgrade.
+    const addedFileName = upgradeFiles?.addedFileName
     const laterReleases = upgrades.slice(index + 1).map((laterUpgrade) => laterUpgrade.to)
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
     const notes: string[] = []
@@ -123,6 +129,9 @@ function listEffectNotes({ effects }: Upgrade): readonly string[] {
   return effects.filter(needsNote).map(({ name }) => summariseEffect(name))
 }
 
+/**
+ * Effects above the severity `info` get a note, unless they are routine or say that the upgrade is refused.
+ */
 function needsNote({ name, severity }: ChangeEffect): boolean {
   const isRefusal = getEffectGroup(name) === 'refused'
   if (routineEffects.has(name) || isRefusal) return false
@@ -130,8 +139,9 @@ function needsNote({ name, severity }: ChangeEffect): boolean {
 }
 
 /**
- * Describes how an upgrade changes the values: the settings that move or are dropped in the new chart, and
- * the plan's own edits (`valueCorrections`).
+ * Describes how an upgrade changes the values. It lists the settings that move, the settings that are
+ * dropped, and the `valueCorrections`. Only an intermediate upgrade has corrections: they are edits that the
+ * plan adds to make an upgrade safe.
  */
 function describeValueChanges(
   input: PlanInput,
@@ -139,7 +149,8 @@ function describeValueChanges(
   laterReleases: readonly RenderedRelease[],
 ): readonly string[] {
   const { moves, droppedPaths } = migrateRunningOverrides(from.overrides, to.catalog)
-  const newCorrections = valueCorrections.filter(({ edits }) =>
+  // A correction is left out if the values already have it before this upgrade.
+  const effectiveCorrections = valueCorrections.filter(({ edits }) =>
     edits.some((edit) => changesValue(from, edit)),
   )
   const formatEdits = (edits: readonly Edit[]): string =>
@@ -147,7 +158,7 @@ function describeValueChanges(
   return [
     ...moves.map(describeSettingMove),
     ...droppedPaths.map((path) => describeDroppedSetting(path, to, laterReleases)),
-    ...newCorrections.map(({ title, edits }) => `${title}: ${formatEdits(edits)}`),
+    ...effectiveCorrections.map(({ title, edits }) => `${title}: ${formatEdits(edits)}`),
   ]
 }
 
@@ -194,6 +205,8 @@ export function chooseDeploymentEvidence(
 
   const newTag = readKubernetesTag(to)
   const changesKubernetes = newTag !== '' && newTag !== readKubernetesTag(from)
+  // The tag can follow the version of the host cluster. If that version is a guess and only one release
+  // follows it, the tags may not really differ.
   if (changesKubernetes && !doesOnlyOneUseGuessedHostVersion(from, to)) return { kubernetesTag: newTag }
 
   const replacesPods = hasPodTemplateChanged(

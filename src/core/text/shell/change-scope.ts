@@ -61,6 +61,8 @@ const harmlessVerbsByScope: Readonly<Record<Exclude<CommandChangeScope, 'cluster
  * change a cluster.
  */
 export function classifyChangeScope(program: string, args: readonly string[]): CommandChangeScope {
+  // The order matters: `kubectl config view` changes nothing, although `kubectl config` is listed for the
+  // machine.
   if (isListed(harmlessVerbsByScope.nothing, program, args)) return 'nothing'
   if (isListed(harmlessVerbsByScope.machine, program, args)) return 'machine'
   return 'cluster'

@@ -20,7 +20,7 @@ const kindsByShortName: Readonly<Record<string, string>> = {
   quota: 'resourcequota',
   limits: 'limitrange',
   hr: 'helmrelease',
-  // This is no short name. The entry keeps the plural, because the kind itself is called Endpoints.
+  // Without this entry, `endpoints` would lose its final s. But the kind itself is called Endpoints.
   endpoints: 'endpoints',
 }
 

@@ -21,6 +21,8 @@ import type { SetUp } from '../../set-ups/set-up.ts'
 
 // The switch "FIPS images". It selects the FIPS-compliant builds of vCluster and its components, and keeps
 // them correct when the chart version or the starting point changes.
+//
+// CoreDNS has no FIPS image, so the switch also embeds CoreDNS in the control plane.
 
 const repositoryPath = controlPlaneImageRepositoryPath.join('.')
 const corednsPath = 'controlPlane.coredns'
@@ -53,14 +55,14 @@ export const fipsSetUp: SetUp = {
   updateAfterChange: (before, after) => {
     const isFipsStillOn = usesFips(before.config.overrides) && usesFips(after.config.overrides)
     if (!isFipsStillOn) return after.config.overrides
-    const valuesWithNewImages = replaceOutdatedFipsImages(before, after)
-    return updateDnsEmbedding(valuesWithNewImages, before.config, after.config)
+    const overridesWithNewImages = replaceOutdatedFipsImages(before, after)
+    return updateDnsSettings(overridesWithNewImages, before.config, after.config)
   },
 }
 
 /** Checks whether the image tag of Kubernetes must end in `-fips`. */
 export const needsFipsTag = (config: Config): boolean =>
-  usesFips(config.overrides) && areImagesSetInValues(config) && doesChartUseFipsTags(config)
+  usesFips(config.overrides) && canValuesSelectImages(config) && doesChartUseFipsTags(config)
 
 /**
  * FIPS is offered for the k8s distribution, except with the Docker driver. Private nodes and Standalone also
@@ -76,98 +78,94 @@ function usesSharedNodes(config: Config): boolean {
   return hasHostCluster && getDottedValue(config.overrides, 'privateNodes.enabled') !== true
 }
 
-/** A chart without a version number, such as the user's own, counts as new enough. */
+/** A chart whose version cannot be parsed counts as new enough. */
 function doesChartUseFipsTags({ chart }: Config): boolean {
   const chartMinor = parseMinorNumber(chart)
   return chartMinor === null || chartMinor >= firstChartMinorWithFipsTags
 }
 
 /**
- * The values select the images only for k8s on a host cluster. The install script of Standalone does it
- * itself.
+ * The values can select the FIPS images of Kubernetes only for k8s on a host cluster. With Standalone, the
+ * install script selects the FIPS builds.
  */
-function areImagesSetInValues(config: Config): boolean {
+function canValuesSelectImages(config: Config): boolean {
   return resolveDeploymentMode(config) === null && readDistroId(config.overrides) === 'k8s'
 }
 
-/**
- * CoreDNS has no FIPS image, so it is embedded in the control plane instead. That is possible only on shared
- * nodes.
- */
+/** CoreDNS can be embedded only on shared nodes, and only if it is enabled. */
 function shouldEmbedDns(config: Config): boolean {
   return usesSharedNodes(config) && getDottedValue(config.overrides, `${corednsPath}.enabled`) !== false
 }
 
 function buildFipsSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  let values = withDottedValue(state.config.overrides, repositoryPath, isOn ? fipsRepository : undefined)
-  values = isOn ? withFipsImages(values, state) : withoutFipsImages(values, state)
-  if (shouldEmbedDns(state.config)) values = isOn ? withEmbeddedDns(values) : withoutEmbeddedDns(values)
-  return diffOverridesToEdits(state, values)
+  let overrides = withDottedValue(state.config.overrides, repositoryPath, isOn ? fipsRepository : undefined)
+  overrides = isOn ? withFipsImages(overrides, state) : withoutFipsImages(overrides, state)
+  if (shouldEmbedDns(state.config))
+    overrides = isOn ? withEmbeddedDns(overrides) : withoutEmbeddedDns(overrides)
+  return diffOverridesToEdits(state, overrides)
 }
 
 /**
- * Each chart has its own version of Kubernetes, and older ones name its FIPS image differently. So the images
- * of the old chart are replaced with those of the new one.
+ * Replaces the FIPS images of the old config with those of the new config. Each chart has its own version of
+ * Kubernetes, and older charts name the FIPS image differently.
  */
 function replaceOutdatedFipsImages(before: FormState, after: FormState): JsonObject {
-  const isSameChart = before.config.chart === after.config.chart
-  const isSameImageSource = areImagesSetInValues(before.config) === areImagesSetInValues(after.config)
-  if (isSameChart && isSameImageSource) return after.config.overrides
-  const valuesWithoutOldImages = withoutFipsImages(after.config.overrides, before)
-  return withFipsImages(valuesWithoutOldImages, after)
+  const areImagesOutdated =
+    before.config.chart !== after.config.chart ||
+    canValuesSelectImages(before.config) !== canValuesSelectImages(after.config)
+  if (!areImagesOutdated) return after.config.overrides
+  const overridesWithoutOldImages = withoutFipsImages(after.config.overrides, before)
+  return withFipsImages(overridesWithoutOldImages, after)
 }
 
-/**
- * Embeds CoreDNS, or stops embedding it, if a change requires that, such as turning on private nodes.
- * Otherwise, it only removes the settings for CoreDNS pods that a new starting point has brought.
- */
-function updateDnsEmbedding(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
+/** Adapts the settings of CoreDNS to a change of the config. */
+function updateDnsSettings(overrides: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
+  // For example, turning on private nodes ends the embedding.
   const shouldEmbed = shouldEmbedDns(newConfig)
   const hasEmbeddingChanged = shouldEmbed !== shouldEmbedDns(oldConfig)
-  if (hasEmbeddingChanged) return shouldEmbed ? withEmbeddedDns(values) : withoutEmbeddedDns(values)
-  return undoGeneratedDnsPodSettings(values, oldConfig, newConfig)
+  if (hasEmbeddingChanged) return shouldEmbed ? withEmbeddedDns(overrides) : withoutEmbeddedDns(overrides)
+
+  // A starting point writes settings for CoreDNS pods, such as 2 replicas. Embedded CoreDNS has no pods, so
+  // the earlier settings are restored.
+  const isDnsEmbedded = getDottedValue(overrides, dnsEmbeddedPath) === true
+  if (!isDnsEmbedded || !hasNewStartingPoint(oldConfig, newConfig)) return overrides
+  return withDottedValue(overrides, dnsDeploymentPath, getDottedValue(oldConfig.overrides, dnsDeploymentPath))
 }
 
-/**
- * A newly generated starting point writes settings for CoreDNS pods, such as 2 replicas. Embedded CoreDNS has
- * no pods, so this restores what was there before. Settings that the user types, or that come from a file,
- * stay.
- */
-function undoGeneratedDnsPodSettings(values: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
-  // Configs are immutable, so a changed starting point is another object.
-  const hasNewStartingPoint = newConfig.start !== oldConfig.start
-  const isGenerated = newConfig.start.presetId !== null
-  const isDnsEmbedded = getDottedValue(values, dnsEmbeddedPath) === true
-  if (!hasNewStartingPoint || !isGenerated || !isDnsEmbedded) return values
-  return withDottedValue(values, dnsDeploymentPath, getDottedValue(oldConfig.overrides, dnsDeploymentPath))
+/** Checks whether the change has applied a starting point. Opening a values file does not count. */
+function hasNewStartingPoint(oldConfig: Config, newConfig: Config): boolean {
+  // Configs are immutable, so a changed `start` is another object.
+  const hasStartChanged = newConfig.start !== oldConfig.start
+  const isFromFile = newConfig.start.presetId === null
+  return hasStartChanged && !isFromFile
 }
 
-function withFipsImages(values: JsonObject, { config, catalog }: FormState): JsonObject {
-  if (!areImagesSetInValues(config)) return values
+function withFipsImages(overrides: JsonObject, { config, catalog }: FormState): JsonObject {
+  if (!canValuesSelectImages(config)) return overrides
   const chartMinor = parseMinorNumber(catalog.minor) ?? 0
-  const editsToFips = listEditsToUseFipsImages(values, catalog.defaults, chartMinor)
-  return applyImageEdits(values, editsToFips)
+  const editsToFips = listEditsToUseFipsImages(overrides, catalog.defaults, chartMinor)
+  return applyImageEdits(overrides, editsToFips)
 }
 
-function withoutFipsImages(values: JsonObject, { catalog }: FormState): JsonObject {
-  const editsThatUndoFips = listEditsToLeaveFipsImages(values, catalog.defaults)
-  return applyImageEdits(values, editsThatUndoFips)
+function withoutFipsImages(overrides: JsonObject, { catalog }: FormState): JsonObject {
+  const editsThatUndoFips = listEditsToLeaveFipsImages(overrides, catalog.defaults)
+  return applyImageEdits(overrides, editsThatUndoFips)
 }
 
 function applyImageEdits(
-  values: JsonObject,
+  overrides: JsonObject,
   imageEdits: ReturnType<typeof listEditsToLeaveFipsImages>,
 ): JsonObject {
   const edits = imageEdits.map(({ path, value }) => toSetOrUnsetEdit({ path, after: value }))
-  return edits.reduce(applyEditToValues, values)
+  return edits.reduce(applyEditToValues, overrides)
 }
 
 /** Embeds CoreDNS in the control plane, and removes the settings for its pods. */
-function withEmbeddedDns(values: JsonObject): JsonObject {
-  const newValues = withDottedValue(values, dnsEmbeddedPath, true)
-  return withDottedValue(newValues, dnsDeploymentPath, undefined)
+function withEmbeddedDns(overrides: JsonObject): JsonObject {
+  const newOverrides = withDottedValue(overrides, dnsEmbeddedPath, true)
+  return withDottedValue(newOverrides, dnsDeploymentPath, undefined)
 }
 
-function withoutEmbeddedDns(values: JsonObject): JsonObject {
-  return withDottedValue(values, dnsEmbeddedPath, undefined)
+function withoutEmbeddedDns(overrides: JsonObject): JsonObject {
+  return withDottedValue(overrides, dnsEmbeddedPath, undefined)
 }

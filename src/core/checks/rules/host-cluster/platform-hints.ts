@@ -105,6 +105,8 @@ function checkNginxAvailable({ values, cluster, host }: RuleContext): readonly R
   const hasNamedClass = className !== ''
   if (hasNamedClass || hostIngressClasses.length === 0) return []
   if (hostIngressClasses.some(mayStandForNginx)) return []
+  // The fixed words are interpolated, so that this text shares its translation with the texts for other
+  // classes.
   const missingText = t`The host cluster has no ${'IngressClass'} ${'nginx'}.`
   const existingText = t`It has ${hostIngressClasses.slice(0, maxListedClasses).join(', ')}.`
   const message = `${missingText} ${existingText}`
@@ -122,6 +124,7 @@ function mayStandForNginx(className: string): boolean {
  */
 function describeMissingNginx({ platform, kubeVersion }: StatedClusterFacts): string | null {
   // The class is null for a platform without an Ingress controller, and undefined if the facts do not say.
+  // The facts name only classes other than nginx, such as `traefik`.
   const builtInClass = getPlatformFacts(platform).builtInIngressClass
   const hasNoController = builtInClass === null
   if (hasNoController) return t`This platform includes no Ingress controller: install one first.`

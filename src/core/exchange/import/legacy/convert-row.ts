@@ -35,9 +35,10 @@ function isConditionMet(condition: NonNullable<LegacyRow['condition']>, legacyVa
 }
 
 /**
- * Chooses the key that gets the value, or returns null if the value must be dropped. If the new chart has
- * none of the row's keys, a row with a `dropReason` drops the value, and any other row uses the key from the
- * nearest chart version.
+ * Chooses the key that gets the value, or returns null if the value must be dropped. The new chart may have
+ * none of the row's keys:
+ * - If the row has a `dropReason`, the value is then dropped.
+ * - Otherwise, the key from the nearest chart version is used.
  */
 function chooseNewKey(row: LegacyRow, draft: ConversionDraft): NewKey | null {
   const newKeys = row.to ?? []
@@ -51,6 +52,7 @@ function chooseNewKey(row: LegacyRow, draft: ConversionDraft): NewKey | null {
 function moveValue(row: LegacyRow, oldValue: Json, newKey: NewKey, draft: ConversionDraft): void {
   const convert = findConversion(row, newKey)
   const convertedValue = convert ? convert(oldValue) : oldValue
+  // A conversion returns undefined if the old value had no effect in the old chart.
   const hadNoEffect = convertedValue === undefined
   if (hadNoEffect) return
 
