@@ -27,7 +27,8 @@ export function buildProcedureOfStep(
     buildEtcdMemberProcedure(step, commandContext) ??
     readWholeRunbookSection(step, commandContext)
   if (blocks.length === 0) return []
-  // The guards let a destructive command run only if the current cluster has the release.
+  // The guards let a destructive command run only if the current cluster has the release. They take the
+  // release and the kubectl context from the description of how to reach etcd.
   return addWrongClusterGuards(getDiagnosedEtcdAccess(commandContext), blocks)
 }
 
@@ -73,8 +74,8 @@ function readWholeRunbookSection(
   { runbook: sectionId }: RepairStep,
   commandContext: CommandContext,
 ): readonly RunbookBlock[] {
-  // The commands of the section about failures are never offered, because only a person can tell whether a
-  // machine is really off.
+  // The section about failures marks a node as out of service. Its commands are never offered, because only a
+  // person can tell whether the machine of that node is really off.
   if (sectionId === undefined || sectionId === 'failures') return []
   return commandContext.getRunbookSection(sectionId)
 }

@@ -10,9 +10,12 @@ import type { Symptom } from './symptom.ts'
 // deleted, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
 // namespace of the virtual cluster. The user fills in other words in capitals, such as VOLUME.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it.
+// If several symptoms match, `rankedAs` decides which one is taken as the cause of the others.
+// `mayComeFromEitherApiServer` marks a message that the host cluster or the virtual cluster can send.
+//
+// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
+// Its `supporting…` fields make a cause more likely. An unmet `requiredConditions` or a matching
+// `excludingPatterns` rules it out.
 
 const maxPodNameLength = 253
 

@@ -17,6 +17,9 @@ import { getFolderPath } from '../../core/text/basics.ts'
 // Finds the installations of vCluster in shell scripts, workflows, Helmfiles, Terraform modules and README
 // files. An installation is a command or block that installs one release, such as `helm install` or a
 // `helm_release` resource.
+//
+// A file is "self-contained" if importing that file alone gives its installations. It is not self-contained
+// if it needs other files, such as values files or the call of its Terraform module.
 
 /** An installation, with its location in the repository. */
 export interface LocatedInstallation {
@@ -28,52 +31,13 @@ export interface LocatedInstallation {
   readonly moduleCallSpan: FileSpan | null
   /** The arguments of that call. */
   readonly moduleArguments?: JsonObject
-  /** The files that can have its variables. */
+  /** The files that can set the variables which its command or block uses. */
   readonly variableFilePaths: readonly string[]
 }
 
-const terraformExtensionPattern = /\.(?:tf|tfvars|hcl)$/
-const readmePathPattern = /(?:^|\/)readme\.md$/i
-
-const isTerraformFile = (filePath: string): boolean => terraformExtensionPattern.test(filePath)
-
-/** Matches `deploy.sh`. */
-const scriptExtensionPattern = /\.(?:sh|bash|zsh|ps1|mk|just)$/i
-/** Matches a file without an extension, such as `Makefile` or `bin/deploy`, except a README. */
-const extensionlessFilePattern = /(?:^|\/)(?!readme)\.?[\w-]+$/i
-const yamlExtensionPattern = /\.(?:ya?ml|gotmpl)$/
-const manifestKindPattern = /^kind:/m
-/** Matches `team-a`, but not a placeholder such as `<name>` or `$NAME`. */
-const fixedNamePattern = /^[a-z\d-]+$/
-/** Matches the Terraform arguments `chart =` and `chart_name =`. */
-const chartArgumentPattern = /\bchart(?:_name)?[ \t]*=/
-
-const usesValuesFiles = ({ unmergedInputs }: Installation): boolean =>
-  unmergedInputs.layers.some((layer) => 'file' in layer)
-
 /**
- * Checks whether an installation is in a Terraform loop (`count` or `for_each`) that could be evaluated. The
- * installation then stands for one item of the loop, or the loop is empty.
- */
-const isInKnownLoop = ({ unmergedInputs: { loopState } }: Installation): boolean =>
-  loopState === 'item' || loopState === 'empty'
-
-const isCommandWithoutInlineValues = ({ kind, valuesOrigin: inlineValuesLocation }: Installation): boolean =>
-  kind === 'command' && inlineValuesLocation === null
-
-/** Checks whether a file is a script, a workflow, a Helmfile or part of a Terraform module. */
-export function isScriptOrModuleFile(filePath: string, text: string): boolean {
-  if (isTerraformFile(filePath)) return true
-  const mayBeScript = scriptExtensionPattern.test(filePath) || extensionlessFilePattern.test(filePath)
-  if (mayBeScript) return true
-  // A YAML file that is not a Kubernetes manifest may be a workflow or a Helmfile.
-  return yamlExtensionPattern.test(filePath) && !manifestKindPattern.test(text)
-}
-
-/**
- * Lists the installations in all files. By default, it leaves out YAML and Terraform files that are
- * self-contained, because those can be imported on their own. A file is not self-contained if it needs
- * others, such as values files or the call of its module.
+ * Lists the installations in all files except README files. By default, it leaves out self-contained YAML and
+ * Terraform files, because the caller can import each of those alone.
  */
 export function findRepositoryInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
@@ -84,6 +48,46 @@ export function findRepositoryInstallations(
     ...findTerraformInstallations(textsByFilePath, shouldIncludeSelfContained),
   ]
 }
+
+const terraformExtensionPattern = /\.(?:tf|tfvars|hcl)$/
+/** Matches `deploy.sh`. */
+const scriptExtensionPattern = /\.(?:sh|bash|zsh|ps1|mk|just)$/i
+/** Matches a file without an extension, such as `Makefile` or `bin/deploy`, except a README. */
+const extensionlessFilePattern = /(?:^|\/)(?!readme)\.?[\w-]+$/i
+const yamlExtensionPattern = /\.(?:ya?ml|gotmpl)$/
+const manifestKindPattern = /^kind:/m
+
+const isTerraformFile = (filePath: string): boolean => terraformExtensionPattern.test(filePath)
+
+/** Checks whether a file is a script, a workflow, a Helmfile or part of a Terraform module. */
+export function isScriptOrModuleFile(filePath: string, text: string): boolean {
+  if (isTerraformFile(filePath)) return true
+  const mayBeScript = scriptExtensionPattern.test(filePath) || extensionlessFilePattern.test(filePath)
+  if (mayBeScript) return true
+  // A YAML file that is not a Kubernetes manifest may be a workflow or a Helmfile.
+  return yamlExtensionPattern.test(filePath) && !manifestKindPattern.test(text)
+}
+
+/** Adds the location in the repository to an installation. `moduleCallSpan` is not filled in here. */
+function locateInstallation(
+  parsedInstallation: Installation,
+  filePath: string,
+  variableFilePaths: readonly string[],
+): LocatedInstallation {
+  const { firstLine, lastLine } = parsedInstallation.unmergedInputs
+  return {
+    parsedInstallation,
+    span: { filePath, firstLine, lastLine },
+    moduleCallSpan: null,
+    variableFilePaths,
+  }
+}
+
+/** Checks whether an installation takes values from a file. `layers` lists the sources of its values. */
+const usesValuesFiles = ({ unmergedInputs }: Installation): boolean =>
+  unmergedInputs.layers.some((layer) => 'file' in layer)
+
+// Scripts, workflows and Helmfiles
 
 function findNonTerraformInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
@@ -100,24 +104,6 @@ function findNonTerraformInstallations(
   }
   return installations
 }
-
-function findTerraformInstallations(
-  textsByFilePath: ReadonlyMap<string, string>,
-  shouldIncludeSelfContained: boolean,
-): readonly LocatedInstallation[] {
-  const terraformFiles = [...textsByFilePath]
-    .filter(([filePath]) => isTerraformFile(filePath))
-    .map(([filePath, text]) => ({ filePath, text }))
-  if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
-  const filesByFolder = groupItems(terraformFiles, (file) => getFolderPath(file.filePath))
-  const modulesByFolder = new Map([...filesByFolder].map(([folder, files]) => [folder, readModule(files)]))
-  return listInstallationsOfAllModules(modulesByFolder, textsByFilePath, shouldIncludeSelfContained).map(
-    addEmptyLoopNote,
-  )
-}
-
-const mayNeedOtherFiles = ({ parsedInstallation }: LocatedInstallation): boolean =>
-  usesValuesFiles(parsedInstallation) || isCommandWithoutInlineValues(parsedInstallation)
 
 /** If the script loops over files, its installations are listed once for each pass of the loop. */
 function findScriptInstallations(
@@ -137,24 +123,20 @@ function findScriptInstallations(
 }
 
 /**
- * Recognises the note that `addEmptyLoopNote` adds. Notes have no ID, so the note is recognised by its kind
- * and path.
+ * Checks whether an installation names values files, or is a command whose values are not written in its own
+ * file.
  */
-export const isEmptyLoopNote = (note: ImportNote): boolean =>
-  note.kind === 'changed' && note.path[0] === 'for_each'
-
-function addEmptyLoopNote(installation: LocatedInstallation): LocatedInstallation {
-  if (installation.parsedInstallation.unmergedInputs.loopState !== 'empty') return installation
-  const message = t`Terraform does not install this release, because count is 0 or for_each is empty.`
-  const note: ImportNote = { kind: 'changed', path: ['for_each'], message }
-  return {
-    ...installation,
-    parsedInstallation: {
-      ...installation.parsedInstallation,
-      notes: [...installation.parsedInstallation.notes, note],
-    },
-  }
+function mayNeedOtherFiles({ parsedInstallation }: LocatedInstallation): boolean {
+  const isCommand = parsedInstallation.kind === 'command'
+  const hasInlineValues = parsedInstallation.valuesOrigin !== null
+  return usesValuesFiles(parsedInstallation) || (isCommand && !hasInlineValues)
 }
+
+// README files
+
+const readmePathPattern = /(?:^|\/)readme\.md$/i
+/** Matches `team-a`, but not a placeholder such as `<name>` or `$NAME`. */
+const fixedNamePattern = /^[a-z\d-]+$/
 
 export const isReadme = (filePath: string): boolean => readmePathPattern.test(filePath)
 
@@ -174,20 +156,10 @@ export function findReadmeInstallations(
   return installations
 }
 
-/** Adds the location in the repository to an installation that no module call leads to. */
-function locateInstallation(
-  parsedInstallation: Installation,
-  filePath: string,
-  variableFilePaths: readonly string[],
-): LocatedInstallation {
-  const { firstLine, lastLine } = parsedInstallation.unmergedInputs
-  return {
-    parsedInstallation,
-    span: { filePath, firstLine, lastLine },
-    moduleCallSpan: null,
-    variableFilePaths,
-  }
-}
+// Terraform
+//
+// A block can have a loop: `count` or `for_each`. The `loopState` of an installation is `item` if it stands
+// for one item of its loop, `empty` if the loop has no items, and `unknown` if the items cannot be evaluated.
 
 interface TerraformFile {
   readonly filePath: string
@@ -205,6 +177,28 @@ interface TerraformModule {
   readonly filesWithCharts: readonly TerraformFile[]
 }
 
+/** Reads the Terraform files of each folder as one module, and lists the installations of these modules. */
+function findTerraformInstallations(
+  textsByFilePath: ReadonlyMap<string, string>,
+  shouldIncludeSelfContained: boolean,
+): readonly LocatedInstallation[] {
+  const terraformFiles = [...textsByFilePath]
+    .filter(([filePath]) => isTerraformFile(filePath))
+    .map(([filePath, text]) => ({ filePath, text }))
+  if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
+  const filesByFolder = groupItems(terraformFiles, (file) => getFolderPath(file.filePath))
+  const modulesByFolder = new Map([...filesByFolder].map(([folder, files]) => [folder, readModule(files)]))
+  const installations = listInstallationsOfAllModules(
+    modulesByFolder,
+    textsByFilePath,
+    shouldIncludeSelfContained,
+  )
+  return installations.map(addEmptyLoopNote)
+}
+
+/** Matches the Terraform arguments `chart =` and `chart_name =`. */
+const chartArgumentPattern = /\bchart(?:_name)?[ \t]*=/
+
 function readModule(files: readonly TerraformFile[]): TerraformModule {
   const codeFiles = files.filter(({ filePath }) => !filePath.endsWith('.tfvars'))
   return {
@@ -215,40 +209,51 @@ function readModule(files: readonly TerraformFile[]): TerraformModule {
   }
 }
 
-/** Lists the installations of a module that is called with the arguments `inputs`. */
-function listInstallationsOfOneModule(
-  { filesWithCharts, fileObjects, filePaths }: TerraformModule,
-  inputs: JsonObject,
+/**
+ * Lists the installations of all Terraform modules. A module's releases are listed once for each call of the
+ * module, or once without arguments if nothing calls it.
+ */
+function listInstallationsOfAllModules(
+  modulesByFolder: ReadonlyMap<string, TerraformModule>,
   textsByFilePath: ReadonlyMap<string, string>,
+  shouldIncludeSelfContained: boolean,
 ): readonly LocatedInstallation[] {
-  const installations: LocatedInstallation[] = []
-  for (const { filePath, text } of filesWithCharts) {
-    const importOptions = { path: filePath, objectsFromOtherFiles: fileObjects, inputs }
-    for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
-      for (const parsedInstallation of findInstallationsInFile(loopPass.text, importOptions)) {
-        installations.push(
-          locateInstallation(parsedInstallation, filePath, [...loopPass.valuesPaths, ...filePaths]),
-        )
-      }
-    }
-  }
-  return installations
+  const modules = [...modulesByFolder.values()]
+  const calledInstallations = modules.flatMap((caller) =>
+    listCalledInstallations(caller, modulesByFolder, textsByFilePath),
+  )
+  const calledSpans = calledInstallations.map(({ span }) => span)
+  const callerSpans = calledInstallations.map(({ moduleCallSpan }) => moduleCallSpan)
+  // These blocks must not be listed again. That includes the calling `module` blocks, because such a block is
+  // itself read as an installation if it has a `chart` argument.
+  const listedSpans = [...calledSpans, ...callerSpans]
+  const listedSpanKeys = new Set(listedSpans.map(formatSpanKey))
+  const uncalledInstallations = modules
+    .flatMap((module) => listInstallationsOfOneModule(module, {}, textsByFilePath))
+    .filter(({ span }) => !listedSpanKeys.has(formatSpanKey(span)))
+  if (shouldIncludeSelfContained) return [...calledInstallations, ...uncalledInstallations]
+
+  // A file depends on others if it takes part in a module call, or if one of its installations needs the
+  // whole module. All installations of such a file are kept.
+  const spansNeedingModule = uncalledInstallations.filter(needsWholeModule).map(({ span }) => span)
+  const dependentFilePaths = new Set([...listedSpans, ...spansNeedingModule].map(({ filePath }) => filePath))
+  return [
+    ...calledInstallations,
+    ...uncalledInstallations.filter(({ span }) => dependentFilePaths.has(span.filePath)),
+  ]
 }
 
 const formatSpanKey = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
 
-/** If the call of a module has an empty or unknown loop, that also holds for the releases in the module. */
-function inheritLoopState(
-  parsedInstallation: Installation,
-  callLoopState: Installation['unmergedInputs']['loopState'],
-): Installation {
-  const isCallLoopEmptyOrUnknown = callLoopState === 'empty' || callLoopState === 'unknown'
-  const isOwnLoopEmpty = parsedInstallation.unmergedInputs.loopState === 'empty'
-  if (!isCallLoopEmptyOrUnknown || isOwnLoopEmpty) return parsedInstallation
-  return {
-    ...parsedInstallation,
-    unmergedInputs: { ...parsedInstallation.unmergedInputs, loopState: callLoopState },
-  }
+/**
+ * Checks whether importing the file of an installation alone is not enough. That is so if the installation
+ * uses values files, is in a loop whose items are known, or is in a Terragrunt file.
+ */
+function needsWholeModule({ parsedInstallation, span }: LocatedInstallation): boolean {
+  const { loopState } = parsedInstallation.unmergedInputs
+  const isInKnownLoop = loopState === 'item' || loopState === 'empty'
+  const isTerragruntFile = span.filePath.endsWith('.hcl')
+  return usesValuesFiles(parsedInstallation) || isInKnownLoop || isTerragruntFile
 }
 
 type InstallationWithCall = LocatedInstallation & { readonly moduleCallSpan: FileSpan }
@@ -292,43 +297,56 @@ function findCalledModule(
     .find((module) => module !== undefined)
 }
 
-/**
- * Lists the installations of all Terraform modules. A module's releases are listed once for each call of the
- * module, or once without arguments if nothing calls it.
- */
-function listInstallationsOfAllModules(
-  modulesByFolder: ReadonlyMap<string, TerraformModule>,
+/** Lists the installations of a module that is called with the arguments `inputs`. */
+function listInstallationsOfOneModule(
+  { filesWithCharts, fileObjects, filePaths }: TerraformModule,
+  inputs: JsonObject,
   textsByFilePath: ReadonlyMap<string, string>,
-  shouldIncludeSelfContained: boolean,
 ): readonly LocatedInstallation[] {
-  const modules = [...modulesByFolder.values()]
-  const calledInstallations = modules.flatMap((caller) =>
-    listCalledInstallations(caller, modulesByFolder, textsByFilePath),
-  )
-  // The block of a call is included, because a `module` block with a `chart` argument is also read as an
-  // installation, which would list the release twice.
-  const calledSpans = calledInstallations.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan])
-  const calledSpanKeys = new Set(calledSpans.map(formatSpanKey))
-  const uncalledInstallations = modules
-    .flatMap((module) => listInstallationsOfOneModule(module, {}, textsByFilePath))
-    .filter(({ span }) => !calledSpanKeys.has(formatSpanKey(span)))
-  if (shouldIncludeSelfContained) return [...calledInstallations, ...uncalledInstallations]
-
-  // A file is not self-contained if it takes part in a module call, or if one of its installations needs the
-  // whole module. All installations of such a file are listed.
-  const dependentSpans = [
-    ...calledSpans,
-    ...uncalledInstallations.filter(needsWholeModule).map(({ span }) => span),
-  ]
-  const dependentFilePaths = new Set(dependentSpans.map(({ filePath }) => filePath))
-  return [
-    ...calledInstallations,
-    ...uncalledInstallations.filter(({ span }) => dependentFilePaths.has(span.filePath)),
-  ]
+  const installations: LocatedInstallation[] = []
+  for (const { filePath, text } of filesWithCharts) {
+    const importOptions = { path: filePath, objectsFromOtherFiles: fileObjects, inputs }
+    for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
+      for (const parsedInstallation of findInstallationsInFile(loopPass.text, importOptions)) {
+        installations.push(
+          locateInstallation(parsedInstallation, filePath, [...loopPass.valuesPaths, ...filePaths]),
+        )
+      }
+    }
+  }
+  return installations
 }
 
-/** Checks whether a Terraform installation cannot be left to the import of its single file. */
-function needsWholeModule({ parsedInstallation, span }: LocatedInstallation): boolean {
-  const isTerragruntFile = span.filePath.endsWith('.hcl')
-  return usesValuesFiles(parsedInstallation) || isInKnownLoop(parsedInstallation) || isTerragruntFile
+/** If the call of a module has an empty or unknown loop, that also holds for the releases in the module. */
+function inheritLoopState(
+  parsedInstallation: Installation,
+  callLoopState: Installation['unmergedInputs']['loopState'],
+): Installation {
+  const isCallLoopEmptyOrUnknown = callLoopState === 'empty' || callLoopState === 'unknown'
+  const isOwnLoopEmpty = parsedInstallation.unmergedInputs.loopState === 'empty'
+  if (!isCallLoopEmptyOrUnknown || isOwnLoopEmpty) return parsedInstallation
+  return {
+    ...parsedInstallation,
+    unmergedInputs: { ...parsedInstallation.unmergedInputs, loopState: callLoopState },
+  }
 }
+
+function addEmptyLoopNote(installation: LocatedInstallation): LocatedInstallation {
+  if (installation.parsedInstallation.unmergedInputs.loopState !== 'empty') return installation
+  const message = t`Terraform does not install this release, because count is 0 or for_each is empty.`
+  const note: ImportNote = { kind: 'changed', path: ['for_each'], message }
+  return {
+    ...installation,
+    parsedInstallation: {
+      ...installation.parsedInstallation,
+      notes: [...installation.parsedInstallation.notes, note],
+    },
+  }
+}
+
+/**
+ * Recognises the note that `addEmptyLoopNote` adds. Notes have no ID, so the note is recognised by its kind
+ * and path.
+ */
+export const isEmptyLoopNote = (note: ImportNote): boolean =>
+  note.kind === 'changed' && note.path[0] === 'for_each'

@@ -26,8 +26,8 @@ export interface RenderInput {
    */
   readonly chartVersion?: string | undefined
   /**
-   * The version whose templates a built-in chart runs, such as `0.36.0`. If it is missing, `chartVersion` is
-   * used. If the chart does not know that version either, it runs its latest templates.
+   * Selects the templates of a built-in chart by their exact version, such as `0.36.0`. The default is
+   * `chartVersion`. For a version that the chart does not know, it runs its latest templates.
    */
   readonly templatesVersion?: string | undefined
   /** Replaces the built-in encoding and hash functions with faster ones, such as those of Node.js. */

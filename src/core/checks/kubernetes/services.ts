@@ -101,6 +101,7 @@ function validateClusterIps(spec: Spec, reporter: FaultReporter, context: Valida
   }
   // A headless Service has only the entry `None`. Any other has at most one address of each family.
   const maxEntryCount = isHeadless(spec) ? 1 : 2
+  // The entry `None` is not an address, so it is skipped.
   const addresses = isHeadless(spec) ? clusterIps.slice(1) : clusterIps
   const formatFault = findFirstFormatFault(addresses, (address) => checkIpAddressFormat(address, context))
   const addressField = spec.clusterIPs ? 'clusterIPs' : 'clusterIP'

@@ -18,8 +18,8 @@ import type { DerivedView } from '../../derive-values.ts'
 import { read } from '../../text/values/tree.ts'
 
 // A runbook has the commands to install, back up, upgrade and repair one virtual cluster, with its real
-// names. This file collects those names (`RunbookContext`) from the rendered manifests, and has the helpers
-// that read them.
+// names. `collectRunbookContext`, at the end of this file, collects those names from the rendered manifests.
+// The other exports are helpers for the sections of the runbook.
 
 /** Input for the runbook. */
 export interface RunbookInput {
@@ -67,13 +67,6 @@ export interface NamedWorkload extends Workload {
   readonly claimNamesPerPod: readonly (readonly string[])[]
 }
 
-const defaultEtcdClientPort = '2379'
-const maxNameLength = 63
-/** A shortened name has this prefix, a hyphen and a part of the hash, which together make `maxNameLength`. */
-const shortenedPrefixLength = 52
-const shortenedHashLength = 10
-const lastMinorWithTargetNamespace = 28
-
 /**
  * Returns the value of a `--name=value` argument in a container's command or arguments; the last one counts.
  * Returns an empty string if it is missing.
@@ -92,6 +85,8 @@ export const formatKubectlSelector = (labels: JsonObject): string =>
 
 export const readObjectName = (object: JsonObject): string =>
   read.scalarAsString(object, ['metadata', 'name'])
+
+const defaultEtcdClientPort = '2379'
 
 /**
  * Returns the client port of etcd, from the first headless Service that has one; by default, etcd's usual
@@ -113,6 +108,11 @@ export const isEffectiveSettingTrue = ({ view }: RunbookContext, path: Path): bo
 
 export const syncsNamespaces = (runbookContext: RunbookContext): boolean =>
   isEffectiveSettingTrue(runbookContext, ['sync', 'toHost', 'namespaces', 'enabled'])
+
+const maxNameLength = 63
+/** A shortened name has this prefix, a hyphen and a part of the hash, which together make `maxNameLength`. */
+const shortenedPrefixLength = 52
+const shortenedHashLength = 10
 
 /**
  * Joins the parts of a name or label. If it has more than 63 characters, it is cut and ends with a part of
@@ -155,10 +155,13 @@ interface SecretAndLeaseNames {
   readonly leaseHolderSuffix: string
 }
 
+/** Up to 0.28, `experimental.syncSettings.targetNamespace` sets the namespace of the Lease. */
+const lastMinorWithTargetNamespace = 28
+
 /**
- * Sources: loft-sh/vcluster pkg/certs/ensure.go, pkg/util/kubeconfig/kubeconfig.go,
- * pkg/leaderelection/leaderelection.go at v0.20.6 to v0.36.1. Up to 0.28,
- * `experimental.syncSettings.targetNamespace` sets the namespace of the Lease.
+ * Returns the names that the control plane gives to its Secrets and its Lease. Sources: loft-sh/vcluster
+ * pkg/certs/ensure.go, pkg/util/kubeconfig/kubeconfig.go, pkg/leaderelection/leaderelection.go at v0.20.6 to
+ * v0.36.1.
  */
 export function getSecretAndLeaseNames({ config, view, minor }: RunbookContext): SecretAndLeaseNames {
   const { name, namespace } = config.release

@@ -14,7 +14,11 @@ import { removeColourCodes, removeTerminalCommands, removePagerLines } from './t
 // Repairs a YAML text that was damaged by copy and paste. It runs a list of repairs, each of which handles
 // one kind of damage and describes it for the user.
 
-/** The repairs work from the outside in, because a mail may quote a terminal that shows a diff. */
+/**
+ * The repairs work from the outside in, because a mail may quote a terminal that shows a diff.
+ * `findMergeConflict` and `detectProgramSource` change nothing: they report damage that only the user can
+ * repair.
+ */
 const repairsInOrder: readonly PasteRepair[] = [
   removeColourCodes,
   findMergeConflict,

@@ -211,8 +211,8 @@ export interface PathChange {
 }
 
 /**
- * Returns the leaves that differ between two trees, in the order of the newer one, then removed ones. A list
- * is one leaf.
+ * Returns the leaves that differ between two trees. A list is one leaf. Within each map, the keys of `after`
+ * come first, in their order, and then the removed keys.
  */
 export function diffValues(before: JsonObject, after: JsonObject): readonly PathChange[] {
   const changes: PathChange[] = []
@@ -237,12 +237,15 @@ function collectChanges(
     collectChanges(getAtPath(oldMap, [key]), getAtPath(newMap, [key]), [...path, key], changes)
 }
 
-/** Returns the map whose keys are compared one by one, or null if the value is compared as a whole. */
-function getMapToCompare(value: Json | undefined, other: Json | undefined): JsonObject | null {
+/**
+ * Returns the map to compare key by key for one side of a change, or null if that side is compared as a
+ * whole.
+ */
+function getMapToCompare(value: Json | undefined, otherSide: Json | undefined): JsonObject | null {
   // Compared with a map, a missing value counts as an empty map.
-  if (value === undefined) return isObject(other) ? {} : null
+  if (value === undefined) return isObject(otherSide) ? {} : null
   if (!isObject(value)) return null
   // Adding or removing `{}` is a change, although no key differs.
-  const isEmptyMapOnOneSide = other === undefined && Object.keys(value).length === 0
+  const isEmptyMapOnOneSide = otherSide === undefined && Object.keys(value).length === 0
   return isEmptyMapOnOneSide ? null : value
 }

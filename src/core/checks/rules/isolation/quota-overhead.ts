@@ -26,21 +26,17 @@ const storageClassKeyPattern =
   /^.+\.storageclass\.storage\.k8s\.io\/(?:requests\.storage|persistentvolumeclaims)$/
 const podAndClaimTotalKeys = ['requests.storage', 'count/persistentvolumeclaims', 'count/pods']
 
-/** Helm creates these kinds no later than the ResourceQuota, so the quota cannot reject them. */
-const kindsCreatedBeforeQuota = ['Namespace', 'NetworkPolicy', 'ResourceQuota']
-const firstMinorWithOnlyK8sDistro = 33
-const mebibytesPerGibibyte = 1024
-/** This absorbs the floating-point error in fractions of a CPU, such as 0.1. */
-const roundingTolerance = 1e-9
-
 /**
  * Computes how much of a quota key the virtual cluster itself uses, or returns null if that is unknown. The
  * key may have its short form: `pods` means `count/pods`.
  */
 export function computeQuotaOverhead(context: RuleContext, quotaKey: string): number | null {
   const key = normaliseQuotaKey(quotaKey)
+  // Placeholders of other tools, such as `${REPLICAS}`, are left out of the values for rendering these
+  // objects.
   const objects = listObjectsRenderedWithoutPlaceholders(context)
-  if (objects.length === 0) return null
+  const isChartRendered = objects.length > 0
+  if (!isChartRendered) return null
   if (isPodOrClaimKey(key)) {
     const overheadByKey = computeQuotaUsage(objects, context.values, context.release.namespace)
     return overheadByKey.get(key) ?? 0
@@ -55,6 +51,9 @@ function isPodOrClaimKey(key: string): boolean {
     containerKeyPattern.test(key) || storageClassKeyPattern.test(key) || podAndClaimTotalKeys.includes(key)
   )
 }
+
+/** Helm creates these kinds no later than the ResourceQuota, so the quota cannot reject them. */
+const kindsCreatedBeforeQuota = ['Namespace', 'NetworkPolicy', 'ResourceQuota']
 
 /**
  * Counts the objects of the virtual cluster itself, by resource name: the rendered ones and those that appear
@@ -127,12 +126,15 @@ function countRuntimeSecrets(context: RuleContext): number {
   const { cluster } = context
   const adminKubeconfigs = 1
   const certificateSecrets = hasCertificateSecret(context) ? 1 : 0
-  // An installer that only renders the chart, such as Argo CD, creates no Secret for the Helm release.
+  // The installer of the running release counts, or else the installer that the user has chosen.
   const installerId = cluster.previous?.installer?.tool ?? cluster.tool
+  // An installer that only renders the chart, such as Argo CD, creates no Secret for the Helm release.
   const isOnlyRendered = installerId && installerTraitsById[installerId].onlyRenders
   const helmReleaseSecrets = isOnlyRendered ? 0 : 1
   return adminKubeconfigs + certificateSecrets + countExportedKubeconfigs(context) + helmReleaseSecrets
 }
+
+const firstMinorWithOnlyK8sDistro = 33
 
 /**
  * The control plane stores its certificates in a Secret, except with the distributions k3s and k0s of older
@@ -153,6 +155,9 @@ function countExportedKubeconfigs({ values, release }: RuleContext): number {
   }
   return secretNames.size
 }
+
+/** This absorbs the floating-point error in fractions of a CPU, such as 0.1. */
+const roundingTolerance = 1e-9
 
 /**
  * Counts the pods of tenants that fit into one key of the chart's quota beside the overhead. The count is
@@ -186,6 +191,8 @@ function estimateAmountPerPod(values: JsonObject, key: string): number | null {
 export function readQuotaInUserFile({ overridesAsWritten, overrides }: RuleContext): JsonObject {
   return read.object(overridesAsWritten ?? overrides, quotaPath)
 }
+
+const mebibytesPerGibibyte = 1024
 
 /**
  * Formats an amount, rounded up: bytes as `320Mi` or `1.25Gi`, and anything else with up to three decimals.
