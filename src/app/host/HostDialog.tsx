@@ -44,6 +44,7 @@ export default function HostDialog(props: HostDialogProps): React.JSX.Element {
 function HostFactsDialog({ onClose }: Pick<HostDialogProps, 'onClose'>): React.JSX.Element {
   // Only Standalone and Docker have a deployment mode.
   const hasHostCluster = useDeploymentMode() === null
+  const isOnlyGroupInDialog = !hasHostCluster
   const doneButton = (
     <Button variant="primary" onClick={onClose}>
       {messages.done()}
@@ -53,7 +54,7 @@ function HostFactsDialog({ onClose }: Pick<HostDialogProps, 'onClose'>): React.J
     <Dialog title={messages.title()} onClose={onClose} actions={doneButton} isWide>
       {hasHostCluster && <HostRequirementList />}
       {hasHostCluster && <KubectlOutputForm expectedContent="host-facts" />}
-      <Group title={manualFactMessages.title()} hideTitle={!hasHostCluster}>
+      <Group title={manualFactMessages.title()} hideTitle={isOnlyGroupInDialog}>
         <ManualHostFacts />
       </Group>
     </Dialog>

@@ -29,7 +29,10 @@ export interface OutputSection {
 
 /** The sections of a text, and what they contain. */
 export interface SectionedText {
-  /** All lines of the text. Those that cannot report a fault, such as configuration, are empty. */
+  /**
+   * A copy of all lines. A line that cannot report a fault, such as configuration, is replaced by an empty
+   * string.
+   */
   readonly faultCandidateLines: string[]
   readonly sections: OutputSection[]
   readonly objects: PastedObject[]
@@ -63,10 +66,10 @@ class SectionReader {
   /** The kind in the title of the current table of `helm status`; empty outside of that output. */
   #helmTableKind = ''
   /**
-   * The line of the latest row of `helm history`. It belongs to the current table only if it is below the
-   * start of the current section.
+   * The line of the `helm history` row that was read last, possibly in an earlier table. It is 0 before the
+   * first such row.
    */
-  #revisionLineIndex = 0
+  #lastRevisionLineIndex = 0
 
   constructor(lines: readonly string[]) {
     this.#lines = lines
@@ -127,7 +130,8 @@ class SectionReader {
       getRequestedKind(this.#section.command),
     )
     this.#startSection(start, { describedObject: object })
-    for (const block of ignoredBlocks) this.#clearLines(block.start, block.start + block.lines.length)
+    for (const block of ignoredBlocks)
+      this.#excludeFromFaultCandidates(block.start, block.start + block.lines.length)
     for (const [offset, line] of lines.entries()) {
       const eventDetails = parseEventLine(line)
       if (eventDetails) this.#result.events.push({ lineIndex: start + offset, object, ...eventDetails })
@@ -159,41 +163,50 @@ class SectionReader {
     }
     if (separatorLinePattern.test(line)) return
 
-    const expectedKind = this.#helmTableKind || getRequestedKind(this.#section.command)
+    const isInHelmStatus = this.#helmTableKind !== ''
+    const expectedKind = isInHelmStatus ? this.#helmTableKind : getRequestedKind(this.#section.command)
     const tableLine = { line, lineIndex, heading, expectedKind }
     const object = isHelmHistoryRow(tableLine) ? this.#readHelmRevision(tableLine) : parseTableRow(tableLine)
     if (!object) return
-    const isInHelmStatus = this.#helmTableKind !== ''
     if (isInHelmStatus) object.namespace ??= this.#helmRelease?.namespace
     this.#addRow(object)
   }
 
   /**
-   * Of `helm history`, only the last revision counts. So each row replaces the one above it, and remembers
-   * only whether an earlier revision failed.
+   * Reads a row of `helm history`, and discards the row above it, because only the last revision counts. The
+   * result records whether an earlier revision failed.
    */
   #readHelmRevision(tableLine: TableLine): PastedObject | null {
     const { line, lineIndex } = tableLine
-    const previousRevision = this.#findPreviousRevision()
-    const removedObject = previousRevision ? this.#removeLastRow(previousRevision) : undefined
-    // The error of the previous revision may fill several lines. The heading stays.
-    const firstRowLineIndex = this.#section.start + 1
-    this.#clearLines(Math.max(firstRowLineIndex, this.#revisionLineIndex), lineIndex)
-    this.#revisionLineIndex = lineIndex
+    const previousRevision = this.#findPreviousRevisionInTable()
+    const nameInPreviousRow = previousRevision ? this.#removeLastRow(previousRevision)?.name : undefined
+    this.#excludePreviousRevisionLines(lineIndex)
+    this.#lastRevisionLineIndex = lineIndex
 
     const { command } = this.#section
     const nameInCommand = command?.verb === 'history' ? command.namedObject.name : undefined
     const releaseName =
-      nameInCommand ?? removedObject?.name ?? releaseInHistoryPattern.exec(line)?.groups?.['name']
+      nameInCommand ?? nameInPreviousRow ?? releaseInHistoryPattern.exec(line)?.groups?.['name']
     const revision = parseTableRow(tableLine, releaseName)
     const hasEarlierFailure = previousRevision?.hasFailedRevision || previousRevision?.status === 'failed'
     if (revision && hasEarlierFailure) revision.hasFailedRevision = true
     return revision
   }
 
-  #findPreviousRevision(): PastedObject | undefined {
-    const isInCurrentTable = this.#revisionLineIndex > this.#section.start
-    return isInCurrentTable ? this.#result.rowObjectsByLine.get(this.#revisionLineIndex) : undefined
+  #findPreviousRevisionInTable(): PastedObject | undefined {
+    const isInCurrentTable = this.#lastRevisionLineIndex > this.#section.start
+    return isInCurrentTable ? this.#result.rowObjectsByLine.get(this.#lastRevisionLineIndex) : undefined
+  }
+
+  /**
+   * The error of the previous revision is outdated, and must not be reported. It may fill all lines up to the
+   * current row.
+   */
+  #excludePreviousRevisionLines(currentRowLineIndex: number): void {
+    const lineIndexBelowHeading = this.#section.start + 1
+    // For the first row of a table, the last revision is in an earlier table, whose lines must stay.
+    const start = Math.max(lineIndexBelowHeading, this.#lastRevisionLineIndex)
+    this.#excludeFromFaultCandidates(start, currentRowLineIndex)
   }
 
   /** Reads a row that was pasted without its heading, or an event without its description. */
@@ -223,7 +236,7 @@ class SectionReader {
     return this.#result.objects.pop()
   }
 
-  #clearLines(start: number, end: number): void {
+  #excludeFromFaultCandidates(start: number, end: number): void {
     this.#result.faultCandidateLines.fill('', start, end)
   }
 }
@@ -239,8 +252,8 @@ function isDatedLogLine(line: string): boolean {
 }
 
 /**
- * Returns `pod` for `kubectl get pods` or `kubectl describe pod`. It is empty for other verbs, and for
- * several kinds.
+ * Returns `pod` for `kubectl get pods` or `kubectl describe pod`. Returns an empty string for other verbs,
+ * and for a command that asks for several kinds.
  */
 function getRequestedKind(command: PastedCommand | null): string {
   if (command?.verb !== 'get' && command?.verb !== 'describe') return ''

@@ -6,8 +6,8 @@ import type { LogSource, RepairStep, Symptom } from './symptom.ts'
 // its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
 // cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// If several symptoms match, `rankedAs` decides which one counts as the cause of the others. A fault that
+// occurs earlier in the start of a cluster wins.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 200
@@ -35,7 +35,7 @@ const entraRejectsIssuerPattern = new RegExp(
   String.raw`AADSTS\d+: .{0,${maxGapLength}}https:\/\/kubernetes\.default\.svc`,
 )
 
-/** Matches any rejected grant (`invalid_grant`) that names the issuer `https://kubernetes.default.svc`. */
+/** Matches Google's error `invalid_grant` if it names the issuer `https://kubernetes.default.svc`. */
 const googleRejectsIssuerPattern = new RegExp(
   String.raw`invalid_grant.{0,${maxGapLength}}https:\/\/kubernetes\.default\.svc`,
 )

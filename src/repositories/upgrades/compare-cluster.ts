@@ -7,6 +7,11 @@ import type { ClusterSnapshot } from './repository-snapshot.ts'
 
 // Compares one virtual cluster before and after a change of its repository. A "gap" is a part of the
 // repository that we cannot evaluate, and that may hide a virtual cluster or some of its values.
+//
+// A snapshot of a cluster is in one of three states:
+// - It has an installer, such as a HelmRelease.
+// - It lacks an installer. For example, its values file exists, but its HelmRelease is commented out.
+// - It is not fully evaluated, because a gap may contain its installer.
 
 /** The reason why the effect of a change on a virtual cluster is unknown. */
 export type UnknownReason =
@@ -61,13 +66,14 @@ export function compareClusterSnapshots(
   uncertainty: GapUncertainty,
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): readonly ClusterChange[] {
-  const isRemoved = !after || (isKnownToBeInstalled(before) && isKnownNotToBeInstalled(after))
+  const isRemoved = !after || (hasInstaller(before) && lacksInstaller(after))
   if (isRemoved) return [reportOnlyOldCluster(before, uncertainty)]
-  const isAdded = isKnownNotToBeInstalled(before) && isKnownToBeInstalled(after)
+  const isAdded = lacksInstaller(before) && hasInstaller(after)
   if (isAdded) return [reportOnlyNewCluster(after, uncertainty)]
 
-  // A snapshot that is not fully evaluated may lack its overlays. Comparing its values would show changes
-  // that nobody made, so only the other snapshot is reported, with an unknown effect.
+  // A snapshot that is not fully evaluated may lack values that a gap sets. Comparing its values would show
+  // changes that nobody made. Only the fully evaluated snapshot is therefore reported, as if a gap hid the
+  // other one.
   if (isFullyEvaluated(before) && !isFullyEvaluated(after))
     return [reportOnlyOldCluster(before, { mayBeHiddenAfter: true })]
   if (!isFullyEvaluated(before) && isFullyEvaluated(after))
@@ -78,8 +84,8 @@ export function compareClusterSnapshots(
   if (identityChanges.length > 0) {
     const removal = reportOnlyOldCluster(before, { mayBeHiddenAfter: false })
     const addition = reportOnlyNewCluster(after, { mayBeHiddenBefore: false })
-    // If neither snapshot is fully evaluated, the differences may come from missing overlays, and are not
-    // listed.
+    // At this point, either both snapshots are fully evaluated or neither is. If neither is, the differences
+    // may come from gaps, and are not listed.
     const certainIdentityChanges = isFullyEvaluated(before) ? identityChanges : []
     return [{ ...removal, identityChanges: certainIdentityChanges }, addition]
   }
@@ -120,7 +126,7 @@ function createEmptyChange(cluster: ClusterSnapshot): ClusterChange {
   }
 }
 
-/** Compares a release that stays the same one. Returns null if nothing about it changes. */
+/** Compares two snapshots of the same release. Returns null if nothing changes. */
 function reportUpdate(
   before: ClusterSnapshot,
   after: ClusterSnapshot,
@@ -172,17 +178,18 @@ function listChangedEncryptedNames(before: ClusterSnapshot, after: ClusterSnapsh
  * both snapshots.
  */
 function haveSameUnevaluatedInputs(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
-  // A change of an evaluated file already shows in the values.
+  // A change of an evaluated file already shows in the values, so such files are left out here.
   const evaluatedFilePaths = new Set([...before.evaluatedFilePaths, ...after.evaluatedFilePaths])
-  const summariseInputs = ({ unevaluatedInputs }: ClusterSnapshot) =>
+  // The `fingerprint` is the text of a script or module that was not evaluated, and is empty if there is
+  // none. The `mentionedFiles` are the paths and texts of the files to which that text may refer.
+  const listUnevaluatedTexts = ({ unevaluatedInputs }: ClusterSnapshot) =>
     unevaluatedInputs
-      // The fingerprint is empty if everything was evaluated.
-      .filter((inputs) => inputs.fingerprint !== '')
-      .map((inputs) => ({
-        fingerprint: inputs.fingerprint,
-        unevaluatedFiles: inputs.mentionedFiles.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
+      .filter(({ fingerprint }) => fingerprint !== '')
+      .map(({ fingerprint, mentionedFiles }) => ({
+        fingerprint,
+        unevaluatedFiles: mentionedFiles.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
       }))
-  return isSameJson(summariseInputs(before), summariseInputs(after))
+  return isSameJson(listUnevaluatedTexts(before), listUnevaluatedTexts(after))
 }
 
 /**
@@ -190,10 +197,10 @@ function haveSameUnevaluatedInputs(before: ClusterSnapshot, after: ClusterSnapsh
  */
 function isNamespacePruned(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
   const wasPrunable = before.isNamespacePrunable === true
-  return !isKnownNotToBeInstalled(before) && wasPrunable && !isNamespaceInGit(after)
+  return !lacksInstaller(before) && wasPrunable && !isNamespaceInGit(after)
 }
 
-/** A snapshot says whether its Namespace is prunable only if Git has that Namespace. */
+/** `isNamespacePrunable` is undefined if Git does not have the Namespace. */
 function isNamespaceInGit({ isNamespacePrunable }: ClusterSnapshot): boolean {
   return isNamespacePrunable !== undefined
 }
@@ -202,14 +209,11 @@ function areSetsEqual(first: ReadonlySet<string>, second: ReadonlySet<string>): 
   return first.size === second.size && [...first].every((name) => second.has(name))
 }
 
-// The next three functions name the three states of `isInstallerFound`: true if the files have an installer
-// for the cluster, false if they have none, and null if a gap may contain one.
-
-function isKnownToBeInstalled({ isInstallerFound }: ClusterSnapshot): boolean {
+function hasInstaller({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound === true
 }
 
-function isKnownNotToBeInstalled({ isInstallerFound }: ClusterSnapshot): boolean {
+function lacksInstaller({ isInstallerFound }: ClusterSnapshot): boolean {
   return isInstallerFound === false
 }
 

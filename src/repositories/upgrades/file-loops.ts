@@ -8,7 +8,7 @@ import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 /** A script or module as it runs for one values file. Each line keeps its number. */
 interface LoopPass {
   readonly text: string
-  /** The values files that the pass adds to those that the text names: one, or none if there is no loop. */
+  /** The values file of this pass. The list is empty for a script without a loop. */
   readonly valuesPaths: readonly string[]
 }
 
@@ -127,8 +127,8 @@ function findVersionAfterPrefix(linePrefix: string, valuesText: string): string 
 }
 
 /**
- * The body of a loop may define `apply() { helm upgrade … "$@" }`, and end with a plain `apply`. That last
- * call decides the values. It has no arguments, so `"$@"` is removed.
+ * Removes `"$@"` from a loop body that defines `apply() { helm upgrade … "$@" }` and ends with a plain
+ * `apply`. That call does the installation, and it passes no arguments, so `"$@"` is empty.
  */
 function dropUnusedArguments(body: string): string {
   const lastLine = body.trimEnd().split('\n').at(-1)?.trim() ?? ''

@@ -11,8 +11,8 @@ import {
 import { exactlyOneMessage, missingSettingMessage, invalidFormatMessage } from './wording.ts'
 
 // Repeats the checks of `networking.resolveDNS` that the vCluster control plane runs at startup. Each entry
-// resolves one source, such as a host name, to one target. The helpers below return paths that are relative
-// to the entry, or null if their part of it is valid.
+// resolves one source, such as a host name, to one target. Each check of an entry returns a rejection, or
+// null if it passes. The path in that rejection is relative to the entry.
 
 const sourceKeys = ['hostname', 'service', 'namespace']
 const targetKeys = ['hostname', 'ip', 'hostNamespace', 'hostService', 'vClusterService']

@@ -117,7 +117,8 @@ function buildClaimTemplatesEffect({ component, oldSpec, newSpec }: StatefulSetU
   )
   const persistencePath = splitDottedPath(`${valuesSectionByComponent[component]}.persistence`)
   const paths = settingKeysByClaimEffect[effectId].map((key) => [...persistencePath, 'volumeClaim', key])
-  // The cause may also be another setting, so the effect falls back on the whole `persistence` section.
+  // If none of `paths` has changed, another setting in `persistence` is the cause. The user must then revert
+  // that section.
   const details: Partial<ChangeEffect> = {
     ...buildComponentField(component),
     fallbackSectionPath: persistencePath,
@@ -173,8 +174,8 @@ function omitResources(claim: Json): Json {
 
 function isAtLeastAsLarge(newClaim: Json, oldClaim: Json): boolean {
   const newBytes = parseSizeBytes(getAtPath(newClaim, storageRequestPath))
-  // The old size may be a variable, such as `${var.size}`, and then counts as 0. If the new one is smaller
-  // after all, Kubernetes rejects the expansion.
+  // The old size may be a variable, such as `${var.size}`, and then counts as 0. If the variable is in fact
+  // larger than the new size, Kubernetes rejects the expansion.
   const oldBytes = parseSizeBytes(getAtPath(oldClaim, storageRequestPath)) ?? 0
   return newBytes !== null && newBytes >= oldBytes
 }

@@ -13,7 +13,10 @@ interface Entry {
   readonly hasValue: boolean
 }
 
-/** A map or list to which later lines may still belong. In a stack of levels, the index is the depth. */
+/**
+ * A map or list to which later lines may still belong. After the lines `sync:` and `toHost:`, three levels
+ * are open: the top level, `sync` and `toHost`. The index of a level in that stack is its depth.
+ */
 interface OpenLevel {
   readonly setting: KnownSettingsTree
   readonly usedKeys: Set<string>
@@ -36,7 +39,7 @@ const dashAndContentPattern = /^(?<dash>- +)?(?<content>.*)$/
 const indentedContentPattern = /^\s+[^\s#]/
 const commentOrDocumentMarkerPattern = /^(?:#|---)/
 
-/** Checks whether no line is indented, although some key must be below the key before it. */
+/** Checks whether no line is indented, although some key can only be a child of the key before it. */
 export function hasLostAllIndentation(lines: readonly string[], tree: KnownSettingsTree): boolean {
   if (lines.some((line) => indentedContentPattern.test(line))) return false
   const entries = lines.filter((line) => !isBlankLine(line) && !line.startsWith('#')).map(parseEntry)
@@ -155,7 +158,8 @@ function findDepthOfUnknownKey(candidates: readonly LevelWithDepth[]): number | 
   const schemalessMap = schemalessMaps.at(-1)
   if (!schemalessMap) return wildcardMap?.depth ?? null
   if (wildcardMap && wildcardMap.depth > schemalessMap.depth) return wildcardMap.depth
-  // A map that was just opened needs a first key. Any later key could also belong to an outer schemaless map.
+  // If the deepest schemaless map is still empty, the key must be its first key. Otherwise, the key could
+  // also belong to an outer schemaless map.
   const mayBelongToOuterMap = schemalessMaps.length > 1 && schemalessMap.usedKeys.size > 0
   return mayBelongToOuterMap ? null : schemalessMap.depth
 }

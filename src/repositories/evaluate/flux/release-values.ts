@@ -29,8 +29,14 @@ import { createTracedFieldReader } from '../traced-fields.ts'
 import { readTracedDataKey, isExternalSecret, formatKeyReference } from './object-data.ts'
 import type { ObjectStore } from './object-store.ts'
 
-// Merges the `values` of a Flux HelmRelease with the ConfigMaps and Secrets in its `valuesFrom`. A text that
-// is encrypted or absent is represented by a placeholder, such as `${Secret db, key values.yaml}`.
+// Merges the `values` of a Flux HelmRelease with the ConfigMaps and Secrets in its `valuesFrom`.
+//
+// We cannot read a text that is encrypted or absent from the repository. Such a text, or such a part of a
+// text, is replaced by a placeholder like `${Secret db, key values.yaml}`. The field `encryptedText` tells
+// the cases apart:
+// - undefined: the text is readable.
+// - empty: the text is absent from the repository.
+// - anything else: the encrypted text that the placeholder replaces.
 
 type MergedValues = Pick<
   TracedCluster,
@@ -45,14 +51,8 @@ interface MergeState {
   readonly gitOpsValuesFiles: string[]
 }
 
-/**
- * A text that we cannot read is marked by its field `encryptedText`, which readable texts lack. The field
- * holds the encrypted text, or this value if the repository does not have the text at all.
- */
+/** The `encryptedText` of a text that is absent from the repository. */
 const absentEncryptedText = ''
-
-/** Matches a text that is one placeholder and nothing else. */
-const singlePlaceholderPattern = /^\$\{[^}]*\}$/
 
 /** Returns the merged values, and lists the ConfigMaps and Secrets that we cannot read. */
 export function mergeHelmReleaseValues(
@@ -90,17 +90,17 @@ function mergeReferences(
 ): void {
   for (const reference of references) {
     const referencedText = readReferencedText(reference, release, store)
-    // `hasValuesFromSecret` keeps secret values out of our output. Every Secret counts, even a skipped one,
-    // unless a placeholder hides its text.
-    const isHiddenByPlaceholder = referencedText !== null && isMarkedUnreadable(referencedText)
+    // `hasValuesFromSecret` keeps secret values out of our output. That is not needed for a Secret that is
+    // replaced by a placeholder. All other Secrets count, even an optional one that is missing.
+    const isHiddenByPlaceholder = referencedText !== null && hasUnreadablePart(referencedText)
     if (reference.kind === 'Secret' && !isHiddenByPlaceholder) state.hasValuesFromSecret = true
     if (referencedText) mergeReferencedText(state, reference, referencedText, repository)
   }
 }
 
 /**
- * Returns the text that an entry of `valuesFrom` refers to. If we do not have it, returns a placeholder, or
- * null if Flux would skip the entry.
+ * Returns the text that an entry of `valuesFrom` refers to, or a placeholder if the repository lacks the
+ * text. Returns null for a missing text that is optional, because Flux skips such an entry.
  */
 function readReferencedText(
   reference: ValuesReference,
@@ -114,7 +114,9 @@ function readReferencedText(
   const referencedText = object && readTracedDataKey(object, reference.key)
   if (referencedText) {
     // An encrypted text cannot be edited, so its location is the entry that refers to it.
-    return isOnlyPlaceholder(referencedText) ? { ...referencedText, location: entryLocation } : referencedText
+    return isWhollyUnreadable(referencedText)
+      ? { ...referencedText, location: entryLocation }
+      : referencedText
   }
   // An ExternalSecret gets its keys from another system, so even an optional key may exist.
   const isFilledExternally = object !== undefined && isExternalSecret(object)
@@ -127,8 +129,8 @@ function readReferencedText(
 }
 
 /**
- * Merges one text into `state.values`. Also records the file that the text is, or that the text is
- * unreadable.
+ * Merges one text into `state.values`. A text that cannot be parsed is listed in `state.unreadableValues`
+ * instead.
  */
 function mergeReferencedText(
   state: MergeState,
@@ -143,7 +145,8 @@ function mergeReferencedText(
     })
     return
   }
-  // A ConfigMap that Kustomize generates has a whole file as its text.
+  // If Kustomize generated the ConfigMap from a file, the text is that whole file, which counts as a values
+  // file.
   const filePath = referencedText.location.file
   const isWholeFile =
     reference.kind === 'ConfigMap' && repository.files.get(filePath) === referencedText.value
@@ -154,9 +157,9 @@ function mergeReferencedText(
     state.values = mergeTraced(state.values, parsedValues)
   } else {
     const name = formatKeyReference(reference, reference.key)
-    const { encryptedText = absentEncryptedText } = referencedText
-    const hasEncryptedText = encryptedText !== absentEncryptedText
-    state.unreadableValues.push({ name, encryptedText: hasEncryptedText ? encryptedText : null })
+    const isEncrypted =
+      referencedText.encryptedText !== undefined && referencedText.encryptedText !== absentEncryptedText
+    state.unreadableValues.push({ name, encryptedText: isEncrypted ? referencedText.encryptedText : null })
   }
 }
 
@@ -165,7 +168,7 @@ function mergeReferencedText(
  * gap, and gives null too.
  */
 function parseValuesText(referencedText: TracedString, repository: Repository): TracedMap | null {
-  if (isOnlyPlaceholder(referencedText)) return null
+  if (isWhollyUnreadable(referencedText)) return null
   const result = parseEmbeddedValues(referencedText)
   if (result.ok) return replaceEncryptedValues(result.values, referencedText.encryptedText)
   repository.reportGap({ ...result.location, reason: t`The values are not valid: ${result.message}` })
@@ -178,10 +181,10 @@ function setAtTargetPath(
   referencedText: TracedString,
   { targetPath, isLiteral }: { readonly targetPath: string; readonly isLiteral: boolean },
 ): TracedMap {
-  // A placeholder such as `${Secret db, key url}` must not be split at its comma. We recognise it by the mark
-  // on the text, or else by its syntax.
-  const isTakenVerbatim =
-    isLiteral || isMarkedUnreadable(referencedText) || hasEncryptedPlaceholder(referencedText.value)
+  // `--set` splits a text at its commas, which would break a placeholder such as `${Secret db, key url}`.
+  const containsPlaceholder =
+    hasUnreadablePart(referencedText) || hasEncryptedPlaceholder(referencedText.value)
+  const isTakenVerbatim = isLiteral || containsPlaceholder
   const setOption = buildTargetPathOption(targetPath, referencedText.value, isTakenVerbatim)
   let values = baseValues
   for (const { pathSegments, value } of parseSetOption(setOption.text, setOption.kind).assignments) {
@@ -194,11 +197,13 @@ function setAtTargetPath(
   return values
 }
 
-/** Checks whether a text is marked as being a placeholder, or as containing one. */
-function isMarkedUnreadable(referencedText: TracedString): boolean {
+function hasUnreadablePart(referencedText: TracedString): boolean {
   return referencedText.encryptedText !== undefined
 }
 
-function isOnlyPlaceholder(referencedText: TracedString): boolean {
-  return isMarkedUnreadable(referencedText) && singlePlaceholderPattern.test(referencedText.value)
+/** Matches a text that is one placeholder and nothing else. */
+const singlePlaceholderPattern = /^\$\{[^}]*\}$/
+
+function isWhollyUnreadable(referencedText: TracedString): boolean {
+  return hasUnreadablePart(referencedText) && singlePlaceholderPattern.test(referencedText.value)
 }
