@@ -10,7 +10,8 @@ import { whatIfViewId, useWhatIfState } from '../base/state/what-if.ts'
 import { useCurrentPageId } from './what-if-navigation.ts'
 
 // The inputs of the failure simulation: the planned pods with the nodes of the host cluster, and the failure
-// that the user has selected. The pod diagram beside the form shares them with the "What if" page.
+// that the user has selected. The user can select a failure on the "What if" page, or in the pod diagram
+// beside a page of the form.
 
 interface FailureSelection {
   readonly failure: Failure | null
@@ -28,28 +29,29 @@ export function usePlannedInstallation(): InstallationModel | null {
 }
 
 /**
- * Returns the selected failure and a function to change it. The failure is null if it was selected on another
- * step of the form, or if it names a node or pod that no longer exists.
+ * Returns the selected failure and a function to change it. A failure is shown on the page of the form on
+ * which it was selected, and on the "What if" page. Elsewhere it is null. It is also null if it names a node
+ * or pod that no longer exists.
  */
 export function useSimulatedFailure(installation: InstallationModel | null): FailureSelection {
   const currentPageId = useCurrentPageId()
+  // `returnViewId` is the page on which the simulation began. Closing the "What if" page returns there.
   const { failure, returnViewId } = useWhatIfState()
   const isOnWhatIfPage = currentPageId === whatIfViewId
+  const didSimulationBeginHere = currentPageId === returnViewId
 
   const selectFailure = (newFailure: Failure | null): void => {
     if (isOnWhatIfPage) {
       useWhatIfState.setState({ failure: newFailure })
       return
     }
-    // Beside the form, the user only tries a failure out, so the name of any node that has really failed is
-    // cleared. The current step is stored as the page to which the simulation returns when it is closed.
+    // A selection beside the form begins a new simulation. The previous one may have been about a real outage
+    // of a node, so the name of that node is cleared.
     useWhatIfState.setState({ failure: newFailure, realFailedNodeName: null, returnViewId: currentPageId })
   }
 
-  // The page to return to is the one on which the failure was selected.
-  const wasSelectedOnThisPage = currentPageId === returnViewId
-  const belongsToThisPage = isOnWhatIfPage || wasSelectedOnThisPage
-  if (!belongsToThisPage || !failure || !installation) return { failure: null, selectFailure }
+  const isShownOnThisPage = isOnWhatIfPage || didSimulationBeginHere
+  if (!isShownOnThisPage || !failure || !installation) return { failure: null, selectFailure }
   return { failure: isFailurePossible(failure, installation) ? failure : null, selectFailure }
 }
 

@@ -22,8 +22,8 @@ export interface ValueToFill {
 }
 
 /**
- * Every comment about a value that the page's URL left out contains this phrase. The comments are defined in
- * `left-out.ts`.
+ * A values file that is restored from the page's URL gets a comment for each value that the URL left out. All
+ * these comments contain this phrase. They are defined in `left-out.ts`.
  */
 const leftOutCommentPhrase = 'the address lacks'
 
@@ -103,7 +103,7 @@ function findTodoValues(effectiveValues: JsonObject, fileText: string): readonly
   const valuesToFill: ValueToFill[] = []
   for (const comment of findTodoComments(fileText)) {
     const { path, description } = comment
-    // `findValuesLeftOutOfUrl` reports these.
+    // A value that the URL left out has a to-do comment too, but `findValuesLeftOutOfUrl` reports it.
     const isLeftOutOfUrl = description === leftOutTodoText
     if (isLeftOutOfUrl || !isEmptyValue(getAtPath(effectiveValues, path))) continue
     const knownInput = knownInputsByPath.get(formatPath(path))

@@ -33,8 +33,8 @@ type LifetimeNode = PathTreeNode<Lifetime>
 let cachedTree: LifetimeNode | undefined
 
 /**
- * Returns the minor version of a built-in chart. Returns undefined for a chart package from the user, which
- * has an ID in place of its minor version, and can have any settings.
+ * Returns the minor version of a built-in chart, or undefined for a chart that the user has uploaded. An
+ * uploaded chart has an ID in place of its minor version, and can have any settings.
  */
 export function getBuiltInChartMinor({ minor: minorOrPackageId }: Catalog): string | undefined {
   return isUploadedChartId(minorOrPackageId) ? undefined : minorOrPackageId

@@ -74,8 +74,9 @@ function isValidKey(key: string, chartMinor: number): boolean {
   const [resourceAndGroup = '', version, ...extraParts] = key.split('/')
   const hasOneSlash = version !== undefined && extraParts.length === 0
   const hasResourceName = resourceAndGroup !== '' && !resourceAndGroup.startsWith('.')
-  const lacksRequiredGroup = chartMinor >= firstMinorCheckingApiGroups && parseCustomResourceGroup(key) === ''
-  return hasOneSlash && hasResourceName && !lacksRequiredGroup
+  const isGroupOptional = chartMinor < firstMinorCheckingApiGroups
+  const isGroupValid = isGroupOptional || parseCustomResourceGroup(key) !== ''
+  return hasOneSlash && hasResourceName && isGroupValid
 }
 
 /** Returns `example.com/v1` for the key `widgets.example.com/v1`. */

@@ -34,8 +34,8 @@ export const hostFactCommands = {
 } as const
 
 /**
- * Adds `--context` to a command. The name of a context can contain any character, so it gets the usual single
- * quotes if it needs quotes.
+ * Adds `--context` to a command. The name of a context can contain any character, such as `$`, so it is put
+ * in single quotes if it needs quotes.
  */
 export function addContextOption(
   { program, args, text }: ReadOnlyKubectlCommand,

@@ -8,13 +8,15 @@ import type { HclBody } from './hcl.ts'
 
 export interface BlockInstance {
   /**
-   * `item` for one iteration of a loop. Otherwise the block has no loop (`none`), or its items are `empty` or
-   * `unknown`.
+   * - `item`: the instance is one iteration of a loop.
+   * - `none`: the block has no loop.
+   * - `empty`: the loop has no items.
+   * - `unknown`: the items of the loop are unknown, or too many.
    */
   readonly loopState: TerraformLoopState
   /**
-   * The item, such as `{ each: { key, value } }` or `{ count: { index } }`. If the items are unknown, it is
-   * the loop's expression.
+   * For `item`, this is `{ each: { key, value } }` or `{ count: { index } }`. For `unknown`, it is the
+   * expression of the loop. Otherwise it is null.
    */
   readonly loopItem: Json
   /** Evaluates the expressions in a value that depend on the item, such as `${each.key}`. */
@@ -48,6 +50,7 @@ export function expandBlockInstances(body: HclBody, getScope: () => HclScope): r
   return items.map((item) => ({
     loopState: 'item',
     loopItem: item,
+    // The pattern selects the expressions to evaluate. All others stay as they are.
     resolveItemExpressions: (value) => evaluateHcl(value, extendHclScope(scope, item), itemReferencePattern),
   }))
 }

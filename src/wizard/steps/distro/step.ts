@@ -36,7 +36,8 @@ const customTagAnswer = 'own'
 
 const extractKubeMinor = (tag: string): string => kubeMinorPattern.exec(tag)?.groups?.['kubeMinor'] ?? tag
 
-const suggestShippedTags = createKubernetesTagSuggester('k8s')
+/** Suggests the image tags of the Kubernetes versions that the chart lists. */
+const suggestListedTags = createKubernetesTagSuggester('k8s')
 
 /** Offers the Kubernetes minor versions that the chart lists. Any other tag is shown as "Other". */
 const kubernetesMinorQuestion: QuestionEntry = {
@@ -45,20 +46,19 @@ const kubernetesMinorQuestion: QuestionEntry = {
   title: 'Kubernetes version',
   help: 'Independent of the host cluster.',
   answers: ({ config, catalog }) => [
-    ...suggestShippedTags(config, catalog).map(({ value }) => ({ value, title: extractKubeMinor(value) })),
+    ...suggestListedTags(config, catalog).map(({ value }) => ({ value, title: extractKubeMinor(value) })),
     { value: customTagAnswer, title: t`Other`, isUserDefined: true },
   ],
   read: ({ config, view, catalog }) => {
     const currentTag = toNonEmptyTextOr(getDottedValue(view.effectiveValues, tagPath), '')
     // The answers are tags without the FIPS suffix.
     const plainTag = usesFips(config.overrides) ? currentTag.replace(fipsSuffixPattern, '') : currentTag
-    const isShippedTag = suggestShippedTags(config, catalog).some(({ value }) => value === plainTag)
-    return isShippedTag ? plainTag : customTagAnswer
+    const isListedTag = suggestListedTags(config, catalog).some(({ value }) => value === plainTag)
+    return isListedTag ? plainTag : customTagAnswer
   },
   applyAnswer: ({ config }, answer) => {
     if (answer === customTagAnswer) return []
-    // Not every cluster with FIPS images needs the suffix, because older charts name those images
-    // differently.
+    // Using FIPS does not always require the suffix: older charts name their FIPS images differently.
     const tag = needsFipsTag(config) ? toFipsTag(answer) : answer
     return [buildSetOrUnsetEdit(tagPath, tag)]
   },
@@ -75,7 +75,7 @@ const exactVersionSection: FormRow = {
       help: 'Upgrade one minor version at a time. No downgrades.',
       example: 'v1.36.0',
       format: 'image-tag',
-      suggestions: suggestShippedTags,
+      suggestions: suggestListedTags,
     },
   ],
 }
@@ -97,7 +97,7 @@ const versionRows: readonly FormRow[] = [
         help: 'Overrides the version above while it is set.',
         example: 'v1.36.0',
         format: 'image-tag',
-        suggestions: suggestShippedTags,
+        suggestions: suggestListedTags,
         when: sinceVersion('0.25'),
         isHiddenUnlessSet: true,
       },

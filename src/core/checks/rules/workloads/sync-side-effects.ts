@@ -84,7 +84,8 @@ const rules: readonly Rule[] = [
     why: 'On shared nodes, the host cluster provides load balancers, the pod network and volumes.',
     docs: ['loft-sh/vcluster-docs configure/vcluster-yaml/deploy.mdx'],
     check({ values, overrides, catalog, placeholderPaths }) {
-      // Standalone has no host cluster whose nodes it could share.
+      // Standalone has no host cluster whose nodes it could share. Any setting in its section is a sign of
+      // it.
       const mayBeStandalone = getAtPath(overrides, splitDottedPath('controlPlane.standalone')) !== undefined
       // A placeholder, such as a variable of Terraform, may turn private nodes on later.
       const isPrivateNodesPlaceholder = placeholderPaths.some((path) =>

@@ -17,8 +17,8 @@ interface RemovalResult {
 }
 
 // The old defaults of the following settings only fit their own chart version, so no current chart can use
-// them. The Kubernetes images are not listed, because a user may repeat a default image on purpose, to pin
-// the Kubernetes version.
+// them. The images of Kubernetes are deliberately not among these settings: a user may repeat such a default
+// to pin the Kubernetes version.
 const versionSpecificPaths: readonly string[] = ['syncer.image']
 const versionSpecificKeysAtAnyDepth: readonly string[] = ['command', 'baseArgs', 'volumeMounts']
 
@@ -34,6 +34,7 @@ const minDefaultsInCopiedFile = 25
  * charts/* at v0.10 to v0.19.
  */
 export function removeLegacyDefaults(legacyValues: JsonObject, draft: ConversionDraft): JsonObject {
+  // A trial that removes all defaults shows how many the file repeats.
   const fullRemoval = removeMatchingDefaults(legacyValues, legacyDefaults, canRemoveAnyPath)
   const isCopyOfChartValues = fullRemoval.removedPaths.length >= minDefaultsInCopiedFile
   const { remainingValues, removedPaths } = isCopyOfChartValues
