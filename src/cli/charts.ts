@@ -17,7 +17,8 @@ export const importPackageSupport = () => import('../core/chart/package/open-pac
 interface SelectedChart {
   readonly chart: LoadedChart
   /**
-   * For the user's own chart, this is `chart` with the details of its package. It is null for a built-in one.
+   * The same object as `chart` if that is the user's own chart, but with the type that has the details of its
+   * package. It is null for a built-in chart.
    */
   readonly userChart: OpenedChartPackage | null
 }
@@ -43,7 +44,7 @@ export async function loadChartOption(
 }
 
 /**
- * Callers that cannot read files use this check if they do not call `loadChartOption`, which includes it.
+ * Rejects a path as the value of `--chart`. It is for callers that cannot read files.
  * @throws UsageError if the chart is a path
  */
 export function assertNotChartPath(versionOrPath = ''): void {

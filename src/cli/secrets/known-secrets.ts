@@ -5,13 +5,17 @@ import { minSecretCharacters, SecretRedactor } from './secret-redactor.ts'
 
 // The last line of defence against printing a secret: it collects the secrets in a command's inputs, and
 // replaces them wherever they appear in its output.
+//
+// Searching for secrets is slow, so it happens as late as possible. An input is searched only when a text has
+// to be redacted. A "deferred" file waits even longer: it is searched only once the output may be about that
+// file.
 
 /** The text of a file or of an argument, or parsed values. */
 type SearchableInput = string | JsonObject
 
 /**
- * Longer texts are not searched. They are either logs, of which the diagnosis redacts what it quotes, or
- * files that no reader accepts.
+ * Longer texts are not searched. Such a text is either a log or a file that is too large to import. Quotes
+ * from a log are redacted by the diagnosis itself.
  */
 const maxSearchedCharacters = 2 * 1024 * 1024
 
@@ -29,34 +33,34 @@ const objectNamePattern =
 const likelyValuePattern = /(?<=")[^"\s]+(?=")|(?<=:)[^\s:@/]+(?=@)|(?<![\w.])\d{5,}(?!\w)/g
 
 const fieldNamePattern = /^[a-z]+$/i
-const extensionPattern = /\.\w+$/
-const separatorPattern = /[/\\]/
-const separatorOrExtensionPattern = /[/\\]|\.\w+$/
+const fileExtensionPattern = /\.\w+$/
+const folderSeparatorPattern = /[/\\]/
+const folderSeparatorOrExtensionPattern = /[/\\]|\.\w+$/
 
-/** The secrets in the inputs of a command. Searching is slow, so it waits until the secrets are needed. */
+/** The secrets in the inputs of a command. */
 export class KnownSecrets {
   /** The inputs that the next search reads. */
   readonly #pendingInputs = new Set<SearchableInput>()
   /** A file is read again for each of its releases, but is searched only once. */
   readonly #searchedInputs = new Set<SearchableInput>()
-  /**
-   * The texts of the files from `addDeferredFile`, by the last word of their file name. They are no inputs
-   * yet.
-   */
+  /** The texts of the deferred files, by the last word of their file name. */
   readonly #deferredTextsByWord = new Map<string, string[]>()
-  /** The names of files and objects, without which a report is useless. */
+  /**
+   * The names of files and objects. They must stay readable in the output, so a secret that equals such a
+   * name counts as ambiguous.
+   */
   readonly #readableNames = new Set<string>()
 
   readonly #allSecrets = new Set<string>()
   /**
-   * The secrets that could appear by chance, such as `postgres`. They are redacted only where
-   * `likelyValuePattern` matches.
+   * An ambiguous secret could also appear in the output by chance, as `postgres` could. It is redacted only
+   * where it looks like a value, for example in quotes.
    */
   readonly #ambiguousSecrets = new Set<string>()
   /** Redacts all secrets that are not ambiguous, wherever they appear. */
   readonly #redactor = new SecretRedactor()
 
-  /** Adds a text or values, in which secrets are to be found. The path of the file stays readable. */
+  /** Adds a text or values to search for secrets. The path of the file stays readable. */
   addInput(input: SearchableInput, filePath?: string): this {
     const isTooLong = typeof input === 'string' && input.length > maxSearchedCharacters
     if (!isTooLong) this.#pendingInputs.add(input)
@@ -65,12 +69,11 @@ export class KnownSecrets {
   }
 
   /**
-   * Adds a file that is searched only if the output may quote it. The sign of that is the last word of its
-   * file name in a text to redact.
+   * Adds a file that is searched only once the output mentions the last word of its name. For example,
+   * `apps/shop-db.yaml` is searched as soon as a text to redact contains the word `db`.
    */
   addDeferredFile(text: string, filePath: string): void {
-    // This is `db` for `apps/shop-db.yaml`.
-    const lastWord = splitWords(filePath.replace(extensionPattern, '')).at(-1)
+    const lastWord = splitWords(filePath.replace(fileExtensionPattern, '')).at(-1)
     if (lastWord === undefined) {
       this.addInput(text, filePath)
       return
@@ -81,7 +84,7 @@ export class KnownSecrets {
     this.#keepFilePathReadable(filePath)
   }
 
-  /** Turns a deferred file into an ordinary input if the text has the last word of its file name. */
+  /** Turns the deferred files that a text mentions into ordinary inputs. */
   includeFilesNamedInText(text: string): void {
     if (this.#deferredTextsByWord.size === 0) return
     for (const word of splitWords(text)) {
@@ -90,10 +93,7 @@ export class KnownSecrets {
     }
   }
 
-  /**
-   * Keeps a name that printed commands need from being redacted everywhere: a secret that equals the name
-   * counts as ambiguous.
-   */
+  /** Adds a name that must stay readable, because printed commands need it. */
   keepNameReadable(name: string): void {
     this.#readableNames.add(name)
   }
@@ -114,7 +114,7 @@ export class KnownSecrets {
     return this.#redactor.redact(text).replaceAll(likelyValuePattern, redactAmbiguousSecret)
   }
 
-  /** Redacts all strings of a JSON value. A key of letters alone is a field name, and stays. */
+  /** Redacts all strings and keys of a JSON value. A key that has only letters is a field name, and stays. */
   redactJson(value: Json): Json {
     if (typeof value === 'string') return this.redactText(value)
     if (Array.isArray(value)) return value.map((item: Json) => this.redactJson(item))
@@ -129,16 +129,16 @@ export class KnownSecrets {
 
   /** For `apps/db.yaml`, the names `apps`, `db`, `apps/db.yaml` and `db.yaml` stay readable. */
   #keepFilePathReadable(filePath: string): void {
-    for (const name of filePath.split(separatorOrExtensionPattern)) this.#readableNames.add(name)
+    for (const name of filePath.split(folderSeparatorOrExtensionPattern)) this.#readableNames.add(name)
     // A comment such as "Secret: examples/db.yaml" names a file by the end of its path.
-    const segments = filePath.split(separatorPattern)
+    const segments = filePath.split(folderSeparatorPattern)
     for (const startIndex of segments.keys()) this.#readableNames.add(segments.slice(startIndex).join('/'))
   }
 
   #searchPendingInputs(): void {
     const newInputs = [...this.#pendingInputs].filter((input) => !this.#searchedInputs.has(input))
     this.#pendingInputs.clear()
-    // The names come first, because they decide how a secret is redacted.
+    // The readable names are collected first, because they decide whether a secret is ambiguous.
     for (const input of newInputs) {
       this.#searchedInputs.add(input)
       if (typeof input === 'string') this.#keepObjectNamesReadable(input)

@@ -6,12 +6,7 @@ import type { LogSource, Symptom } from './symptom.ts'
 // causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster,
 // `$POD` by the affected pod, and `$HOST` by the hostname in the message.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
-
-const maxApiVersionLength = 10
-const maxCharactersBeforeDialError = 300
-const maxCharactersBeforeRefusal = 600
+// If a log shows several symptoms, `rankedAs` decides which of them is taken as the cause of the others.
 
 /** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
 const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']
@@ -31,10 +26,12 @@ const pendingLoadBalancerRowPattern = /^\S+(\s+\S+)?\s+LoadBalancer\s+\S+\s+<pen
  */
 const syncedLoadBalancerPodPattern = /(?:metallb|cloud-controller)\S*-x-/
 
+const maxApiVersionLength = 10
+
 /**
- * Matches `the server is currently unable to handle the
- * request`, but not after the name of a single API (`example.io/v1beta1: `), nor before ` (get
- * nodes.metrics.k8s.io)`.
+ * Matches "the server is currently unable to handle the request", except in these two contexts:
+ * - after the name of a single API, such as `example.io/v1beta1: `;
+ * - before a request for metrics, such as `(get nodes.metrics.k8s.io)`.
  */
 const serverUnableToHandlePattern = new RegExp(
   String.raw`(?<!\/v\w{1,${maxApiVersionLength}}: )the server is currently unable to handle the request(?! \(\w+ \S*metrics\.k8s\.io)`,
@@ -51,6 +48,8 @@ const serviceUnavailablePattern = /Error from server \(ServiceUnavailable\)(?!.*
  */
 const apiServerUnavailablePatterns = [serverUnableToHandlePattern, serviceUnavailablePattern]
 
+const maxCharactersBeforeDialError = 300
+
 /**
  * Matches `https://127.0.0.1:11443/api": dial tcp 127.0.0.1:11443: connect: …`, on any port but 8080, 6443
  * and 6444. The URL must have a path of the Kubernetes API, because programs in a pod also call each other on
@@ -61,8 +60,8 @@ const localApiRequestFailedPattern = new RegExp(
 )
 
 /**
- * Match a refused connection to a local port that `vcluster connect` had forwarded. Two ports mean something
- * else: kubectl tries 8080 if it has no kubeconfig, and 6443 is that of a local cluster.
+ * Match a refused connection to a local port that `vcluster connect` had forwarded. They exclude ports that
+ * mean something else: kubectl tries 8080 if it has no kubeconfig, and a local cluster listens on 6443.
  */
 const forwardEndedPatterns = [
   /The connection to the server (localhost|127\.0\.0\.1):(?!8080|6443)\d+ was refused/,
@@ -70,6 +69,8 @@ const forwardEndedPatterns = [
   localApiRequestFailedPattern,
   /Unable to connect to the server: dial tcp (127\.0\.0\.1|\[::1\]):(?!8080|6443)\d+: (connect|connectex): /,
 ]
+
+const maxCharactersBeforeRefusal = 600
 
 /** Matches `an error occurred forwarding 11443 -> 8443: … connection refused`. */
 const forwardedPortRefusedPattern = new RegExp(
@@ -472,6 +473,7 @@ export const connectionSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane does not run, or the kubeconfig has another address',
         onlyInDeploymentModes: ['standalone'],
+        // The marker is later replaced by the command that shows the log of Standalone.
         checkCommand: hostlessLogCommandMarker,
         steps: [
           {

@@ -41,7 +41,7 @@ const proxyLoginPattern = /^(?:\w+:\/\/)?(?<login>.*)@/
 /**
  * Returns the overrides in which the passwords in environment variables and proxy URLs are replaced by
  * references to Secrets. Returns null if the installer is not a GitOps tool, if there is no such password, or
- * if the Secret cannot be created first.
+ * if the virtual clusters are created for pull requests.
  */
 export function buildOverridesWithSecretReferences(config: Config): JsonObject | null {
   if (!isGitOps(resolveInstaller(config))) return null
@@ -52,12 +52,15 @@ export function buildOverridesWithSecretReferences(config: Config): JsonObject |
   const variables = findPasswordVariables(config)
   if (variables.length === 0) return null
 
-  // A proxy URL can stay in the values if only its login moves. That needs the same login in all proxy URLs,
-  // because `withLoginSecret` gives one login to all of them.
-  const proxyVariables = hasSingleProxyLogin(config.overrides) ? variables.filter(isControlPlaneProxy) : []
-  const otherVariables = variables.filter((variable) => !proxyVariables.includes(variable))
-  const overrides = otherVariables.reduce(replaceWithReference, config.overrides)
-  if (proxyVariables.length === 0) return overrides
+  // For a proxy URL, only the login moves to a Secret, and the rest of the URL stays in the values. That
+  // works only if all proxy URLs have the same login. Otherwise, each URL moves as a whole, like any other
+  // value.
+  const loginOnlyVariables = hasSingleProxyLogin(config.overrides)
+    ? variables.filter(isControlPlaneProxy)
+    : []
+  const wholeValueVariables = variables.filter((variable) => !loginOnlyVariables.includes(variable))
+  const overrides = wholeValueVariables.reduce(replaceWithReference, config.overrides)
+  if (loginOnlyVariables.length === 0) return overrides
   const proxySecretName = passwordSecretNames.proxy
   return withLoginSecret(applyPatch(config, { overrides }), proxySecretName).overrides
 }

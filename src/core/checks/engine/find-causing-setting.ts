@@ -6,11 +6,9 @@ import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 // rejection. It runs "trials": each renders the chart without one setting, and shows whether the rejection
 // remains.
 
-/**
- * Runs the trial for one setting. Returns null if the chart does not render, or if the limit of trials for
- * the whole values file is reached.
- */
+/** A function with an extra property. The number of trials for a values file is limited. */
 export interface SettingTrialRunner {
+  /** Runs the trial for one setting. Returns null if the chart does not render, or the limit is reached. */
   (settingPath: Path): TrialOutcome | null
   readonly isLimitReached: () => boolean
 }
@@ -57,17 +55,12 @@ const similarityPoints = {
   commonKey: 0.5,
 }
 
-/**
- * The depth of a setting is divided by this. It adds only a fraction of a point, so that the deeper setting
- * wins a tie.
- */
-const depthScoreDivisor = 100
-
 const listIndexPattern = /^\d+$/
 
 /**
  * Returns the path of the setting that causes a rejection, or null if no setting does, as with an invalid
- * release name.
+ * release name. It first tries the settings that most resemble the rejected field. If none of them is the
+ * cause, it searches the overrides from the top down.
  */
 export function findCausingSetting(rejection: ApiServerRejection, input: CauseSearchInput): Path | null {
   const tryRemoving = createRemovalTester(rejection, input)
@@ -142,6 +135,11 @@ function createRemovalTester(
     return isObjectStillRendered ? 'object-corrected' : 'object-removed'
   }
 }
+
+/**
+ * The depth of a setting adds only a fraction of a point to its score, so that the deeper setting wins a tie.
+ */
+const depthScoreDivisor = 100
 
 /**
  * Creates a function that sorts settings by how much they resemble the rejected field, the most similar

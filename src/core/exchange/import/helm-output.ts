@@ -33,8 +33,8 @@ interface PastedSession {
   /** The text as it was pasted. The commands and tables are read from it. */
   readonly pastedText: string
   /**
-   * The same lines after the repair of pasted YAML, which may blank the commands. The values are read from
-   * it.
+   * The same lines, repaired so that they can be parsed as YAML. The repair may empty the lines with
+   * commands, so only the values are read from here.
    */
   readonly repairedYaml: string
 }
@@ -95,7 +95,7 @@ function isHelmOutput(outputs: HelmOutputs, lines: readonly string[]): boolean {
   // The output of `helm list` or `helm status` counts even without values, so that we can say which command
   // prints them.
   if (outputs.helmListFacts.length > 0 || hasStatusOrChart) return true
-  return hasValuesBelowCommand(outputs, lines)
+  return hasCommandAndItsValues(outputs, lines)
 }
 
 function hasManifestOrInstallCommand(
@@ -112,13 +112,14 @@ function isOnlyStructuredList({ printedValues, helmListFacts, sections }: HelmOu
   return sections.every(({ kind }) => kind === 'structuredOutput' || kind === 'otherText')
 }
 
-function hasValuesBelowCommand({ printedValues, sections }: HelmOutputs, lines: readonly string[]): boolean {
+/** Checks whether the text has both a Helm command and values that such a command has printed. */
+function hasCommandAndItsValues({ printedValues, sections }: HelmOutputs, lines: readonly string[]): boolean {
   // `# helm get values` in a values file is a comment.
   const hasCommand = sections.some(
     ({ kind, startIndex }) => kind === 'command' && !lines[startIndex]?.startsWith('#'),
   )
-  // Values get a release name from a command such as `helm get values team-a`, and include the chart defaults
-  // with `--all`. Either shows that Helm has printed them.
+  // A plain values file has no release name, and is not marked as including the chart defaults. Both come
+  // only from a command, such as `helm get values team-a --all`.
   const hasValuesFromHelm = printedValues.some(
     ({ facts, includesChartDefaults }) => facts.name !== undefined || includesChartDefaults,
   )
@@ -138,26 +139,28 @@ function explainOutputWithoutValues(factsOfAllReleases: readonly HelmFacts[]): I
   return createImportFailure('unrecognised', message)
 }
 
-/**
- * Builds one release for each set of facts that may belong to the printed values (`candidateFacts`). If there
- * is no such set, it builds one release from what was printed with the values themselves.
- */
+/** Builds the releases to which one set of printed values may belong. */
 function buildReleasesForValues(
   { printedValues, candidateFacts }: MatchedValues,
   factsOfAllReleases: readonly HelmFacts[],
   loggedVersion: string | null,
 ): readonly (FoundRelease | ImportFailure)[] {
-  const result = parsePrintedValues(printedValues)
-  if (!result.ok) return [result]
-  const factsPrintedWithValues = printedValues.facts
+  const parsedRelease = parsePrintedValues(printedValues)
+  if (!parsedRelease.ok) return [parsedRelease]
+  // These facts come from the command or output that has the values, such as the name in
+  // `helm get values team-a`.
+  const ownFacts = printedValues.facts
+
+  // Other outputs, such as `helm list`, describe the releases to which the values may belong.
   if (candidateFacts.length > 0) {
-    return candidateFacts.map((facts) =>
-      addFacts(result, { ...factsPrintedWithValues, ...facts }, loggedVersion),
-    )
+    return candidateFacts.map((facts) => addFacts(parsedRelease, { ...ownFacts, ...facts }, loggedVersion))
   }
-  const release = addFacts(result, factsPrintedWithValues, loggedVersion)
+
+  // No other output fits the values. If that leaves the chart version unknown, a note says why the other
+  // outputs are not used.
+  const release = addFacts(parsedRelease, ownFacts, loggedVersion)
   const hasUnusedFacts = factsOfAllReleases.length > 0
-  const isVersionUnknown = factsPrintedWithValues.version === undefined
+  const isVersionUnknown = ownFacts.version === undefined
   if (hasUnusedFacts && isVersionUnknown)
     return [{ ...release, notes: [createUnusedFactsNote(factsOfAllReleases)] }]
   return [release]
@@ -225,7 +228,8 @@ function chooseResult(
   if (failure) return failure
   const releases = results.filter((result) => result.ok)
   const [firstRelease] = releases
-  // Without a chart name, there is nothing to choose by.
+  // `chooseRelease` rejects releases that do not look like vCluster. A single release whose chart is unknown
+  // is accepted without that check.
   if (releases.length === 1 && firstRelease?.chart.name === null) return firstRelease
   return chooseRelease(releases, knownSettings, options)
 }

@@ -88,6 +88,7 @@ function isKeyColon(text: string, offset: number, end: number): boolean {
 export function scanLineValue(text: string, from: number, end: number): ScannedValue {
   const start = skipAnchorsAndTags(text, skipSpacesAndTabs(text, from, end))
   const firstCharacter = text[start]
+  // A `#` starts a comment only if something, such as a space, separates it from the colon or dash.
   const isComment = firstCharacter === '#' && start > from
   if (start >= end || isComment) return { kind: 'none', start: from, end: from, continuation: null }
   if (isQuote(firstCharacter)) {

@@ -76,7 +76,8 @@ export function addGeneratedObjects(
       const { position, resource: existingResource } = sameObjectMatch
       resourceList.set(position, combineWithExisting(existingResource, newResource, generator))
     } else {
-      // A missing object is no error if some objects could not be evaluated, because it may be one of them.
+      // `merge` and `replace` need an existing object. But if some objects could not be evaluated, the needed
+      // one may be among them.
       if (!build.hasUnknownObjects) requireCreateBehavior(generator)
       resourceList.add(newResource)
     }

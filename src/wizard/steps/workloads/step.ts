@@ -85,7 +85,7 @@ export const workloadsStep: Step = {
       title: 'Rarely needed',
       isTitleHidden: true,
       collapsibleSections: [...workloadCollapsibleSections, ...dockerAndPrivateNodeSections],
-      customComponent: 'synced',
+      customComponent: 'synced', // The table of all kinds that can be synced.
     },
   ],
 }
@@ -118,7 +118,7 @@ const maxShownNames = 2
 /** Each key below these paths is a feature: a synced kind or an integration. */
 const featureParentPaths = ['sync.toHost', 'sync.fromHost', 'integrations']
 
-/** These features are in use as soon as the values file has their section. */
+/** These features have no `enabled` switch. They are in use as soon as the values file has their section. */
 const switchlessFeatureConditions = ['networking.replicateServices', 'experimental.deploy.vcluster'].map(
   whenInValuesFile,
 )
@@ -140,8 +140,8 @@ function countUnnamedFeatures(view: DerivedView, config: Config): number {
   const unnamedPaths = enabledPaths.filter(
     (path) => !namedFeatures.some(({ sectionPath }) => sectionPath === path),
   )
-  const otherConditions = [...switchlessFeatureConditions, sleepsWhenIdle]
-  const otherCount = otherConditions.filter((isInUse) => isInUse(config, view)).length
+  const switchlessAndSleepConditions = [...switchlessFeatureConditions, sleepsWhenIdle]
+  const otherCount = switchlessAndSleepConditions.filter((isInUse) => isInUse(config, view)).length
   return unnamedPaths.length + otherCount
 }
 

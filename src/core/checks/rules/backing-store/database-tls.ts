@@ -10,7 +10,8 @@ import { databaseExample, readExternalDataSource, usesExternalDatabase } from '.
 
 // These rules check TLS for the connection to an external database that stores the state of the virtual
 // cluster. The "data source" is the connection string, and kine is the component that connects the API server
-// to the database.
+// to the database. `hiddenIfSeveralEnabled: 'store'` hides a rule if the values enable more than one backing
+// store.
 
 const docs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/database/external.mdx',
@@ -194,7 +195,7 @@ function checkCertificatesAreMounted(context: RuleContext): readonly RawFinding[
     paths: unmountedFiles.map(({ settingPath }) => settingPath),
     message: t`No volume mount of the control plane contains ${filePathList}.`,
   }
-  // No fix is offered, because it would add a second volume with the same name.
+  // If the volume exists already, the fix would add a second one with the same name, so it is left out.
   if (hasTlsVolume(context)) return [finding]
 
   const moveEdits = unmountedFiles.map(({ settingPath, filePath }) => {
