@@ -31,13 +31,13 @@ const maxWrappedLines = 3
 export function extractExcerpt(
   lineIndex: number,
   patterns: readonly RegExp[],
-  evidence: ParsedOutput,
+  pastedOutput: ParsedOutput,
 ): Excerpt {
-  const lines = evidence.faultCandidateLines
+  const lines = pastedOutput.faultCandidateLines
     .slice(lineIndex, lineIndex + maxWrappedLines)
     .map((line) => maskEscapedYaml(line.trim()))
   const maskedText = maskAroundHighlight(highlightFirstMatch(lines, patterns))
-  const lineNumber = (evidence.originalLineIndexes[lineIndex] ?? 0) + 1
+  const lineNumber = (pastedOutput.originalLineIndexes[lineIndex] ?? 0) + 1
   return { ...shortenAroundHighlight(maskedText), line: lineNumber }
 }
 

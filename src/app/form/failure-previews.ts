@@ -20,8 +20,8 @@ export interface FailureAnswerPreview {
   /** The numbers of pods of the control plane, of etcd and of CoreDNS, in this order. */
   readonly podCountsPerComponent: readonly number[]
   /**
-   * True if that many nodes could not safely fail, because the answer would restore earlier settings such as
-   * a relaxed anti-affinity.
+   * True if fewer nodes could fail than the answer promises. That can happen because selecting an answer
+   * again restores the settings that the user had with it, such as a relaxed anti-affinity.
    */
   readonly isNotGuaranteed: boolean
   /** True if the running virtual cluster cannot change in this way. */
@@ -66,6 +66,7 @@ function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState
   const configWithAnswer = isApplied
     ? state.config
     : computeConfigAfterAnswer('failures', answer, state.config)
+  // If an upgrade to this answer would cause an error, only a new virtual cluster can have the answer.
   const needsNewCluster = causesNewUpgradeError(configWithAnswer, state.view)
   return {
     answer,

@@ -22,6 +22,15 @@ export function readField({ lens }: FieldBinding, setting: ChartSetting, state: 
   return getAtPath(state.view.minimalOverrides, setting.path)
 }
 
+/**
+ * Returns the whole map or list that a lens works on. Helm merges a map with its default, so the user's
+ * override is enough for a map. Helm replaces a list, so a list is read from the effective values, and an
+ * edit keeps its default items.
+ */
+function readWholeSetting({ path, type }: ChartSetting, { config, view }: FormState): Json | undefined {
+  return getAtPath(type === 'object' ? config.overrides : view.effectiveValues, path)
+}
+
 /** Returns the edits that give a field and its mirrors a new value. The value undefined resets them. */
 export function buildFieldEdits(
   field: FieldBinding,
@@ -32,17 +41,21 @@ export function buildFieldEdits(
   const { lens, listMirroredPaths } = field
   const paths = [setting.path, ...resolveMirrorPaths(field, state)]
   if (!lens) return paths.map((path) => buildEdit(path, value))
-  // The mirrors may differ in their other parts, so the lens is applied to the override of each separately.
   const hasMirrors = listMirroredPaths !== undefined
-  if (hasMirrors) return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
+  if (hasMirrors) {
+    // Only the part of the lens is the same in all of these settings. Each keeps the rest of its own
+    // override.
+    return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
+  }
   const newWholeSetting = lens.write(readWholeSetting(setting, state), value)
   return [buildEdit(setting.path, newWholeSetting)]
 }
 
 /**
- * Returns the edits that write a value through the lens of a field into its setting and its mirrors. Unlike
- * `buildFieldEdits`, this always starts from the user's overrides, so it never copies the items of a default
- * list. It is meant for fields with a lens: any other field is just reset.
+ * Returns the edits that write a value into the user's overrides of a setting and its mirrors. If the user
+ * has not set a list, the result has only the new part, whereas `buildFieldEdits` may keep the default items.
+ *
+ * The field should have a lens. Without one, the value is ignored and the settings are reset.
  */
 export function buildLensOverrideEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,
@@ -56,14 +69,6 @@ export function buildLensOverrideEdits(
   )
 }
 
-/**
- * Returns the setting that a lens works on. Helm merges a map with its default but replaces a list, so a map
- * is read from the user's overrides, and a list from the effective values.
- */
-function readWholeSetting({ path, type }: ChartSetting, { config, view }: FormState): Json | undefined {
-  return getAtPath(type === 'object' ? config.overrides : view.effectiveValues, path)
-}
-
 function resolveMirrorPaths(
   { listMirroredPaths }: FieldBinding,
   { config, view }: FormState,
@@ -73,7 +78,7 @@ function resolveMirrorPaths(
 }
 
 /**
- * Builds the edit that changes the lens's part of the user's override at `path`, and keeps the rest of that
+ * Builds the edit that changes one part of the user's override at `path`, and keeps the rest of that
  * override.
  */
 function buildOverridePartEdit(path: Path, lens: Lens, { config }: FormState, value: Json | undefined): Edit {

@@ -9,14 +9,15 @@ interface WhatIfState {
   /** The simulated failure. It never changes the values. */
   readonly failure: Failure | null
   /**
-   * The name of the node if the failure is real. The advice must then avoid restarting the surviving pods.
+   * The name of the node if the failure is real. The view must then not advise a restart of the surviving
+   * pods.
    */
   readonly realFailedNodeName: string | null
   /** The ID of the step or view to which closing the simulation returns. */
   readonly returnViewId: string
   /**
-   * The document title to restore on closing. It also decides where the focus goes on closing: to the button
-   * that opened the simulation, or, if the title is empty, to the heading of the view.
+   * The document title to restore when the view closes. The focus then returns to the button that opened the
+   * view. If the title is empty, the focus goes to the heading of the return view instead.
    */
   readonly returnTitle: string
 }

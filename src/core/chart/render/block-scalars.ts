@@ -46,6 +46,10 @@ function readSimpleBlock(text: string): string | null {
   return content.replace(trailingLineBreaksPattern, '')
 }
 
+/**
+ * Rebuilds the end of a manifest and parses it. To nest below `data:`, keys and texts both move right by 2
+ * spaces.
+ */
 function readWithYamlParser(textsByKey: Readonly<Record<string, string>>): JsonObject {
   const blocks = Object.entries(textsByKey).map(
     ([key, text]) => `  ${key}: |-\n${indentEveryLine(2, text)}\n`,

@@ -9,8 +9,11 @@ import { findPinnedNodeName, readPlacementRules } from '../topology/placement.ts
 import type { Workload } from '../topology/workloads.ts'
 import type { PodConstraints, SchedulableNode } from './placement.ts'
 
-// Models the nodes and zones of the host cluster for the simulation of failures: from the output of kubectl
-// if the user has pasted it, otherwise from the counts that they have stated.
+// Models the nodes and zones of the host cluster for the simulation of failures.
+//
+// The model uses the "real nodes" if the user has pasted the output of kubectl. The real nodes do not apply
+// if the user has stated other node or zone counts. Without real nodes, the model makes up numbered nodes
+// from the counts.
 
 /** The nodes on which pods are placed. */
 export interface HostModel {
@@ -28,42 +31,48 @@ type HostKnowledge = Pick<Config, 'cluster' | 'host'>
 
 // Larger numbers are usually typos and would only cost time.
 const maxSimulatedReplicas = 100
+/** Limits the real nodes in total, and the made-up nodes in each zone. */
 const maxModelledNodes = 1000
-/** Single-node clusters are rare. */
-const minAssumedNodeCount = 2
-/** Clusters up to this size are always modelled with all their nodes. */
-const minUsefulNodeCount = 60
 const zoneLetters = 'abcdefghijklmnopqrstuvwxyz'
 
 export const capSimulatedReplicas = (replicas: number): number =>
   Math.min(maxSimulatedReplicas, Math.max(0, Math.floor(replicas)))
 
 /**
- * Models the host cluster: the real nodes if they were read, or else the stated number of nodes, distributed
- * evenly over the zones. Large clusters are cut short for speed, unless `shouldListAllNodes` is set.
+ * Models the host cluster from its real nodes if they apply, and otherwise with made-up nodes.
+ * @param shouldListAllNodes if false, a large cluster gets fewer made-up nodes than it has, for speed
  */
 export function modelHostCluster(
   hostKnowledge: HostKnowledge,
   workloads: readonly Workload[],
   shouldListAllNodes = false,
 ): HostModel {
-  // This is the real replica count, not limited by `maxSimulatedReplicas`.
-  const maxReplicas = Math.floor(Math.max(0, ...workloads.map(({ replicas }) => replicas)))
-  // A host that adds nodes on demand grows until each replica has its own.
-  const growsOnDemand = hasAutomaticNodeProvisioning(hostKnowledge.host)
   const realNodes = listRealNodesForWorkloads(hostKnowledge, workloads)
   if (realNodes) {
-    const willGrow = growsOnDemand && realNodes.length < maxReplicas
+    // A host that adds nodes on demand grows until each replica has its own node.
+    const willGrow =
+      hasAutomaticNodeProvisioning(hostKnowledge.host) && realNodes.length < countMaxReplicas(workloads)
     if (!willGrow) return modelRealNodes(realNodes)
   }
+  return modelMadeUpNodes(hostKnowledge, workloads, shouldListAllNodes)
+}
 
+/** Returns the replica count of the largest workload. `maxSimulatedReplicas` does not limit it. */
+function countMaxReplicas(workloads: readonly Workload[]): number {
+  return Math.floor(Math.max(0, ...workloads.map(({ replicas }) => replicas)))
+}
+
+function modelMadeUpNodes(
+  hostKnowledge: HostKnowledge,
+  workloads: readonly Workload[],
+  shouldListAllNodes: boolean,
+): HostModel {
   const { nodes: statedNodeCount, zones: statedZoneCount } = hostKnowledge.cluster
-  const currentNodeCount = Math.max(1, statedNodeCount ?? assumeNodeCount(maxReplicas, statedZoneCount))
-  const nodeCount = growsOnDemand ? Math.max(currentNodeCount, maxReplicas) : currentNodeCount
-
-  // Each zone needs a node and a name.
-  const wantedZoneCount = statedZoneCount ?? countNeededZones(workloads, maxReplicas)
-  const zoneCount = Math.min(wantedZoneCount, nodeCount, zoneLetters.length)
+  const maxReplicas = countMaxReplicas(workloads)
+  const nodeCount = chooseNodeCount(hostKnowledge, maxReplicas)
+  // Each zone needs a node, and a letter as its name.
+  const maxZoneCount = Math.min(nodeCount, zoneLetters.length)
+  const zoneCount = Math.min(statedZoneCount ?? countNeededZones(workloads, maxReplicas), maxZoneCount)
 
   const unstatedCountNames: ('nodes' | 'zones')[] = []
   if (statedNodeCount === null) unstatedCountNames.push('nodes')
@@ -79,9 +88,14 @@ export function modelHostCluster(
   }
 }
 
-/** If the user has not stated the number of nodes, we assume one for each replica and for each zone. */
-function assumeNodeCount(maxReplicas: number, statedZoneCount: number | null): number {
-  return Math.max(minAssumedNodeCount, maxReplicas, statedZoneCount ?? 0)
+/** Single-node clusters are rare. */
+const minAssumedNodeCount = 2
+
+function chooseNodeCount({ cluster, host }: HostKnowledge, maxReplicas: number): number {
+  // If the user has not stated the number of nodes, we assume enough for each replica and for each zone.
+  const assumedNodeCount = Math.max(minAssumedNodeCount, maxReplicas, cluster.zones ?? 0)
+  const nodeCount = Math.max(1, cluster.nodes ?? assumedNodeCount)
+  return hasAutomaticNodeProvisioning(host) ? Math.max(nodeCount, maxReplicas) : nodeCount
 }
 
 /**
@@ -95,16 +109,16 @@ export function findAllowedNodes(
 ): Pick<PodConstraints, 'allowedNodeNames'> {
   if (hasContradictoryNodeRules(workload)) return { allowedNodeNames: new Set() }
   const fittingNames = listFittingNodeNames(hostKnowledge, workload) ?? nodes.map(({ name }) => name)
-  // The pods of a workload may be pinned to one node by its name. Modelled nodes can have made-up names such
-  // as `1`, so the first node that fits stands in for that node.
+  // The pods of a workload may be pinned to one node by its name. A made-up node never has that name, so the
+  // first node that fits stands in for the named node.
   const isPinned = findPinnedNodeName(workload) !== null
   const allowedNames = isPinned ? fittingNames.slice(0, 1) : fittingNames
   return allowedNames.length < nodes.length ? { allowedNodeNames: new Set(allowedNames) } : {}
 }
 
 /**
- * Lists the real nodes that take ordinary pods, and the tainted ones that one of the workloads tolerates.
- * Returns null if the real nodes are not known.
+ * Lists the real nodes that take ordinary pods, which are pods without tolerations. It adds the tainted nodes
+ * that one of the workloads tolerates. Returns null if the real nodes do not apply.
  */
 function listRealNodesForWorkloads(
   hostKnowledge: HostKnowledge,
@@ -120,10 +134,7 @@ function listRealNodesForWorkloads(
   return allNodes.filter(({ name }) => usableNames.has(name)).map(({ name, zone = null }) => ({ name, zone }))
 }
 
-/**
- * Lists the real nodes that take ordinary pods. Returns null if the real nodes do not apply: none were read,
- * or the user has stated other node or zone counts, which then take precedence.
- */
+/** Lists the real nodes that take ordinary pods. Returns null if the real nodes do not apply. */
 function listNodesForOrdinaryPods({ cluster, host }: HostKnowledge): readonly SchedulableNode[] | null {
   const realCounts = host && summariseHostCluster(host)
   if (!realCounts) return null
@@ -132,8 +143,8 @@ function listNodesForOrdinaryPods({ cluster, host }: HostKnowledge): readonly Sc
 }
 
 /**
- * Names the real nodes that can run the pods of a workload. Returns null if the nodes are not known, or are
- * created on demand.
+ * Names the real nodes that can run the pods of a workload. Returns null if the real nodes do not apply, or
+ * if the host creates nodes on demand.
  */
 function listFittingNodeNames(
   { cluster, host }: HostKnowledge,
@@ -165,8 +176,12 @@ function countNeededZones(workloads: readonly Workload[], maxReplicas: number): 
   const zoneRules = workloads
     .flatMap(readPlacementRules)
     .filter((rule) => rule.isRequired && rule.domainKind === 'zone')
+  // A rule that does not set `minDomains` has the value 1.
   return Math.max(0, ...zoneRules.map(({ minDomains }) => (minDomains > 1 ? minDomains : maxReplicas)))
 }
+
+/** Clusters up to this size are always modelled with all their nodes. */
+const minUsefulNodeCount = 60
 
 /**
  * Counts the nodes of a zone that are worth modelling. More empty ones hardly change the result, but cost

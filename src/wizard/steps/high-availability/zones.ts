@@ -17,11 +17,14 @@ import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
 const questionId = 'zone-failure'
 
 /**
- * With these fields, a zone gets a second pod only when each of the 3 zones has one.
+ * The fields of a required spread constraint. With them, a zone gets a second pod only when each of the 3
+ * zones has one.
  *
- * That also holds for a rolling update of 2 CoreDNS replicas: it has only 3 pods at a time, so they never
- * share a zone, and `matchLabelKeys` is not needed. Zones whose nodes have failed still count, because the
- * node inclusion policies keep their defaults.
+ * Two other fields of a spread constraint are left out on purpose:
+ * - `matchLabelKeys`: a rolling update of 2 CoreDNS replicas has only 3 pods at a time, so they never share a
+ *   zone anyway.
+ * - The node inclusion policies, such as `nodeTaintsPolicy`: with their defaults, a zone whose nodes have
+ *   failed still counts.
  */
 const requiredConstraint = { maxSkew: 1, minDomains: requiredZoneCount }
 

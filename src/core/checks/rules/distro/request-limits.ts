@@ -227,6 +227,7 @@ function sumLimits({ maxReads, maxWrites }: RequestLimits): number {
  * one wins.
  */
 function findFlagValue({ values }: RuleContext, name: string): string | null {
+  // The two list items `--name` and `5` give the joined argument `--name=5`.
   const args = joinFlagsWithValues(read.list(values, apiArgsPath))
   const flag = args.findLast((arg) => parseDashedFlagName(arg.joinedArgument) === name)?.joinedArgument
   if (typeof flag !== 'string' || !flag.includes('=')) return null

@@ -3,7 +3,7 @@ import { t } from '../../../../i18n/index.ts'
 // Before 0.20, many features were set with command-line flags in `syncer.extraArgs`. This table maps each
 // flag to the settings that replace it.
 
-/** How the value of a flag is read. A flag without a value counts as true. */
+/** How the value of a flag is read. For the first three kinds, a flag without a value counts as true. */
 type FlagKind =
   | 'boolean'
   // True turns the setting on. False cannot be converted.
