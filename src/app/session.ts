@@ -30,8 +30,11 @@ import { startSavingTabState } from './drafts/autosave.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 
-// Decides which configuration the page starts with. In order of preference, it is the one that this browser
-// tab saved before a reload, a draft in local storage, a share link in the URL fragment, or the default.
+// Decides which configuration the page starts with. There are three places where one can be:
+// - The "tab state", which a browser tab saves to survive a reload. It also has the steps for Undo.
+// - A "draft" in local storage, which is saved under the ID of a tab and outlives that tab.
+// - A share link in the URL fragment. The page also writes such a link into the URL while the user works. It
+//   records that in the tab's history entry. Any other link is an "external link".
 
 /** What the page starts with. */
 interface SessionStart {
@@ -60,13 +63,13 @@ const importDraftsModule = () => import('./base/state/drafts.ts')
  */
 export async function startSession(): Promise<() => void> {
   const sessionEnd = new AbortController()
-  // The two IDs differ in a duplicated browser tab.
+  // `previousTabId` is the ID that the tab had before this page load. A duplicated tab gets a new `tabId`.
   const { tabId, previousTabId } = await identifyTab()
   const start = await chooseSessionStart(previousTabId)
   await initialiseStore(start)
 
   const isReloaded = start.source === 'tab-state' && tabId === previousTabId
-  // After a reload, the state that the tab saved may have work that its draft lacks.
+  // After a reload, the tab state may have changes that were not saved in the draft yet.
   const isNewerThanDraft = isReloaded && start.userConfig !== null && start.linkToShow === null
   startSavingDrafts({ tabId, isNewerThanDraft, signal: sessionEnd.signal })
 
@@ -84,26 +87,30 @@ export async function startSession(): Promise<() => void> {
 }
 
 /**
- * Chooses the configuration and the link to start with. A link that this tab wrote into the URL contains only
- * a part of the configuration, so it is used only if the tab state and the draft are gone.
+ * Chooses the configuration and the link to start with. An external link is preferred, because the user has
+ * just opened it. A link that this tab wrote comes last, because it contains only a part of the
+ * configuration.
  */
 async function chooseSessionStart(previousTabId: string): Promise<SessionStart> {
   const tabState = readTabState()
   rewriteLegacyLink()
   const externalLink = findExternalLink()
   const fragment = readFragment()
-  // A tab saves no config while the user has changed nothing.
-  const storedConfig = tabState?.config
-  const tabConfig = storedConfig === undefined ? null : await loadTabConfig(storedConfig)
+  // The tab state has no config while the user has changed nothing.
+  const storedJson = tabState?.config
+  const tabConfig = storedJson === undefined ? null : await loadTabConfig(storedJson)
 
-  const isTabConfigUnusable = storedConfig !== undefined && tabConfig === null
-  const shouldRestoreTab = tabState !== null && !isTabConfigUnusable && externalLink === null
-  if (shouldRestoreTab) return restoreTabState(tabState, tabConfig, fragment)
-  if (tabConfig) return { userConfig: tabConfig, linkToShow: externalLink }
+  if (externalLink !== null) {
+    // The link is shown, but the user's own work in this tab is kept.
+    if (tabConfig) return { userConfig: tabConfig, linkToShow: externalLink }
+    return chooseStartFromFragment(fragment)
+  }
 
-  // The draft of a tab is stored under the ID of that tab.
-  const tabDraftConfig = externalLink === null ? await loadDraftConfig(previousTabId) : null
-  if (tabDraftConfig) return { userConfig: tabDraftConfig, linkToShow: null }
+  const hasLoadingFailed = storedJson !== undefined && tabConfig === null
+  if (tabState !== null && !hasLoadingFailed) return restoreTabState(tabState, tabConfig, fragment)
+
+  const draftConfig = await loadDraftConfig(previousTabId)
+  if (draftConfig) return { userConfig: draftConfig, linkToShow: null }
   return chooseStartFromFragment(fragment)
 }
 
@@ -186,6 +193,7 @@ async function openLinkAtCurrentView(link: string): Promise<void> {
   if (isViewName) replaceUrlFragment(fragment, { view: fragment, tab: 'values' })
 }
 
+/** Gives the current URL a history entry of this tab, so that its link no longer counts as external. */
 function markLinkAsWrittenByThisTab(): void {
   replaceUrlFragment(readFragment(), readOwnHistoryEntry() ?? { view: '', tab: 'values' })
 }
@@ -206,7 +214,8 @@ async function restoreInvalidInputs(inputs: JsonObject = {}): Promise<void> {
 }
 
 /**
- * Opens links that are entered in the address bar. Once the rules have loaded, also writes each change there.
+ * Opens links that are entered in the address bar. Once the page has computed its outputs, also writes a link
+ * for each change into the address bar.
  */
 function syncWithAddressBar(signal: AbortSignal): void {
   window.addEventListener('hashchange', () => void openPastedLink().catch(reportLoadFailure), { signal })

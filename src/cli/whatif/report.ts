@@ -9,9 +9,13 @@ import type { RunningClustersReport } from './running.ts'
 
 // Formats the result of `whatif` as text. There are three kinds of report: for pods on a host cluster, for
 // the machines of Standalone and Docker, and for the virtual clusters that already run on a host cluster.
+//
+// The reports are also published as JSON, so their short field names are fixed. This file gives them longer
+// local names. For example, `off` is the failure that the user asks about, and `answers` are its effects.
 
 /** A text for each thing that a failure affects, such as the API, under the title of that thing. */
 type EffectsByTitle = Api.Answers
+/** What the user has to do, as texts with optional commands. */
 type RecoverySteps = PodsReport['upgrade']['toDo'] | NonNullable<MachinesReport['off']>['toDo']
 
 /** The result ends with a newline. */

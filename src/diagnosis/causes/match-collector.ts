@@ -72,15 +72,19 @@ function createEmptyMatch(symptom: Symptom): MutableSymptomMatch {
   }
 }
 
-/** Returns the program that wrote a line, or null if the symptom does not count in its lines. */
+/**
+ * Returns the program that wrote a line. Returns null if the symptom is limited to the logs of other
+ * programs.
+ */
 function findAcceptedLogSource(symptom: Symptom, lineIndex: number, output: ParsedOutput): LogSource | null {
   const section = output.findSection(lineIndex)
   const logSource = identifyLogSource(output.faultCandidateLines[lineIndex] ?? '', section)
   const acceptedSources = symptom.onlyFromSources
   if (!acceptedSources) return logSource
 
-  // A line in the log format of Kubernetes may come from the control plane: it runs the API server and other
-  // parts of Kubernetes, and old versions of vCluster use that format themselves.
+  // The source `component` stands for any line in the log format of Kubernetes. Such a line may come from the
+  // control plane: it runs the API server and other parts of Kubernetes, and old versions of vCluster use
+  // that format themselves.
   const hasKubernetesLogFormat = logSource === 'component'
   if (hasKubernetesLogFormat && acceptedSources.includes('control-plane')) return 'control-plane'
 

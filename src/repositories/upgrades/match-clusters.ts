@@ -2,9 +2,11 @@ import { groupItems } from '../../core/text/values/group-by.ts'
 import { compareIdentities } from './identity.ts'
 import type { ClusterSnapshot } from './repository-snapshot.ts'
 
-// Finds out which virtual cluster after a change of a repository is the successor of which one before it. The
-// `comparisonKey` of a cluster tells apart clusters of the same name. It is made of the file in which the
-// installation starts, and the host cluster.
+// Pairs each virtual cluster before a change of a repository with its successor after the change.
+//
+// Several clusters can have the same name. Their `comparisonKey` tells them apart: it consists of the
+// outermost file that leads to the installation, such as an overlay or a Flux Kustomization, and the host
+// cluster.
 
 type GetKey = (cluster: ClusterSnapshot) => string
 
@@ -15,15 +17,11 @@ interface Matching {
   readonly successorByCluster: Map<ClusterSnapshot, ClusterSnapshot>
 }
 
-const getNameKey: GetKey = ({ name, namespace }) => `${namespace ?? ''}/${name}`
-const getNameAndComparisonKey: GetKey = (cluster) => `${getNameKey(cluster)} ${cluster.comparisonKey}`
-/** Tells a cluster that something installs from an unused file with the same name and namespace. */
-const getNameAndInstallerStatusKey: GetKey = (cluster) => `${getNameKey(cluster)} ${cluster.isInstallerFound}`
-/** `filePath` is the cluster's own file, which may differ from the file in which its installation starts. */
-const getFileKey: GetKey = (cluster) => `${cluster.comparisonKey} ${cluster.filePath}`
-/** Identifies the HelmRelease or Application that installs a cluster. */
-const getInstallerObjectKey: GetKey = ({ identity, name, comparisonKey }) =>
-  `${identity.objectNamespace ?? ''}/${identity.objectName ?? name} ${comparisonKey}`
+const formatFullName: GetKey = ({ name, namespace }) => `${namespace ?? ''}/${name}`
+
+/** Returns the namespace and name of the HelmRelease or Application that installs a cluster. */
+const formatInstallerObjectName: GetKey = ({ identity, name }) =>
+  `${identity.objectNamespace ?? ''}/${identity.objectName ?? name}`
 
 /** Maps each old virtual cluster to its successor. A cluster that is gone has no entry. */
 export function matchClusterSnapshots(
@@ -35,11 +33,22 @@ export function matchClusterSnapshots(
     unmatchedNewClusters: new Set(newClusters),
     successorByCluster: new Map(),
   }
-  // The most exact key goes first, so that a removed cluster is not paired with one of the same name on
-  // another host cluster.
-  for (const getKey of [getNameAndComparisonKey, getNameAndInstallerStatusKey, getNameKey])
-    matchInOrder(matching, getKey)
-  for (const getKey of [getInstallerObjectKey, getFileKey]) matchRenamedClusters(matching, getKey)
+  // Each pass pairs only the clusters that are still unmatched. The most exact pass comes first, so that a
+  // removed cluster is not paired with a cluster of the same name on another host cluster.
+
+  // 1. The name and the comparison key are the same.
+  matchClustersWithSameKey(matching, (cluster) => `${formatFullName(cluster)} ${cluster.comparisonKey}`)
+  // 2. The name is the same, and either both clusters are installed or both are only in unused files.
+  matchClustersWithSameKey(matching, (cluster) => `${formatFullName(cluster)} ${cluster.isInstallerFound}`)
+  // 3. Only the name is the same.
+  matchClustersWithSameKey(matching, formatFullName)
+  // 4. The cluster was renamed, but the same HelmRelease or Application installs it.
+  matchRenamedClusters(
+    matching,
+    (cluster) => `${formatInstallerObjectName(cluster)} ${cluster.comparisonKey}`,
+  )
+  // 5. The cluster was renamed, but the same file defines it.
+  matchRenamedClusters(matching, (cluster) => `${cluster.comparisonKey} ${cluster.filePath}`)
   return matching.successorByCluster
 }
 
@@ -49,7 +58,7 @@ export function hasUnknownLoop({ unevaluatedInputs }: ClusterSnapshot): boolean 
 }
 
 /** Gives each unmatched old cluster the first unmatched new cluster with the same key. */
-function matchInOrder(matching: Matching, getKey: GetKey): void {
+function matchClustersWithSameKey(matching: Matching, getKey: GetKey): void {
   const newClustersByKey = groupItems([...matching.unmatchedNewClusters], getKey)
   // Each group is reversed, so that `pop` takes its candidates in their original order.
   const candidatesByKey = new Map([...newClustersByKey].map(([key, group]) => [key, group.toReversed()]))
@@ -59,10 +68,7 @@ function matchInOrder(matching: Matching, getKey: GetKey): void {
   }
 }
 
-/**
- * If a key has exactly one unmatched cluster before the change and one after it, that cluster may have been
- * renamed.
- */
+/** Pairs an old and a new cluster as renamed if they are the only unmatched clusters with their key. */
 function matchRenamedClusters(matching: Matching, getKey: GetKey): void {
   const newClustersByKey = groupItems([...matching.unmatchedNewClusters], getKey)
   const oldClustersByKey = groupItems(listUnmatchedOldClusters(matching), getKey)

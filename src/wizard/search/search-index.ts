@@ -1,6 +1,6 @@
 import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch'
 import { legacyKeyRenames } from '../../core/exchange/import/index.ts'
-import { type Catalog, type JsonObject, memoizePerObject } from '../../core/index.ts'
+import type { Catalog, JsonObject } from '../../core/index.ts'
 import { computeSearchEntryWeight } from './entry-weight.ts'
 import { splitCamelCaseWords, toSingular } from './query.ts'
 import {
@@ -41,26 +41,17 @@ const boostsByField = {
   help: 0.5,
   synonyms: 3,
   formerPaths: 1.2,
-  documentationTerms: 0.5,
+  documentationTerms: 0.5, // The words of vCluster's documentation for ours, such as "tenant cluster".
 }
 
-/** The fields with running text. All other fields count as names of the entry. */
+/**
+ * The fields with running text. All other fields, such as the path and the title, are the "names" of an
+ * entry.
+ */
 const proseFields: ReadonlySet<string> = new Set(['help', 'documentationTerms'])
-
-/** A synonym for this very setting is a stronger match than its words elsewhere. */
-const exactSynonymBoost = 12
-
-/** Among entries that have only some words of the query, those with more of them in their names win. */
-const boostPerWordInNames = 3
 
 /** In words up to this length, a typo often yields a different word, so none is allowed. */
 const maxTypoFreeLength = 5
-
-/** Matches entries with any word of the query. Only the last word of a sentence may be unfinished. */
-const anyWordOptions: SearchOptions = {
-  combineWith: 'OR',
-  prefix: (_, index, words) => index === words.length - 1,
-}
 
 /** For each renamed setting, the paths that it had before, separated by spaces. */
 const formerPathsByPath = new Map<string, string>()
@@ -70,27 +61,25 @@ for (const { from: formerPath, to: path } of legacyKeyRenames) {
 
 const listNoGuides: GuideLister = () => []
 
+/** Caches one index for each pair of a function that lists guides, and a catalog. */
+const indexCache = new WeakMap<GuideLister, WeakMap<Catalog, SearchIndex>>()
+
 /**
- * Returns a function that indexes a catalog together with the given guides. Each pair of a guide lister and a
- * catalog is indexed only once. `settingLifetimes` is not part of the cache key, so the first call for a pair
- * decides it.
+ * Indexes the guides, and the settings of all chart versions as seen from the catalog's version. The result
+ * is cached, and `settingLifetimes` is not part of the cache key.
  */
-const getCachedIndexer = memoizePerObject(createCachedIndexer)
-
-function createCachedIndexer(listGuides: GuideLister) {
-  return memoizePerObject((catalog: Catalog, settingLifetimes: LoadedLifetimes) =>
-    indexEntries(buildCatalogSearchEntries(catalog, settingLifetimes, listGuides())),
-  )
-}
-
-/** Indexes the settings of all chart versions, as seen from one of them. The result is cached. */
 export function buildSearchIndex(
   catalog: Catalog,
   settingLifetimes: LoadedLifetimes,
   listGuides = listNoGuides,
 ): SearchIndex {
-  const indexCatalog = getCachedIndexer(listGuides)
-  return indexCatalog(catalog, settingLifetimes)
+  const indexesByCatalog = indexCache.get(listGuides) ?? new WeakMap<Catalog, SearchIndex>()
+  const cachedIndex = indexesByCatalog.get(catalog)
+  if (cachedIndex) return cachedIndex
+  const index = indexEntries(buildCatalogSearchEntries(catalog, settingLifetimes, listGuides()))
+  indexesByCatalog.set(catalog, index)
+  indexCache.set(listGuides, indexesByCatalog)
+  return index
 }
 
 /** Indexes paths that only the user's values have. */
@@ -127,7 +116,8 @@ function indexEntries(entries: readonly SearchEntry[]): SearchIndex {
       prefix: true,
       fuzzy: (term) => (term.length > maxTypoFreeLength ? 1 : false),
       boost: boostsByField,
-      // With `b: 0`, short titles do not rank higher than long ones.
+      // These are the parameters of the ranking formula BM25. With `b: 0`, short titles do not rank higher
+      // than long ones.
       bm25: { k: 1.2, b: 0, d: 0.5 },
       boostDocument: (pathText) =>
         computeSearchEntryWeight(entriesByPath.get(String(pathText)) as SearchEntry),
@@ -157,6 +147,18 @@ function splitFieldIntoTerms(text: string, field?: string): string[] {
   return [...splitCamelCaseWords(text), ...wholeKeys]
 }
 
+/** Matches entries with any word of the query. Only the last word of the query may be unfinished. */
+const anyWordOptions: SearchOptions = {
+  combineWith: 'OR',
+  prefix: (_, index, words) => index === words.length - 1,
+}
+
+/** A synonym for this very setting is a stronger match than its words elsewhere. */
+const exactSynonymBoost = 12
+
+/** Among entries that have only some words of the query, those with more of them in their names win. */
+const boostPerWordInNames = 3
+
 function searchInIndex(
   index: SearchIndex,
   query: string,
@@ -165,18 +167,17 @@ function searchInIndex(
   const results = index.fullTextIndex.search(query, requiresAllWords ? {} : anyWordOptions)
   return results.map((result) => {
     const entry = index.entriesByPath.get(String(result.id)) as SearchEntry
-    const matchedWordCount = new Set(result.queryTerms).size
+    const wordsInEntry = new Set(result.queryTerms).size
     // One word of the query can match several terms, as `sync` matches `sync` and `syncer`. So the number of
     // terms is capped at the number of words.
-    const wordsInNamesCount = Math.min(matchedWordCount, countTermsInNames(result))
-    const areMatchedWordsInNames = wordsInNamesCount === matchedWordCount
+    const wordsInNames = Math.min(wordsInEntry, countTermsInNames(result))
     const synonymBoost = isQueryAmongSynonyms(entry, query) ? exactSynonymBoost : 1
-    const nameBoost = requiresAllWords ? 1 : boostPerWordInNames ** wordsInNamesCount
+    const nameBoost = requiresAllWords ? 1 : boostPerWordInNames ** wordsInNames
     const matchedFields = Object.values(result.match).flat()
     return {
       entry,
       score: result.score * synonymBoost * nameBoost,
-      hasAllWordsInNames: requiresAllWords && areMatchedWordsInNames,
+      hasAllWordsInNames: requiresAllWords && wordsInNames === wordsInEntry,
       matchesOwnKey: matchedFields.includes('lastKey') || matchedFields.includes('synonyms'),
     }
   })

@@ -20,8 +20,9 @@ export interface RowChange {
 export function compareSummaries(before: ConfigSummary, after: ConfigSummary): readonly RowChange[] {
   const answerChanges = pairRows(before.answers, after.answers).filter(isVisibleChange)
   const settingChanges = listSettingChanges(before, after)
-  const canAnswersExplainChanges = answerChanges.length > 0 && !hasPartialSetUp(before, after, settingChanges)
-  if (!canAnswersExplainChanges) return [...answerChanges, ...settingChanges]
+  const needsAllSettingRows =
+    answerChanges.length === 0 || areAnswersMisleading(before, after, settingChanges)
+  if (needsAllSettingRows) return [...answerChanges, ...settingChanges]
 
   // The changed answers stand for the settings that they write, so only the other settings get rows.
   const unexplainedIds = collectIds([...before.unexplainedSettings, ...after.unexplainedSettings])
@@ -36,10 +37,12 @@ export function listChangedSecrets(valuesBefore: JsonObject, valuesAfter: JsonOb
   const redactedBefore = redact(valuesBefore)
   const redactedAfter = redact(valuesAfter)
   const changes: RowChange[] = []
-  // A config from a shared link has placeholders instead of secrets. They are not in `redactedSecrets`, so
-  // they do not count as changes.
+  // A config from a shared link has placeholders instead of secrets. Placeholders are not in
+  // `redactedSecrets`, so they do not count as changes.
   for (const { path } of redactedAfter.redactedSecrets) {
     const hasChanged = getAtPath(valuesBefore, path) !== getAtPath(valuesAfter, path)
+    // If the values differ even after redaction, such as two URLs with different hosts, `compareSummaries`
+    // shows the change.
     const isHiddenByRedaction =
       getAtPath(redactedBefore.values, path) === getAtPath(redactedAfter.values, path)
     if (hasChanged && isHiddenByRedaction) {
@@ -86,28 +89,26 @@ function isVisibleChange({ before, after }: RowChange): boolean {
   return before.valueText !== after.valueText || before.secondaryText !== after.secondaryText
 }
 
+/** Returns a change for each setting whose value differs, whether or not an answer explains it. */
 function listSettingChanges(before: ConfigSummary, after: ConfigSummary): readonly RowChange[] {
-  const rowsBefore = listDifferingRows(before, { baseline: after })
-  const rowsAfter = listDifferingRows(after, { baseline: before })
-  return pairRows(rowsBefore, rowsAfter)
-}
-
-/** Builds a row, with the value in `summary`, for each setting that differs from the baseline. */
-function listDifferingRows(
-  summary: ConfigSummary,
-  { baseline }: { readonly baseline: ConfigSummary },
-): readonly SummaryRow[] {
-  const settings = listDifferingSettingsAndManifests(baseline.values, summary.values)
-  return settings.map((setting) => buildSettingRow(setting, summary.defaults))
+  // Each list has the differing settings with their values from the second argument.
+  const oldSettings = listDifferingSettingsAndManifests(after.values, before.values)
+  const newSettings = listDifferingSettingsAndManifests(before.values, after.values)
+  return pairRows(
+    oldSettings.map((setting) => buildSettingRow(setting, before.defaults)),
+    newSettings.map((setting) => buildSettingRow(setting, after.defaults)),
+  )
 }
 
 /**
- * Checks whether one summary has only part of a set-up (a feature that takes several settings). For example,
- * the user deletes one of a set-up's three settings. Its answer then changes to "Off", which is misleading,
- * because the other two settings still apply. These two reveal the case: they have kept their values, but an
- * answer explains them in only one of the summaries.
+ * Checks whether a setting has kept its value, but is unexplained in only one of the summaries. The changed
+ * answers then suggest a bigger change than there is.
+ *
+ * For example, an answer writes three settings, and the user deletes one of them. The answer changes to
+ * "Off", although the other two settings still apply. Those two settings are unchanged, but have become
+ * unexplained.
  */
-function hasPartialSetUp(
+function areAnswersMisleading(
   before: ConfigSummary,
   after: ConfigSummary,
   settingChanges: readonly RowChange[],
@@ -115,10 +116,10 @@ function hasPartialSetUp(
   const changedIds = collectIds(settingChanges.map((change) => change.after))
   const unexplainedIdsBefore = collectIds(before.unexplainedSettings)
   const unexplainedIdsAfter = collectIds(after.unexplainedSettings)
-  return [...unexplainedIdsBefore, ...unexplainedIdsAfter].some((id) => {
-    const isUnexplainedInBoth = unexplainedIdsBefore.has(id) && unexplainedIdsAfter.has(id)
-    return !isUnexplainedInBoth && !changedIds.has(id)
-  })
+  const idsUnexplainedInOneSummary = [...unexplainedIdsBefore, ...unexplainedIdsAfter].filter(
+    (id) => unexplainedIdsBefore.has(id) !== unexplainedIdsAfter.has(id),
+  )
+  return idsUnexplainedInOneSummary.some((id) => !changedIds.has(id))
 }
 
 function isSettingOrParentListed({ id, path = [] }: SummaryRow, listedIds: ReadonlySet<string>): boolean {

@@ -19,9 +19,13 @@ import { replayAnswers } from './replay.ts'
 import type { SummaryRow } from './row.ts'
 import { listDifferingSettingsAndManifests, type SettingOrManifest, buildSettingRow } from './settings.ts'
 
-// Summarises a config for a reviewer. It lists the answers that the user gave in the wizard, and under "Also
-// set" every setting that those answers do not explain. An answer that follows from other answers or from the
-// starting point is marked `isImplied`, and is not listed.
+// Summarises a config for a reviewer, in rows:
+// 1. The user's answers to the wizard's questions are read from the values. Each answer gets a row. An answer
+//    that follows from other answers or from the starting point is marked `isImplied`, and is hidden.
+// 2. The answers are "replayed": applied again to the starting point. Each setting in which the result
+//    differs from the real values is "unexplained", and gets a row under "Also set".
+// 3. Most steps of the wizard get a "step row" above their answers, with the text that the list of steps
+//    shows.
 
 /** A config described in the terms of the form, without secrets. */
 export interface ConfigSummary {
@@ -44,33 +48,24 @@ interface SummarySection {
 }
 
 /**
- * The answers of a wizard step normally follow a "step row", which has the text that the list of steps shows
- * for that step. These steps have no such row.
- */
-const stepIdsWithoutStepRow: ReadonlySet<string> = new Set(['start', 'install', 'pods-and-image'])
-
-/** The wizard steps whose rows appear under the heading "Installation". */
-const installationStepIds: ReadonlySet<string> = new Set(['start', 'host', 'install', 'findings'])
-
-/**
  * Summarises a config. Changing any value changes the summary, except for replacing one secret with another.
  */
 export function summariseConfig(
-  fullConfig: Config,
+  configWithSecrets: Config,
   { getCatalog, renderManifests }: ActionEnvironment,
 ): ConfigSummary {
   const charts = { getCatalog, renderManifests: memoizePerObject(renderManifests) }
-  const config = withoutDraftsAndSecrets(fullConfig)
+  const config = withoutDraftsAndSecrets(configWithSecrets)
   const state = buildFormState(asNewCluster(config), charts)
   const values = state.view.minimalOverrides
   const { defaults } = state.catalog
 
-  // Replay the answers on the starting point. What still differs afterwards is not explained by the answers.
   const { result: replayedState, rows: replayedRows } = replayAnswers(state, charts)
   const unexplainedSettings = listDifferingSettingsAndManifests(replayedState.view.minimalOverrides, values)
 
   const answerRows = refineAnswerRows(replayedRows, unexplainedSettings)
-  // These rows describe the real release, but with the starting point that `asNewCluster` has inferred.
+  // The installation rows describe the real release and not a new cluster, so they use `config`. Only the
+  // starting point is the inferred one.
   const inferredStartingPoint = state.config.start
   const installationRows = buildInstallationRows({ ...config, start: inferredStartingPoint })
   const names = listReleaseNames(config)
@@ -94,6 +89,9 @@ export function groupSummaryRows(summary: ConfigSummary): readonly SummarySectio
   const sections = [...answerSections, { title: t`Also set`, rows: summary.unexplainedSettings }]
   return sections.filter(({ rows }) => rows.length > 0)
 }
+
+/** The wizard steps whose rows appear under the heading "Installation". */
+const installationStepIds: ReadonlySet<string> = new Set(['start', 'host', 'install', 'findings'])
 
 function getSectionTitle({ stepId, summaryOptions }: SummaryRow): string {
   if (installationStepIds.has(stepId)) return t`Installation`
@@ -123,8 +121,10 @@ function asNewCluster(config: Config): Config {
 }
 
 /**
- * Points out the answers whose manifest the user has edited. Also lists an implied answer if its question is
- * always listed, or if another answer of its group is listed.
+ * Adjusts the rows of the answers in two ways:
+ * - If the user has edited the manifest that an answer generates, the row says so.
+ * - An implied answer is shown anyway if its question is marked as always listed, or if the question belongs
+ *   to a group in which another answer is shown.
  */
 function refineAnswerRows(
   rows: readonly SummaryRow[],
@@ -147,11 +147,12 @@ function collectListedGroups(rows: readonly SummaryRow[]): ReadonlySet<string> {
 }
 
 function shouldListEvenIfImplied(
-  { isCode: isFormFieldRow, summaryOptions = {} }: SummaryRow,
+  { isCode, summaryOptions = {} }: SummaryRow,
   listedGroups: ReadonlySet<string>,
 ): boolean {
-  // The row of a form field carries the options of its question, but those options apply only to the answer.
-  if (isFormFieldRow) return false
+  // A row with code shows a form field that belongs to a question. It has a copy of the question's
+  // `summaryOptions`, but they are meant only for the row of the answer.
+  if (isCode) return false
   const { isAlwaysListed, listedWithGroup: group } = summaryOptions
   if (isAlwaysListed) return true
   return group !== undefined && listedGroups.has(group)
@@ -171,29 +172,35 @@ function toEditedManifestRow(row: SummaryRow): SummaryRow {
  * so that no version of the wizard would write it like this.
  */
 function hasEditedManifest(questionId: string, unexplainedSettings: readonly SettingOrManifest[]): boolean {
-  // A set-up is a feature that takes several settings. For each setting that holds a list, the set-up has a
-  // function that recognises its own items.
+  // A set-up shares some lists, such as the list of manifests, with the user. For each of these lists, it has
+  // a function that recognises its own items.
   const setUp = setUps.find(({ question }) => question?.questionId === questionId)
-  // The manifest is judged on its own, without the rest of the values.
-  const noOtherValues = {}
-  for (const [dottedPath, belongsToSetUp] of Object.entries(setUp?.ownsItemByListPath ?? {})) {
-    for (const { path, value } of unexplainedSettings) {
-      if (path.join('.') !== dottedPath) continue
-      if (typeof value !== 'string' || isUneditedManifest(value)) continue
-      const manifests = splitSettingIntoItems(dottedPath, value)
-      if (manifests.some((manifest) => belongsToSetUp(manifest, noOtherValues))) return true
-    }
-  }
-  return false
+  return Object.entries(setUp?.ownsItemByListPath ?? {}).some(([dottedPath, ownsItem]) => {
+    const editedManifests = listEditedManifests(unexplainedSettings, dottedPath)
+    // The second argument is for the rest of the values. It is empty, so that the manifest is judged on its
+    // own.
+    return editedManifests.some((manifest) => ownsItem(manifest, {}))
+  })
 }
+
+/** Lists the manifests at a path that no version of the wizard would write like this. */
+function listEditedManifests(settings: readonly SettingOrManifest[], dottedPath: string) {
+  return settings.flatMap(({ path, value }) => {
+    const isEdited = path.join('.') === dottedPath && typeof value === 'string' && !isUneditedManifest(value)
+    return isEdited ? splitSettingIntoItems(dottedPath, value) : []
+  })
+}
+
+const stepIdsWithoutStepRow: ReadonlySet<string> = new Set(['start', 'install', 'pods-and-image'])
 
 /** Orders the answers by wizard step, and puts the step row in front of each step's answers. */
 function withStepRows(state: FormState, answerRows: readonly SummaryRow[]): readonly SummaryRow[] {
   const rows: SummaryRow[] = []
   for (const step of wizardStepOutlines) {
     const stepAnswers = answerRows.filter((row) => row.stepId === step.id)
-    const lacksRequiredHost = step.needsHostCluster && resolveDeploymentMode(state.config) !== null
-    if (stepIdsWithoutStepRow.has(step.id) || lacksRequiredHost) {
+    // Standalone and Docker have no host cluster, so a step about it gets no step row.
+    const isStepIrrelevant = step.needsHostCluster && resolveDeploymentMode(state.config) !== null
+    if (stepIdsWithoutStepRow.has(step.id) || isStepIrrelevant) {
       rows.push(...stepAnswers)
       continue
     }

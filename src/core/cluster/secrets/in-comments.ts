@@ -7,33 +7,13 @@ import { classifyScalars } from './walk.ts'
 // Finds the secrets in the comments of a YAML text, so that they can be redacted. Comments often keep an old
 // password, or lines that were commented out. A "span" is the range of one secret in the text.
 
-/** Matches a `#` at the start of the text, or after a space, a quote or a closing bracket. */
-const commentStartPattern = /(?<=^|[\s"'\]}])#/g
-/** Matches a comment that looks like YAML: `# - item`, `# key: value`, or an indented line. */
-const commentedOutYamlPattern = /^#(?:[ \t]*(?:- |[\w./-]+: )| {2,}\S)/
 /**
- * Matches the places where other lines decide whether a value is a secret: a variable's value, a Secret's
- * data, or a listed flag.
- */
-const contextDependentValuePattern = /\b(?:value|data|stringData):|- +["']?--/
-/**
- * Editors comment out a line with or without a space. Only removing the right mark restores the indentation,
- * so both are tried.
- */
-const commentMarks = ['#', '# ']
-
-const trailingCommentPattern = /^[ \t]+#.*/
-const commentWordPattern = /[^\s#]\S*/g
-/**
- * Matches the first character after the `#` marks of a comment, or the end of a comment that has only marks.
- */
-const endOfMarksPattern = /[^#]|$/
-/** Matches the first character of a comment that is neither a mark nor a space. */
-const commentContentPattern = /[^#\s]/
-const maxTrailingCommentLength = 300
-
-/**
- * Finds the secrets in all comments of a YAML text.
+ * Finds the secrets in all comments of a YAML text, with two searches:
+ * 1. Each block of consecutive comments is searched on its own. That finds `# password: abc`.
+ * 2. The whole text is searched as if commented-out YAML were not commented out. That finds `# value: abc`
+ *    below `name: DB_PASSWORD`.
+ *
+ * Both searches cut out the `#` marks, join the remaining parts, and search the joined text.
  * @param keysAndValues the ranges in which a `#` starts no comment
  * @param findSecrets searches the text of a block of comments, without the `#` marks
  */
@@ -48,6 +28,10 @@ export function findSecretsInComments(
   )
   return [...blockSpans, ...findCommentedOutSecrets(text, comments)]
 }
+
+const trailingCommentPattern = /^[ \t]+#.*/
+const commentWordPattern = /[^\s#]\S*/g
+const maxTrailingCommentLength = 300
 
 /**
  * Finds secrets in the comment after a secret value, which often names the previous one:
@@ -70,6 +54,9 @@ export function findTrailingCommentSecrets(
   }
   return spans
 }
+
+/** Matches a `#` at the start of the text, or after a space, a quote or a closing bracket. */
+const commentStartPattern = /(?<=^|[\s"'\]}])#/g
 
 /** Each comment reaches from its `#` to the start of the next line. */
 function findComments(text: string, keysAndValues: readonly OffsetRange[]): readonly OffsetRange[] {
@@ -100,6 +87,11 @@ function skipRangesBefore(offset: number, sortedRanges: readonly OffsetRange[], 
 }
 
 /**
+ * Matches the first character after the `#` marks of a comment, or the end of a comment that has only marks.
+ */
+const endOfMarksPattern = /[^#]|$/
+
+/**
  * Groups the comments on consecutive lines into blocks, and leaves out their `#` marks. A comment after a
  * value, as in `a: 1 # note`, is a block of its own.
  */
@@ -108,26 +100,40 @@ function groupCommentBlocks(
   comments: readonly OffsetRange[],
 ): readonly (readonly OffsetRange[])[] {
   const blocks: OffsetRange[][] = []
-  let previousEnd = 0
-  let isPreviousAloneOnLine = false
+  let previousCommentEnd = 0
+  let isPreviousCommentWholeLine = false
   for (const { start, end } of comments) {
-    const textSincePrevious = text.slice(previousEnd, start)
     const markLength = text.slice(start, end).search(endOfMarksPattern)
     const content = { start: start + markLength, end }
-    const continuesBlock = isPreviousAloneOnLine && textSincePrevious.trim() === ''
+
+    // A comment continues the block if the previous comment fills its line, and only white space is between
+    // them.
+    const textBetweenComments = text.slice(previousCommentEnd, start)
+    const continuesBlock = isPreviousCommentWholeLine && textBetweenComments.trim() === ''
     if (continuesBlock) blocks.at(-1)?.push(content)
     else blocks.push([content])
-    const lineBeforeComment = textSincePrevious.slice(textSincePrevious.lastIndexOf('\n') + 1)
-    isPreviousAloneOnLine = lineBeforeComment.trim() === ''
-    previousEnd = end
+
+    const textLeftOfComment = textBetweenComments.slice(textBetweenComments.lastIndexOf('\n') + 1)
+    isPreviousCommentWholeLine = textLeftOfComment.trim() === ''
+    previousCommentEnd = end
   }
   return blocks
 }
 
+/** Matches a comment that looks like YAML: `# - item`, `# key: value`, or an indented line. */
+const commentedOutYamlPattern = /^#(?:[ \t]*(?:- |[\w./-]+: )| {2,}\S)/
 /**
- * Finds secrets in commented-out lines that only the surrounding lines reveal: `# value: abc` below
- * `name: DB_PASSWORD`. The whole text is searched as if these lines were not commented out.
+ * Matches the places where other lines decide whether a value is a secret: a variable's value, a Secret's
+ * data, or a listed flag. A text without such a place needs no second search.
  */
+const contextDependentValuePattern = /\b(?:value|data|stringData):|- +["']?--/
+/**
+ * Editors comment out a line with or without a space. Only removing the right mark restores the indentation,
+ * so both are tried.
+ */
+const commentMarks = ['#', '# ']
+
+/** Finds the secrets in commented-out YAML that only the surrounding lines reveal. */
 function findCommentedOutSecrets(text: string, comments: readonly OffsetRange[]): SecretSpan[] {
   const yamlComments = comments.filter(({ start, end }) =>
     commentedOutYamlPattern.test(text.slice(start, end)),
@@ -135,14 +141,14 @@ function findCommentedOutSecrets(text: string, comments: readonly OffsetRange[])
   if (yamlComments.length === 0 || !contextDependentValuePattern.test(text)) return []
   return commentMarks.flatMap((mark) => {
     const uncommentedParts = listPartsBetweenMarks(text, yamlComments, mark)
-    const spans = findSecretsInJoinedParts(text, uncommentedParts, findSecretsMarkedByContext)
+    const spans = findSecretsInJoinedParts(text, uncommentedParts, findSecretsRevealedByContext)
     return restrictSpansToComments(text, spans, yamlComments)
   })
 }
 
 /**
- * Lists all of the text except the mark at the start of each comment. A comment that lacks `mark` only loses
- * its `#`.
+ * Splits the text into the parts that remain if `mark` is cut from the start of each comment. If a comment
+ * does not start with `mark`, only its `#` is cut.
  */
 function listPartsBetweenMarks(
   text: string,
@@ -160,8 +166,10 @@ function listPartsBetweenMarks(
   return parts
 }
 
-/** Finds the values that are secrets for another reason than their own key. */
-function findSecretsMarkedByContext(text: string): SecretSpan[] {
+/**
+ * Finds the values that other lines reveal as secrets, such as the `value` of a variable named `DB_PASSWORD`.
+ */
+function findSecretsRevealedByContext(text: string): SecretSpan[] {
   const spans: SecretSpan[] = []
   for (const scalar of outlineStructure(text).flatMap((root) => classifyScalars(root))) {
     const { node, secretReason } = scalar
@@ -198,6 +206,10 @@ function restrictSpansToComments(
   return restrictedSpans
 }
 
+/** Matches the first character of a comment that is neither a mark nor a space. */
+const commentContentPattern = /[^#\s]/
+
+/** Shortens a span to the part that is within a comment, without the comment's marks and line break. */
 function clipSpanToComment(text: string, span: SecretSpan, comment: OffsetRange): SecretSpan {
   const commentText = text.slice(comment.start, comment.end)
   const contentStart = comment.start + commentText.search(commentContentPattern)

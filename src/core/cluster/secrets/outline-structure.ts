@@ -61,18 +61,6 @@ const linePrefixPattern = new RegExp(
   'y',
 )
 
-/** Matches a document separator or a code fence. */
-const documentBoundaryPattern = /^(?:---$|--- |```)/
-/** Matches what can follow the key of a map or list: a comment, nothing, or only an opening bracket. */
-const collectionStartPattern = /^(?:#|$|[[{]$)/
-/** Matches a comment, nothing, or a template action. */
-const noValuePattern = /^(?:#|$|\{\{)/
-/** Matches the start of a block scalar, such as `|-` or `> # comment`. */
-const blockIndicatorPattern = /^[|>][-+\d]*\s*(?:#.*\s*)?$/
-const anchorPattern = /&[\w-]+/
-const trailingCommentPattern = /\s#/
-const wordCharacterPattern = /\w/
-
 /** Returns one root for each document in the text. */
 export function outlineStructure(source: string): readonly PositionedNode[] {
   const outline: Outline = { source, roots: [], scalarsByAnchor: new Map(), openCollections: [] }
@@ -103,6 +91,13 @@ function parseLine(source: string, lineStart: number): Line {
   }
 }
 
+/** Matches a document separator or a code fence. */
+const documentBoundaryPattern = /^(?:---$|--- |```)/
+/** Matches a comment, nothing, or a template action. */
+const noValuePattern = /^(?:#|$|\{\{)/
+/** Matches what can follow the key of a map or list: a comment, nothing, or only an opening bracket. */
+const collectionStartPattern = /^(?:#|$|[[{]$)/
+
 /** Adds a line to the outline, and returns its scalar if it has one. */
 function addLine(outline: Outline, line: Line): PositionedNode | null {
   const { key, keyColumn, itemColumn, valueText } = line
@@ -116,7 +111,7 @@ function addLine(outline: Outline, line: Line): PositionedNode | null {
     return addScalar(outline, line, itemColumn ?? keyColumn)
   }
 
-  // In `- name: db`, the list item is a map, and the key is its first child.
+  // In `- name: db`, the list item is a map without a key of its own, and `name` is its first child.
   const isListItem = itemColumn !== null
   if (isListItem) openCollection(outline, '', itemColumn)
   if (collectionStartPattern.test(valueText)) {
@@ -126,12 +121,14 @@ function addLine(outline: Outline, line: Line): PositionedNode | null {
   return addScalar(outline, line, keyColumn)
 }
 
+const anchorPattern = /&[\w-]+/
+
 /**
  * Adds the scalar of a line, or the anchored value if it is an alias. Returns the scalar as it is written.
  */
 function addScalar(outline: Outline, line: Line, column: number): PositionedNode {
   const scalar = readScalar(outline.source, line)
-  // The alias `*db` refers to the anchor `&db`. Ordinary text has no `*` to replace, and so finds no anchor.
+  // The alias `*db` refers to the anchor `&db`.
   const referencedAnchor = scalar.text?.replace(/^\*/, '&') ?? ''
   const anchoredScalar = outline.scalarsByAnchor.get(referencedAnchor)
 
@@ -164,6 +161,11 @@ function addNode({ roots, openCollections }: Outline, node: PositionedNode, colu
   openCollections.at(-1)?.children.push(node)
 }
 
+/** Matches the start of a block scalar, such as `|-` or `> # comment`. */
+const blockIndicatorPattern = /^[|>][-+\d]*\s*(?:#.*\s*)?$/
+const trailingCommentPattern = /\s#/
+const wordCharacterPattern = /\w/
+
 /**
  * Reads the value of a line as a block scalar, a quoted text or plain text. If the line has a key, the value
  * includes the following lines that are indented more than the key.
@@ -185,6 +187,7 @@ function readScalar(source: string, { key, keyColumn, valueStart: start }: Line)
   if (firstCharacter === '"' || firstCharacter === "'") {
     const afterClosingQuote = findClosingQuote(source, start + 1, blockEnd, firstCharacter)
     const hasClosingQuote = afterClosingQuote !== -1
+    // In `'it's'`, the value continues after the second quote, so it is read as plain text below.
     const isProperlyClosed = hasClosingQuote && !wordCharacterPattern.test(source[afterClosingQuote] ?? '')
     const betweenQuotes = { start: start + 1, end: afterClosingQuote - 1 }
     if (isProperlyClosed) return createScalarNode(source, key, betweenQuotes, firstCharacter)

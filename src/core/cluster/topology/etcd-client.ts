@@ -62,11 +62,15 @@ export function planMountsWithEtcdCertificate(values: JsonObject, mountPath: str
   )
   if (isFolderCovered || isClientVolumeCustomised(values)) return null
 
-  if (!isObject(clientMount)) return [...mounts, { name: etcdClientVolumeName, mountPath, readOnly: true }]
+  const hasClientMount = isObject(clientMount)
+  if (!hasClientMount) return [...mounts, { name: etcdClientVolumeName, mountPath, readOnly: true }]
   return mounts.map((mount) => (mount === clientMount ? { ...clientMount, mountPath } : mount))
 }
 
-/** The wizard mounts the whole Secret once. Anything else is the user's work. */
+/**
+ * Checks whether the volume differs from what the wizard writes: a whole Secret, mounted once and without
+ * `subPath`.
+ */
 function isClientVolumeCustomised(values: JsonObject): boolean {
   const clientMounts = read.list(values, valuePaths.addVolumeMounts).filter(hasClientVolumeName)
   if (clientMounts.length > 1 || read.string(clientMounts[0], ['subPath']) !== '') return true
