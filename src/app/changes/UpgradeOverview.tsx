@@ -41,6 +41,7 @@ export function UpgradeVersionSequence({
 }: UpgradeVersionSequenceProps): React.JSX.Element {
   const requiredUpgrades = plan.upgrades.filter(({ isOptional }) => !isOptional)
   const targetVersions = requiredUpgrades.map(({ targetVersionLabel }) => targetVersionLabel)
+  // An upgrade that changes only values has an empty label.
   const versions = [runningVersion, ...targetVersions].filter(Boolean)
   return (
     <section className={styles['stops']} aria-label={messages.intermediateVersions()}>

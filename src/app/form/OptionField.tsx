@@ -79,7 +79,8 @@ function planControl(
   { defaultValue, currentValue }: RequiredValues,
   isInTable: boolean,
 ): { readonly usesButtons: boolean; readonly options: readonly Option[] } {
-  // The kind of control must not change with the selection, so it depends on the options at the default.
+  // The kind of control must not change when the user selects a value. So we count the options that the field
+  // has while its default is selected.
   const optionsAtDefault = buildOptions(entry, { defaultValue, currentValue: defaultValue })
   const usesButtons = !isInTable && optionsAtDefault.length <= maxButtonCount
   // Buttons need no option for "not set", because they show it by having nothing selected.
@@ -103,8 +104,8 @@ function findOptionValue(options: readonly Option[], value: string, entry: Field
  */
 function buildOptions(entry: FieldEntry, { defaultValue, currentValue }: RequiredValues): readonly Option[] {
   const values = new Set([...(entry.options ?? booleanOrAutoValues), defaultValue, currentValue])
-  // If the setting has a default, "not set" means the same as that default, so it is offered only while it is
-  // selected.
+  // A field may list "not set" as an option. If the setting has a default, "not set" means the same as that
+  // default, so it is offered only while it is selected.
   const hasDefault = defaultValue !== ''
   const isSet = currentValue !== ''
   if (hasDefault && isSet) values.delete('')

@@ -45,33 +45,23 @@ const labelsByBackupMethod = {
 
 type StoreId = StoreInfo['id']
 
-/** The ID by which links and findings about the stores locate this table. */
+/** The `data-path` of this table. Links and findings about the stores find the table by it. */
 const tableAnchor = 'stores'
 
 /** The stores that certainly work without a host cluster, with Standalone or Docker. */
 const hostlessStoreIds: readonly StoreId[] = ['sqlite', 'embedded-etcd']
 
-/** Surviving a failed node takes a second control plane, and three members for the quorum of etcd. */
-const minRedundantReplicas = 2
-const minRedundantEtcdMembers = 3
-
-interface ClusterSize {
+/** How many replicas the virtual cluster would have if the user selected a certain store. */
+interface ReplicaCounts {
   readonly controlPlaneReplicas: number
   readonly etcdMembers: number
 }
 
-const smallestSize: ClusterSize = { controlPlaneReplicas: 1, etcdMembers: 1 }
-
-/**
- * Computing a size applies an answer to the whole config, and typing in a field seldom changes the result. So
- * the sizes are kept across states.
- */
-let sizeCache:
-  | { readonly key: string; readonly sizesByStoreId: ReadonlyMap<StoreId, ClusterSize> }
-  | undefined
+const singleReplicas: ReplicaCounts = { controlPlaneReplicas: 1, etcdMembers: 1 }
 
 export function StoreTable(): React.JSX.Element {
   const helpId = useId()
+  // The radio buttons need a common name, and any unique text will do.
   const radioGroupName = helpId
   const storeIdInValues = useWizard(
     ({ view, catalog }) => deriveTopology(view.effectiveValues, catalog.minor).store,
@@ -125,20 +115,22 @@ interface StoreRowProps {
 }
 
 /** What selecting a store would mean with the current chart and values. */
-interface StoreOutlook extends ClusterSize {
+interface StoreOutlook extends ReplicaCounts {
   readonly hasHost: boolean
   readonly isUnsupportedByChart: boolean
 }
 
 function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps): React.JSX.Element {
-  const size = useDeepEqualSelector((state) => getSizesByStoreId(state).get(store.id) ?? smallestSize)
+  const replicaCounts = useDeepEqualSelector(
+    (state) => getCountsByStoreId(state).get(store.id) ?? singleReplicas,
+  )
   const hasHost = useDeploymentMode() === null
   const enabledPath = store.enabledPath.split('.')
   const isUnsupportedByChart = useWizard(({ catalog }) => findChartSetting(catalog, enabledPath) === null)
   const backupMethod = useWizard(({ view, catalog }) =>
     chooseBackupMethod(store.id, view.effectiveValues, parseMinorNumber(catalog.minor) ?? 0),
   )
-  const outlook: StoreOutlook = { ...size, hasHost, isUnsupportedByChart }
+  const outlook: StoreOutlook = { ...replicaCounts, hasHost, isUnsupportedByChart }
   const recordFocus = (): void => setLastFocusedField(enabledPath, tableAnchor)
   const selectStore = (): void => {
     recordFocus()
@@ -176,6 +168,11 @@ function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps):
   )
 }
 
+// To survive a failed node, the control plane needs a second replica, and etcd needs three members for its
+// quorum. The texts recommend three in both cases.
+const minRedundantReplicas = 2
+const minRedundantEtcdMembers = 3
+
 /**
  * Says whether the API survives a failed node with this store: "yes", "no", "depends", or only with more
  * replicas.
@@ -186,7 +183,8 @@ function describeSurvival(store: StoreInfo, outlook: StoreOutlook): string {
   // Without a host cluster, the control planes are not pods, so the replica counts do not apply.
   if (!outlook.hasHost) return messages.onlyWithThreeControlPlanes()
   const hasTooFewReplicas = outlook.controlPlaneReplicas < minRedundantReplicas
-  // If survival "depends" on an external service, the members of etcd are not ours to count.
+  // Only an external store has the answer "depends". We do not know its members, so only the control plane
+  // counts.
   const isExternalStore = survivesNodeFailure === 'depends'
   const lacksEtcdQuorum = !isExternalStore && outlook.etcdMembers < minRedundantEtcdMembers
   return hasTooFewReplicas || lacksEtcdQuorum ? messages.onlyWithThreePods() : translate(survivesNodeFailure)
@@ -203,21 +201,28 @@ function renderRequirement(store: StoreInfo, outlook: StoreOutlook): React.React
   return <LicenceTag isFree={store.licence === 'free'} />
 }
 
-/** Returns the size that the virtual cluster would have with each store, from `sizeCache` if possible. */
-function getSizesByStoreId({ config, view }: WizardState): ReadonlyMap<StoreId, ClusterSize> {
-  // The cache key has all that the sizes depend on. Besides the current topology, selecting a store may take
-  // values from the starting point, or restore the values of an earlier answer.
-  const { start: startingPoint, aside: valuesOfEarlierAnswers } = config
+/**
+ * The last result of `getCountsByStoreId`. Computing it is slow, because it simulates the selection of each
+ * store, and most edits do not change it.
+ */
+let countsCache:
+  | { readonly key: string; readonly countsByStoreId: ReadonlyMap<StoreId, ReplicaCounts> }
+  | undefined
+
+/** Returns the replica counts that the virtual cluster would have with each store. */
+function getCountsByStoreId({ config, view }: WizardState): ReadonlyMap<StoreId, ReplicaCounts> {
+  // The counts depend on the current topology. Selecting a store may also take values from the starting
+  // point, or restore the values that were set aside when the user left that store.
   const currentTopology = deriveTopology(view.effectiveValues, config.chart)
-  const key = JSON.stringify([currentTopology, startingPoint.presetId, valuesOfEarlierAnswers])
-  if (sizeCache?.key !== key) {
-    const sizesByStoreId = new Map(backingStores.map(({ id }) => [id, computeSizeWithStore(id, config)]))
-    sizeCache = { key, sizesByStoreId }
+  const key = JSON.stringify([currentTopology, config.start.presetId, config.aside])
+  if (countsCache?.key !== key) {
+    const countsByStoreId = new Map(backingStores.map(({ id }) => [id, computeCountsWithStore(id, config)]))
+    countsCache = { key, countsByStoreId }
   }
-  return sizeCache.sizesByStoreId
+  return countsCache.countsByStoreId
 }
 
-function computeSizeWithStore(storeId: StoreId, config: WizardState['config']): ClusterSize {
+function computeCountsWithStore(storeId: StoreId, config: WizardState['config']): ReplicaCounts {
   const { overrides } = computeConfigAfterAnswer('store', storeId, config)
   const { controlPlaneReplicas, etcdReplicas } = deriveTopology(overrides, config.chart)
   // Embedded etcd has one member in each pod of the control plane.

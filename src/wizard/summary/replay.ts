@@ -12,18 +12,23 @@ import { generateStartingPointFile } from '../steps/start/write.ts'
 import type { SummaryRow } from './row.ts'
 import { formatSettingValue, withComponentPrefix } from './settings.ts'
 
-// Finds out how much of a config the wizard's answers explain. It starts again from the starting point (the
-// ready-made configuration that the user began with), and gives the same answers. The summary then lists each
-// answer that changed something, and separately the settings that are still different.
+// Finds out how much of a config the user's answers explain, for the summary of the config.
+//
+// The "replay" begins with the starting point, and repeats the user's answers one by one. Each answer becomes
+// a row of the summary. Any setting that still differs from the user's config afterwards is not explained by
+// an answer.
+//
+// In the summary, each step of the wizard also has a "step row" that sums it up. A step row may include an
+// answer, or numbers such as replica counts.
 
 /**
- * Repeats one input of the user in the state of the replay, and returns the resulting config. If that state
- * already has the input, the result is `replayState.config` itself, so `===` tells whether anything changed.
+ * Repeats one input of the user, and returns the resulting config. If there is nothing to change, it returns
+ * the same object as `replayState.config`.
  */
 type ReplayChange = (replayState: FormState) => Config
 
-/** An answer or field value of the user, with the changes that reproduce it. */
-interface ReplayAction {
+/** One question or field to replay: its row in the summary, and the changes that reproduce its value. */
+interface ReplayItem {
   /** Null if another row already shows the value. */
   readonly row: SummaryRow | null
   readonly changes: readonly ReplayChange[]
@@ -32,33 +37,21 @@ interface ReplayAction {
 type Question = (typeof questions)[number]
 type QuestionTextInput = NonNullable<Question['textInputs']>[number]
 
-/** All fields of the form, each with the summary options of its question. */
-const formFields = allFieldSets.flatMap(({ step: stepId, entries, conditions }) => {
-  const fields = entries.filter((entry) => 'path' in entry)
-  const adjacentQuestion = entries.find((entry) => 'questionId' in entry)
-  return fields.map((field) => {
-    // A field belongs to the question beside it, or else to the question that writes its setting.
-    const question =
-      adjacentQuestion ?? questions.find(({ step, paths }) => step === stepId && paths.includes(field.path))
-    return { stepId, field, summaryOptions: question?.summary, conditions: [...conditions, field.when] }
-  })
-})
-
 /**
- * Reads the user's answers, and replays them on the starting point. `result` contains only what `rows`
- * describe, so any difference from the user's config is a setting that the rows do not explain.
+ * Replays the user's answers on the starting point. Returns the rows of the summary, and the resulting state,
+ * which contains only what those rows describe.
  */
 export function replayAnswers(
   userState: FormState,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): { readonly result: FormState; readonly rows: readonly SummaryRow[] } {
-  let replayState = buildFormState(resetToStartingPoint(userState.config), charts)
+  let replayState = buildFormState(resetToStartingPoint(userState.config), environment)
   const rows: SummaryRow[] = []
-  const actions = [...listAnswerActions(userState, charts), ...listLensActions(userState)]
-  for (const { row, changes } of actions) {
-    const nextState = applyChanges(replayState, changes, charts)
+  const items = [...listAnswerItems(userState, environment), ...listLensItems(userState)]
+  for (const { row, changes } of items) {
+    const nextState = applyChanges(replayState, changes, environment)
     const hasChangedNothing = nextState === replayState
-    // The summary hides an implied row, which only repeats the starting point or another row.
+    // An implied row is hidden in the summary, because it only repeats the starting point or another row.
     if (row) rows.push({ ...row, isImplied: hasChangedNothing || isRepeatOfStepRow(row) })
     replayState = nextState
   }
@@ -67,28 +60,29 @@ export function replayAnswers(
 
 function resetToStartingPoint(config: Config): Config {
   const { text, values } = generateStartingPointFile(config.start, config)
-  // A starting point remembers the file that it produced, which is also the current file here.
+  // `start.text` is the values file as the starting point wrote it, and `text` is the current file.
   const start = { ...config.start, text }
   return { ...config, overrides: values, text, start }
 }
 
-/** Returns the same object if none of the changes has anything to do. */
+/** Applies the changes in order. Returns `initialState` itself if they change nothing. */
 function applyChanges(
   initialState: FormState,
   changes: readonly ReplayChange[],
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): FormState {
   let state = initialState
   for (const change of changes) {
-    const config = updateSetUps(state.config, change(state), charts)
-    if (config !== state.config) state = buildFormState(config, charts)
+    // As in the form, set-ups such as backups adapt to each change.
+    const config = updateSetUps(state.config, change(state), environment)
+    if (config !== state.config) state = buildFormState(config, environment)
   }
   return state
 }
 
 /**
- * In the summary, each wizard step starts with a "step row" that sums it up. That row can include the answer
- * to a question, but not the value of a field.
+ * Checks whether the step row already shows the value of a row. It can show the answer to a question, but
+ * never the value of a field.
  */
 function isRepeatOfStepRow({ summaryOptions, isCode }: SummaryRow): boolean {
   // Only the rows of fields show their value as code.
@@ -96,13 +90,13 @@ function isRepeatOfStepRow({ summaryOptions, isCode }: SummaryRow): boolean {
   return summaryOptions?.isShownInStepRow === true && !isFieldRow
 }
 
-function listAnswerActions(userState: FormState, charts: ActionEnvironment): readonly ReplayAction[] {
+function listAnswerItems(userState: FormState, environment: ActionEnvironment): readonly ReplayItem[] {
   const askedQuestions = questions.filter(
     (question) => !question.summary?.isStartingPointQuestion && question.isAsked(userState),
   )
   return askedQuestions.map((question) => ({
     row: buildAnswerRow(question, userState),
-    changes: listAnswerChanges(question, userState, charts),
+    changes: listAnswerChanges(question, userState, environment),
   }))
 }
 
@@ -119,19 +113,19 @@ function buildAnswerRow(question: Question, userState: FormState): SummaryRow {
 }
 
 /**
- * Lists the changes that repeat the user's answer, the numbers that the step row shows (such as replica
- * counts), and the texts that the user typed beside the question.
+ * Lists the changes that repeat a question: the answer, the numbers in the step row, and the texts that the
+ * user typed beside the question.
  */
 function listAnswerChanges(
   question: Question,
   userState: FormState,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): readonly ReplayChange[] {
   const { read: readAnswer, summary: summaryOptions, textInputs = [] } = question
   const answer = readAnswer(userState)
   const repeatAnswer: ReplayChange = (replayState) => {
     if (answer === null || readAnswer(replayState) === answer) return replayState.config
-    return writeAnswer(replayState.config, question, answer, charts)
+    return writeAnswer(replayState.config, question, answer, environment)
   }
   const repeatStepRowNumbers: ReplayChange = (replayState) => {
     const numberEdits = summaryOptions?.listEditsShownInStepRow?.(userState) ?? []
@@ -150,21 +144,32 @@ function buildTextChange(textInput: QuestionTextInput, userState: FormState): Re
   }
 }
 
+/** All fields of the form. Each has the options that say how the summary shows the field's question. */
+const formFields = allFieldSets.flatMap(({ step: stepId, entries, conditions }) => {
+  // An entry of a field set is either a field, which has a path, or a question.
+  const fields = entries.filter((entry) => 'path' in entry)
+  const adjacentQuestion = entries.find((entry) => 'questionId' in entry)
+  return fields.map((field) => {
+    // A field belongs to the question beside it, or else to the question that writes its setting.
+    const question =
+      adjacentQuestion ?? questions.find(({ step, paths }) => step === stepId && paths.includes(field.path))
+    return { stepId, field, summaryOptions: question?.summary, conditions: [...conditions, field.when] }
+  })
+})
+
 /**
- * Lists the actions for fields with a "lens", which edit only part of a setting's value, such as one flag or
- * the schedule of the backup job.
+ * Lists the items for the fields with a lens. Such a field edits only a part of a setting, such as one flag
+ * or the schedule of the backup job.
  */
-function listLensActions(userState: FormState): readonly ReplayAction[] {
-  return formFields
-    .map((formField) => buildLensAction(formField, userState))
-    .filter((action) => action !== null)
+function listLensItems(userState: FormState): readonly ReplayItem[] {
+  return formFields.map((formField) => buildLensItem(formField, userState)).filter((item) => item !== null)
 }
 
 /** Returns null if the field has no lens, has no value, or is hidden. */
-function buildLensAction(
+function buildLensItem(
   { stepId, field, summaryOptions, conditions }: (typeof formFields)[number],
   userState: FormState,
-): ReplayAction | null {
+): ReplayItem | null {
   const { lens, path, title } = field
   if (!lens) return null
   const fieldValue = lens.read(getDottedValue(userState.config.overrides, path))

@@ -11,7 +11,7 @@ import { findSettingInOtherVersions, getBuiltInChartMinor } from './other-versio
 // or the user has written it too high up in the tree.
 
 interface SuggestedMove extends SettingMove {
-  /** Whether the edits also remove a value that has an effect and cannot be carried over. */
+  /** Whether the move loses a value, because the new chart has no place for it. */
   readonly isLossy?: boolean
 }
 
@@ -113,9 +113,8 @@ export function findSuccessors(catalog: Catalog, removedPath: Path): readonly Pa
         isSameJson(oldPath, sectionPath) && successorPaths.some((path) => supportsSetting(catalog, path)),
     )
     if (!entry) continue
-    // Of the successors of a section, prefer the one that ends with the user's key in that section:
-    // `platform.apiKey` for `external.platform.apiKey`. If the entry is for the setting itself, there is no
-    // such key.
+    // A section may have several successors. Prefer those that end with the same key as the user's setting:
+    // `platform.apiKey` for `external.platform.apiKey`.
     const keyInSection = removedPath.at(depth)
     const sameKeySuccessors = entry.successorPaths.filter((path) => path.at(-1) === keyInSection)
     return sameKeySuccessors.length > 0 ? sameKeySuccessors : entry.successorPaths

@@ -29,6 +29,9 @@ const yamlTypesByExpectedType: Readonly<Record<string, readonly string[]>> = {
   'int-or-string': ['int'],
 }
 
+/**
+ * Fixes a violation of the Kubernetes schema: a wrong type, a misspelled field or a misspelled enum value.
+ */
 export function buildKubernetesQuickFix(
   file: CheckedValuesFile,
   valueNode: YamlNode,

@@ -75,9 +75,11 @@ function findReplacementPath(path: Path, { minor, knownSettings }: TargetChart):
 function explainUnknownKey(key: SettingKey, value: Json, chart: TargetChart): string {
   const { minor } = chart
   const setting = key.knownSetting
+  // `data` has the first and the last minor version with the setting.
   if (!setting?.data) return explainTypoOrLegacyKey(key, chart)
   const firstMinor = setting.data.first
   const lastMinor = setting.data.last ?? ''
+  // The chart lacks the setting. So if the chart is not too old for the setting, it is too new.
   const wasRemoved = compareMinors(minor, firstMinor) >= 0
   if (wasRemoved) return t`Chart ${minor} no longer has this setting; ${lastMinor} is the last with it.`
 

@@ -43,12 +43,12 @@ export function buildPermissionSteps(
 ): readonly PlanStep[] {
   // Standalone and the Docker driver have no host cluster, and so no roles in one.
   if (input.runningRelease.deploymentMode) return []
-  const releases = upgrades.map((upgrade) => upgrade.to)
+  const upgradedReleases = upgrades.map((upgrade) => upgrade.to)
   const steps: PlanStep[] = []
   for (const role of chartRoles) {
-    const missingPermissions = findMissingPermissions(input, releases, role)
+    const missingPermissions = findMissingPermissions(input, upgradedReleases, role)
     if (missingPermissions.size === 0) continue
-    const finalRelease = releases.at(-1) ?? input.newRelease
+    const finalRelease = upgradedReleases.at(-1) ?? input.newRelease
     const runbookContext = findRunbookContextOfState(input, finalRelease)
     if (!runbookContext) continue
     steps.push({
@@ -111,15 +111,15 @@ function buildCheckCommand(
 }
 
 /**
- * Returns the permissions that one of `releases` needs, except those that the running release needed too or
- * that the user's rules grant.
+ * Returns the permissions that an upgraded release needs, and that the user's rules do not grant. A
+ * permission that the running release already needs is not new, and is left out.
  */
 function findMissingPermissions(
   input: PlanInput,
-  releases: readonly RenderedRelease[],
+  upgradedReleases: readonly RenderedRelease[],
   role: ChartRole,
 ): VerbsByResource {
-  const releasesWithUserRules = releases.filter((release) => isMaintainedByUser(release, role))
+  const releasesWithUserRules = upgradedReleases.filter((release) => isMaintainedByUser(release, role))
   const missingPermissions = new Map<string, readonly string[]>()
   if (releasesWithUserRules.length === 0) return missingPermissions
   const runningPermissions = readChartPermissions(input, input.runningRelease, role)

@@ -82,8 +82,9 @@ export function findYamlNode(root: YamlNode, path: Path): YamlNode | null {
 }
 
 /**
- * Indexes the entries of a map by key, and also by the key as written unless that is another entry's key. The
- * index is cached, because a map may have thousands of entries.
+ * Indexes the entries of a map by key. The entry `yes: 1` is found both under `true`, as Helm reads its key,
+ * and under `yes`. In a conflict, the key as Helm reads it wins. The index is cached, because a map may have
+ * thousands of entries.
  */
 const indexEntries = memoizePerObject((node: YamlNode): ReadonlyMap<string, YamlChild> => {
   const entries = node.children.filter(({ isMerge }) => !isMerge)
@@ -129,6 +130,7 @@ const spaceAndCommentsPattern = /(?:[ \t\r\n]|#[^\r\n]*)*/y
  * must be outside of scalars.
  */
 export function skipBlank(source: string, startOffset: number): number {
+  // The sticky pattern always matches, and `test` moves `lastIndex` to the end of the match.
   spaceAndCommentsPattern.lastIndex = startOffset
   spaceAndCommentsPattern.test(source)
   return spaceAndCommentsPattern.lastIndex

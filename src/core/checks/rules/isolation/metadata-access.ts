@@ -13,8 +13,7 @@ const networkPolicyEnabledPath = splitDottedPath('policies.networkPolicy.enabled
 const cloudPlatforms: readonly string[] = ['eks', 'gke', 'aks']
 
 export function checkMetadataServiceBlocked(context: RuleContext): readonly RawFinding[] {
-  const mayBeCloud =
-    cloudPlatforms.includes(context.cluster.platform ?? 'other') || isPlatformUnknown(context)
+  const mayBeCloud = isPlatformUnknown(context) || cloudPlatforms.includes(context.cluster.platform ?? '')
   if (!mayBeCloud || !read.isTrue(context.values, networkPolicyEnabledPath)) return []
   if (!publicEgressReaches(context, metadataServiceCidr)) return []
   return [reportReachableService(context)]
@@ -32,7 +31,7 @@ function reportReachableService(context: RuleContext): RawFinding {
 
   if (isPlatformUnknown(context)) {
     const message = t`In a cloud, workloads can reach 169.254.169.254, which may give them the credentials of the node.`
-    // The host cluster may be GKE, so there is no fix if workloads may have a cloud identity.
+    // The host cluster may be GKE, where blocking the address would break Workload Identity.
     if (mayUseIdentity) return { paths, severity: 'info', message }
     return { paths, severity: 'info', message, ...buildBlockFixes(context) }
   }
@@ -41,6 +40,7 @@ function reportReachableService(context: RuleContext): RawFinding {
   return { paths, message, ...buildBlockFixes(context) }
 }
 
+/** Checks whether the user has stated no platform, or has chosen "other". */
 function isPlatformUnknown({ cluster }: RuleContext): boolean {
   return (cluster.platform ?? 'other') === 'other'
 }
