@@ -12,7 +12,7 @@ import { isMultiFileImport, importChosenFiles, importDroppedFolders } from './ma
 
 const bytesPerMebibyte = 1_048_576
 
-/** Drafts and the parser have the same limit. */
+/** The YAML parser accepts no more than this, and neither does a saved draft. */
 const maxImportBytes = bytesPerMebibyte
 
 /** Formats 2 as `2.0`. */
@@ -60,8 +60,8 @@ export async function readFileForImport(file: File): Promise<ImportSource> {
 }
 
 /**
- * Opens a single folder that contains a chart as that chart. Any other folders are searched for virtual
- * clusters.
+ * Opens a single folder with a chart as the user's own chart. In all other cases, the folders are searched
+ * for virtual clusters.
  */
 async function openDroppedFolders(folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
   const onlyFolder = folders.length === 1 ? folders[0] : undefined

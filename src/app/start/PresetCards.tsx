@@ -19,9 +19,7 @@ interface PresetOptionProps {
 }
 
 interface PresetSelection {
-  /**
-   * The ID of the selected option: the preset that the values match, or else the option "Your own values".
-   */
+  /** The ID of the chosen option: the preset that the values match, or else the option "Your own values". */
   readonly chosenId: string | null
   /** The ID of the option "Your own values", which is shown beside the presets; null if it is not offered. */
   readonly ownValuesAnswer: string | null
@@ -122,8 +120,8 @@ export function RequiredResourcesLabel({
   const customVolumeGi = useWizard(({ areOutputsReady, config }) =>
     areOutputsReady && hasVolumes ? loadedActionsModule?.getCustomVolumeSizeGi(config) : null,
   )
-  // If the user has set a volume size, each node has one volume of that size. The preset's total is shown
-  // otherwise, and also until the code that reads the size is loaded.
+  // If the user has set a volume size, each node has one volume of that size. There is no `customVolumeGi` if
+  // the user has set none, or if the code that reads it is still loading.
   const totalDiskGi = customVolumeGi ? customVolumeGi * nodeCount : presetDiskGi
   const text = `${messages.nodes(nodeCount)} · ${messages.diskSize(totalDiskGi)}`
   return <span className={styles['needs']}>{text}</span>

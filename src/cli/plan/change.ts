@@ -32,14 +32,16 @@ import { findWrapperChartFolder, listFilesForPlanCommands } from './input-files.
 import { buildSaveValuesBlocks } from './save-files.ts'
 import { getInputName } from '../read-input.ts'
 
-// Plans one change for `plan --from FILE --to FILE`. It compares the running side (`--from`) with the new
-// side (`--to`), and asks the core for the effects and the steps. A side is what the files say, and a release
-// is a side after rendering. The new values include the `--set` flags, while facts about the new files come
-// from `newSideAsWritten`.
+// Plans one change for `plan --from FILE --to FILE`: it works out the effects and the steps.
+//
+// A "side" is what the files say: `--from` gives the running side, and `--to` the new side. A "release" is a
+// side after rendering. The new side exists twice:
+// - `newSideWithSetFlags` has the `--set` flags applied, and supplies the new values.
+// - `newSideAsWritten` supplies the facts about the new files, such as their installer.
 
 /**
- * The effects and steps of a change that keeps the release's identity. For other changes, see
- * `ReleaseReplacement`.
+ * The effects and steps of a change that upgrades the release, as opposed to replacing it with another
+ * release.
  */
 export interface ChangeDetails
   extends PlannedChange, Pick<LoadedChange, 'newChartSupport' | 'assumed' | 'versionsFromComments'> {
@@ -51,13 +53,13 @@ export interface ChangeDetails
   readonly isHarmfulOrRejected: boolean
 }
 
-interface RenderedNewSide {
+interface RenderedNewValues {
   readonly newRelease: RenderedRelease
   /** What the user must change in the new values before the new chart accepts them. */
   readonly requiredMigrations: readonly ValueChange[]
 }
 
-interface UpgradeAnalysis extends RenderedNewSide {
+interface UpgradeAnalysis extends RenderedNewValues {
   readonly plan: Plan
   /** How the fields of the installer, such as those of a HelmRelease, differ between the two sides. */
   readonly installerReport: InstallerReport
@@ -116,6 +118,7 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
     getLintEnvironment: createLintEnvironmentGetter(change, newRelease),
     installer: mergeInstallerDetails(change),
     files: listFilesForPlanCommands(change),
+    // `assumed` lists the facts about the running release that neither the files nor the options give.
     assumedReleaseFields: change.assumed.filter((field) => field !== 'version'),
     hasLegacyValuesFormat: change.hasLegacyRunningValues,
     hasInstallerFile: runningSide.installer !== null && runningSide.file !== null,
@@ -126,6 +129,7 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
   return { plan, newRelease, requiredMigrations, installerReport }
 }
 
+/** Returns the installer object, chart version and values of the running side. */
 function readRunningInstallerSide({ runningSide, charts }: LoadedChange): ReleaseSide {
   return {
     definition: findInstallerOfImportedRelease(runningSide, runningSide.sources),
@@ -134,10 +138,7 @@ function readRunningInstallerSide({ runningSide, charts }: LoadedChange): Releas
   }
 }
 
-/**
- * The version is null if the new installer has lost the version that the running side has, as when the user
- * deletes `version` from a HelmRelease. A plain values file cannot set a version, so it never loses one.
- */
+/** Returns the installer object, chart version and values of the new side. */
 function readNewInstallerSide({
   runningSide,
   newSideAsWritten,
@@ -146,6 +147,8 @@ function readNewInstallerSide({
 }: LoadedChange): ReleaseSide {
   const definition = findInstallerOfImportedRelease(newSideAsWritten, newSideAsWritten.sources)
   const hasNoVersion = newSideAsWritten.exactChartVersion === null && newSideAsWritten.declaredChart === null
+  // For example, the user has deleted `version` from a HelmRelease. A plain values file has no installer
+  // object, so it cannot lose a version.
   const isVersionMissing = definition !== null && hasNoVersion && runningSide.exactChartVersion !== null
   return {
     definition,
@@ -155,17 +158,17 @@ function readNewInstallerSide({
 }
 
 /**
- * Renders the new values. If their chart rejects them, but accepts them once settings of an older chart are
- * migrated, the plan continues with the migrated values.
+ * Renders the new values. The new chart may reject them because they still have settings of an older chart.
+ * If migrating those settings helps, the result has the migrated values.
  */
-function renderNewValues({ charts, render }: LoadedChange, values: JsonObject): RenderedNewSide {
+function renderNewValues({ charts, render }: LoadedChange, values: JsonObject): RenderedNewValues {
   const release = render(charts.newChart, values)
-  const unmigratedSide = { newRelease: release, requiredMigrations: [] }
-  if (release.helmRejections.length === 0) return unmigratedSide
+  const unmigratedResult = { newRelease: release, requiredMigrations: [] }
+  if (release.helmRejections.length === 0) return unmigratedResult
 
   const migratedValues = migrateRunningOverrides(release.overrides, release.catalog).values
   const migratedRelease = render(charts.newChart, migratedValues)
-  if (migratedRelease.helmRejections.length > 0) return unmigratedSide
+  if (migratedRelease.helmRejections.length > 0) return unmigratedResult
   return {
     newRelease: migratedRelease,
     requiredMigrations: compareValues(release.overrides, migratedRelease.overrides),
@@ -173,8 +176,8 @@ function renderNewValues({ charts, render }: LoadedChange, values: JsonObject): 
 }
 
 /**
- * Returns the new chart. If the minor version changes, it also carries the running chart and those in
- * between.
+ * Returns the charts for the plan, as one object: the new chart, with the extra fields `runningChart` and
+ * `intermediateCharts` if the minor version changes.
  */
 async function loadUpgradeCharts({ charts }: LoadedChange): Promise<PlanInput['chart']> {
   const { runningChart, newChart } = charts
@@ -184,25 +187,26 @@ async function loadUpgradeCharts({ charts }: LoadedChange): Promise<PlanInput['c
 }
 
 /**
- * The files of each side can accept findings in comments, so each side has its own check of the team's rules.
- * The new side's check applies once the upgrade has reached the new chart, and the running side's check
- * before that.
+ * Returns a function that gives the lint options for each release on the way from the running side to the new
+ * side. The options differ only in the team policy, which includes the findings that comments in the files
+ * accept. Releases with the new chart get the policy of the new side. Earlier releases get the policy of the
+ * running side.
  */
 function createLintEnvironmentGetter(
   change: LoadedChange,
   newRelease: RenderedRelease,
 ): (release: RenderedRelease) => DeriveOptions {
   const { runningSide, newSideAsWritten, newSideWithSetFlags, team } = change
-  const runningTeamCheck = buildTeamPolicyForRelease(runningSide, { files: runningSide.sources, team })
-  const newTeamCheck = buildTeamPolicyForRelease(newSideWithSetFlags, {
+  const runningTeamPolicy = buildTeamPolicyForRelease(runningSide, { files: runningSide.sources, team })
+  const newTeamPolicy = buildTeamPolicyForRelease(newSideWithSetFlags, {
     files: newSideAsWritten.sources,
     team,
   })
   return (release) => {
-    // If only the values change, the running release has the new chart too, but it keeps its own check.
+    // If only the values change, the running release has the new chart too, but it keeps its own policy.
     const isRunningRelease = release === change.runningRelease
     const hasReachedNewChart = !isRunningRelease && release.catalog.minor === newRelease.catalog.minor
-    return { ...createCliDeriveOptions(), team: hasReachedNewChart ? newTeamCheck : runningTeamCheck }
+    return { ...createCliDeriveOptions(), team: hasReachedNewChart ? newTeamPolicy : runningTeamPolicy }
   }
 }
 
@@ -226,8 +230,8 @@ function mergeInstallerDetails(change: LoadedChange): PlanInput['installer'] {
 }
 
 /**
- * Flux deletes the release's Namespace if the running files have it, allow pruning it, and the new files lack
- * it.
+ * Returns an effect if Flux would delete the Namespace of the release. That happens if the running files have
+ * the Namespace and allow pruning it, and the new files lack it.
  */
 function listNamespaceLossEffects({
   runningSide,

@@ -12,7 +12,8 @@ const precedenceGroups = [
   'invalid-object-name',
   // The host cluster rejects an object.
   'rejected-object',
-  // A volume is still attached elsewhere, which is more specific than its failed node.
+  // A volume is still attached to another node. That says more than the failure of that node, so it ranks
+  // first.
   'volume-attached-elsewhere',
   // The node has failed, or cannot use the volume.
   'node-failure',

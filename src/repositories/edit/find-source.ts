@@ -18,11 +18,12 @@ import { listClustersInFiles } from './write-back.ts'
 // Finds the files that define the virtual cluster of the form, so that a change can be written back to them.
 // We take the release that the user imported (`config.cluster.previous`) to be the running one.
 
-/** The user's files, and the label of one virtual cluster in them. */
+/** The user's files, and one virtual cluster in them. */
 export interface ClusterSource {
   readonly files: readonly NamedFile[]
+  /** The name of the virtual cluster, plus whatever tells it apart from others of that name. */
   readonly label: string
-  /** The only file was pasted, so its name and line ends are unknown, and no patch would fit. */
+  /** The user pasted the only file. Its name and line ends are unknown, so a Git patch would not fit it. */
   readonly isPasted?: true
 }
 
@@ -40,8 +41,8 @@ const chartSourceFieldPattern = /repoURL|sourceRef|chartRef/
 const wrapPastedFile = memoizeRecent((name: string, text: string): readonly NamedFile[] => [{ name, text }])
 
 /**
- * Returns the files to edit: the opened ones, or else the pasted one. Returns null unless they give exactly
- * the running values.
+ * Returns the files that define the running virtual cluster. It tries the opened files first, and then the
+ * text that the user pasted. Returns null if neither has exactly the running values, including the secrets.
  */
 export async function findFilesToEdit(
   openedFiles: readonly NamedFile[],
@@ -57,9 +58,21 @@ export async function findFilesToEdit(
   return pastedSource && { ...pastedSource, isPasted: true }
 }
 
+async function findSourceWithExactValues(
+  files: readonly NamedFile[],
+  config: Config,
+): Promise<ClusterSource | null> {
+  const cluster = await findRunningClusterInFiles(files, config)
+  if (!cluster) return null
+  // The search has ignored the secrets, so the values are compared again with their secrets.
+  const hasExactValues = isSameJson(cluster.importedRelease.values, config.cluster.previous?.values)
+  return hasExactValues ? { files, label: cluster.uniqueLabel } : null
+}
+
 /**
- * Finds the virtual cluster in `files` with the name, namespace, installer, version and values of the running
- * one. Links and drafts have placeholders instead of secrets, which match any secret.
+ * Finds the virtual cluster in `files` that has the name, namespace, installer, chart version and values of
+ * the running release. Secrets are ignored, because a config from a shared link or a saved draft has
+ * placeholders instead of secrets.
  */
 export async function findRunningClusterInFiles(
   files: readonly NamedFile[],
@@ -88,17 +101,6 @@ export async function findRunningClusterInFiles(
   return matchingClusters.length === 1 ? (matchingClusters[0] ?? null) : null
 }
 
-/** Unlike `findRunningClusterInFiles`, this also requires the same secrets. */
-async function findSourceWithExactValues(
-  files: readonly NamedFile[],
-  config: Config,
-): Promise<ClusterSource | null> {
-  const cluster = await findRunningClusterInFiles(files, config)
-  if (!cluster) return null
-  const hasExactValues = isSameJson(cluster.importedRelease.values, config.cluster.previous?.values)
-  return hasExactValues ? { files, label: cluster.uniqueLabel } : null
-}
-
 /**
  * Returns the text from which the running release was imported, if the user pasted it and we still have it
  * unchanged.
@@ -114,8 +116,9 @@ function findEditablePastedText(config: Config): string | null {
 }
 
 /**
- * In drafts that version 1.3 of the page has saved, the text may be an object that the page generated to
- * carry the values. It has no chart source, and has exactly our formatting.
+ * Checks whether the wizard wrote a text, and not the user. Version 1.3 of the wizard saved such texts in
+ * drafts: a made-up installer object that only holds the values. We recognise the text because it has no
+ * chart source, and is formatted exactly as `toYaml` does it.
  */
 function isGeneratedByWizard(text: string): boolean {
   if (chartSourceFieldPattern.test(text)) return false

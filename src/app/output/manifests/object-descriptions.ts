@@ -58,7 +58,10 @@ const templatePathPattern = /^templates\/(?<templateName>.+)\.yaml$/
 export function describeObjectPurpose(object: DisplayedManifest): string {
   const templatePath = object.source
   const templateName = templatePathPattern.exec(templatePath)?.groups?.['templateName'] ?? ''
-  if (Object.hasOwn(purposesByTemplate, templateName)) return purposesByTemplate[templateName]?.(object) ?? ''
+  const describeTemplate = Object.hasOwn(purposesByTemplate, templateName)
+    ? purposesByTemplate[templateName]
+    : undefined
+  if (describeTemplate) return describeTemplate(object)
   const kindPurpose = kindPurposes.find(({ kindPattern }) => kindPattern.test(object.kind))
   return kindPurpose?.describe() ?? ''
 }
@@ -78,6 +81,7 @@ interface ObjectGroup {
   readonly getTitle: () => string
 }
 
+/** Matches every path. */
 const anyTemplatePattern = /^/
 
 /**

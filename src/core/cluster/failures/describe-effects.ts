@@ -12,6 +12,11 @@ import type { Pod } from './placement.ts'
 
 // Puts the outcome of a simulated failure, such as a lost node, into words. It describes four effects:
 // whether the API responds, new pods start, DNS works, and the running pods of tenants survive.
+//
+// The simulation gives each effect these fields:
+// - `state` is `works`, `partly` (some calls fail), `down`, or `lost` (the data is gone).
+// - `until` says what ends the outage.
+// - `seconds` is the shortest and longest duration. It is set only if the outage ends by itself.
 
 /** One effect, worded for each place in which it is shown. */
 interface EffectTexts {
@@ -37,7 +42,7 @@ export interface FailureEffectDescription extends EffectTexts {
 interface SimulatedFailure {
   readonly installation: InstallationModel
   readonly outcome: FailureOutcome
-  /** The number of nodes that are down at the same time. A failure of a single pod, for example, has none. */
+  /** The number of nodes that are down at the same time; 0 if, for example, only a pod fails. */
   readonly failedNodeCount: number
   readonly isDrain: boolean
   readonly canHangOnEtcd: boolean
@@ -71,9 +76,11 @@ function simulateFailure(
   pods: readonly Pod[] | undefined,
 ): SimulatedFailure {
   const outcome = predictFailureOutcome(installation, failure, pods)
+  // A `Failure` has one key, which tells its kind. `drain` drains one node, and `upgrade` drains all nodes in
+  // turn.
   const isUpgradeOfNodes = 'upgrade' in failure
   const isDrain = 'drain' in failure || isUpgradeOfNodes
-  // An upgrade also drains only one node at a time.
+  // Even in an upgrade, only one node is drained at a time.
   const failedNodeCount = isDrain ? 1 : listFailedNodes(failure).length
   return {
     installation,
@@ -85,29 +92,31 @@ function simulateFailure(
 }
 
 /**
- * Checks whether the control plane survives, but may be connected to an etcd member on an unreachable node.
- * Its etcd client has no keepalive. Measured with vCluster 0.36.1: 50 to 70% of writes failed, once all for
- * 46 s. In 2 of 5 runs the leader stopped syncing, once for 16 minutes.
+ * Checks whether the control plane survives, but may hang on its connection to an etcd member on an
+ * unreachable node. The etcd client has no keepalive that would notice this.
+ *
+ * Measured with vCluster 0.36.1: 50 to 70% of writes failed, and in one run all writes failed for 46 s. In 2
+ * of 5 runs, the leading control-plane pod stopped syncing, in one run for 16 minutes.
  */
 export function mayHangOnEtcd(
-  { workloads: vclusterWorkloads, store }: InstallationModel,
+  { workloads, store }: InstallationModel,
   failure: Failure,
   outcome: FailureOutcome,
 ): boolean {
+  // `nodes` lists nodes that stop responding, and `removed` lists nodes that the cloud provider deletes.
   const areNodesUnreachable = 'nodes' in failure || 'removed' in failure
   const isApiPartlyUp = outcome.api.state === 'partly'
   if (!areNodesUnreachable || !isApiPartlyUp || store !== 'deployed-etcd') return false
-  return vclusterWorkloads.some(
-    ({ component, name }) => component === 'etcd' && countFailedPods(name, outcome) > 0,
-  )
+  return workloads.some(({ component, name }) => component === 'etcd' && countFailedPods(name, outcome) > 0)
 }
 
 function countFailedPods(workloadName: string, outcome: FailureOutcome): number {
-  const recoveryByFailedPodName = outcome.back
+  // `back` says for each failed or drained pod when it runs again.
+  const failedPodNames = Object.keys(outcome.back)
   const podNamePrefix = `${workloadName}-`
   const isWorkloadPod = (podName: string): boolean =>
     podName.startsWith(podNamePrefix) && podOrdinalPattern.test(podName.slice(podNamePrefix.length))
-  return Object.keys(recoveryByFailedPodName).filter(isWorkloadPod).length
+  return failedPodNames.filter(isWorkloadPod).length
 }
 
 function describeApi(simulation: SimulatedFailure): FailureEffectDescription {
@@ -170,9 +179,9 @@ function describeNewPods({
   failedNodeCount,
   canHangOnEtcd,
 }: SimulatedFailure): FailureEffectDescription {
-  const podSync = outcome.sync
-  const tone = isWaitingForLeader(podSync) ? 'warning' : tonesByState[podSync.state]
-  const usualTexts = buildNewPodTexts(podSync, failedNodeCount)
+  const newPods = outcome.sync
+  const tone = isWaitingForLeader(newPods) ? 'warning' : tonesByState[newPods.state]
+  const usualTexts = buildNewPodTexts(newPods, failedNodeCount)
   const texts = canHangOnEtcd ? addHangWarning(usualTexts) : usualTexts
   return { subject: 'sync', title: t`New pods`, tone, ...texts }
 }
@@ -181,28 +190,28 @@ function describeNewPods({
  * Checks whether new pods are only delayed until another replica becomes the leader. The simulation expresses
  * this as an outage that ends by itself, at best after 0 seconds.
  */
-function isWaitingForLeader(podSync: FailureEffect): boolean {
-  const [shortestOutageSeconds] = podSync.seconds ?? []
-  return podSync.state === 'down' && shortestOutageSeconds === 0
+function isWaitingForLeader(newPods: FailureEffect): boolean {
+  const [shortestOutageSeconds] = newPods.seconds ?? []
+  return newPods.state === 'down' && shortestOutageSeconds === 0
 }
 
-function buildNewPodTexts(podSync: FailureEffect, failedNodeCount: number): EffectTexts {
-  if (podSync.state === 'works')
+function buildNewPodTexts(newPods: FailureEffect, failedNodeCount: number): EffectTexts {
+  if (newPods.state === 'works')
     return { text: t`Start as usual`, tableCellText: t`pods start as usual`, jsonValue: 'start' }
-  if (podSync.state === 'lost') {
+  if (newPods.state === 'lost') {
     return {
       text: t`Start, but in an empty virtual cluster`,
       tableCellText: t`pods start, but in an empty virtual cluster`,
       jsonValue: 'start empty',
     }
   }
-  return buildSyncOutageTexts(podSync, failedNodeCount)
+  return buildNewPodOutageTexts(newPods, failedNodeCount)
 }
 
-function buildSyncOutageTexts(podSync: FailureEffect, failedNodeCount: number): EffectTexts {
-  const duration = buildOutageDurationTexts(podSync, failedNodeCount)
+function buildNewPodOutageTexts(newPods: FailureEffect, failedNodeCount: number): EffectTexts {
+  const duration = buildOutageDurationTexts(newPods, failedNodeCount)
   const noPodsStartCellText = t`no pods start ${duration.inTable}`
-  const isHostApiServerDown = podSync.until === 'host'
+  const isHostApiServerDown = newPods.until === 'host'
   if (isHostApiServerDown) {
     return {
       text: t`None start until it is back. Those created meanwhile may wait as long again`,
@@ -210,15 +219,15 @@ function buildSyncOutageTexts(podSync: FailureEffect, failedNodeCount: number): 
       jsonValue: `none ${duration.inJson}`,
     }
   }
-  if (podSync.state === 'partly') {
+  if (newPods.state === 'partly') {
     return {
       text: t`Some start late ${duration.inSentence}`,
       tableCellText: t`some pods are delayed ${duration.inTable}`,
       jsonValue: `some late, ${duration.inJson}`,
     }
   }
-  const secondsRange = podSync.seconds
-  if (secondsRange && isWaitingForLeader(podSync)) {
+  const secondsRange = newPods.seconds
+  if (secondsRange && isWaitingForLeader(newPods)) {
     return {
       text: t`Start late, by ${formatSecondsRange(secondsRange)}`,
       tableCellText: t`pods start up to ${formatLongestDuration(secondsRange)} late`,
@@ -317,8 +326,7 @@ function buildDrainedPodTexts(tenantPods: FailureEffect, failedNodeCount: number
  */
 function buildFailedNodePodTexts(outcome: FailureOutcome, failedNodeCount: number): EffectTexts {
   const { workloads: statelessPods, statefulWorkloads: statefulPods } = outcome
-  // An effect has `seconds` only if it ends by itself, which here means that the pods restart on another
-  // node.
+  // Here, an outage that ends by itself means that the pods restart on another node.
   const restartSecondsRange = statelessPods.seconds
   if (!restartSecondsRange) return buildWaitingPodTexts(statelessPods, failedNodeCount)
 

@@ -43,13 +43,14 @@ function listNeedsOfRule(rule: PlacementRule, replicaCount: number): readonly Sp
   const isAntiAffinity = rule.kind === 'apart'
   if (isAntiAffinity) return [{ domain, isRequired, ruleKind: 'anti-affinity', count: replicaCount }]
 
-  // `maxSkew` limits by how many pods the fullest node or zone may exceed the emptiest. With this many nodes
-  // or zones, none has more than `maxSkew` pods, so the limit holds even if another one is empty. For 4
-  // replicas with `maxSkew` 2, the count is 2.
+  // `maxSkew` limits by how many pods the fullest node or zone may exceed the emptiest. The limit always
+  // holds if no node or zone gets more than `maxSkew` pods. For example, 2 nodes are sufficient for 4
+  // replicas with `maxSkew` 2.
   const sufficientCount = Math.ceil(replicaCount / rule.skew)
   const preference: SpreadNeed = { domain, isRequired: false, ruleKind: 'spread', count: sufficientCount }
   if (!isRequired) return [preference]
-  // Pods stay Pending only if there are fewer nodes or zones than both `minDomains` and the sufficient count.
+  // No pod stays Pending once there are `minDomains` or `sufficientCount` nodes or zones, whichever is
+  // smaller.
   const requiredCount = Math.min(rule.minDomains, sufficientCount)
   return [preference, { domain, isRequired: true, ruleKind: 'spread', count: requiredCount }]
 }

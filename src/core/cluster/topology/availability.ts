@@ -34,7 +34,8 @@ export function countPodsNeededToServe({ replicaCount, storesClusterData }: Repl
 }
 
 /**
- * Checks whether a new control-plane pod starts while the old one still has its volume claim or SQLite file.
+ * Checks whether a new control-plane pod starts while the old pod still uses the same volume claim or SQLite
+ * file.
  */
 export function competesForVolume(controlPlane: Workload, store: Store): boolean {
   const isSinglePodDeployment = controlPlane.kind === 'Deployment' && controlPlane.replicas === 1
@@ -48,7 +49,8 @@ export function competesForVolume(controlPlane: Workload, store: Store): boolean
 /** Counts the pods that stop before their replacements are ready. */
 function countPodsStoppedInRollout(workload: Workload): number {
   const [container] = workload.containers
-  // Without a probe, a pod counts as ready before it serves, and the next one stops.
+  // Without a probe, a new pod counts as ready before it serves. The rollout then stops the next old pod too
+  // early, so all pods can be down at once.
   const hasProbe = Boolean(container?.['readinessProbe'] ?? container?.['startupProbe'])
   if (!hasProbe || usesRecreateStrategy(workload)) return workload.replicas
   if (workload.kind === 'StatefulSet') return 1

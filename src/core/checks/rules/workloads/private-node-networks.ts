@@ -40,6 +40,7 @@ export const privateNodeCidrRule: Rule = {
       networkingExample({ podCIDR: '10.64.0.0/16', serviceCIDR: '10.100.0.0/16' }),
       {},
       networkingExample({ podCIDR: '10.99.0.0/16', serviceCIDR: '10.100.0.0/16' }),
+      // This rule does not report invalid ranges.
       networkingExample({ podCIDR: '10.99.0.0/33', serviceCIDR: '10.99.0.0/16' }),
       networkingExample({ podCIDR: '10.99.0.256/32', serviceCIDR: '10.99.0.0/16' }),
     ],
@@ -70,6 +71,7 @@ function checkRangeOverlap({ values }: RuleContext): readonly RawFinding[] {
   const podRange = read.string(values, podCidrPath)
   const serviceRange = read.string(values, serviceCidrPath)
   if (!ipv4RangePattern.test(podRange) || !ipv4RangePattern.test(serviceRange)) return []
+  // Two CIDR ranges never overlap partly: if they overlap, one contains the other.
   const hasOverlap = containsIpRange(podRange, serviceRange) || containsIpRange(serviceRange, podRange)
   if (!hasOverlap) return []
   return [
