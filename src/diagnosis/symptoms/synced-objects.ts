@@ -6,15 +6,15 @@ import type { Symptom } from './symptom.ts'
 // possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
 // cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// If several symptoms match, `rankedAs` decides which one counts as the cause of the others. A fault that
+// occurs earlier in the start of a cluster wins.
 
 /** Matches `Error syncing: patch virtual object`, which means that the virtual cluster rejected a write. */
 const virtualClusterRejectsSyncPattern = /Error syncing: (?:sync: )?(?:patch|update|create) virtual /
 
 /**
- * Matches every other SyncError event, such as `SyncError pod/web Error syncing to host cluster:
- * …`. The lookahead excludes what `virtualClusterRejectsSyncPattern` matches.
+ * Matches a SyncError event, such as `SyncError pod/web Error syncing to host cluster: …`. The lookahead
+ * excludes what `virtualClusterRejectsSyncPattern` matches.
  */
 const hostRejectsSyncPattern =
   /SyncError\s.*Error syncing( to (physical|host) cluster)?: (?!(?:sync: )?(?:patch|update|create) virtual )/

@@ -5,16 +5,20 @@ import { t } from '../../i18n/index.ts'
 import { type ClusterBlocks, formatClusterLabels, mergeStepBlocks } from './merge-blocks.ts'
 import { areNamesSafeUnquoted, type ClusterNames } from './shared-scripts.ts'
 
-// Merges the plans of several virtual clusters into one list of steps. They share their files, so one commit
-// upgrades all of them. Each step is therefore done for all before the next one: every cluster has its backup
-// before that commit.
+// Merges the upgrade plans of several virtual clusters into one list of steps. The clusters share their
+// files, so one commit upgrades all of them. Each step is therefore done for all clusters before the next
+// step. That way, every cluster has its backup before the commit.
+//
+// If the commands of a step differ only in the names of the clusters, they become one "shared script". That
+// script has the names in shell variables: `name` and `namespace` for the release, and `app` for its Argo CD
+// Application or Flux HelmRelease.
 
 /** The steps in the plan of one virtual cluster. */
 export interface ClusterSteps {
   readonly label: string
   /**
-   * The names that its commands contain. Null if there is no host cluster, or if the name or namespace is
-   * unknown.
+   * The `name`, `namespace` and `app` of the cluster. Null if there is no host cluster, or if the name or
+   * namespace is unknown.
    */
   readonly names: Required<ClusterNames> | null
   /** The host cluster to which its Argo CD Application installs, if it has one. */
@@ -25,14 +29,16 @@ export interface ClusterSteps {
 /** The destinations with which Argo CD means the cluster in which it runs itself. */
 const localArgoDestinations = new Set([undefined, 'in-cluster', 'https://kubernetes.default.svc'])
 
-/** The step "Check what runs" comes early in a plan, so it also explains how to read the merged steps. */
+/** The ID of the step "Check what runs". It comes early in a plan, so the introduction is put at its top. */
 const introducingStepId = 'check'
 
 export function mergeSteps(clusters: readonly ClusterSteps[]): readonly PlanStep[] {
   if (clusters.length === 1) return clusters[0]?.steps ?? []
-  const scope = { hasOneKubeContext: canAssumeOneKubeContext(clusters), clusterCount: clusters.length }
-  // Shared scripts need a variable for the name of the Application or HelmRelease unless they can derive it.
-  const needsAppVariable = !canDeriveAppNames(clusters)
+  const hasOneKubeContext = canAssumeOneKubeContext(clusters)
+  const mergeOptions = { hasOneKubeContext, clusterCount: clusters.length }
+  // If each `app` is `vcluster-` followed by `name`, for example, a shared script needs no variable for
+  // `app`.
+  const needsAppVariable = !haveAppNamesOneTemplate(clusters)
   const steps = mergeOrderedLists(clusters.map((cluster) => cluster.steps))
 
   return steps.map((step) => {
@@ -41,9 +47,9 @@ export function mergeSteps(clusters: readonly ClusterSteps[]): readonly PlanStep
       const sameSteps = cluster.steps.filter(({ id }) => id === step.id)
       return sameSteps.map(({ blocks }) => ({ label: cluster.label, names, blocks }))
     })
-    const blocks = mergeStepBlocks(step, blocksOfClusters, scope)
+    const blocks = mergeStepBlocks(step, blocksOfClusters, mergeOptions)
     if (step.id !== introducingStepId) return { ...step, blocks }
-    return { ...step, blocks: [buildIntroduction(clusters, scope), ...blocks] }
+    return { ...step, blocks: [buildIntroduction(clusters, { hasOneKubeContext }), ...blocks] }
   })
 }
 
@@ -76,19 +82,18 @@ function canAssumeOneKubeContext(clusters: readonly ClusterSteps[]): boolean {
 }
 
 /**
- * Checks whether the name of each Application or HelmRelease (`app`) follows in the same way from the name
- * and namespace of its release, as `vcluster-NAME` does.
+ * Checks whether one template, such as `vcluster-NAME`, gives the `app` of every cluster from its `name` and
+ * `namespace`.
  */
-function canDeriveAppNames(clusters: readonly ClusterSteps[]): boolean {
+function haveAppNamesOneTemplate(clusters: readonly ClusterSteps[]): boolean {
   const allNames = clusters.map(findSafeNames).filter((names) => names !== null)
   const appNames = allNames.map(({ app, namespace, name }) => ({ text: app, values: { namespace, name } }))
-  const commonTemplate = findTemplate(appNames)
-  return commonTemplate !== null
+  // `findTemplate` looks for one template that gives each `text` when its `values` are filled in.
+  return findTemplate(appNames) !== null
 }
 
 /**
- * Returns the names that become variables in scripts, or null if the cluster cannot take part in a shared
- * script.
+ * Returns the names that become variables in a shared script, or null if the cluster cannot take part in one.
  */
 function pickNamesForScripts(
   cluster: ClusterSteps,
@@ -99,6 +104,7 @@ function pickNamesForScripts(
   return { name: names.name, namespace: names.namespace }
 }
 
+/** Returns the names of a cluster, or null if they are unknown or would need quotes in a shell. */
 function findSafeNames({ names }: ClusterSteps): Required<ClusterNames> | null {
   return names && areNamesSafeUnquoted(names) ? names : null
 }

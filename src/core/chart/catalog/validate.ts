@@ -44,15 +44,15 @@ export const getAllErrorsValidator = /* @__PURE__ */ memoizePerObject(
  * unknown key that of the key itself, for a missing key that of its parent map.
  */
 export function validateValues(catalog: Catalog, values: JsonObject): HelmRejection[] {
-  // The chart defaults are valid, so the quick checks only look at what differs from them.
+  // The chart defaults are valid, so it saves time to check only the values that differ from them.
   const changedValues = omitSharedDefaults(catalog.defaults, values)
   const controlCharacterRejection = findControlCharacterRejection(changedValues)
   if (controlCharacterRejection) return [controlCharacterRejection]
   try {
     const areChangesValid =
       getFirstErrorValidator(getSchemaOfExactVersion(catalog)).validate(changedValues).length === 0
-    // If the changes alone are invalid, the whole values are validated. A key that the changes lack may be in
-    // the defaults, and the list of rejections must be complete.
+    // The changed values alone can seem invalid because they lack a required key that the defaults have. The
+    // rejections therefore come from validating the whole values.
     return areChangesValid ? [] : listSchemaRejections(catalog, values)
   } catch (error) {
     // The validation library passes all its errors as arguments of one call, which overflows the stack if
@@ -120,7 +120,10 @@ export function findControlCharacterRejection(values: JsonObject): HelmRejection
   return { kind: 'schema', message, path }
 }
 
-/** The path starts at the given value, so it is empty if that value itself is the offending string. */
+/**
+ * Returns the path, relative to `value`, of the first key or string with a forbidden character. The path is
+ * empty if `value` itself is that string.
+ */
 function findPathWithForbiddenCharacter(value: Json): Path | null {
   if (typeof value === 'string') return forbiddenCharacterPattern.test(value) ? [] : null
   if (typeof value !== 'object' || value === null) return null

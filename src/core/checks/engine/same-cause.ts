@@ -23,8 +23,8 @@ interface SharedCause {
 }
 
 /**
- * Pairs of rules whose warnings have one cause and one remedy. If a rule is in two pairs, and all their rules
- * warn, the later pair decides whether it is shown.
+ * Pairs of rules whose warnings have one cause and one remedy. The pairs are applied in order, so a later
+ * pair can show a warning that an earlier pair has hidden.
  */
 const sharedCauses: readonly SharedCause[] = [
   { shown: 'store-sqlite-production', hidden: 'ha-single-production' },
@@ -100,6 +100,7 @@ function findWarningsWithRepeatedFix(warnings: readonly Finding[]): readonly Fin
     JSON.stringify([warning.fix?.title, getFirstEdit(warning)]),
   )
   return [...warningsByFix.values()].flatMap((sameFixWarnings) => {
+    // The warning that stays is the one about the setting that the fix edits, or else the first one.
     const shownWarning = sameFixWarnings.find(isAboutEditedSetting) ?? sameFixWarnings[0]
     return sameFixWarnings.filter(({ rule }) => rule !== shownWarning?.rule)
   })

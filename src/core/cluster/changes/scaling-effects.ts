@@ -71,8 +71,9 @@ function listControlPlaneScalingEffects(
 }
 
 /**
- * Deployed etcd also keeps running while embedded etcd copies its data, and it does so with the replicas of
- * the new values (chart/templates/etcd-statefulset.yaml).
+ * Checks whether deployed etcd runs both before and after the change. It also keeps running while embedded
+ * etcd copies its data, and is then scaled to the replicas of the new values
+ * (chart/templates/etcd-statefulset.yaml).
  */
 function isDeployedEtcdStillUsed(runningRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
   const isStoreKept =

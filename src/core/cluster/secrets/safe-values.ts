@@ -3,9 +3,9 @@ import { isHarmlessFlag } from './harmless-keys.ts'
 import type { KnownPlace } from './places.ts'
 import { isWizardGeneratedText } from './wizard-texts.ts'
 
-// Decides whether a value cannot be a secret, so that it may appear in the browser's address bar. That is the
-// case if it has the shape that its place in the values expects: under `storageClassName`, for example, only
-// the name of a Kubernetes object is safe.
+// Decides whether a value cannot be a secret, so that it may be part of the URL of the page. A value is safe
+// if it has the shape that its place in the values expects. Under `storageClassName`, for example, only the
+// name of a Kubernetes object is safe.
 
 /** Any number is safe under these keys. */
 const numberKeys = new Set(
@@ -28,7 +28,10 @@ const knownEnumValues = new Set(
   ScheduleAnyway * get list watch create update patch delete deletecollection json console`),
 )
 
-/** Each line names one of the `safeValuePatterns`, and lists the keys whose values must match it. */
+/**
+ * Maps each key to the pattern that its values must match. In the table, the name of one of the
+ * `safeValuePatterns` is followed by the keys that use it.
+ */
 const safePatternsByKey = assignPatternsToKeys({
   objectName: `name namespace apiGroups claimName clusterRole connector context hostNamespace hostSchedulers hostStorageClassName
     ingressClassName namespaces priorityClassName project resourceNames runtimeClassName secretName secretNamespace sectionName storageClass

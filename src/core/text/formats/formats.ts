@@ -126,7 +126,7 @@ function parseImagePath(text: string): Parsed<string> {
  * `registry.example.com/mirror`. The charts append a slash, so it must not end with one.
  */
 function parseRegistryWithPath(text: string): Parsed<string> {
-  // A double slash, as in `https://`, gets a more fitting message below.
+  // A text that ends in two slashes, such as `https://`, has another mistake, which the later checks report.
   const endsWithSingleSlash = text.endsWith('/') && !text.endsWith('//')
   if (endsWithSingleSlash) return createParseFailure(t`Remove the slash at the end.`)
   // In a text with a scheme, the slashes do not mean that there is a path. `parseRegistryHost` reports the

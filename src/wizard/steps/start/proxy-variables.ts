@@ -26,8 +26,8 @@ import {
 // the user adds the rest.
 
 /**
- * The proxy as the form shows it. It is stored in the values, and not with the options of the starting point
- * (the chosen preset): shared links treat those options as public, and the URL may contain a password.
+ * The proxy as the form shows it. The URL may contain a password, so the proxy is stored in the values. It
+ * must not be an option of the starting point, because shared links treat those options as public.
  */
 interface ProxySettings {
   /** Empty without a proxy; null if the URL comes from a Secret or ConfigMap. */
@@ -83,7 +83,11 @@ export function withProxyUrl(config: Config, url: string): Config {
   return rewriteOrRemoveVariables(config, variablesWithOldUrl, () => url)
 }
 
-/** Makes every proxy URL take its login from a Secret. An empty `secretName` undoes that. */
+/**
+ * Makes every proxy URL take its login from a Secret. The URL then refers to two variables that are filled
+ * from the Secret: `http://$(PROXY_USERNAME):$(PROXY_PASSWORD)@proxy:3128`. An empty `secretName` undoes
+ * that.
+ */
 export function withLoginSecret(config: Config, secretName: string): Config {
   const variablesWithUrl = listUrlVariables(config).filter(({ value }) => value !== null && value !== noValue)
   const configWithUrls = rewriteOrRemoveVariables(
@@ -166,7 +170,7 @@ function rewriteOrRemoveVariables(
   computeValue: (oldValue: string) => string,
 ): Config {
   let newConfig = config
-  // The last variable comes first, so that a removal does not shift the indexes that are still needed.
+  // The loop runs backwards, so that a removal does not shift the indexes that are still needed.
   for (const variable of variables.toReversed()) {
     const newValue = computeValue(variable.value ?? noValue)
     if (newValue !== variable.value) newConfig = setOrRemoveVariable(newConfig, variable, newValue)

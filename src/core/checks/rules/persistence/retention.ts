@@ -18,7 +18,7 @@ const controlPlanePolicyPath = [...valuePaths.volumeClaim, 'retentionPolicy']
 const etcdPolicyPath = [...valuePaths.etcdVolumeClaim, 'retentionPolicy']
 const firstKubeMinorWithRetention = 27
 
-/** The host facts for examples in production. Other examples have the purpose (`intent`) development. */
+/** Makes an example a production cluster. An example without an `intent` counts as development. */
 const production = { intent: 'production' } as const
 
 export const retentionRules: readonly Rule[] = [
@@ -152,7 +152,8 @@ function checkEtcdPolicySpelling({ topology, values }: RuleContext): readonly Ra
   if (!topology.hasEtcdStatefulSet || isValidPolicy(policy)) return []
   const isMeantAsDelete = typeof policy === 'string' && policy.toLowerCase() === 'delete'
   const intendedPolicy = isMeantAsDelete ? 'Delete' : 'Retain'
-  // Retain is already in effect, whereas Delete can lose data.
+  // Writing Retain changes nothing, so that fix is safe. Writing Delete can lose data, so the user must
+  // confirm it.
   const buildFix = isMeantAsDelete ? fix.toConfirm : fix.safe
   return [
     {

@@ -12,8 +12,8 @@ import {
   type GoMap,
 } from './value.ts'
 
-// Ports Go's `fmt.Sprint` and `fmt.Sprintf` for the template functions `print` and `printf`, and keeps their
-// names. A directive is a part of the format such as `%-5d`, and its last letter is the verb.
+// Ports Go's `fmt.Sprint` and `fmt.Sprintf`, as `sprint` and `sprintf`, for the template functions `print`
+// and `printf`. A directive is a part of the format such as `%-5d`, and its last letter is the verb.
 
 const namedEscapes = new Map([
   ['\u0007', '\\a'],
@@ -141,6 +141,7 @@ function formatWithType(value: GoValue): string {
 function applyDirective(value: GoValue, directive: Directive): string {
   if (directive.verb === 'T') return padToWidth(getGoType(value), directive)
   if (directive.verb === 'v' && directive.flags.includes('#')) throw createUnsupportedError('format %#v')
+  // A Go object may define the text that is printed for it. Otherwise its data is printed.
   if (value instanceof GoObject) return applyDirective(value.printedText ?? value.data, directive)
   if (isGoList(value)) return `[${value.map((item) => formatItem(item, directive)).join(' ')}]`
   if (isGoMap(value)) return formatMap(value, directive)
