@@ -85,7 +85,8 @@ function redactErrorInAnswer(answer: object, line: string): object {
   // The error for a line that is not a JSON object is a fixed sentence, and quotes nothing.
   if (!parsedLine.ok) return answer
 
-  // A request that is too large or too deeply nested is searched for secrets as plain text.
+  // A request that is too large or too deeply nested is searched for secrets as plain text. The limits are
+  // the same as for the values in a shared link.
   const canSearchAsJson = isWithinLinkSizeLimits(parsedLine.fields)
   const secrets = new KnownSecrets().addInput(canSearchAsJson ? parsedLine.fields : line)
   return { ...answer, error: secrets.redactJson(answer.error as Json) }

@@ -11,8 +11,7 @@ import { getFolderPath } from '../../core/text/basics.ts'
 
 interface BuildOptions {
   /**
-   * Fields of a kustomization.yaml that the tool adds to that of the folder, such as `patches` and
-   * `namePrefix`.
+   * Fields that a GitOps tool adds to the folder's kustomization.yaml, such as `patches` and `namePrefix`.
    */
   readonly addedFields?: TracedMap | undefined
   /**
@@ -67,8 +66,9 @@ export function buildFolder(
 }
 
 /**
- * Lists the files that make up a folder: its kustomization.yaml or, as Flux does without one, all YAML files
- * and the kustomizations of subfolders.
+ * Lists the files that make up a folder. If the folder has a kustomization.yaml, that is the only file.
+ * Otherwise, the list has all YAML files of the folder, and the subfolders are searched in the same way, as
+ * Flux does.
  */
 export function listFilesToBuild(repository: Repository, folder: string): readonly string[] {
   const kustomizationFile = findKustomizationFile(repository, folder)

@@ -20,8 +20,8 @@ interface FileOutcomeBase {
 
 interface CheckedFileOutcome extends FileOutcomeBase {
   /**
-   * `cluster`: the file is checked together with other files, as a part of a virtual cluster. `alone`: a
-   * virtual cluster is read from this file by itself.
+   * - `cluster`: the file is checked together with other files, as a part of a virtual cluster.
+   * - `alone`: a virtual cluster is read from this file by itself.
    */
   readonly state: 'cluster' | 'alone'
 }

@@ -15,8 +15,8 @@ const decimalNumberPattern = /^\d+\.\d+$/
 const minSecondsShownAsMinutes = 90
 
 /**
- * Formats a Kubernetes quantity with a space before its unit: `10 Gi`. Only binary units are converted. A
- * text that is no quantity stays as it is.
+ * Formats a Kubernetes quantity with a space before its unit: `10 Gi`. A binary unit may change to a more
+ * readable one, so `2048Mi` becomes `2 Gi`. A text that is no quantity stays as it is.
  */
 export function formatQuantityWithSpace(value: Json | undefined): string {
   const text = scalarToText(value)

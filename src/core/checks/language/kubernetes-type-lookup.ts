@@ -2,9 +2,9 @@ import { type KubernetesType, parseKubernetesType } from '../../chart/facts/kube
 import { type PathTreeNode, buildPathTree } from '../../text/values/pattern-tree.ts'
 import { kubernetesTypesBySetting } from './kubernetes-fields.ts'
 
-// Looks up the Kubernetes types of settings and of the values inside them. A type text is an unparsed type,
-// such as `Toleration`, `[]Toleration` (a list) or `{}string` (a map). A type reference is a type text, or
-// names a field, as `PodSpec.dnsPolicy` does.
+// Looks up the Kubernetes types of settings and of the values inside them.
+// - A "type text" is an unparsed type, such as `Toleration`, `[]Toleration` (a list) or `{}string` (a map).
+// - A "type reference" is either a type text, or a field whose type is meant, such as `PodSpec.dnsPolicy`.
 
 /** The kind of JSON value that a Kubernetes type takes. */
 export type KubernetesValueKind =
@@ -49,8 +49,8 @@ export function getKubernetesValueKind(type: KubernetesType): KubernetesValueKin
 }
 
 /**
- * `PodSpec.dnsPolicy` gives the type text of that field, or undefined if there is no such field.
- * `[]Toleration` already is a type text, and stays as it is.
+ * Turns a type reference into a type text. For a field such as `PodSpec.dnsPolicy`, it returns the type of
+ * that field, or undefined if there is no such field. A type text such as `[]Toleration` stays as it is.
  */
 export function resolveReferenceToTypeText(typeReference: string): string | undefined {
   const [structName = '', fieldName] = typeReference.split('.')

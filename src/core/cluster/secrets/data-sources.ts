@@ -12,8 +12,8 @@ const connectionStringNamePattern =
   /(?:data[-_]?source(?:[-_]?name)?|dsn|(?:database|db)[-_]?ur[il]|datastore[-_]endpoint)$/i
 
 /**
- * Matches the wizard's to-do comments word for word, because any other text may be a secret that the user
- * typed there.
+ * Matches the comments with which the wizard marks a missing value, such as `# dataSource: TO FILL IN`. They
+ * must match word for word, because any other text may be a secret that the user has typed into the comment.
  */
 const todoCommentPattern =
   /^TO FILL IN(?:, (?:the connection string of your database|a value that the address lacks|a value from the second file))?$/
@@ -22,15 +22,6 @@ const todoCommentPattern =
 const libpqPattern = /^(?:\s*\w+ *= *(?:'(?:[^'\\]|\\.)*'|[^\s';]+)(?=\s|$))+$/
 /** Matches the comma in `https://etcd-0,https://etcd-1`. */
 const endpointSeparatorPattern = /,(?=https?:\/\/)/
-/** Matches Go's MySQL format, which needs no scheme: it has a login, or starts with `/database` or `tcp(`. */
-const goMysqlPattern = /@|^\/|^\w+\(/
-/** Matches the start of `Server=db`. */
-const leadingParameterPattern = /^[^:@?]*=/
-/**
- * Matches a host with a domain (`db.example`), with the port of PostgreSQL, MySQL or etcd, or in brackets
- * (`tcp(db)`).
- */
-const unambiguousHostPattern = /\.[a-z\d-]+(?::\d+)?$|:(?:5432|3306|2379)$|\)$/i
 
 const maxParsedLength = 10_000
 
@@ -41,8 +32,8 @@ export function isDatabaseConnectionString(name: string, value: string): boolean
 }
 
 /**
- * Finds the secrets in a connection string. If it cannot be parsed, as while it is typed, all of it is a
- * secret.
+ * Finds the secrets in a connection string. If the string cannot be parsed, for example because it is only
+ * half typed, all of it is reported as a password.
  */
 export function findDatabaseConnectionSecrets(text: string): readonly SecretSpan[] {
   if (!couldBeLiteralSecret(text)) return []
@@ -53,16 +44,29 @@ export function findDatabaseConnectionSecrets(text: string): readonly SecretSpan
   return shiftSpans(spans, leadingSpaceCount)
 }
 
-/** Returns null if the value has no known format. */
+/**
+ * Returns the secrets of a value in PostgreSQL's format, or of a list of URLs. Returns null for any other
+ * value.
+ */
 function findSecretsByParsing(value: string): readonly SecretSpan[] | null {
   if (value.length > maxParsedLength) return null
   if (libpqPattern.test(value)) return findParameterSecrets(value, 'space-separated')
   const endpoints = value.split(endpointSeparatorPattern)
   if (!endpoints.every(isCompleteUrl)) return null
-  // Even with `https://`, this is no web address, so every query parameter counts unless it is known to be
-  // harmless.
+  // `isWeb: false` treats every query parameter as a secret unless it is known to be harmless. That also
+  // applies to `https://` here, because such a URL leads to etcd and not to a website.
   return findSecretsInEachListedUrl(value, (url) => findUrlSecrets(url, { isWeb: false }))
 }
+
+/** Matches Go's MySQL format, which needs no scheme: it has a login, or starts with `/database` or `tcp(`. */
+const goMysqlPattern = /@|^\/|^\w+\(/
+/** Matches a text that starts with a parameter instead of a login or host, such as `Server=db;Pwd=a@b`. */
+const leadingParameterPattern = /^[^:@?]*=/
+/**
+ * Matches a text that is clearly a host and not a login. It has a domain (`db.example`), has the port of
+ * PostgreSQL, MySQL or etcd, or is in brackets (`tcp(db)`).
+ */
+const clearHostPattern = /\.[a-z\d-]+(?::\d+)?$|:(?:5432|3306|2379)$|\)$/i
 
 /** Whether the text is a URL, or has Go's MySQL format, and does not stop in the middle of its login. */
 function isCompleteUrl(url: string): boolean {
@@ -71,8 +75,11 @@ function isCompleteUrl(url: string): boolean {
   const scheme = readSchemeWithSlashes(url)
   const afterScheme = url.slice(scheme.length)
   const isUrlOrMysql = scheme !== '' || goMysqlPattern.test(afterScheme)
-  if (!isUrlOrMysql || leadingParameterPattern.test(afterScheme)) return false
+  if (!isUrlOrMysql) return false
+  const isParameterList = leadingParameterPattern.test(afterScheme)
+  if (isParameterList) return false
   // `postgres://admin:1234` looks like a host with a port, but may be a login whose `@` is not typed yet.
   const mayEndInPassword = !hostsAndPath.hasPath && afterScheme.includes(':')
-  return !mayEndInPassword || unambiguousHostPattern.test(hostsAndPath.hosts)
+  if (!mayEndInPassword) return true
+  return clearHostPattern.test(hostsAndPath.hosts)
 }

@@ -45,7 +45,10 @@ export class HclTokenStream {
     return this.#tokens[this.#position] ?? ''
   }
 
-  /** Returns the next token and moves on. Taking a token when none is left counts as a syntax error. */
+  /**
+   * Returns the next token and moves on. If no token is left, this moves past the end, which marks a syntax
+   * error.
+   */
   take(): string {
     const token = this.peek()
     this.#position++

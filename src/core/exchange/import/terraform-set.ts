@@ -41,7 +41,7 @@ function expandDynamicBlock({ label, body }: HclBlock): readonly JsonObject[] | 
   const isLiteralCollection = typeof collection === 'object' && collection !== null
   const contentBlock = body.blocks.find(({ name }) => name === 'content')
   if (!isLiteralCollection || !contentBlock) return null
-  // In `dynamic "set"`, the item of the loop is called `set`.
+  // In `dynamic "set"`, the item of the loop is called `set`. It has a `key` (or list index) and a `value`.
   const itemName = label ?? ''
   return Object.entries(collection).map(([key, value]: [string, Json]) =>
     fillItemIntoEntry(contentBlock.body.attributes, itemName, { key, value }),
@@ -92,7 +92,7 @@ function convertLiteralEntry(name: string, valueText: string): SetOption {
   return { kind: 'json', text: JSON.stringify({ [name]: parsed.value }) }
 }
 
-/** Returns a note for each expression that stands for entries, as in `set = var.settings`. */
+/** Returns a note for each unevaluated expression in place of entries, as in `set = var.settings`. */
 export function listSetExpressionNotes(attributes: JsonObject): readonly ImportNote[] {
   return setArgumentNames.flatMap((argumentName) => {
     const unevaluatedExpressions = toListOfOneOrMany(attributes[argumentName]).filter(

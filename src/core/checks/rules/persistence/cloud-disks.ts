@@ -24,7 +24,8 @@ import {
 } from '../workloads/used-classes.ts'
 
 // These rules give advice about the disks of AKS, EKS and GKE. They mostly judge a storage class by its name,
-// for users who have not provided the real classes of the host cluster.
+// for users who have not provided the real classes of the host cluster. `isSkippedIfPlatformChoosesStore`
+// hides a rule if a template of vCluster Platform chooses the backing store.
 
 /** GKE has this storage class since 1.35.3. It chooses a disk type that the node can attach. */
 const gkeDynamicClassName = 'dynamic-rwo'
@@ -142,8 +143,8 @@ function checkAzureDiskSize({ values }: RuleContext, setting: StorageClassSettin
 function checkDiskTypeAsClass(context: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
   const { className } = setting
   if (!isDiskType(className, context.cluster.platform)) return []
-  // Where the dynamic class is not available, newer machines need a Hyperdisk class that the user creates, so
-  // that name is probably intended.
+  // The disk type of Hyperdisk is also the usual name of a class that users create themselves. Newer machines
+  // need such a class where the dynamic class is not available, so the name is not reported there.
   const canUseDynamicClass = recommendStorageClass(context, className) === gkeDynamicClassName
   if (className === hyperdiskTypeAndClassName && !canUseDynamicClass) return []
   return [reportUnusableClass(context, setting, t`${className} is a disk type, not a storage class.`)]
@@ -195,7 +196,7 @@ function checkPersistentDisks(context: RuleContext): readonly RawFinding[] {
   return resolveEffectiveStorageClasses(context)
     .map(({ claimClass }) => claimClass)
     .filter(({ className }) => guessDiskType(className, context.cluster.platform)?.startsWith('pd-'))
-    .map((setting) => reportPersistentDisk(context, setting))
+    .map((claimClass) => reportPersistentDisk(context, claimClass))
 }
 
 /** Checks whether we know enough about the real machines to do without general advice on disk types. */

@@ -74,7 +74,10 @@ const numberPattern = new RegExp(
   'uy',
 )
 
-/** The first pattern that matches wins, so `.5` is a number, and `.a` a field instead of a dot. */
+/**
+ * The first pattern that matches wins. So `.5` is read as a number, `.a` as a field, and only a lone `.` as a
+ * dot.
+ */
 const tokenPatterns: readonly { readonly kind: TokenKind; readonly pattern: RegExp }[] = [
   { kind: 'declare', pattern: /:=/y },
   { kind: 'assign', pattern: /=/y },
@@ -238,7 +241,10 @@ function decodeEscape(escape: string, quote: string): string {
   return character
 }
 
-/** Returns null for an escape without a number, for a byte above ASCII, and for an invalid code point. */
+/**
+ * Decodes an escape such as `\x41` or `\u00e4`. Returns null if it has no digits, is a byte above ASCII, or
+ * is an invalid code point.
+ */
 function decodeNumericEscape(escape: string): string | null {
   // The marker is `x`, `u` or `U`, or the first digit of an octal escape such as `\377`.
   const marker = escape.charAt(1)
