@@ -41,8 +41,8 @@ async function cleanUpCaches(): Promise<void> {
 const filesPerBatch = 12
 
 /**
- * Caches one batch of files. Replies whether that succeeded, and at which index the next batch starts (null
- * if no file is left).
+ * Caches one batch of files, and replies on `port`. In the reply, `whole` says whether the whole batch is
+ * cached. `next` is the index at which the next batch starts, or null if no file is left.
  */
 async function cacheNextBatch(startIndex: number, port: MessagePort | undefined): Promise<void> {
   const relativeUrls = [...environment.precache.firstScreenFiles, ...environment.precache.otherFiles]
@@ -68,7 +68,8 @@ self.addEventListener('message', (event) => {
     event.waitUntil(self.skipWaiting())
     return
   }
-  // The only other message asks for the next batch of files.
+  // The only other message asks for the next batch. For example, `{ fill: 24 }` starts at the file with index
+  // 24.
   const startIndex = message.fill
   const [replyPort] = event.ports
   event.waitUntil(cacheNextBatch(startIndex, replyPort))

@@ -14,7 +14,10 @@ export interface EditorHighlight {
   readonly highlightedLines: readonly number[]
   /** The lines below which settings were removed. */
   readonly linesAboveRemovals: readonly number[]
-  /** The line to scroll to. Without a `scrollOnlyAlignment`, the editor also takes the focus. */
+  /**
+   * The line to scroll to. If the request has a `scrollOnlyAlignment`, the editor only scrolls. Otherwise it
+   * also takes the focus.
+   */
   readonly lineRequest: LineRequest | null
   /** The path that is shown below the editor. */
   readonly pathLabel: string
@@ -114,9 +117,9 @@ function getRemovalExtent(removedPath: Path): 'all' | 'part' {
 }
 
 /**
- * The editor folds generated manifests, so a change in one cannot be seen. If the main change is the only
- * changed line within a fold, this returns the text of that line, such as ` › replicas: 2`. Otherwise it
- * returns an empty string.
+ * Returns the text of the main change, such as ` › replicas: 2`, if a fold hides it. The editor folds
+ * generated manifests, so the user could not see that change. The result is empty if the folds hide several
+ * changed lines, or if settings were removed.
  */
 function formatFoldedLineSuffix(text: string, difference: ValuesDifference): string {
   const { changedLines, linesAboveRemovals, mainChange } = difference

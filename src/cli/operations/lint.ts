@@ -15,8 +15,11 @@ import { UsageError } from '../usage-error.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { getInputName } from '../read-input.ts'
 
-// The work behind `lint`, shared by the command, the library, the language server and the MCP server. It
-// finds the releases in the given files and folders, and checks the values of each.
+// The work behind `lint`, shared by the command, the library, the language server and the MCP server. There
+// are two ways to name what is checked:
+//
+// - Files and folders as positional arguments (`input.paths`). Each release found in them is a "target".
+// - Values files after `-f` (`input.file`). They are merged into the configuration of a single release.
 
 export interface LintResult {
   readonly releases: readonly LintedRelease[]
@@ -41,27 +44,32 @@ async function lintReleases(input: LintInput, callerIo: ReadingIo): Promise<Lint
   const io = { ...callerIo, secrets }
   const request = await prepareLint(input, io)
   const lintTargets = await resolveLintPaths(input, io)
-  // Without positional arguments, the files of `-f` are merged into a single release.
+  // Without positional arguments, there are no targets, and the merged files of `-f` are checked.
   const releases = lintTargets
     ? await checkAllTargets(lintTargets, request, io)
     : [await checkConfiguration(request, io)]
+  // A gap is a part of a folder that could not be checked, such as a broken file. It is reported as a
+  // finding.
   const coverage = lintTargets?.coverage ? await attachTeamRulesToGaps(lintTargets.coverage, input, io) : null
-
   const gapFindings = listGapFindings(coverage).map(({ finding }) => finding)
-  const exitCodes = [
-    getLintExitCode(gapFindings, input.failOn),
-    ...releases.map(({ verdict, failOn }) => getLintExitCode(verdict.findings, failOn)),
-  ]
-  return { releases, coverage, exitCode: exitCodes.includes(1) ? 1 : 0, secrets }
+
+  // Each release has its own `failOn`, because its team can set a default for that option.
+  const releaseExitCodes = releases.map(({ verdict, failOn }) => getLintExitCode(verdict.findings, failOn))
+  const gapExitCode = getLintExitCode(gapFindings, input.failOn)
+  const hasFailed = gapExitCode === 1 || releaseExitCodes.includes(1)
+  return { releases, coverage, exitCode: hasFailed ? 1 : 0, secrets }
 }
 
 /**
- * Reads the host facts of `--cluster` in advance, so that errors in those files are reported first. The
- * returned request has the same loader, which reads them only once.
+ * Returns the request for the checks: the input, and a function that loads the host facts of `--cluster`.
+ * That function caches the facts. It is called once here, so that errors in the files of `--cluster` are
+ * reported first.
  * @throws UsageError
  */
 export async function prepareLint(input: LintInput, io: ReadingIo): Promise<LintRequest> {
   const loadHostFacts = input.loadHostFacts ?? createHostFactsLoader(io)
+  // The loader also gets the values files, to check that facts and values do not both come from standard
+  // input.
   const valuesInputs = input.file ?? input.paths
   await loadHostFacts(input.cluster, valuesInputs)
   return { ...input, loadHostFacts }
@@ -83,6 +91,7 @@ export async function resolveLintPaths(input: LintInput, io: ReadingIo): Promise
   for (const teamFile of teamFiles) await validateTeamFile(teamFile, io)
 
   const releasePaths = paths.filter((path) => !isTeamFile(getInputName(path)))
+  // With `--skip-other-files`, files that are not about vCluster are ignored, even if no file is left.
   const lintTargets = await findTargets(io, releasePaths, skipOtherFiles)
   const hasGaps = Boolean(lintTargets.coverage?.gaps.length)
   const hasNothingToCheck = lintTargets.targets.length === 0 && !hasGaps && teamFiles.length === 0
@@ -101,8 +110,7 @@ async function validateTeamFile(teamFile: PathOrText, io: ReadingIo): Promise<vo
 }
 
 /**
- * Adds the rules of the responsible team to each gap. A gap is a part of a folder that could not be checked,
- * such as a broken file. It is reported as a finding, whose severity the team's rules can change.
+ * Adds the rules of the responsible team to each gap, because they can change the severity of its finding.
  */
 async function attachTeamRulesToGaps(coverage: Coverage, input: LintInput, io: ReadingIo): Promise<Coverage> {
   const teamFilesByFilePath = new Map<string, TeamFile | null>()

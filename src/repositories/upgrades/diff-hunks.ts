@@ -20,8 +20,8 @@ export function computeHunks(before: string, after: string, contextLineCount = 3
 }
 
 /**
- * Replaces everything from the first changed line to the last. `git apply` rejects a hunk without the lines
- * around it.
+ * Creates one hunk that replaces everything from the first changed line to the last. The hunk also has the
+ * unchanged lines around the change, because `git apply` rejects it without them.
  */
 function createSingleHunk(before: string, after: string, contextLineCount: number): Hunk {
   const linesBefore = splitLines(before)

@@ -49,6 +49,7 @@ export const addressInput: MultiSettingTextInput = {
   when: (_, { effectiveValues }) => findAccessMethod(effectiveValues) !== undefined,
   read: ({ view }) => readAddressText(view.effectiveValues),
   parse: (text, { view }) => {
+    // An access method with a setting for the hostname, such as an Ingress, does not accept an IP address.
     const requiresDnsName = findAccessMethod(view.effectiveValues)?.hostnamePath !== undefined
     return validateAddressText(text, { requiresDnsName })
   },

@@ -34,9 +34,6 @@ const schemeAnnotation = `${awsAnnotationPrefix}-scheme`
 /** Matches a port number other than those of the Service itself, 443 and 10250. */
 const otherPortPattern = /^(?!443$|10250$)\d+$/
 
-/** A node port of 0 means that the values set none. */
-const unsetNodePort = 0
-
 const withoutNodePorts = { allocateLoadBalancerNodePorts: false }
 const gkeInternal = { 'networking.gke.io/load-balancer-type': 'Internal' }
 
@@ -152,7 +149,7 @@ function checkPublicAccess(context: RuleContext): readonly RawFinding[] {
 
 /**
  * Returns a fix that adds the platform's annotations for an internal load balancer. Returns null if we do not
- * know these annotations, or if the Service asks for a public address.
+ * know these annotations, or if the Service asks for a specific address.
  */
 function buildMakeInternalFix(values: JsonObject, platform: Platform | null): Fix | null {
   const internalAnnotations = cloudLoadBalancerAnnotations.find(
@@ -183,7 +180,8 @@ function checkNodePorts(context: RuleContext): readonly RawFinding[] {
 /** Checks whether a port of the Service gets no node port, neither from Kubernetes nor from the values. */
 function lacksNodePort(values: JsonObject): boolean {
   const isAllocationDisabled = read.switchAsString(values, allocateNodePortsPath) === 'false'
-  return isAllocationDisabled && listFixedNodePortsOrZero(values).includes(unsetNodePort)
+  // The list has one number for each port of the Service. It is 0 if the values set no node port for it.
+  return isAllocationDisabled && listFixedNodePortsOrZero(values).includes(0)
 }
 
 /** With IP targets, AWS sends the traffic straight to the pods. */

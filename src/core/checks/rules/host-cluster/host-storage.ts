@@ -34,8 +34,8 @@ const n4WorkerNode = {
   name: 'gke-1',
   ready: true,
   schedulable: true,
-  runsControlPlane: true,
-  isControlPlane: false,
+  runsControlPlane: true, // It can run the control plane of a virtual cluster.
+  isControlPlane: false, // It is not a control-plane node of the host cluster.
   taints: [],
   machine: 'n4-standard-4',
 }
@@ -47,9 +47,11 @@ const n4HostFacts = {
 export const hostStorageRules: readonly Rule[] = [
   {
     id: 'storageclass-missing',
+    // An instance of vCluster Platform may get its backing store from a template that we cannot see.
     isSkippedIfPlatformChoosesStore: true,
     severity: 'error',
     requiredHostFacts: ['storageClasses'],
+    // These rules only guess what the host facts show, so they are skipped if the facts are known.
     skipsGuessingRules: [
       'storageclass-disk-type',
       'storageclass-newer-platform',

@@ -123,6 +123,7 @@ function checkIgnoredSettings({ values, overrides }: RuleContext): readonly RawF
 
 function checkUnsupportedFeatures({ values, chartMinor }: RuleContext): readonly RawFinding[] {
   if (!hasPrivateNodes(values)) return []
+  // These switches need shared nodes. The list includes k3s for older charts, but not k0s.
   const dottedSwitchPaths = [...listSharedNodeSwitchPaths(chartMinor)]
   if (chartMinor <= lastMinorWithOtherDistros) dottedSwitchPaths.push('controlPlane.distro.k0s.enabled')
   const enabledSwitchPaths = dottedSwitchPaths

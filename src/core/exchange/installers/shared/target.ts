@@ -57,7 +57,12 @@ export interface DownloadFormat {
   /** Its folder in the zip of all formats (empty for the top level); null if it is not included. */
   readonly folderInZip: string | null
   readonly install: InstallCommands | HostlessInstaller
-  /** What a commit of the files does; null if they are not meant for Git. */
+  /**
+   * What a commit of the files does; null if they are not meant for Git.
+   * - `nothing`: the user still has to run the installer, as with Terraform.
+   * - `may-install`: it depends on the repository, as with Argo CD.
+   * - `installs`: the commit is enough, as with Flux.
+   */
   readonly commitEffect: 'nothing' | 'may-install' | 'installs' | null
   /**
    * Adapts the usual instruction, which is to keep the private folder out of Git; null if that one is enough.
@@ -72,8 +77,8 @@ export interface DownloadFormat {
    */
   readonly licenceDelivery: 'secret' | 'login' | 'login-or-secret' | 'provided'
   /**
-   * Where its install command reads the values: on standard input, or only in a file. Unset if its own files
-   * contain them.
+   * Where the install command can read the values: on standard input (`input`), or only in a file (`file`).
+   * Unset if the installer's own files contain the values.
    */
   readonly valuesSource?: 'input' | 'file'
   /**
