@@ -28,22 +28,6 @@ const tokenAssignmentPattern = new RegExp(
  */
 const longBase64Pattern = /(?<![\w/.-])(?=[A-Za-z+/]{0,200}\d)[A-Za-z\d+/]{60,}={0,2}/g
 
-/** Matches the two characters `\n` or `\r`. */
-const escapedLineBreakPattern = /\\[nr]/
-/** Matches `\n` or `\r\n` with up to 4 backslashes, because a log may have escaped its text several times. */
-const repeatedlyEscapedLineBreakPattern = /(?:\\{1,4}r)?\\{1,4}n/g
-/** Matches `\"`, `\\\"` and so on: three rounds of escaping give 7 backslashes. */
-const repeatedlyEscapedQuotePattern = /\\{1,7}"/g
-const unescapedQuotePattern = /(?<!\\)"/
-/** Matches the start of a YAML value whose quote is not escaped, as in `password: "`. */
-const unescapedQuotedValuePattern = /[^"]: "/
-/** Matches `key:`, `key: value` or `- key: value` at the end of a text. */
-const trailingYamlLinePattern = /(?:- )?[\w./-]+:(?: [^\s:]*)?\\*$/
-
-/** A log line with quoted YAML is cut to this length. Excerpts and messages are much shorter. */
-const maxLogLineLength = 100_000
-const maxFirstYamlLineLength = 500
-
 /** Replaces the secrets in a text with `***`. */
 export function maskSecrets(text: string): string {
   // `redactText` replaces the secrets in YAML with `secretPlaceholder`.
@@ -53,6 +37,15 @@ export function maskSecrets(text: string): string {
     .replaceAll(secretPlaceholder, secretMask)
     .replaceAll(longBase64Pattern, secretMask)
 }
+
+/** A log line with quoted YAML is cut to this length. Excerpts and messages are much shorter. */
+const maxLogLineLength = 100_000
+const unescapedQuotePattern = /(?<!\\)"/
+/**
+ * Matches the start of a YAML value whose quote is not escaped, as in `password: "`, but not JSON's
+ * `"key": "`.
+ */
+const unescapedQuotedValuePattern = /[^"]: "/
 
 /**
  * Masks the secrets in a log line that quotes YAML with escaped line breaks, such as
@@ -69,6 +62,11 @@ export function maskEscapedYaml(logLine: string): string {
   return hasUnescapedQuotesInYaml ? maskYamlAtEndOfText(maskedLine) : maskedLine
 }
 
+/** Matches `\n` or `\r\n` with up to 4 backslashes, because a log may have escaped its text several times. */
+const repeatedlyEscapedLineBreakPattern = /(?:\\{1,4}r)?\\{1,4}n/g
+/** Matches `\"`, `\\\"` and so on: three rounds of escaping give 7 backslashes. */
+const repeatedlyEscapedQuotePattern = /\\{1,7}"/g
+
 /** Unescapes the YAML with which a text ends, masks its secrets, and escapes it again. */
 function maskYamlAtEndOfText(text: string): string {
   const yamlStart = findYamlStart(text)
@@ -83,6 +81,12 @@ function maskYamlAtEndOfText(text: string): string {
   const yamlWithQuotes = hadEscapedQuotes ? maskedYaml.replaceAll('"', '\\"') : maskedYaml
   return text.slice(0, yamlStart) + yamlWithQuotes.replaceAll('\n', '\\n')
 }
+
+/** Matches the two characters `\n` or `\r`. */
+const escapedLineBreakPattern = /\\[nr]/
+/** Matches `key:`, `key: value` or `- key: value` at the end of a text. */
+const trailingYamlLinePattern = /(?:- )?[\w./-]+:(?: [^\s:]*)?\\*$/
+const maxFirstYamlLineLength = 500
 
 /**
  * Returns the index at which YAML starts in a text: at the last key before the first escaped line break, or

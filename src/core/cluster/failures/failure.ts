@@ -34,9 +34,14 @@ import { countPodsNeededToServe } from '../topology/availability.ts'
 // the backing store is unavailable, and `host` that the API server of the host cluster is. Planned
 // maintenance also counts: `drain` drains one node, and `upgrade` drains all nodes, one after the other.
 
+// A `Recovery` says in `until` what ends an outage:
+// - `itself`: nobody has to act. `seconds` is then the shortest and longest duration, and
+//   `buildRecoveryAfterDelays` adds up such ranges.
+// - `hand` or `restore`: someone takes a manual step, or restores a backup.
+// - `node`, `store` or `host`: a node, the backing store or the host cluster's API server comes back.
+
 /**
- * The state of one function of the virtual cluster. Unless it works, `until` says what ends the outage
- * (`hand` is a manual step), and `seconds` how long it lasts at least and at most.
+ * The state of one function of the virtual cluster. Unless it works, it also has the fields of a `Recovery`.
  */
 export interface FailureEffect extends Partial<Recovery> {
   /** `partly`: some calls fail. `lost`: the store starts empty, and the tenant pods are deleted. */
@@ -94,7 +99,7 @@ export function predictFailureOutcome(
     back: collectPodRecoveries([controlPlane, etcd, coredns], context.blockedEvictions),
     refused: context.blockedEvictions,
   }
-  // SQLite and embedded etcd are in the control-plane pods. `isAllDataLost` is false for an external store.
+  // Only deployed etcd has pods of its own. SQLite and embedded etcd are in the control-plane pods.
   const storeLosses = installation.store === 'deployed-etcd' ? etcd : controlPlane
   if (isAllDataLost(installation, storeLosses)) return { ...podOutcome, ...allLostEffects }
   const api = predictApi(context, controlPlane, etcd)
@@ -123,12 +128,13 @@ function collectPodRecoveries(
   return recoveryByPod
 }
 
+/** Checks whether all pods that store the cluster's data have failed, and need a backup to recover. */
 function isAllDataLost(installation: InstallationOnHost, storeLosses: ComponentLosses): boolean {
-  const hasLocalStore = installation.workloads.some(({ storesClusterData }) => storesClusterData)
+  // With an external store, no pod has the data.
+  const isDataInPods = installation.workloads.some(({ storesClusterData }) => storesClusterData)
   const haveAllPodsFailed = storeLosses.failedCount > 0 && storeLosses.runningCount === 0
-  return (
-    hasLocalStore && haveAllPodsFailed && storeLosses.recoveries.every(({ until }) => until === 'restore')
-  )
+  const doAllNeedRestore = storeLosses.recoveries.every(({ until }) => until === 'restore')
+  return isDataInPods && haveAllPodsFailed && doAllNeedRestore
 }
 
 function toFailureEffect(state: FailureEffect['state'], { until, seconds }: Recovery): FailureEffect {
@@ -163,7 +169,10 @@ function predictApi(
     : workingEffect
 }
 
-/** The API needs one control-plane pod and a working store. The list is empty if it has both. */
+/**
+ * Lists the recoveries that the API has to wait for. The API needs enough control-plane pods and a working
+ * store. The list is empty if it has both.
+ */
 function listRecoveriesNeededForApi(
   { installation: { store }, failure }: FailureContext,
   controlPlane: ComponentLosses,
@@ -180,7 +189,8 @@ function listRecoveriesNeededForApi(
     recoveries.push(predictQuorumRecovery(etcd, neededEtcdPods))
   }
   if ('store' in failure) recoveries.push({ until: 'store' })
-  // The leader exits if it cannot renew its Lease, and 1 of 2 members has no quorum.
+  // Without the host cluster's API, the leading control-plane pod cannot renew its Lease, and exits. With 2
+  // pods, the one remaining member of embedded etcd has no quorum.
   const losesQuorumWithLeader = hasEmbeddedEtcd && controlPlane.totalCount === 2
   if ('host' in failure && losesQuorumWithLeader) recoveries.push({ until: 'host' })
   return recoveries.filter((recovery) => recovery !== null)
@@ -217,13 +227,15 @@ function predictSync(
   const isControlPlaneStatefulSet = installation.workloads.some(
     (workload) => workload.component === 'controlPlane' && workload.isStateful,
   )
-  // A StatefulSet pod comes back with the same name and can reclaim its Lease without waiting for it to
-  // expire. The outage ends then, or when another pod takes over, whichever is sooner. `recoveries` is sorted
-  // from the easiest and soonest recovery to the hardest.
-  const [earliestRecovery] = controlPlane.recoveries
-  const reclaimSeconds = isControlPlaneStatefulSet ? getMaxRecoverySeconds(earliestRecovery) : undefined
+  // The outage ends at the latest when another pod has taken over as the leader.
   const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
-  const maxOutageSeconds = Math.min(maxFailoverSeconds, reclaimSeconds ?? Infinity)
+  // It can end sooner with a StatefulSet: the failed pod comes back with the same name, and reclaims its
+  // Lease without waiting for it to expire.
+  const [earliestRecovery] = controlPlane.recoveries
+  const secondsUntilPodIsBack = isControlPlaneStatefulSet
+    ? getMaxRecoverySeconds(earliestRecovery)
+    : undefined
+  const maxOutageSeconds = Math.min(maxFailoverSeconds, secondsUntilPodIsBack ?? Infinity)
   return toFailureEffect('down', buildRecoveryAfterDelays([0, maxOutageSeconds]))
 }
 
@@ -291,9 +303,10 @@ function predictTenantPodEviction(
     (node) => failedNodeNames.has(node.name) && evictions.zonesWithoutEvictions.has(node.zone),
   )
   if (areEvictionsSuspended) return { until: 'node' }
-  // The old pod stays on the host cluster until someone acts, so the syncer does not delete it in the virtual
-  // cluster either (vcluster pkg/controllers/resources/pods).
+  // On an unreachable node, a stateful pod stays on the host cluster until someone acts. The syncer therefore
+  // does not delete the tenant pod either (vcluster pkg/controllers/resources/pods).
   if (areTenantPodsStateful) return { until: 'hand' }
+  // Other pods are evicted once the failure is detected, and their toleration of it has expired.
   return buildRecoveryAfterDelays(evictions.detectionSeconds, [
     defaultTolerationSeconds,
     defaultTolerationSeconds,

@@ -4,8 +4,8 @@ import type { StorageKind } from '../../chart/facts/storage-classes.ts'
 // The facts about a host cluster that are parsed from the output of kubectl. Links and drafts store them
 // under these property names, so the names must not change.
 //
-// An optional property is missing if the output did not include it, and null if the object has no such value.
-// Other properties are null if they are not known, unless their comment says otherwise.
+// Unless its comment says otherwise, a property is null if its value is not known. Optional properties are
+// different: they are missing if the value is not known, and null if the object has no such value.
 
 /** A list is null if it was not read, and empty if no such objects exist. */
 export interface HostFacts {
@@ -50,11 +50,13 @@ export interface HostNode {
   /** False if it is cordoned. */
   readonly schedulable: boolean
   /**
-   * Whether it takes ordinary pods, so that it can run the control plane of a virtual cluster. It is null if
-   * the taints are not known.
+   * Whether the node takes ordinary pods, and so can run the control plane of a virtual cluster. It is null
+   * if the taints are not known.
    */
   readonly runsControlPlane: boolean | null
-  /** Whether it is a control-plane node of the host cluster. */
+  /**
+   * Whether the node belongs to the host cluster's own control plane. This has nothing to do with vCluster.
+   */
   readonly isControlPlane: boolean
   readonly taints: readonly Taint[] | null
   readonly os?: string | null | undefined

@@ -5,17 +5,24 @@ import { isObject, type Json, type JsonObject, parseJson } from '../../text/json
 import { read } from '../../text/values/tree.ts'
 import { hasColumns, hostColumns, hostKindsArgument, virtualClusterColumns } from './columns.ts'
 import { buildHostFacts } from './build-host-facts.ts'
-import { ParsedObjectStore } from './parsed-objects.ts'
+import { type ParsedHostObject, ParsedObjectStore } from './parsed-objects.ts'
 import type { HostFacts } from './host-facts.ts'
 import { findHostKind, type HostKind, isNamespacedKind } from './kinds.ts'
 import { readHostObject } from './read-object.ts'
 import { createRowReader } from './read-row.ts'
-import { readTable, type PrintedTable, isKubectlTableHeading } from './read-table.ts'
+import { type CellsByColumn, readTable, type PrintedTable, isKubectlTableHeading } from './read-table.ts'
 import { readTableRow } from './read-table-row.ts'
 import { splitOutputs, type OutputPart } from './split-outputs.ts'
 import { findCutWidth } from './repair-wrapped-tables.ts'
 
 // Parses the text that a user has pasted from a terminal into facts about the host cluster.
+//
+// The wizard suggests two kubectl commands, each of which prints a table with custom columns. The "host
+// table" has nodes, classes, quotas and more. The "virtual cluster table" lists the virtual clusters. The
+// user may also paste other output of kubectl or Helm.
+//
+// A kind is "complete" if the text is known to list all of its objects. Only then does finding no object mean
+// that none exists.
 
 type HostReadResult =
   | { readonly ok: true; readonly facts: HostFacts }
@@ -24,16 +31,11 @@ type HostReadResult =
 /** What the parts of the pasted text have shown so far. */
 interface ParsingState {
   readonly objects: ParsedObjectStore
-  /**
-   * The kinds that were listed completely, so that finding no object means that none exists. `VirtualCluster`
-   * is no kind of Kubernetes: it stands for the table of the wizard's command that lists the virtual
-   * clusters.
-   */
+  /** The kinds that are complete so far. `VirtualCluster` is added for the virtual cluster table. */
   readonly completeKinds: Set<HostKind | 'VirtualCluster'>
   /** The kinds that the user may not list. */
   readonly forbiddenKinds: Set<HostKind>
-  /** Whether the text has the table of the wizard's command that describes the host cluster. */
-  hasHostCommandTable: boolean
+  hasHostTable: boolean
 }
 
 type LinePart = Extract<OutputPart, { kind: 'line' }>
@@ -41,26 +43,11 @@ type LinePart = Extract<OutputPart, { kind: 'line' }>
 /** Limits of the text, far above the output for 500 nodes. docs/limits.md lists them. */
 const limits = { length: 16 * 1024 * 1024, lines: 500_000, objects: 20_000 } as const
 
-/** Every cluster has objects of these kinds. If the output lacks one of them, the user lacks permissions. */
-const alwaysPresentKinds = ['Node', 'PriorityClass', 'Namespace'] as const
-
 const lineBreakPattern = /\r\n?|\n/
-/** Splits `kubectl --context=a get nodes,pods -A` into the kinds `nodes,pods` and the options ` -A`. */
-const kubectlGetPattern =
-  /(?:^|\s)(?:kubectl|oc|k)(?: --?[\w-]+(?:=\S+)?)* get (?<kinds>[\w.,]+)(?<options>.*)$/
-/**
- * Matches what may hide some objects: a name after the kinds, a selector such as ` -l`, a pipe or a
- * redirection.
- */
-const filteringOptionPattern = /^\s+[a-z]|\s(?:-l|--selector|--field-selector)\b|[|>]/
-const allNamespacesOptionPattern = /\s(?:-A|--all-namespaces)\b/
-/** Matches `(Forbidden): nodes` in an error of kubectl. */
-const forbiddenErrorPattern = /\(Forbidden\): (?<kind>\w+)/
 
 /**
- * Reads what kubectl and `helm list` print about a cluster: the output of the two commands that the wizard
- * suggests, the usual tables, JSON and YAML. Several outputs can be in one text, with the commands around
- * them.
+ * Reads the host facts from tables, JSON and YAML. Several outputs can be in one text, with the commands
+ * around them.
  */
 export function parseKubectlOutput(text: string): HostReadResult {
   if (text.length > limits.length) {
@@ -86,7 +73,7 @@ function parseOutputParts(parts: readonly OutputPart[]): ParsingState | null {
     objects: new ParsedObjectStore(),
     completeKinds: new Set(),
     forbiddenKinds: new Set(),
-    hasHostCommandTable: false,
+    hasHostTable: false,
   }
   for (const part of parts) {
     if (part.kind === 'line') {
@@ -108,18 +95,19 @@ function hasTooManyRows({ lines, linesPerRow }: Extract<OutputPart, { kind: 'tab
   return lines.length > maxRowCountWithHeader * linesPerRow
 }
 
-/**
- * Decides which kinds are complete, once the whole text is parsed. Besides the recorded kinds, these are all
- * kinds of the wizard's command for the host cluster. A kind that the user may not list is never complete.
- */
+/** Every cluster has objects of these kinds. If the output lacks one of them, the user lacks permissions. */
+const alwaysPresentKinds = ['Node', 'PriorityClass', 'Namespace'] as const
+
+/** Returns the kinds that are complete, once the whole text is parsed. */
 function decideCompleteKinds(state: ParsingState): ReadonlySet<HostKind | 'VirtualCluster'> {
-  const completeKinds = new Set(state.completeKinds)
+  const kinds = new Set(state.completeKinds)
+  // The host table completes all kinds that its command asks for, unless the user lacks permissions.
   const hasEnoughPermissions = alwaysPresentKinds.every((kind) => state.objects.has(kind))
-  if (state.hasHostCommandTable && hasEnoughPermissions) {
-    for (const kind of parseKindsArgument(hostKindsArgument)) completeKinds.add(kind)
+  if (state.hasHostTable && hasEnoughPermissions) {
+    for (const kind of parseKindsArgument(hostKindsArgument)) kinds.add(kind)
   }
-  for (const kind of state.forbiddenKinds) completeKinds.delete(kind)
-  return completeKinds
+  for (const kind of state.forbiddenKinds) kinds.delete(kind)
+  return kinds
 }
 
 /** Returns `Node` and `Pod` for `nodes,pods`. Kinds from which we read no host facts are left out. */
@@ -130,6 +118,9 @@ function parseKindsArgument(kindsArgument: string): readonly HostKind[] {
     .filter((kind) => kind !== null)
 }
 
+/** Matches `(Forbidden): nodes` in an error of kubectl. */
+const forbiddenErrorPattern = /\(Forbidden\): (?<kind>\w+)/
+
 /** Records what a command or an error message says about the completeness of the output. */
 function recordKindCompleteness(state: ParsingState, line: LinePart): void {
   for (const kind of findCompletelyListedKinds(line)) state.completeKinds.add(kind)
@@ -137,10 +128,21 @@ function recordKindCompleteness(state: ParsingState, line: LinePart): void {
   if (forbiddenKind) state.forbiddenKinds.add(forbiddenKind)
 }
 
+/** Splits `kubectl --context=a get nodes,pods -A` into the kinds `nodes,pods` and the options ` -A`. */
+const kubectlGetPattern =
+  /(?:^|\s)(?:kubectl|oc|k)(?: --?[\w-]+(?:=\S+)?)* get (?<kinds>[\w.,]+)(?<options>.*)$/
 /**
- * Returns the kinds that a `kubectl get` line has listed completely, which proves that a kind without objects
- * has none. That can happen in two ways: kubectl answers "No resources found", or it was asked for several
- * kinds, as in `get nodes,storageclasses`, and prints no table for the empty ones.
+ * Matches what may hide some objects: a name after the kinds, a selector such as ` -l`, a pipe or a
+ * redirection.
+ */
+const filteringOptionPattern = /^\s+[a-z]|\s(?:-l|--selector|--field-selector)\b|[|>]/
+const allNamespacesOptionPattern = /\s(?:-A|--all-namespaces)\b/
+
+/**
+ * Returns the kinds that a `kubectl get` line makes complete. That can happen in two ways:
+ * - kubectl answers "No resources found".
+ * - kubectl was asked for several kinds, as in `get nodes,storageclasses`. It then prints no table for a kind
+ *   without objects.
  */
 function findCompletelyListedKinds({ text, nextLine }: LinePart): readonly HostKind[] {
   const { kinds: kindsArgument = '', options = '' } = kubectlGetPattern.exec(text)?.groups ?? {}
@@ -153,25 +155,34 @@ function findCompletelyListedKinds({ text, nextLine }: LinePart): readonly HostK
 }
 
 /**
- * Adds the objects of a table, which comes from one of the wizard's two commands, or is a default table of
- * kubectl or helm.
+ * Adds the objects of the host table, of the virtual cluster table, or of a default table of kubectl or Helm.
  */
 function addTable(state: ParsingState, { columns, rows }: PrintedTable): void {
-  if (hasColumns(columns, hostColumns)) state.hasHostCommandTable = true
-  if (hasColumns(columns, virtualClusterColumns)) state.completeKinds.add('VirtualCluster')
+  const isHostTable = hasColumns(columns, hostColumns)
+  const isVirtualClusterTable = hasColumns(columns, virtualClusterColumns)
+  if (isHostTable) state.hasHostTable = true
+  if (isVirtualClusterTable) state.completeKinds.add('VirtualCluster')
 
-  const wizardColumns = [virtualClusterColumns, hostColumns].find((commandColumns) =>
-    hasColumns(columns, commandColumns),
-  )
-  // The wizard's commands start with the column KIND. If some of their other columns are missing, the window
-  // has cut the lines, and the table is ignored.
-  const isTruncatedWizardTable = !wizardColumns && columns.has('KIND')
-  if (isTruncatedWizardTable) return
-  const convertRowToObject = wizardColumns ? createRowReader(wizardColumns) : null
+  if (isVirtualClusterTable || isHostTable) {
+    const convertRowToJson = createRowReader(isVirtualClusterTable ? virtualClusterColumns : hostColumns)
+    addRows(state, rows, (row) => readHostObject(convertRowToJson(row)))
+    return
+  }
+  // The wizard's two tables start with the column KIND. If some of their other columns are missing, the
+  // window has cut the lines, and the table is ignored.
+  const isCutWizardTable = columns.has('KIND')
+  if (!isCutWizardTable) addRows(state, rows, (row) => readTableRow(row, columns))
+}
+
+function addRows(
+  state: ParsingState,
+  rows: Iterable<CellsByColumn>,
+  readRow: (row: CellsByColumn) => ParsedHostObject | null,
+): void {
   for (const row of rows) {
-    const object = convertRowToObject ? readHostObject(convertRowToObject(row)) : readTableRow(row, columns)
+    const object = readRow(row)
     if (object) state.objects.add(object)
-    // The caller rejects a text with too many objects, so the remaining rows need not be read.
+    // A text with too many objects is rejected, so the remaining rows need not be read.
     if (state.objects.size > limits.objects) return
   }
 }

@@ -15,13 +15,15 @@ import { getAtPath } from '../../text/values/tree.ts'
 const maxDepth = 5
 
 /**
- * Returns a release with everything that it inherits, or the same object if it inherits nothing. Lists are
- * joined. For other fields, the template wins against the release.
+ * Returns a release with everything that it inherits, or the same object if it inherits nothing. If a
+ * template and the release both set a list, the lists are joined. For any other field, the template's value
+ * wins, and not the release's.
  */
 export function applyHelmfileInheritance(release: JsonObject, helmfile: Json): JsonObject {
   const templatesByName = getAtPath(helmfile, ['templates'])
   if (!isObject(templatesByName)) return release
-  // `defaultInherit` applies only to the items of `releases`, so not in a file without that list.
+  // The caller may pass a map from any YAML document. `defaultInherit` applies only if that document has a
+  // list `releases`.
   const hasReleaseList = Array.isArray(getAtPath(helmfile, ['releases']))
   const defaultEntries = hasReleaseList ? toListOfOneOrMany(getAtPath(helmfile, ['defaultInherit'])) : []
   const inheritEntries = [...defaultEntries, ...toListOfOneOrMany(release['inherit'])]

@@ -15,8 +15,12 @@ import { detectValuesFormat } from './values-format.ts'
 
 /** The YAML documents of an imported text. */
 interface PlainDocuments {
+  /** All documents, as the user wrote them. */
   readonly documents: readonly SourceDocument[]
-  /** The content of each document that is a map, but not a Kubernetes object. */
+  /**
+   * The content of each document that is a map, but not a Kubernetes object. If a document is a template with
+   * placeholders of another tool, its map has a rewritten copy of the document that is valid YAML.
+   */
   readonly plainMaps: readonly ObjectInDocument[]
   /** Whether all documents are readable and none is a Kubernetes object. */
   readonly canBeValuesFile: boolean
@@ -46,7 +50,7 @@ export const wrapValuesAsRelease = (
   document,
 })
 
-/** Wraps a text that is a values file as a whole. */
+/** Builds a release from a text that consists only of the given values. */
 export const wrapWholeTextAsRelease = (text: string, values: JsonObject): FoundRelease =>
   wrapValuesAsRelease({ text, linesBefore: 0 }, values, {
     valuesText: text,
@@ -54,8 +58,8 @@ export const wrapWholeTextAsRelease = (text: string, values: JsonObject): FoundR
   })
 
 /**
- * Merges the maps that have vCluster settings into one release, or returns null if there are none. In a
- * values file, Helm merges all documents, so one map with vCluster settings makes all maps count.
+ * Selects the maps that hold the values for vCluster, and merges them into one release. Returns null if no
+ * map has vCluster settings.
  */
 export function mergeVclusterMapsIntoRelease(
   text: string,
@@ -66,6 +70,8 @@ export function mergeVclusterMapsIntoRelease(
     hasVclusterSettings(object, knownSettings),
   )
   if (vclusterMaps.length === 0) return null
+  // Helm merges all documents of a values file, so all its maps are selected. In any other text, the maps
+  // without vCluster settings may be unrelated.
   const selectedMaps = plainDocuments.canBeValuesFile ? plainDocuments.plainMaps : vclusterMaps
   return mergeMapsIntoRelease(text, plainDocuments, selectedMaps)
 }
@@ -90,15 +96,16 @@ export function mergeMapsIntoRelease(
   const [firstDocument] = selectedDocuments
   if (!firstDocument) return null
   const areAllSelected = selectedDocuments.length === plainDocuments.documents.length
-  // To read a template as YAML, the import has put its placeholders in quotes, and so changed its text.
-  const isTemplate = hasChangedDocument(selectedDocuments, plainDocuments.documents)
+  const isTemplate = hasRewrittenDocument(selectedDocuments, plainDocuments.documents)
 
-  const canKeepText = areAllSelected && !isTemplate
-  const valuesText = canKeepText ? text : joinDocuments(selectedDocuments)
-  // The origin tells where the values are written, as one continuous piece of text. That is the first
-  // selected document, unless the values come from several documents that together make up the whole text.
-  const spansSeveralDocuments = areAllSelected && selectedDocuments.length > 1
-  const valuesOrigin = spansSeveralDocuments
+  // The user's text can serve as the values file only if nothing in it was left out or rewritten.
+  const valuesText = areAllSelected && !isTemplate ? text : joinDocuments(selectedDocuments)
+
+  // The origin tells where the values are written. It can name only one continuous piece of text. If the
+  // values consist of all documents, that piece is the whole text. Otherwise, it is the first selected
+  // document.
+  const isOriginWholeText = areAllSelected && selectedDocuments.length > 1
+  const valuesOrigin = isOriginWholeText
     ? createTopLevelOrigin(text)
     : createTopLevelOrigin(firstDocument.text, firstDocument.linesBefore)
 
@@ -110,7 +117,11 @@ export function mergeMapsIntoRelease(
   }
 }
 
-function hasChangedDocument(
+/**
+ * Checks whether a selected document differs from all that the user wrote, as the rewritten copy of a
+ * template does.
+ */
+function hasRewrittenDocument(
   selectedDocuments: readonly SourceDocument[],
   originalDocuments: readonly SourceDocument[],
 ): boolean {

@@ -48,7 +48,10 @@ function insertRecoverySteps(
 interface UpgradeGroup {
   readonly upgrades: readonly PlannedUpgrade[]
   readonly steps: readonly MergeableStep[]
-  /** Changes the steps that pause and resume. */
+  /**
+   * Is applied to the two steps that are added around the group: the one that pauses, and the one that
+   * resumes.
+   */
   readonly adaptAddedStep?: (step: PlanStep) => PlanStep
 }
 
@@ -63,7 +66,8 @@ function surroundWithPause(
   const addedSteps = buildPauseAndResumeSteps(input, upgrades, steps)
   if (!addedSteps) return steps
   const { pauseStep, resumeStep } = addedSteps
-  // A step that syncs the user's file may end the pause, which must then be repeated.
+  // Applying the user's file can switch Argo CD's automatic sync on again. `keepArgoCdPaused` repeats the
+  // pause after such a step.
   const allSteps = [adaptAddedStep(pauseStep), ...keepArgoCdPaused(input, steps)]
   if (resumeStep) allSteps.push(adaptAddedStep(resumeStep))
   return allSteps

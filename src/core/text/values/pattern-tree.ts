@@ -45,7 +45,7 @@ export function findChildForSegment<T>(
 ): PathTreeNode<T> | undefined {
   const exactChild = children.get(segment)
   if (exactChild) return exactChild
-  // The segment `[]` stands for a list item, so it does not match `*`, which stands for keys.
+  // A caller may pass `[]` itself to ask for any list item. That must not match `*`, which stands for keys.
   if (segment === '[]') return undefined
   const itemChild = listIndexPattern.test(segment) ? children.get('[]') : undefined
   return itemChild ?? children.get('*')

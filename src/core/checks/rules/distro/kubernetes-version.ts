@@ -40,20 +40,6 @@ const componentTagPaths = kubernetesComponents.map((component) => [
 ])
 const supportSource = 'loft-sh/vcluster config/default_extra_values.go@v0.36.1'
 
-/** A host cluster with `hostMinor` has EndpointSlices that the `brokenTenantMinors` cannot handle. */
-const endpointSliceSkew = {
-  hostMinor: 34,
-  brokenTenantMinors: [30, 31],
-  workingTenantMinor: 32,
-  /** The fix uses this tag if the chart has no image for `workingTenantMinor`. */
-  fallbackTag: 'v1.32.1',
-}
-
-/**
- * Pods may never become ready if the host cluster has at least this version, and the tenant an earlier one.
- */
-const readinessChangeKubeMinor = 34
-
 export const kubernetesVersionRules: readonly Rule[] = [
   {
     id: 'k8s-compat-untested',
@@ -201,9 +187,8 @@ function checkHostIsTested(context: RuleContext): readonly RawFinding[] {
 }
 
 /**
- * Lists the version that the user stated for the host cluster, and that of its oldest node. The nodes count
- * only if the newest node has the stated version, because otherwise the facts about the nodes describe
- * another state of the cluster.
+ * Lists the version that the user stated for the host cluster, and the version of its oldest node. If the
+ * newest node does not have the stated version, the pasted facts may be outdated, so the nodes are ignored.
  */
 function listHostMinors(context: RuleContext): readonly number[] {
   const statedMinor = readHostMinor(context)
@@ -223,6 +208,15 @@ function checkTenantMatchesHost(context: RuleContext): readonly RawFinding[] {
   return [{ paths: [path], message, fix: buildUseVersionFix(context, matchingTag) }]
 }
 
+/** A host cluster with `hostMinor` has EndpointSlices that the `brokenTenantMinors` cannot handle. */
+const endpointSliceSkew = {
+  hostMinor: 34,
+  brokenTenantMinors: [30, 31],
+  workingTenantMinor: 32,
+  /** The fix uses this tag if the chart has no image for `workingTenantMinor`. */
+  fallbackTag: 'v1.32.1',
+}
+
 function checkEndpointSliceSkew(context: RuleContext): readonly RawFinding[] {
   const { hostMinor, brokenTenantMinors, workingTenantMinor, fallbackTag } = endpointSliceSkew
   if (!usesK8sDistro(context) || readHostMinor(context) !== hostMinor) return []
@@ -236,6 +230,11 @@ function checkEndpointSliceSkew(context: RuleContext): readonly RawFinding[] {
   const tag = findKubernetesImageTag(context.catalog, workingTenantMinor) ?? fallbackTag
   return [{ paths: [path], message, fix: buildUseVersionFix(context, tag) }]
 }
+
+/**
+ * Pods may never become ready if the host cluster has at least this version, and the tenant an earlier one.
+ */
+const readinessChangeKubeMinor = 34
 
 function checkPodReadinessSkew(context: RuleContext): readonly RawFinding[] {
   if (!usesK8sDistro(context)) return []

@@ -148,10 +148,10 @@ function reportUnmetQuotaRequirements(
   requirements: readonly QuotaRequirement[],
 ): readonly RawFinding[] {
   const unmetRequirements = requirements.filter(({ kind, resource }) => {
-    const isSet = readResourceAmount(context, container, kind, resource).rawValue !== undefined
-    // Kubernetes uses the limit as the request if only the limit is set.
-    const hasLimit = readResourceAmount(context, container, 'limits', resource).rawValue !== undefined
-    return !isSet && !hasLimit
+    const hasAmount = (amountKind: QuotaRequirement['kind']): boolean =>
+      readResourceAmount(context, container, amountKind, resource).rawValue !== undefined
+    // A limit meets both kinds of requirement, because Kubernetes uses it as the request if that is not set.
+    return !hasAmount(kind) && !hasAmount('limits')
   })
   const [firstUnmet] = unmetRequirements
   if (!firstUnmet) return []
