@@ -64,26 +64,28 @@ const PodDiagram = memo(function PodDiagram({
   readiness,
   hasValuesError,
 }: PodDiagramProps): React.JSX.Element {
-  // While the values file has an error, the last plan that worked stays on the screen. If none has worked
-  // yet, the current installation is drawn despite the error.
-  const lastWorkingPlan = useLastWorkingPlan(hasValuesError ? null : installation, footprint)
-  const installationToDraw = lastWorkingPlan?.installation ?? installation
-  const drawnPlacement = useWorstPlacement(installationToDraw)
-  const drawnFootprint = lastWorkingPlan?.footprint ?? footprint
+  // While the values file has an error, the last valid installation stays on the screen. If there has been
+  // none yet, the current installation is drawn despite the error.
+  const lastValid = useLastValidInstallation(hasValuesError ? null : installation, footprint)
+  const drawnPlacement = useWorstPlacement(lastValid?.installation ?? installation)
+  const drawnFootprint = lastValid?.footprint ?? footprint
 
   const canSimulate = installation !== null && !isUnableToRun(readiness)
   const simulation = useNodeFailureSimulation(installation)
   const failure = canSimulate ? simulation.failure : null
-  const failureTexts =
+
+  // The headline describes the simulated failure. Without a failure, it says which failures the pods would
+  // survive. If the current values give no pods, it shows the result of the checks (`readiness`), such as "2
+  // errors".
+  const failureHeadline =
     drawnPlacement && failure ? describeNodeFailure(drawnPlacement.installation, failure) : null
-  // Without current pods to judge, the headline is the title of `readiness`, such as `2 errors`.
   const hasCurrentPods = drawnPlacement !== null && installation !== null
   const headlineWithoutFailure = hasCurrentPods
     ? chooseDiagramHeadline(readiness, drawnPlacement.verdict)
     : readiness
 
   const footer = hasValuesError ? (
-    lastWorkingPlan && <span>{messages.showsLastWorkingFile()}</span>
+    lastValid && <span>{messages.showsLastWorkingFile()}</span>
   ) : (
     <PodDiagramFooter
       installation={installation}
@@ -95,11 +97,11 @@ const PodDiagram = memo(function PodDiagram({
   )
   return (
     <DiagramFrame
-      headline={failureTexts ?? headlineWithoutFailure}
+      headline={failureHeadline ?? headlineWithoutFailure}
       headlineButton={drawnPlacement && <WhatIfButton clearFailure={simulation.clearFailure} />}
       isStale={hasValuesError || !installation}
       isBusy={readiness.state === 'loading'}
-      failureDetail={failureTexts?.detail ?? ''}
+      failureDetail={failureHeadline?.detail ?? ''}
       footer={footer}
     >
       {drawnPlacement && (
@@ -115,20 +117,21 @@ const PodDiagram = memo(function PodDiagram({
   )
 })
 
-interface WorkingPlan {
+interface ValidInstallation {
   readonly installation: InstallationModel
   readonly footprint: Footprint
 }
 
 /** Remembers the last installation that was not null, together with its footprint. */
-function useLastWorkingPlan(
+function useLastValidInstallation(
   installation: InstallationModel | null,
   footprint: Footprint,
-): WorkingPlan | null {
-  const [lastPlan, setLastPlan] = useState(installation && { installation, footprint })
-  const hasChanged = installation !== lastPlan?.installation || footprint !== lastPlan.footprint
-  if (installation && hasChanged) setLastPlan({ installation, footprint })
-  return lastPlan
+): ValidInstallation | null {
+  const [lastValid, setLastValid] = useState(installation && { installation, footprint })
+  const hasChanged = installation !== lastValid?.installation || footprint !== lastValid.footprint
+  // React allows setting state during a render. It then renders again at once, with the new state.
+  if (installation && hasChanged) setLastValid({ installation, footprint })
+  return lastValid
 }
 
 function useWorstPlacement(installation: InstallationModel | null): WorstPlacement | null {
@@ -157,16 +160,21 @@ function useNodeFailureSimulation(installation: InstallationModel | null): NodeF
   const [isZoneDown, setZoneDown] = useState(false)
   const failure = anyFailure && 'nodes' in anyFailure ? anyFailure : null
 
-  const startOrEndFailure = (newFailure: Failure | null): void => {
-    selectFailure(newFailure)
-    setZoneDown(false)
-  }
   const changeFailedNodes = (newFailure: Failure | null): void => {
-    if (!failure || !newFailure) return startOrEndFailure(newFailure)
-    // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores the
-    // whole zone.
+    const startsOrEndsFailure = !failure || !newFailure
+    if (startsOrEndsFailure) {
+      selectFailure(newFailure)
+      setZoneDown(false)
+      return
+    }
     const isNodeRestored = listFailedNodes(newFailure).length < failure.nodes.length
-    if (isZoneDown && isNodeRestored) return startOrEndFailure(null)
+    if (isZoneDown && isNodeRestored) {
+      // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores
+      // the whole zone.
+      selectFailure(null)
+      setZoneDown(false)
+      return
+    }
     selectFailure(newFailure)
   }
   const failZone = (zoneFailure: Failure): void => {

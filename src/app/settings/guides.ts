@@ -75,13 +75,14 @@ function listSetUpGuides(): readonly Guide[] {
 }
 
 /**
- * Creates a guide to a part of the form. It has no keywords, because `search/goals.ts` lists the queries that
- * lead to it.
+ * Creates a guide to a part of the form. Such a guide needs no keywords here: its search terms are in
+ * `search/goals.ts`.
  */
 function createFormGuide(guide: Omit<Guide, 'keywords'>): Guide {
   return { ...guide, id: buildFormGuideId(guide.id), keywords: '' }
 }
 
+/** All guides to the form share the prefix `set-up/`, including those to questions. */
 function buildFormGuideId(name: string): string {
   return `set-up/${name}`
 }

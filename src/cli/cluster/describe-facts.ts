@@ -41,7 +41,7 @@ const kindTitles = {
   virtualClusters: 'virtual clusters',
 } as const satisfies Partial<Record<keyof HostFacts, string>>
 
-/** Up to this many usable nodes are named, because with so few, findings depend on each of them. */
+/** The summary names the usable nodes if there are at most this many, because each one then matters. */
 const maxNamedNodes = 3
 
 /** These taints only repeat the state of a node, which is printed anyway. */
@@ -210,6 +210,7 @@ function formatTable(title: string, rows: readonly Row[] | undefined): string {
   const [firstRow] = rows
   if (!firstRow) return `${title}: none\n`
   const usedColumns = [...firstRow.keys()].filter((column) => rows.some((row) => row[column] !== ''))
+  // An empty first cell indents the table below its title.
   const indentCell = ''
   const printedRows = rows.map((row) => [indentCell, ...usedColumns.map((column) => row[column] ?? '')])
   return `${title}\n${formatColumns(printedRows)}`

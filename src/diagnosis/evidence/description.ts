@@ -102,7 +102,8 @@ function inferKind(fields: DescribedFields, lines: readonly string[], kindInComm
 
   for (const [fieldName, kind] of kindsByFieldName) {
     if (!fields.has(fieldName)) continue
-    // A ReplicaSet prints "Replicas: 1 current / 1 desired". Other workloads put the desired count first.
+    // A ReplicaSet prints "Replicas: 1 current / 1 desired". Other workloads put the desired count first;
+    // without a command, we assume a StatefulSet.
     const isOtherWorkload = fieldName === 'Replicas' && /^\d+ desired/.test(getValue(fields, 'Replicas'))
     if (isOtherWorkload) return kindInCommand || 'statefulset'
     return kind
@@ -158,7 +159,8 @@ function readWorkloadHealth(fields: DescribedFields): Health {
   if (availableCount !== undefined) return assessReplicaHealth(desiredCount, availableCount)
   const runningCount = readCount(getValue(fields, 'Pods Status'), /^(?<count>\d+) Running/)
   if (runningCount === undefined) return {}
-  // A running pod may be crashing, so enough of them do not prove that the workload is ready.
+  // Too few running pods prove that the workload is not ready. Enough of them prove nothing, because a
+  // running pod may be crashing.
   const isReady = runningCount < desiredCount ? false : undefined
   return { ...assessReplicaHealth(desiredCount, runningCount), isReady }
 }

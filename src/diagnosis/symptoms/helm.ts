@@ -7,9 +7,10 @@ import { applyValuesCommandMarker } from './commands.ts'
 // namespace and chart version of the virtual cluster, and `$OBJECT` by the object in the message. The user
 // fills in REVISION.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// - `rankedAs` decides which symptom is taken as the root cause if several match.
+// - `needsEvidenceToPickCause` means that the message alone does not prove any of the listed causes.
+// - `proofRequiredForRepairCommands` hides the repair commands until the user pastes output that matches it.
+// - `applyValuesCommandMarker` is replaced by the command that applies the user's values file.
 
 /** Matches the status of a locked release in the output of `helm history`. */
 const pendingRevisionPattern = /pending-(?:install|upgrade|rollback)/

@@ -58,8 +58,8 @@ export function describeOwnValues(view: DerivedView, config: Config): string {
 
 /** Summarises the volumes that store the state: `3 × 10 Gi, gp3`. */
 function summariseDataVolumes(view: DerivedView, config: Config): string {
-  const workloads = findClusterComponentsInView(config.chart, view)
-  const { location, count, size, storageClass } = readClusterDataVolumes(workloads)
+  const components = findClusterComponentsInView(config.chart, view)
+  const { location, count, size, storageClass } = readClusterDataVolumes(components)
   if (location.kind === 'emptyDir') return t`No volumes`
   if (location.kind === 'hostPath') return t`${location.path} on the node`
   if (location.kind === 'claim') return `${t`Existing claim`} ${location.name}`

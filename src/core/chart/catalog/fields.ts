@@ -22,8 +22,8 @@ function findSchemaNode(catalog: Catalog, path: Path): ChartSchemaNode | null {
 }
 
 /**
- * Returns the type, default and flags of the setting at a path, which may contain indices and free keys.
- * Returns null if the chart version has no such setting.
+ * Returns the type, default and flags of the setting at a path, or null if the chart version has no such
+ * setting. The path may contain list indices, and keys that the user chooses, such as the name of a label.
  */
 export function findChartSetting(catalog: Catalog, path: Path): ChartSetting | null {
   const node = findSchemaNode(catalog, path)
@@ -113,6 +113,7 @@ export function findSimilarName(typedName: string, validNames: readonly string[]
   let nearestName: string | null = null
   let distanceToBeat = maxDistance + 1
   for (const validName of validNames) {
+    // The distance is at least the difference in length, so such a name cannot win.
     if (Math.abs(validName.length - typedName.length) >= distanceToBeat) continue
     const distance = measureEditDistance(lowerCaseName, validName.toLowerCase())
     if (distance < distanceToBeat) {

@@ -44,8 +44,8 @@ export function listExperimentalSleepModeParts(): readonly MovedSettingPart[] {
 }
 
 /**
- * In 0.32, `sleepMode` became `sleep.auto`, which has no `enabled`. So an old section can only be migrated if
- * it is enabled, and has another key to carry over.
+ * In 0.32, `sleepMode` became `sleep.auto`, which has no `enabled`. A disabled section therefore has no
+ * equivalent, and neither has a section with nothing but `enabled: true`.
  */
 export function listSleepModeParts(sleepMode: Json): readonly MovedSettingPart[] {
   const isEnabled = read.isTrue(sleepMode, ['enabled'])

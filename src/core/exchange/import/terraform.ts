@@ -14,8 +14,8 @@ import { buildTerraformRelease, type ReleaseBlock } from './terraform-release.ts
 import type { TerraformFile } from './terraform-values.ts'
 import { mapHclAttributes } from './hcl-positions.ts'
 
-// Finds the blocks of a Terraform file that install a Helm chart, without running Terraform. The parser calls
-// the arguments of a block its `attributes`.
+// Finds the Helm releases in a Terraform file, without running Terraform. What Terraform calls the arguments
+// of a block, such as `chart = "vcluster"`, is called `attributes` in the parsed block.
 
 export interface TerraformOptions extends Pick<ImportOptions, 'path' | 'objectsFromOtherFiles'> {
   /** If the file belongs to a module: the values that the module's caller gives to its variables. */
@@ -32,7 +32,10 @@ type TerraformResult = { readonly ok: true; readonly releases: readonly FoundRel
 interface BlockResults {
   readonly ok: true
   readonly releases: readonly FoundRelease[]
-  /** The failure of the first broken block that installs another chart than vCluster. */
+  /**
+   * Why the first unreadable block of another chart than vCluster could not be read; null if there is no such
+   * block.
+   */
   readonly otherChartFailure: ImportFailure | null
 }
 
@@ -42,26 +45,17 @@ interface BlockHeader extends Pick<ReleaseBlock, 'type' | 'label'> {
   readonly bodyOffset: number
 }
 
-/** The data source `helm_template` is treated like the resource `helm_release`. */
-const helmKeywordsSource = /resource[ \t]+"?helm_release"?|data[ \t]+"?helm_template"?/.source
-/** Terragrunt's `inputs = {` passes arguments to a module, so it is treated like one. */
-const moduleKeywordSource = /(?<moduleKeyword>module|inputs(?=[ \t]*=))/.source
-const equalsSignOrLabelSource = /[ \t]*=|[ \t]+"?(?<label>[^"\s{]*)"?/.source
-/** Matches `resource "helm_release" "a" {`, `data "helm_template" "a" {`, `module "a" {` and `inputs = {`. */
-const blockHeaderPattern = new RegExp(
-  String.raw`^[ \t]*(?:${helmKeywordsSource}|${moduleKeywordSource})(?:${equalsSignOrLabelSource})[ \t]*\{`,
-  'gm',
-)
-
 /** Matches `chart =`, and the name after it unless that contains an expression. */
 const chartArgumentPattern = /^[ \t]*chart[ \t]*=[ \t]*(?:"(?<chart>[^"$\n]*)")?/m
-/** How many characters of a block are searched for its `chart` argument. */
-const maxChartSearchLength = 2000
 
 /**
- * Returns the releases in `helm_release` resources, and in modules and Terragrunt inputs that pass a chart to
- * one. Values that Terraform reads from elsewhere get a note. The list is empty for any other text. Source:
- * docs/resources/release.md of hashicorp/terraform-provider-helm, at v2.17 and v3.1.
+ * Returns the releases of a Terraform file; none for any other text. It looks for:
+ * 1. Blocks: `helm_release` resources, and modules and Terragrunt inputs that pass a chart.
+ * 2. Kubernetes manifests in the file that install a release.
+ * 3. If there are neither, the arguments of a `helm_release` that were pasted without their block.
+ *
+ * Values that Terraform reads from elsewhere get a note. Source: docs/resources/release.md of
+ * hashicorp/terraform-provider-helm, at v2.17 and v3.1.
  */
 export function readTerraform(text: string, options: TerraformOptions = {}): TerraformResult {
   const file = createTerraformFile(text, options)
@@ -70,7 +64,7 @@ export function readTerraform(text: string, options: TerraformOptions = {}): Ter
   const manifestReleases = findReleasesInTerraformManifests(text, options, file.getVariablesAndLocals)
   const releases = [...blockResults.releases, ...manifestReleases]
   if (releases.length > 0) return { ok: true, releases }
-  // A broken block of another chart is reported only if no block or manifest has given a release.
+  // An unreadable block of another chart is reported only if nothing else has given a release.
   if (blockResults.otherChartFailure) return blockResults.otherChartFailure
   return readArgumentsWithoutBlock(file)
 }
@@ -90,28 +84,45 @@ function createTerraformFile(
   }
 }
 
-/** Reads all blocks that install a chart. It fails only if a broken block may install vCluster. */
+/**
+ * Reads all blocks that install a chart. An unreadable block ends the reading if it may install vCluster. An
+ * unreadable block of another chart is skipped.
+ */
 function readReleaseBlocks(file: TerraformFile, options: TerraformOptions): BlockResults | ImportFailure {
   const releases: FoundRelease[] = []
   let otherChartFailure: ImportFailure | null = null
   for (const header of findBlockHeaders(file.text)) {
     const block = parseReleaseBlock(header, file)
-    // An unreadable module may have nothing to do with Helm.
-    if (!block && header.type === 'module') continue
-    const results: readonly (FoundRelease | ImportFailure)[] = block
-      ? buildBlockReleases(block, file, options)
-      : [chooseInvalidHclFailure(header, file, otherChartFailure)]
-    for (const result of results) {
-      if (result.ok) {
-        releases.push(result)
-        continue
-      }
-      if (mayInstallVcluster(header, file.text)) return result
-      otherChartFailure ??= result
+    if (!block) {
+      // A module with invalid HCL may have nothing to do with Helm.
+      if (header.type === 'module') continue
+      // If an earlier block was unreadable too, we report the first failure in the file.
+      const firstFailure: ImportFailure = otherChartFailure ?? createInvalidHclFailure(header, file)
+      if (mayInstallVcluster(header, file.text)) return firstFailure
+      otherChartFailure = firstFailure
+      continue
+    }
+    for (const result of buildBlockReleases(block, file, options)) {
+      if (result.ok) releases.push(result)
+      else if (mayInstallVcluster(header, file.text)) return result
+      else otherChartFailure ??= result
     }
   }
   return { ok: true, releases, otherChartFailure }
 }
+
+// The three pieces of `blockHeaderPattern`.
+/** The data source `helm_template` is treated like the resource `helm_release`. */
+const helmKeywordsSource = /resource[ \t]+"?helm_release"?|data[ \t]+"?helm_template"?/.source
+/** Terragrunt's `inputs = {` passes arguments to a module, so it is treated like one. */
+const moduleKeywordSource = /(?<moduleKeyword>module|inputs(?=[ \t]*=))/.source
+const equalsSignOrLabelSource = /[ \t]*=|[ \t]+"?(?<label>[^"\s{]*)"?/.source
+
+/** Matches `resource "helm_release" "a" {`, `data "helm_template" "a" {`, `module "a" {` and `inputs = {`. */
+const blockHeaderPattern = new RegExp(
+  String.raw`^[ \t]*(?:${helmKeywordsSource}|${moduleKeywordSource})(?:${equalsSignOrLabelSource})[ \t]*\{`,
+  'gm',
+)
 
 function findBlockHeaders(text: string): readonly BlockHeader[] {
   return Array.from(blankHclBlockComments(text).matchAll(blockHeaderPattern), (match) => ({
@@ -139,21 +150,17 @@ function parseReleaseBlock(header: BlockHeader, file: TerraformFile): ReleaseBlo
   }
 }
 
-/**
- * If an earlier block of another chart has failed too, that failure is reported, as the first in the file.
- */
-function chooseInvalidHclFailure(
-  header: BlockHeader,
-  file: TerraformFile,
-  earlierFailure: ImportFailure | null,
-): ImportFailure {
-  if (earlierFailure) return earlierFailure
+function createInvalidHclFailure(header: BlockHeader, file: TerraformFile): ImportFailure {
   const message = t`This helm_release cannot be read. Provide the YAML text under "values", or the output of "helm get values RELEASE".`
   return createImportFailure('unreadable', message, file.getLineNumber(header.startOffset))
 }
 
+/** How many characters of a block are searched for its `chart` argument. */
+const maxChartSearchLength = 2000
+
 /**
- * Returns false only for a `helm_release` that plainly names another chart. It also works for a broken block.
+ * Returns false only for a `helm_release` that plainly names another chart. It searches the text, so it also
+ * works for an unreadable block.
  */
 function mayInstallVcluster({ type, startOffset }: BlockHeader, text: string): boolean {
   if (type === 'module') return true

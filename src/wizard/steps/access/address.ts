@@ -30,6 +30,8 @@ export const isIp = (host: string): boolean => ipv4Pattern.test(host) || ipv6Pat
 /** Extracts the address from a URL, a host name or an IP address. Returns null if the text has none. */
 export function extractAddress(text: string): Address | null {
   const trimmedText = text.trim()
+  // `addressPattern` accepts an IPv6 address only in brackets, because its colons look like the start of a
+  // port.
   if (ipv6Pattern.test(trimmedText)) return { host: trimmedText.toLowerCase(), port: null }
   const { ipv6Host, otherHost, portText } = addressPattern.exec(trimmedText)?.groups ?? {}
   const host = otherHost ?? ipv6Host
