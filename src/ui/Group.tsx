@@ -49,17 +49,17 @@ interface LabelledRowProps extends Omit<React.ComponentProps<'div'>, 'title'> {
   readonly badge?: React.ReactNode
   /** Small buttons after the title. The line keeps room for them. */
   readonly actions?: React.ReactNode
-  /** One line of help. */
+  /** One line of help, shown under the title. */
   readonly note?: React.ReactNode
-  /** Id of the help, for `aria-describedby`. */
+  /** Id of the note, for `aria-describedby`. */
   readonly noteId?: string | undefined
   /** Shows the control below the title at full width. */
   readonly wide?: boolean | undefined
-  /** Full-width content below: help, findings, more fields. */
+  /** Full-width content under the title and the control, such as findings or more fields. */
   readonly below?: React.ReactNode
 }
 
-/** A question and its control in one row, or below each other if they do not fit. */
+/** Shows a title and its control side by side, or one above the other if they do not fit. */
 export function LabelledRow(props: LabelledRowProps): React.JSX.Element {
   const { title, titleId, htmlFor, badge, actions, note, noteId, wide, below, children, ...rest } = props
   return (

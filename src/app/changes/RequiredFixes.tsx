@@ -11,22 +11,26 @@ import { findSettingTitle } from '../base/text/setting-title.ts'
 import { openReplacementCluster } from '../import/open-release.ts'
 import styles from './RequiredFixes.module.css'
 
-// Some steps of an upgrade plan ask for a change of the configuration, and not for a command. These controls
-// make that change, or lead to the place for it, so that the user is never stuck in the plan.
+// Some steps of an upgrade plan ask the user to change the configuration instead of running a command. The
+// controls in this file make that change, or lead to the setting.
 
-/** The steps that list errors of the new values. */
-const errorStepIds: ReadonlySet<string> = new Set(['fix-values', 'fix-errors', 'fix-running'])
+/** The IDs of the plan steps that list errors. */
+const errorStepIds: ReadonlySet<string> = new Set([
+  'fix-values', // Helm rejects the new values.
+  'fix-errors', // Our checks find errors in the new values.
+  'fix-running', // The running values have errors with a newer chart version.
+])
 
 /** Shows the errors that the user must fix before the upgrade, and buttons for the ways to proceed. */
 export function RequiredFixes({ plan }: { readonly plan: Plan }): React.JSX.Element | null {
   const findings = useWizard(({ view }) => view.findings)
   const hasErrorStep = plan.steps.some(({ id }) => errorStepIds.has(id))
   const errors = hasErrorStep ? findings.filter(isErrorInValues) : []
-  const stepsWithFix = plan.steps.filter(({ edits }) => edits !== undefined)
-  // A plan contains no upgrade command if the change cannot be made as it is.
+  const stepsWithEdits = plan.steps.filter(({ edits }) => edits !== undefined)
+  // If something prevents the upgrade, the plan lists no upgrades.
   const isBlocked = plan.upgrades.length === 0
   const needsNewCluster = isBlocked && hasUnavoidableEffect(plan)
-  const hasButtons = isBlocked || stepsWithFix.length > 0
+  const hasButtons = isBlocked || stepsWithEdits.length > 0
   if (errors.length === 0 && !hasButtons) return null
   return (
     <div className={styles['fixes']}>
@@ -35,7 +39,7 @@ export function RequiredFixes({ plan }: { readonly plan: Plan }): React.JSX.Elem
       ))}
       {hasButtons && (
         <div className={styles['buttons']}>
-          {stepsWithFix.map((step) => (
+          {stepsWithEdits.map((step) => (
             <StepFixButton key={step.id} step={step} />
           ))}
           {needsNewCluster && (
@@ -50,7 +54,7 @@ export function RequiredFixes({ plan }: { readonly plan: Plan }): React.JSX.Elem
   )
 }
 
-/** A button that makes the edits of a step in the form. Nothing is shown if the step has none. */
+/** A button that applies the edits of a step to the form. Nothing is shown if the step has no edits. */
 export function StepFixButton({ step }: { readonly step: PlanStep }): React.JSX.Element | null {
   const { title, edits = [] } = step
   const [firstEdit] = edits
@@ -62,14 +66,20 @@ export function StepFixButton({ step }: { readonly step: PlanStep }): React.JSX.
   )
 }
 
-/** An error with an upgrade workaround is about the upgrade itself, and would only lead back to this plan. */
+/**
+ * Checks whether a finding is an error that the user fixes in the values. A finding with an
+ * `upgradeWorkaround` is solved by manual steps or by a new virtual cluster instead, and the plan already
+ * explains those.
+ */
 function isErrorInValues({ severity, upgradeWorkaround }: Finding): boolean {
   return severity === 'error' && !upgradeWorkaround
 }
 
 /**
- * Checks whether the change has an effect that no setting can avoid. The plan gives such an effect a step of
- * its own, whose ID is the name of the effect.
+ * Checks whether the change does harm that no setting can avoid. The user then needs a new virtual cluster.
+ *
+ * For each such effect, the plan has a "Do not make this change" step. The ID of that step is the name of the
+ * effect.
  */
 function hasUnavoidableEffect({ steps, effects }: Plan): boolean {
   const stepIds = new Set(steps.map(({ id }) => id))

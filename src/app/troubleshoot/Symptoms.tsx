@@ -22,7 +22,9 @@ interface SymptomGroup {
   readonly symptoms: readonly SymptomChoice[]
 }
 
-/** The name and namespace of the release are only used in commands, which this list does not show. */
+/**
+ * `listSymptomChoices` needs the name and namespace of a release only for commands. We show no commands here.
+ */
 const unnamedRelease = {}
 
 /**

@@ -10,6 +10,10 @@ import type { FileSpan } from './installer-places.ts'
 // We cannot fully evaluate Terraform. This file collects everything on which the unevaluated parts of a
 // release depend into one text, its fingerprint. If the fingerprint differs between two versions of a
 // repository, the release may have changed in a way that we cannot see.
+//
+// A release is defined by a block, such as a `helm_release`. If that block is in a module, we also evaluate
+// the `module` block that calls the module: the "direct call". The direct call may itself be in a module. The
+// calls further up are "outer calls", which we do not evaluate.
 
 type TextsByFilePath = ReadonlyMap<string, string>
 
@@ -28,20 +32,27 @@ export interface TerraformIndex {
   readonly tfvarsPathsByFolder: ReadonlyMap<string, readonly string[]>
 }
 
+/**
+ * The current items of the loops (`for_each` or `count`) of the release's block and of the direct call. An
+ * item looks like `{ each: { key, value } }` or `{ count: { index } }`, and is null if there is no loop.
+ */
+type LoopItems = readonly [blockItem: Json, directCallItem: Json]
+
+const noLoopItems: LoopItems = [null, null]
+
 /** The Terraform code for which a fingerprint is made. */
 interface PartlyEvaluatedCode {
+  /** The file with the release's block. */
   readonly filePath: string
-  /** The folder that calls the file's module, or the file's own folder if there is no call. */
+  /** The folder of the direct call. Without a direct call, it is the folder of `filePath`. */
   readonly callerFolder: string
-  /** The texts of the release's block and of the call. */
+  /** The source texts of the release's block and of the direct call. */
   readonly blockTexts: readonly string[]
+  /** The arguments of the direct call. */
   readonly moduleArguments: JsonObject
   readonly unevaluatedExpressions: readonly string[]
-  /**
-   * The current items of the loops of the block and of the call, such as `{ each: { key, value } }`. An item
-   * is null without a loop.
-   */
-  readonly loopItems: readonly Json[]
+  readonly loopItems: LoopItems
+  /** The block has a loop whose items we cannot list. */
   readonly hasUnknownLoop: boolean
 }
 
@@ -87,7 +98,7 @@ export function fingerprintTerraformRelease(
   const { span, moduleCallSpan, moduleArguments = {} } = installation
   const { unevaluatedExpressions = [], loopItem, loopState } = installation.parsedInstallation.unmergedInputs
   const outermostSpan = moduleCallSpan ?? span
-  // In the arguments of a module call, `for_each` holds the item of that one call.
+  // When we evaluate the direct call, we replace its `for_each` argument with the current loop item.
   const callLoopItem = moduleArguments['for_each'] ?? null
   const blockLoopItem = loopItem ?? null
   return createFingerprint(terraform, {
@@ -102,34 +113,31 @@ export function fingerprintTerraformRelease(
 }
 
 /**
- * Returns the fingerprint of loops in a file that we do not expand. They have names such as
- * `loop.kubernetes_manifest.team`.
+ * Returns the fingerprint of the loops in a file whose items we do not list. A loop is named after its block,
+ * such as `loop.kubernetes_manifest.team`.
  */
 export function fingerprintTerraformLoops(
   terraform: TerraformIndex,
   filePath: string,
   loopNames: readonly string[],
 ): string {
-  const blockLoopItem = null
-  const callLoopItem = null
   return createFingerprint(terraform, {
     filePath,
     callerFolder: getFolderPath(filePath),
     blockTexts: [],
     moduleArguments: {},
     unevaluatedExpressions: loopNames,
-    loopItems: [blockLoopItem, callLoopItem],
+    loopItems: noLoopItems,
     hasUnknownLoop: false,
   })
 }
 
 /**
- * Joins the JSON texts of the unevaluated expressions, of all definitions that they depend on, and of the
- * inputs that no expression shows.
+ * Builds a fingerprint from the JSON texts of the unevaluated expressions, of the definitions that they
+ * depend on, and of the hidden inputs. A hidden input can change the release although no unevaluated
+ * expression refers to it.
  */
 function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode): string {
-  // If the root calls `module.team`, which calls `module.vcluster`, we evaluate only the inner call. A change
-  // to the outer call can still change the release.
   const outerCalls = findOuterCalls(terraform, code.callerFolder)
   const moduleFolders = new Set([...outerCalls.folders, getFolderPath(code.filePath)])
   const isInRelevantModule = (filePath: string): boolean => moduleFolders.has(getFolderPath(filePath))
@@ -142,7 +150,6 @@ function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode)
   const jsonSyntaxFiles = [...terraform.textsByFilePath].filter(
     ([path]) => jsonSyntaxFilePattern.test(path) && isInRelevantModule(path),
   )
-  // These inputs can change the release although no unevaluated expression refers to them.
   const hiddenInputs = [
     listInstanceKeys(code.loopItems),
     listUnreadVarFileDefinitions(terraform, code, outerCalls.names, listDefinedValues),
@@ -152,6 +159,7 @@ function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode)
     allUnevaluatedExpressions.length === 0 && hiddenInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
 
+  // This follows the references in the expressions, then those in the definitions that it finds, and so on.
   const jsonTextsByName = collectDependencyJsonByName(
     allUnevaluatedExpressions,
     createNameResolver(code, listDefinedValues),
@@ -160,8 +168,8 @@ function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode)
 }
 
 /**
- * Finds the calls of the module in a folder, the calls of its callers, and so on. The folders of the result
- * include the given one.
+ * Finds the calls of the module in `moduleFolder`, the calls of its callers, and so on. Returns the names of
+ * the calls, such as `module.team`, and their folders together with `moduleFolder`.
  */
 function findOuterCalls({ moduleCalls }: TerraformIndex, moduleFolder: string) {
   const names: string[] = []
@@ -217,8 +225,8 @@ function listInstanceKeys(loopItems: readonly Json[]): readonly Json[] {
 }
 
 /**
- * Lists the variables that the code uses, and that are set in a file for `-var-file` which we have not
- * evaluated.
+ * Lists the variables that the code uses and that a file such as `prod.tfvars` sets, except those whose value
+ * we have already evaluated.
  */
 function listUnreadVarFileDefinitions(
   terraform: TerraformIndex,
@@ -227,6 +235,7 @@ function listUnreadVarFileDefinitions(
   listDefinedValues: NameResolver,
 ): readonly Definition[] {
   const textsToSearch = [...code.blockTexts, ...outerCallNames, ...code.unevaluatedExpressions]
+  // These are all names that the texts refer to, directly or through other definitions.
   const usedNames = [...collectDependencyJsonByName(textsToSearch, listDefinedValues).keys()]
   return usedNames
     .flatMap((name) => terraform.definitionsByName.get(name) ?? [])
@@ -235,8 +244,9 @@ function listUnreadVarFileDefinitions(
 }
 
 /**
- * We evaluate a definition in a `.tfvars` file if the folder has no other such file, and the variable has no
- * default.
+ * Checks whether our evaluation has used the value that a `.tfvars` file gives to a variable. It uses that
+ * value only if the file is the only `.tfvars` file in `folder`, and the variable has no default or an empty
+ * one.
  */
 function isEvaluatedDefinition(
   { tfvarsPathsByFolder, definitionsByName }: TerraformIndex,
@@ -251,7 +261,8 @@ function isEvaluatedDefinition(
 
 /** Checks whether a definition is a `variable` block that has no default, or an empty one. */
 function hasEmptyDefault({ value }: Definition): boolean {
-  // The definition of a `variable` block is the pair `[default, type]`.
+  // For a `variable` block, the index stores the pair `[default, type]` as the value. A missing default is
+  // null.
   const isVariableBlock = Array.isArray(value) && value.length >= 2
   if (!isVariableBlock) return false
   const [defaultValue] = asList(value)
@@ -259,8 +270,8 @@ function hasEmptyDefault({ value }: Definition): boolean {
 }
 
 /**
- * Creates a resolver that knows the loop items and the arguments of the module call, besides the values that
- * the files define.
+ * Creates a resolver that adds the loop items and the arguments of the direct call to the values that the
+ * files define.
  */
 function createNameResolver(
   { loopItems, moduleArguments }: PartlyEvaluatedCode,

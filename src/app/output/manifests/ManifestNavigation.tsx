@@ -79,7 +79,10 @@ interface ChangeStepperProps {
   readonly onPositionChange: (position: ManifestPosition) => void
 }
 
-/** Describes one change that the last edit made, with buttons for the previous and the next change. */
+/**
+ * Describes one change that the last edit made, with buttons for the previous and the next change. Without
+ * changes, it shows a hint.
+ */
 export function ChangeStepper({
   changes,
   position,
@@ -89,7 +92,10 @@ export function ChangeStepper({
   const changeIndex = isAtChange ? position.changeIndex : 0
   const change = changes[changeIndex]
 
-  /** Wraps around at both ends. From any other position, both buttons go to the first change. */
+  /**
+   * Wraps around at both ends. If the user is at a line or a setting instead of a change, it goes to the
+   * first change.
+   */
   function step(offset: number): void {
     const nextIndex = isAtChange ? (changeIndex + offset + changes.length) % changes.length : 0
     onPositionChange({ kind: 'change', changeIndex: nextIndex })

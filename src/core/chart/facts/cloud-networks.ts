@@ -18,9 +18,12 @@ export interface LoadBalancerAnnotations {
 const annotationPrefix = 'service.beta.kubernetes.io'
 
 /**
- * On EKS, the AWS Load Balancer Controller and Auto Mode read the scheme and default to internal, while the
- * legacy controller reads only the other annotation and defaults to public. Source: the Service annotations
- * of the AWS Load Balancer Controller, and the manuals of Amazon EKS, GKE and AKS.
+ * EKS needs two annotations. The AWS Load Balancer Controller and Auto Mode read `aws-load-balancer-scheme`,
+ * and default to internal. The legacy controller reads only `aws-load-balancer-internal`, and defaults to
+ * public.
+ *
+ * Source: the Service annotations of the AWS Load Balancer Controller, and the manuals of Amazon EKS, GKE and
+ * AKS.
  * @checked 2026-12-26
  */
 export const cloudLoadBalancerAnnotations: readonly LoadBalancerAnnotations[] = [
@@ -49,9 +52,8 @@ const selectNamespace = (name: string) => ({
   namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
 })
 
-/**
- * The Service range, which contains the address of the DNS resolver, is usually within these private ranges.
- */
+// The addresses at which a cluster's DNS may answer. One of them is in the cluster's Service range, which is
+// usually within the private ranges.
 const privateIpv4Ranges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
 const privateIpv6Range = 'fd00::/8'
 const gkeManagedServiceRange = '34.118.224.0/20'

@@ -8,7 +8,10 @@ import type { InstallationModel } from './installation.ts'
 import { type Pod, type SchedulableNode, placePods, type SimulatedWorkload } from './placement.ts'
 
 // Builds the table of everything that can fail around a virtual cluster: nodes, zones, drains, pods, volumes,
-// the store and the host API server.
+// the backing store and the host API server.
+//
+// A `Failure` has one key, which says what fails. For example, `{ nodes: ['a'] }` means that node `a` stops
+// responding, and `{ store: true }` that the backing store is unavailable.
 
 export interface FailureTableRow {
   readonly title: string
@@ -120,7 +123,9 @@ function formatNodeRowTitle(installation: InstallationModel, nodeNames: readonly
   return t`Node ${joinAlternatives(nodeNames)}, or zone ${joinAlternatives(zoneNames)}`
 }
 
-/** With one node in each zone, the rows for the nodes also stand for the zones. */
+/**
+ * Checks whether each of several zones has one node. The rows for the nodes then also stand for the zones.
+ */
 function hasOneNodePerZone({ zones, totalNodeCount }: InstallationModel): boolean {
   return zones.length > 1 && zones.length === totalNodeCount
 }
@@ -160,7 +165,10 @@ function buildSharedRows(
   return rows
 }
 
-/** Returns a text that is equal for failures with the same effects. */
+/**
+ * Returns a text that is equal for failures with the same effects. The `jsonValue` of an effect is a short
+ * summary, such as `some fail, up to 75 s`.
+ */
 function buildEffectsKey(effects: readonly FailureEffectDescription[]): string {
   return effects.map((effect) => effect.jsonValue).join('|')
 }

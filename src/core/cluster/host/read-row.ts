@@ -54,8 +54,8 @@ function writeCell(parent: Json | undefined, steps: readonly JsonPathStep[], cel
     return [...updatedItems, ...items.slice(updatedItems.length)]
   }
   if (step.kind === 'item-with-type') {
-    // The new list has only this item, such as the condition `Ready`. Items from earlier columns are not
-    // kept.
+    // For example, `[?(@.type=='Ready')].status` gives `[{ type: 'Ready', status: cell }]`. This replaces the
+    // whole list, so only one column can write to such a list.
     return [writeCell({ type: step.type }, laterSteps, cell)]
   }
   const map = asMap(parent)

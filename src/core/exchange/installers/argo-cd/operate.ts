@@ -22,9 +22,11 @@ import { buildArgoPruneSteps } from './prune.ts'
 // off automatic syncs, and to resume means to restore them. The `InstallerDetails` of such a release describe
 // its Application.
 //
-// An Application may have an owner, such as an ApplicationSet or a parent Application, which resets manual
-// changes. For such an Application, the steps edit the owner's files instead, and never overwrite a setting
-// of the user.
+// An Application may have an owner, such as an ApplicationSet or a parent Application. The owner resets
+// manual changes to the Application, so the steps then ask the user to edit the owner's files.
+//
+// We print `kubectl apply` for the user's Application file only if `areInputsKnown` is true. Otherwise the
+// file may lack settings, and applying it would overwrite those in the cluster.
 
 export const argoOperations: InstallerOperations = {
   takesValuesFile: false,
@@ -33,7 +35,7 @@ export const argoOperations: InstallerOperations = {
   describeRenaming: () =>
     t`Argo CD treats this as another installation. If it prunes or deletes the old one, all workloads are deleted.`,
   getUpgradeTitle: () => t`Commit the new Application, then sync it`,
-  // These steps keep automatic syncs off while a plan commits and applies changed files.
+  // The pause for an upgrade plan, so that Argo CD does not deploy each commit at once.
   automaticRollbackOrSync: {
     setting: 'spec.syncPolicy.automated',
     buildTurnOffStep: buildTurnOffAutoSyncStep,
@@ -43,7 +45,7 @@ export const argoOperations: InstallerOperations = {
   },
   apply: buildApplySteps,
   prune: buildArgoPruneSteps,
-  // These steps surround manual commands that Argo CD would undo, such as `kubectl scale`.
+  // The pause around manual commands that Argo CD would undo, such as `kubectl scale`.
   pauseAndResume: {
     pause: (application) => buildArgoPauseStep(application, t`Pause Argo CD, or it undoes the next steps`),
     resume: buildResumeStep,
@@ -56,8 +58,8 @@ function buildTurnOffAutoSyncStep(application: InstallerDetails): InstallerStep 
     application,
     t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`,
   )
-  // Commands follow the text, so the text must end with a colon. If the Application has an owner,
-  // `buildArgoPauseStep` replaces our text with an instruction that lacks the colon.
+  // The text introduces commands, so it must end with a colon. For an Application with an owner, the step has
+  // a text about that owner, which lacks the colon.
   const text = step.text.endsWith(':') ? step.text : `${step.text}:`
   const keepPauseNote = t`Keep the pause in each file that a later step applies, also on the way back.`
   return { ...step, text, note: `${step.note} ${keepPauseNote}` }
@@ -80,13 +82,13 @@ function buildApplySteps(change: {
     t`Make sure that the change is pushed.`,
     buildSyncCommand(application),
   )
-  if (application.owners) return isPaused ? [step, buildRestoreAutoSyncStep(application)] : [step]
+  const hasOwner = application.owners !== undefined
+  if (hasOwner) return isPaused ? [step, buildRestoreAutoSyncStep(application)] : [step]
 
   const notes: string[] = []
   if (isPaused) notes.push(t`The file also restores the sync policy.`)
-  const isFileKnownToBeComplete = application.areInputsKnown
-  // Only a complete file is applied by our commands, so only then is there an alternative to mention.
-  if (isFileKnownToBeComplete) {
+  // In this case the step runs `kubectl apply`, which is wrong if there is an owner that we have not found.
+  if (application.areInputsKnown) {
     notes.push(t`If another Application creates this one, sync that one instead of applying the file.`)
   }
   return notes.length > 0 ? [{ ...step, note: notes.join(' ') }] : [step]
@@ -97,7 +99,8 @@ function buildApplySteps(change: {
  * waiting, such as an upgrade.
  */
 function buildResumeStep(application: InstallerDetails): InstallerStep {
-  if (application.owners) return buildRestoreAutoSyncStep(application)
+  const hasOwner = application.owners !== undefined
+  if (hasOwner) return buildRestoreAutoSyncStep(application)
   const text = t`Restore the sync policy from your file, which must have the running version and values.`
   return {
     ...buildUpdateStep(application, text),
@@ -106,8 +109,9 @@ function buildResumeStep(application: InstallerDetails): InstallerStep {
 }
 
 /**
- * `argocd app delete` adds the finalizer that also deletes the deployed objects. Only removing the file from
- * Git would leave them running (argoproj/argo-cd docs/user-guide/app_deletion.md).
+ * Builds the step that removes the release. It runs `argocd app delete`, which also deletes the deployed
+ * objects. Only removing the file from Git would leave them running (argoproj/argo-cd
+ * docs/user-guide/app_deletion.md).
  */
 function buildRemoveStep(application: InstallerDetails): InstallerStep {
   const deleteCommand = buildArgoCommand(application, 'delete')
@@ -160,13 +164,15 @@ function buildUpdateStep(
 function buildDeployFileCommands(application: InstallerDetails): readonly PrintedCommand[] {
   const reconcileCommands = buildReconcileOwnersCommands(application)
   if (reconcileCommands.length > 0) return reconcileCommands
-  const isFileKnownToBeComplete = application.areInputsKnown
-  return isFileKnownToBeComplete ? [buildApplyObjectFileCommand(application)] : []
+  return application.areInputsKnown ? [buildApplyObjectFileCommand(application)] : []
 }
 
 /**
- * A changed Application may start an automatic sync, which would reject ours with "another operation is
- * already in progress". It can also start just after our wait, so a rejected sync is tried once more.
+ * Builds the command that syncs the Application.
+ *
+ * With automatic syncs, Argo CD may already be syncing, and then rejects our sync with "another operation is
+ * already in progress". So the command waits first. An automatic sync can also start just after the wait, so
+ * the command tries a second time.
  */
 function buildSyncCommand(application: InstallerDetails): PrintedCommand {
   const syncCommand = buildArgoCommand(application, 'sync')
