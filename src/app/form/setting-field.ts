@@ -37,15 +37,17 @@ export function createUnmountedSettingField(name: string, path: Path, stepId: st
   // has no declaration.
   const declarations = allDeclaredFields.filter((field) => field.name === name && field.step === stepId)
   const declaredEntry = declarations[0]?.entry
-  const entryOrEmpty = declaredEntry ?? {}
+  const fieldOptions = declaredEntry ?? {}
 
   function findSetting({ catalog }: WizardState): ChartSetting | null {
+    // For a flag in a list, `path` ends in the name of the flag. The declared path is that of the list
+    // itself.
     return lookUpSetting(catalog, declaredEntry?.path.split('.') ?? path)
   }
 
   function read(state: WizardState): Json | undefined {
     const setting = findSetting(state)
-    return setting ? readField(entryOrEmpty, setting, state) : undefined
+    return setting ? readField(fieldOptions, setting, state) : undefined
   }
 
   function isShown(state: WizardState): boolean {
@@ -59,7 +61,7 @@ export function createUnmountedSettingField(name: string, path: Path, stepId: st
     const setting = findSetting(getWizardState())
     return {
       type: 'field',
-      edits: (state) => (setting ? buildFieldEdits(entryOrEmpty, setting, state, text) : []),
+      edits: (state) => (setting ? buildFieldEdits(fieldOptions, setting, state, text) : []),
     }
   }
 

@@ -47,8 +47,8 @@ export function listWrongClusters(
 }
 
 /**
- * Checks whether the files already select `version`. A range counts as having every patch release of its
- * minor version.
+ * Checks whether the files already select `version`. If they state a range such as `0.35.x`, only the minor
+ * version has to match.
  */
 export function isAtChartVersion(
   { exactChartVersion, declaredChart }: ImportedRelease,
@@ -90,7 +90,7 @@ function hasDesiredState(
   const hasSameNameAndNamespace = isSameJson({ ...after.release }, { ...before.release })
   if (!hasSameNameAndNamespace) return false
   if (!task) {
-    // Only a task brings the defaults of its chart.
+    // The chart defaults come from the task, so they are unknown here.
     const noChartDefaults = {}
     return (
       hasSameChartVersion(before, after) && areValuesEquivalent(after.values, before.values, noChartDefaults)

@@ -21,7 +21,12 @@ import {
 
 // Compares the virtual clusters in two versions of a repository, such as the base and the head of a pull
 // request. Each version is first evaluated into a repository snapshot, which has a cluster snapshot for each
-// virtual cluster. A "gap" is a part that we cannot evaluate, and that may hide a virtual cluster.
+// virtual cluster.
+//
+// Two things can hide a virtual cluster from a snapshot, so that the cluster only seems to be added or
+// removed:
+// - A "gap" is a part of the repository that we cannot evaluate.
+// - An "unknown loop" installs a cluster for each item of a list that we cannot determine.
 
 /** The change of one virtual cluster, with what only the whole repository can tell about it. */
 export interface ClusterDifference extends ClusterChange {
@@ -50,7 +55,7 @@ interface SnapshotPair {
 
 /**
  * Lists the virtual clusters that differ between two versions of a repository, whichever file causes it.
- * @param ignoresHeaders ignores a chart version that only a comment at the top of a values file states
+ * @param ignoresHeaders ignores a chart version that is stated only in the header comment of a values file
  */
 export async function compareRepositories(
   oldVersion: RepositoryVersion,
@@ -75,11 +80,14 @@ export async function compareRepositories(
     allClusters.map((cluster) => ({ ...cluster, host: cluster.identity.destination })),
   )
   return {
-    clusters: changes.map((change, index) => ({
-      ...change,
-      label: labels[index] ?? change.latestSnapshot.name,
-      removal: change.after ? null : predictRemoval(change.latestSnapshot, oldSnapshot, newSnapshot),
-    })),
+    clusters: changes.map((change, index) => {
+      const isRemoved = change.after === null
+      return {
+        ...change,
+        label: labels[index] ?? change.latestSnapshot.name,
+        removal: isRemoved ? predictRemoval(change.latestSnapshot, oldSnapshot, newSnapshot) : null,
+      }
+    }),
     unchangedCount: unchangedClusters.length,
     importProblems: newSnapshot.importProblems,
     changedGaps,
@@ -116,9 +124,9 @@ function compareWithSuccessor(
   successor: ClusterSnapshot | null,
   snapshots: SnapshotPair,
 ): readonly ClusterChange[] {
+  // The header comment of a values file may state an outdated chart version, which is not a real downgrade.
   const correctedSuccessor = preventDowngradeByComment(cluster, successor)
-  // A Flux or Argo CD object that no longer applies the cluster may delete it, even if another one takes
-  // over.
+  // If the cluster moves to another Flux or Argo CD object, its former owner may still delete it.
   const predictMoveFromOwner = (owner: InstallerObject): RemovalOutcome | null =>
     predictOutcomeOfMove(cluster, owner, snapshots.oldSnapshot, snapshots.newSnapshot)
   return compareClusterSnapshots(
@@ -146,10 +154,7 @@ function findGapUncertainty(
   }
 }
 
-/**
- * Checks whether, in a snapshot, the file that installs a cluster has a loop whose items we could not
- * determine.
- */
+/** Checks whether the file that installs a cluster has an unknown loop in the given snapshot. */
 function mayBeInUnknownLoop(cluster: ClusterSnapshot, snapshot: RepositorySnapshot): boolean {
   // The comparison key consists of the file in which the installation starts, and the host cluster.
   const isInstalledBySameFile = (other: ClusterSnapshot): boolean =>
@@ -158,8 +163,8 @@ function mayBeInUnknownLoop(cluster: ClusterSnapshot, snapshot: RepositorySnapsh
 }
 
 /**
- * A Terraform loop without items installs nothing. It is listed as a Terraform cluster that nothing installs,
- * only so that its values are checked. So adding or removing it is no change.
+ * Checks whether a change only adds or removes a Terraform loop without items. Such a loop installs nothing.
+ * A snapshot still lists it, as a Terraform cluster without an installer, so that its values are checked.
  */
 function addsOrRemovesEmptyLoop({ before, after, latestSnapshot }: ClusterChange): boolean {
   const isAddedOrRemoved = before === null || after === null

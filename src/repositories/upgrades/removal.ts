@@ -11,19 +11,18 @@ import {
 } from './pruning.ts'
 import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.ts'
 
-// Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git. That depends on the
-// chain of objects that install it, from the innermost to the outermost: for example, a HelmRelease, then the
-// Kustomization that applies it, and then the Kustomization that applies that one. Each object is the owner
-// of the one before it. An owner "prunes" if it deletes the objects that have disappeared from Git.
+// Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git.
+//
+// That depends on the chain of objects that install the cluster. A chain is listed from the inside out: for
+// example, a HelmRelease, the Kustomization that applies the HelmRelease, and a root Kustomization that
+// applies the first Kustomization. The "owner" of an object is the next object in the chain. An owner
+// "prunes" if it deletes the objects that have disappeared from Git.
 
-/**
- * One object of the chain, before the change to the repository and at the time when Flux or Argo CD applies
- * that change.
- */
+/** What a commit does to one object of the chain. */
 interface ObjectChange {
-  readonly before: GitOpsObject
-  /** Null if the object is removed. */
-  readonly after: GitOpsObject | null
+  readonly oldObject: GitOpsObject
+  /** The object as it is when Flux or Argo CD applies the commit. Null if the commit removes the object. */
+  readonly newObject: GitOpsObject | null
 }
 
 /**
@@ -34,19 +33,19 @@ export function predictRemoval(
   oldSnapshot: RepositorySnapshot,
   newSnapshot: RepositorySnapshot,
 ): RemovalOutcome | null {
-  const changes = cluster.gitOpsOwners.map((before, index): ObjectChange => {
-    // The cluster has left the repository, and a HelmRelease installs only this one cluster, so it is gone
-    // too.
-    const isClusterHelmRelease = index === 0 && before.kind === 'HelmRelease'
-    if (isClusterHelmRelease) return { before, after: null }
-    return { before, after: findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot) }
+  const changes = cluster.gitOpsOwners.map((oldObject, index): ObjectChange => {
+    // The HelmRelease at the start of the chain installs only this cluster, so it was removed with the
+    // cluster.
+    const isClusterHelmRelease = index === 0 && oldObject.kind === 'HelmRelease'
+    if (isClusterHelmRelease) return { oldObject, newObject: null }
+    return { oldObject, newObject: findObjectAfterChange(oldObject, cluster, oldSnapshot, newSnapshot) }
   })
   return decideOutcome(changes)
 }
 
 /**
- * Predicts what happens to a virtual cluster if `formerOwner` no longer applies the object before it in the
- * chain, because another owner does. Returns null if it is not in the chain.
+ * Predicts what happens to a virtual cluster that moves to another owner, for example from one Kustomization
+ * to another. Returns null if `formerOwner` is not in the cluster's chain.
  */
 export function predictOutcomeOfMove(
   cluster: ClusterSnapshot,
@@ -58,40 +57,43 @@ export function predictOutcomeOfMove(
     ({ kind, name }) => kind === formerOwner.kind && name === formerOwner.name,
   )
   if (ownerIndex < 0) return null
-  const changes = cluster.gitOpsOwners.map((before, index): ObjectChange => {
+  const changes = cluster.gitOpsOwners.map((oldObject, index): ObjectChange => {
     // To the former owner, the objects that have moved look removed.
-    if (index < ownerIndex) return { before, after: null }
-    const updatedObject = findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot)
-    if (!updatedObject) return { before, after: null }
+    const hasMoved = index < ownerIndex
+    if (hasMoved) return { oldObject, newObject: null }
+    const updatedObject = findObjectAfterChange(oldObject, cluster, oldSnapshot, newSnapshot)
+    if (!updatedObject) return { oldObject, newObject: null }
     // Flux may apply the commit before the owner gets its new spec. So if one commit both moves the cluster
-    // and sets `prune: false`, the old spec may still prune it.
-    const wasPruning = findObstacleToPruning(before) === null
-    return { before, after: wasPruning ? before : updatedObject }
+    // and sets `prune: false`, the old spec may still prune the cluster.
+    const wasPruning = findObstacleToPruning(oldObject) === null
+    return { oldObject, newObject: wasPruning ? oldObject : updatedObject }
   })
   return decideOutcome(changes)
 }
 
 /**
- * A virtual cluster is uninstalled only if the innermost remaining owner prunes, and each removed object
- * passes the deletion on to the object that it has installed. An "obstacle" is an outcome in which one of
- * these conditions fails.
+ * Decides whether the virtual cluster is uninstalled. That takes two things:
+ * 1. The owner of the outermost removed object prunes.
+ * 2. Each removed object passes the deletion on to the object that it has installed.
+ *
+ * An "obstacle" is an outcome that explains why one of these fails. Returns null for an empty chain.
  */
 function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null {
-  const chain = changes.map(({ before }) => before)
+  const chain = changes.map(({ oldObject }) => oldObject)
   const [innermostObject] = chain
   if (!innermostObject) return null
-  // Everything up to the outermost removed object counts as removed.
-  const removedCount = changes.findLastIndex(({ after }) => after === null) + 1
-  const outermostRemovedObject = chain.slice(0, removedCount).at(-1)
-  const remainingOwner = changes[removedCount]?.after
-  // Without a remaining owner, the whole chain is removed, and nothing is left to delete it.
+  // If an object is removed, all objects further inside count as removed too.
+  const removedCount = changes.findLastIndex(({ newObject }) => newObject === null) + 1
+  const remainingOwner = changes[removedCount]?.newObject
+  // If the whole chain is removed, no owner is left that could delete the outermost object.
+  const outermostObject = chain.at(-1) ?? innermostObject
   const ownerObstacle: RemovalOutcome | null = remainingOwner
     ? findObstacleToPruning(remainingOwner)
-    : { kind: 'unowned', decidingObject: outermostRemovedObject ?? innermostObject }
+    : { kind: 'unowned', decidingObject: outermostObject }
 
   const obstacles = listObstaclesOfRemovedObjects(chain, removedCount)
   if (ownerObstacle) obstacles.unshift(ownerObstacle)
-  // One obstacle that keeps the cluster for certain outweighs those that only may keep it.
+  // Only a `kept` obstacle keeps the cluster for certain, so it wins over all other kinds.
   const decisiveObstacle = obstacles.find(({ kind }) => kind === 'kept') ?? obstacles[0]
   return decisiveObstacle ?? { kind: 'uninstalled', decidingObject: innermostObject }
 }
@@ -128,24 +130,27 @@ function findObjectAfterChange(
   oldSnapshot: RepositorySnapshot,
   newSnapshot: RepositorySnapshot,
 ): GitOpsObject | null {
+  // 1. The object remains if it still installs a cluster. `comparisonKey` names the file in which an
+  //    installation starts, so that an object of the same name in another overlay does not count.
   const installedClusters = newSnapshot.clusters.filter(
     (other) => other.isInstallerFound && other.comparisonKey === cluster.comparisonKey,
   )
   const installedObject = findInChains(object, installedClusters)
   if (installedObject) return installedObject
 
-  // The object is in the chain of no installed cluster. It counts as removed if its file no longer has it.
+  // 2. The object is removed if its file no longer contains it.
   const newContent = findObjectInSourceFile(object, newSnapshot)
   if (!newContent) return null
-  // An object that is still in a file counts as removed too if nothing applies that file any more, as when
-  // its entry in a kustomization.yaml is commented out. Clusters whose installer is merely unknown (null) do
-  // not show that.
+
+  // 3. The object is also removed if nothing applies its file any more, for example because the file is
+  //    commented out in a kustomization.yaml. `isInstallerFound` is then false, whereas null means unknown.
   const clustersWithoutInstaller = newSnapshot.clusters.filter(
     ({ isInstallerFound }) => isInstallerFound === false,
   )
   if (findInChains(object, clustersWithoutInstaller)) return null
 
-  // If the file's object is unchanged, keep the evaluated one, which also has the patches of its overlays.
+  // 4. The object remains. If it is unchanged in its file, `object` is more exact, because it includes the
+  //    patches of overlays.
   const oldContent = findObjectInSourceFile(object, oldSnapshot) ?? null
   return isSameJson(newContent, oldContent)
     ? object

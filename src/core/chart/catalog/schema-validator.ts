@@ -11,8 +11,9 @@ import type { Json, JsonObject } from '../../text/json.ts'
 import { type KeyPatternSubschema, prepareSchemaForLibrary } from './prepare-schema.ts'
 import { isPatternSafeInJavaScript, matchesGoPattern, resetPatternWorkBudget } from './schema-patterns.ts'
 
-// Validates values against a JSON schema as Helm does. A JavaScript library does the validation, but it must
-// not match patterns itself: Helm uses Go's syntax, and JavaScript's engine needs minutes for some patterns.
+// Validates values against a JSON schema as Helm does. A JavaScript library does the validation, but it may
+// match only those patterns that are safe in JavaScript. Helm uses Go's syntax, and JavaScript's engine needs
+// minutes for some patterns.
 
 /** The library reports one error for each keyword of the schema that fails. */
 type SchemaError = OutputUnit
@@ -24,6 +25,7 @@ const draftPattern = /draft-0?(?<number>[467])|(?<date>2019-09)/
 
 export class SchemaValidator {
   private readonly runLibrary: (values: JsonObject) => readonly SchemaError[]
+  /** The parts of the schema whose `patternProperties` have an unsafe pattern. */
   private readonly keyPatternSubschemas: readonly KeyPatternSubschema[]
 
   constructor(originalSchema: JsonObject, { stopsAtFirstError }: { readonly stopsAtFirstError: boolean }) {
@@ -88,9 +90,11 @@ function indexDefinitions(schema: JsonObject): Record<string, Schema> {
 }
 
 /**
- * Changes the `patternProperties` of the subschemas in place. Each pattern that JavaScript must not match is
- * replaced by a list of the keys in the values that it matches in Go. Returns the original of each
- * replacement, both encoded as in a JSON pointer.
+ * Replaces each unsafe pattern in the `patternProperties` of the subschemas, in place. The pattern is matched
+ * against all keys in the values as Go would do it. Its replacement is a safe pattern that lists the matching
+ * keys.
+ *
+ * Returns the original pattern for each replacement, both encoded as in a JSON pointer.
  */
 function replaceKeyPatterns(
   subschemas: readonly KeyPatternSubschema[],

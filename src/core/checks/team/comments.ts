@@ -22,7 +22,7 @@ export interface AcceptComment extends AcceptCommentContent {
    * setting. Null if none follows.
    */
   readonly settingLineNumber: number | null
-  /** A comment at the first setting also accepts findings that have no line. */
+  /** A comment at the first setting also accepts findings that cannot be located in the file. */
   readonly belongsToFirstSetting: boolean
 }
 

@@ -29,7 +29,7 @@ export interface ChangeAnalysis {
    * The running or the new values came from a URL that left some of them out, so `effects` may be incomplete.
    */
   readonly hasMissingValues: boolean
-  /** The new chart. It also holds the chart of the running release, and the versions between the two. */
+  /** The new chart, loaded together with the older chart versions back to that of the running release. */
   readonly chart: LoadedChart
   /** Renders the new release with other overrides. */
   readonly render: (overrides: JsonObject) => RenderedRelease
@@ -54,8 +54,8 @@ export function listChangeEffects(
     const hasPods = countWorkloadReplicas(findReleaseObjects(to).controlPlane) > 0
     return hasPods ? [createEffect('no-restart')] : []
   }
+  // The effects are first listed as on a host cluster. For Standalone and Docker, only some of them apply.
   const effectsOnHostCluster = listEffectsOnHostCluster(from, to)
-  // Standalone and Docker have no pods on a host cluster, so only some of these effects apply.
   const isHostless = Boolean(from.deploymentMode)
   const effects = isHostless
     ? listEffectsWithoutHostCluster(from, to, effectsOnHostCluster)

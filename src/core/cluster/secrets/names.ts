@@ -3,112 +3,15 @@ import { secretPlaceholder } from '../../text/values/placeholders.ts'
 // Heuristics that decide from a name and its value whether the value is a secret, for redaction:
 // `DB_PASSWORD=abc` is one, but `secretName: db` and `token: $TOKEN` are not.
 
-// Patterns for the names of settings, variables, flags and fields.
-
-/**
- * Words that mark a secret anywhere in a name: `password`, `token`, `secret`, `credential`, `apiKey` and the
- * like. `tokenizer`, `tokenReview`, `secretsManager` and `secretary` do not count.
- */
-const secretWordPattern =
-  /pass(?:wor[dt]|wd|phrase|code)|token(?!iz|review)|secret(?!sman|ary)|credential|(?:private|access|api|encryption|signing|ssh|client|licen[cs]e|shared|account|master|auth|deploy|storage|unseal|preshared|fernet|hmac|jwt|aes|crypto?|cipher|gossip)[-_.]?key|key[-_]data$/i
-/**
- * Short words count only at the end of a name, and not inside another word: `DB_PASS` and `dbPass`, but not
- * `bypass`.
- */
-const secretSuffixPattern =
-  /(?:^|[-_.])(?:pass|pwd?|psk|creds)$|[-_.](?:pat|auth|salt)$|^(?:pgpass|dbpass|requirepass|masterauth|bindpw|rootpw)$/i
-const camelSecretSuffixPattern = /[a-z\d](?:Pass|Pwd?|PAT|Pat|Creds)$/
-/**
- * Variables such as `STRIPE_KEY`, but not public keys or lookup keys such as `PUBLIC_KEY` and `TOPOLOGY_KEY`.
- */
-const keyVariablePattern =
-  /^[A-Z\d_]+(?<!PUBLIC|PUB|CACHE|PARTITION|SORT|TOPOLOGY|LABEL|TAINT|ANNOTATION|PRIMARY|ROUTING|OBJECT)_KEY$/
-/** Suffixes of names that refer to an object, a file or a setting about a secret. */
-const harmlessSuffixPattern =
-  /(?:names?|namespaces?|refs?|secrets|files?|paths?|dir|enabled|format|mounts?|class|type|createrbac|ttl|seconds|duration|period|interval|timeout|lifetime|expiration|expiry|expires|audiences?|issuer|ur[il]|endpoint|version|provider|method|mode|kind|store|labels?|annotations?|prefix|suffix|policy|length|selector|template|syncs|id|arn|header|field|alg|algo|algorithms?)$/i
-/** Names that hold a secret although they end in a harmless suffix: `accessKeyId`. */
-const secretIdPattern = /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secretid$/i
-/** Names for a Secret, a key in it or a path in Vault: `imagePullSecret`, `existingSecret`, `passwordKey`. */
-const referenceNamePattern =
-  /(?:pull|tls|cert|certificate|ca|registry|existing|external|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
-/** `secretKey` or `SECRET_KEY`, in any spelling. Such a name suggests a secret. */
-const secretKeyPattern = /secret[-_]?key$/i
-/**
- * Only the spellings `secretKey` and `…SecretKey` are ambiguous: External Secrets and charts also use them
- * for the name of an entry in a Secret.
- */
-const camelCaseSecretKeyPattern = /[sS]ecretKey$/
-/** Names whose value is as often a file path or the name of a Secret's entry as the secret itself. */
-const keyOrFilePattern = /^(?:tls\.key|(?:app|application|certificate)[-_]?key|\.docker(?:cfg|configjson))$/i
-/** `DB_PASSWORD`, `passphrase` or `rootpw`. */
-const passwordNamePattern = /pass(?:wor[dt]|wd|phrase|code)?$|pwd?$/i
-/** Names whose value is a login such as `root:abc`, for etcdctl and curl: `ETCDCTL_USER`, `proxy-user`. */
-const loginNamePattern = /(?:etcdctl|etcd|proxy)[-_]user$/i
-/** `auth` or `basicAuth`, whose value may be just a method such as `basic`. */
-const authSuffixPattern = /auth$/i
-/** The `proxy_pass` of nginx, whose value is a URL and not a password. */
-const nginxProxyPassPattern = /^proxy.pass$/i
-/** `routing_key`, `erlangCookie` or `salt`. */
-const generatedKeySuffixPattern = /(?:[-_.]key|cookie|seed|pepper|salt)$/i
-/**
- * Keys that are public or only identify something: `publicKey`, `siteKey`, `hostKey`, `cacheKey`, `kmsKey`.
- */
-const harmlessKeyWordPattern = /pub|site|host|cache|kms/i
-/** Fields that name a Kubernetes object: `name`, `storageClassName`, `targetNamespace`. */
-const objectNameFieldPattern =
-  /^(?:name|namespace)$|(?:release|[cC]lass|[sS]ecret|[aA]ccount|[sS]ervice|[cC]luster|[cC]laim)Name$|Namespace$/
-
-/** Only this many characters at the end of a name are examined. */
-export const maxExaminedNameLength = 300
-
-// Patterns for values.
-
-/** Our stand-in for a value in a Secret or ConfigMap that is not among the files: `${Secret db, key url}`. */
-export const unreadValuePlaceholderRegexSource = String.raw`\$\{(?:Secret|ConfigMap) [\w ,./-]{1,600}\}`
-const unreadValuePattern = new RegExp(`^${unreadValuePlaceholderRegexSource}$`)
-
-/** Values that stand where a secret could be, but reveal none. */
-const nonSecretValuePatterns = [
-  // A switch or a mask: `true`, `none`, `***`.
-  /^(?:true|false|yes|no|on|off|none|null|~|auto|enabled|disabled|required|optional|\*+|…)$/i,
-  // A command or a Kubernetes variable: `$(TOKEN)`.
-  /^\$\([^\n]*\)$/,
-  // `${TOKEN}`, but not `${TOKEN:-abc}`, whose default may be a secret.
-  /^\$\{[\w.:/-]*(?<!:-[\w.:/-]{1,200})\}$/,
-  // `$TOKEN`.
-  /^\$[A-Z_]+$/,
-  // A template, also on several lines: `{{ .Values.token }}`, `${{ secrets.TOKEN }}`.
-  /^\$?\{\{[^]*\}\}$/,
-  // A hint: `<your password>` or `<PASSWORD>`.
-  /^<[a-z _.-]*>$/,
-  /^<[A-Z _-]+>$/,
-  // How Argo CD refers to an entry of its Secret: `$oidc.clientSecret`.
-  /^\$[a-z]+[.-][a-z.-]*(?:secret|token|password|key)$/i,
-  unreadValuePattern,
-]
+// Decisions by name and value.
 
 /** The name of an algorithm, as in `jwtToken: RS256` or `password_encryption: scram-sha-256`. */
 const algorithmPattern =
   /^(?:[HREP]S(?:256|384|512)|(?:scram-|hmac-)?sha-?(?:1|256|512)|md5|[bs]crypt|argon2(?:id?)?|pbkdf2|aes-?(?:128|256)?-?(?:gcm|cbc)|ed25519|ecdsa|rsa)$/i
-const authMethodOrUrlPattern = /^(?:basic|digest|bearer|oidc|ldap|oauth2?|token|password|\d|https?:.*)$/i
-/** Base64, or `user:password`. */
-const dockerLoginPattern = /^(?:[\w+/-]{8,}={0,2}|\w+:[^\s/]+)$/
+/** Names whose value is a login such as `root:abc`, for etcdctl and curl: `ETCDCTL_USER`, `proxy-user`. */
+const loginNamePattern = /(?:etcdctl|etcd|proxy)[-_]user$/i
 /** The `root:` of `root:abc`. */
 const loginUserPattern = /^[^:]*:?/
-/** `tls.key` or `app-key`. */
-const lowerCaseNamePattern = /^[a-z._-]+$/
-/** `okta:admins@corp.example`. */
-const rbacSubjectPattern = /^[\w-]+:[\w:.+-]+@[\w.-]+\.[a-z]+$/i
-const digitsPattern = /^\d+$/
-/** `/etc/TLS/tls.key`, `./key.pem` or `~/.ssh/id_rsa`. Unlike `isFilePath`, this allows capitals. */
-const anyCasePathPattern = /^[.~]?(?:\/[\w.-]+)+$/
-/** A path that starts like `/etc/`, or ends like `.pem`. */
-const usualFolderOrExtensionPattern =
-  /^\/(?:etc|var|run|mnt|opt|home|root|tmp|vault|secrets?|config|data|app)\/|\.(?:json|ya?ml|pem|key|crt|txt|conf)$/
-
-const minRandomPasswordLength = 6
-const minLetterDigitPairs = 3
-const base64BlockLength = 4
 
 /**
  * Whether a value is a secret because of its name. Some names have a second meaning, which the value reveals.
@@ -125,6 +28,41 @@ export function isSecretGivenItsName(name: string, value: string): boolean {
   return doesNameSuggestSecret(name) && couldBeLiteralSecret(value) && !hasHarmlessMeaning(name, value)
 }
 
+/** `/etc/TLS/tls.key`, `./key.pem` or `~/.ssh/id_rsa`. Unlike `isFilePath`, this allows capitals. */
+const anyCasePathPattern = /^[.~]?(?:\/[\w.-]+)+$/
+/** A path that starts like `/etc/`, or ends like `.pem`. */
+const usualFolderOrExtensionPattern =
+  /^\/(?:etc|var|run|mnt|opt|home|root|tmp|vault|secrets?|config|data|app)\/|\.(?:json|ya?ml|pem|key|crt|txt|conf)$/
+
+/** A password may begin with a slash too, so only the usual folders and extensions count. */
+function looksLikeMountedFile(text: string): boolean {
+  return anyCasePathPattern.test(text) && usualFolderOrExtensionPattern.test(text)
+}
+
+/** Base64, or `user:password`. */
+const dockerLoginPattern = /^(?:[\w+/-]{8,}={0,2}|\w+:[^\s/]+)$/
+const base64BlockLength = 4
+
+function looksLikeDockerLogin(text: string): boolean {
+  if (!dockerLoginPattern.test(text)) return false
+  const hasBase64Length = text.length % base64BlockLength === 0
+  return (hasBase64Length || looksLikeRandomPassword(text)) && couldBeLiteralSecret(text)
+}
+
+/** `auth` or `basicAuth`, whose value may be just a method such as `basic`. */
+const authSuffixPattern = /auth$/i
+/** `basic`, `oidc` or `https://login.example.com`. */
+const authMethodOrUrlPattern = /^(?:basic|digest|bearer|oidc|ldap|oauth2?|token|password|\d|https?:.*)$/i
+/** Names whose value is as often a file path or the name of a Secret's entry as the secret itself. */
+const keyOrFilePattern = /^(?:tls\.key|(?:app|application|certificate)[-_]?key|\.docker(?:cfg|configjson))$/i
+/** `tls.key` or `app-key`. */
+const lowerCaseNamePattern = /^[a-z._-]+$/
+/** The `proxy_pass` of nginx, whose value is a URL and not a password. */
+const nginxProxyPassPattern = /^proxy.pass$/i
+/** `secretKey` or `…SecretKey`. External Secrets and charts also use such names for an entry in a Secret. */
+const camelCaseSecretKeyPattern = /[sS]ecretKey$/
+const digitsPattern = /^\d+$/
+
 /** Whether the value shows that a name which suggests a secret means something else here. */
 function hasHarmlessMeaning(name: string, value: string): boolean {
   if (authSuffixPattern.test(name)) return authMethodOrUrlPattern.test(value)
@@ -137,6 +75,62 @@ function hasHarmlessMeaning(name: string, value: string): boolean {
   const isDuration = isSmallNumberOrDuration(value) && !digitsPattern.test(value)
   return isDuration && !doesNameSuggestPassword(name)
 }
+
+/** Whether a value looks like `tls.key` or `postgresAdminPassword`, and not like random letters. */
+function looksLikeSecretEntryName(text: string): boolean {
+  const hasOnlyNameCharacters = /^[a-z][a-z._-]{0,40}$/i.test(text)
+  if (!hasOnlyNameCharacters) return false
+  const hasLongRunOfLetters = /[a-z]{20}/i.test(text)
+  const endsInKnownWord = /(?:Key|Password|Token|Secret|String|Name|Id|Url)$/.test(text)
+  return !hasLongRunOfLetters || endsInKnownWord
+}
+
+/** Fields that name a Kubernetes object: `name`, `storageClassName`, `targetNamespace`. */
+const objectNameFieldPattern =
+  /^(?:name|namespace)$|(?:release|[cC]lass|[sS]ecret|[aA]ccount|[sS]ervice|[cC]luster|[cC]laim)Name$|Namespace$/
+/** `okta:admins@corp.example`. */
+const rbacSubjectPattern = /^[\w-]+:[\w:.+-]+@[\w.-]+\.[a-z]+$/i
+
+/**
+ * Whether the field holds the name of a Kubernetes object or of an RBAC subject, and its value looks like
+ * one.
+ */
+export const isObjectNameField = (fieldName: string, value: string): boolean =>
+  objectNameFieldPattern.test(fieldName) && (looksLikeObjectName(value) || rbacSubjectPattern.test(value))
+
+// Decisions by name alone.
+
+/** Only this many characters at the end of a name are examined. */
+export const maxExaminedNameLength = 300
+
+/** Names that hold a secret although they end in a harmless suffix: `accessKeyId`. */
+const secretIdPattern = /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secretid$/i
+/** `secretKey` or `SECRET_KEY`, in any spelling. Such a name suggests a secret. */
+const secretKeyPattern = /secret[-_]?key$/i
+/**
+ * Variables such as `STRIPE_KEY`, but not public keys or lookup keys such as `PUBLIC_KEY` and `TOPOLOGY_KEY`.
+ */
+const keyVariablePattern =
+  /^[A-Z\d_]+(?<!PUBLIC|PUB|CACHE|PARTITION|SORT|TOPOLOGY|LABEL|TAINT|ANNOTATION|PRIMARY|ROUTING|OBJECT)_KEY$/
+/** Names for a Secret, a key in it or a path in Vault: `imagePullSecret`, `existingSecret`, `passwordKey`. */
+const referenceNamePattern =
+  /(?:pull|tls|cert|certificate|ca|registry|existing|external|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
+/**
+ * Short words count only at the end of a name, and not inside another word: `DB_PASS` and `dbPass`, but not
+ * `bypass`.
+ */
+const secretSuffixPattern =
+  /(?:^|[-_.])(?:pass|pwd?|psk|creds)$|[-_.](?:pat|auth|salt)$|^(?:pgpass|dbpass|requirepass|masterauth|bindpw|rootpw)$/i
+const camelSecretSuffixPattern = /[a-z\d](?:Pass|Pwd?|PAT|Pat|Creds)$/
+/**
+ * Words that mark a secret anywhere in a name: `password`, `token`, `secret`, `credential`, `apiKey` and the
+ * like. `tokenizer`, `tokenReview`, `secretsManager` and `secretary` do not count.
+ */
+const secretWordPattern =
+  /pass(?:wor[dt]|wd|phrase|code)|token(?!iz|review)|secret(?!sman|ary)|credential|(?:private|access|api|encryption|signing|ssh|client|licen[cs]e|shared|account|master|auth|deploy|storage|unseal|preshared|fernet|hmac|jwt|aes|crypto?|cipher|gossip)[-_.]?key|key[-_]data$/i
+/** Suffixes of names that refer to an object, a file or a setting about a secret. */
+const harmlessSuffixPattern =
+  /(?:names?|namespaces?|refs?|secrets|files?|paths?|dir|enabled|format|mounts?|class|type|createrbac|ttl|seconds|duration|period|interval|timeout|lifetime|expiration|expiry|expires|audiences?|issuer|ur[il]|endpoint|version|provider|method|mode|kind|store|labels?|annotations?|prefix|suffix|policy|length|selector|template|syncs|id|arn|header|field|alg|algo|algorithms?)$/i
 
 /**
  * Whether a setting, variable, flag or field of this name contains a secret (`DB_PASSWORD`, `apiKey`) rather
@@ -159,23 +153,55 @@ export function doesNameSuggestSecret(name: string): boolean {
   return secretWordPattern.test(localName) && !harmlessSuffixPattern.test(localName)
 }
 
+/** `DB_PASSWORD`, `passphrase` or `rootpw`. */
+const passwordNamePattern = /pass(?:wor[dt]|wd|phrase|code)?$|pwd?$/i
+
 export const doesNameSuggestPassword = (name: string): boolean => passwordNamePattern.test(name)
+
+/** `routing_key`, `erlangCookie` or `salt`. */
+const generatedKeySuffixPattern = /(?:[-_.]key|cookie|seed|pepper|salt)$/i
+/**
+ * Keys that are public or only identify something: `publicKey`, `siteKey`, `hostKey`, `cacheKey`, `kmsKey`.
+ */
+const harmlessKeyWordPattern = /pub|site|host|cache|kms/i
 
 /**
  * Whether a name is ambiguous, so that the value must decide: `routing_key` and `erlangCookie` hold secrets,
  * but `topologyKey` and `sessionCookie: sid` do not.
  */
 export function mayNameHoldGeneratedKey(name: string): boolean {
+  // The pattern needs a separator before `key`, so `routingKey` becomes `routing_key`.
   const nameWithSnakeCaseKey = name.replace(/(?<=[a-z])Key$/, '_key')
   return generatedKeySuffixPattern.test(nameWithSnakeCaseKey) && !harmlessKeyWordPattern.test(name)
 }
 
-/**
- * Whether the field holds the name of a Kubernetes object or of an RBAC subject, and its value looks like
- * one.
- */
-export const isObjectNameField = (fieldName: string, value: string): boolean =>
-  objectNameFieldPattern.test(fieldName) && (looksLikeObjectName(value) || rbacSubjectPattern.test(value))
+// Decisions by value alone.
+
+/** Our stand-in for a value in a Secret or ConfigMap that is not among the files: `${Secret db, key url}`. */
+export const unreadValuePlaceholderRegexSource = String.raw`\$\{(?:Secret|ConfigMap) [\w ,./-]{1,600}\}`
+const unreadValuePattern = new RegExp(`^${unreadValuePlaceholderRegexSource}$`)
+
+export const isUnreadValuePlaceholder = (text: string): boolean => unreadValuePattern.test(text)
+
+/** Values that stand where a secret could be, but reveal none. */
+const nonSecretValuePatterns = [
+  // A switch or a mask: `true`, `none`, `***`.
+  /^(?:true|false|yes|no|on|off|none|null|~|auto|enabled|disabled|required|optional|\*+|…)$/i,
+  // A command or a Kubernetes variable: `$(TOKEN)`.
+  /^\$\([^\n]*\)$/,
+  // `${TOKEN}`, but not `${TOKEN:-abc}`, whose default may be a secret.
+  /^\$\{[\w.:/-]*(?<!:-[\w.:/-]{1,200})\}$/,
+  // `$TOKEN`.
+  /^\$[A-Z_]+$/,
+  // A template, also on several lines: `{{ .Values.token }}`, `${{ secrets.TOKEN }}`.
+  /^\$?\{\{[^]*\}\}$/,
+  // A hint: `<your password>` or `<PASSWORD>`.
+  /^<[a-z _.-]*>$/,
+  /^<[A-Z _-]+>$/,
+  // How Argo CD refers to an entry of its Secret: `$oidc.clientSecret`.
+  /^\$[a-z]+[.-][a-z.-]*(?:secret|token|password|key)$/i,
+  unreadValuePattern,
+]
 
 /**
  * Whether a string can be a secret itself: not empty, not a switch, and not a variable or template that
@@ -187,7 +213,7 @@ export function couldBeLiteralSecret(text: string): boolean {
   return !nonSecretValuePatterns.some((pattern) => pattern.test(value))
 }
 
-export const isUnreadValuePlaceholder = (text: string): boolean => unreadValuePattern.test(text)
+const minRandomPasswordLength = 6
 
 /** Whether a word has a letter, and also a digit, an inner symbol or odd capitals (`aBCd`). */
 export const looksLikeRandomPassword = (word: string): boolean =>
@@ -195,6 +221,8 @@ export const looksLikeRandomPassword = (word: string): boolean =>
   !/\s/.test(word) &&
   /[a-z]/i.test(word) &&
   /\d|[!#$%^&*+?@]\w|[a-z][A-Z]{2}[a-z]/.test(word)
+
+const minLetterDigitPairs = 3
 
 /**
  * Whether a value looks like hexadecimal, base64, a UUID or a run of capitals: long, and unlike the words of
@@ -223,23 +251,3 @@ export const isFilePath = (text: string): boolean => /^[.~]?\/[a-z\d._/-]*$/.tes
  */
 export const isSmallNumberOrDuration = (text: string): boolean =>
   /^(?:\d{1,4}|(?:\d{1,6}(?:ms|[smhd])){1,4})$/.test(text)
-
-/** A password may begin with a slash too, so only the usual folders and extensions count. */
-function looksLikeMountedFile(text: string): boolean {
-  return anyCasePathPattern.test(text) && usualFolderOrExtensionPattern.test(text)
-}
-
-function looksLikeDockerLogin(text: string): boolean {
-  if (!dockerLoginPattern.test(text)) return false
-  const hasBase64Length = text.length % base64BlockLength === 0
-  return (hasBase64Length || looksLikeRandomPassword(text)) && couldBeLiteralSecret(text)
-}
-
-/** Whether a value looks like `tls.key` or `postgresAdminPassword`, and not like random letters. */
-function looksLikeSecretEntryName(text: string): boolean {
-  const hasOnlyNameCharacters = /^[a-z][a-z._-]{0,40}$/i.test(text)
-  if (!hasOnlyNameCharacters) return false
-  const hasLongRunOfLetters = /[a-z]{20}/i.test(text)
-  const endsInKnownWord = /(?:Key|Password|Token|Secret|String|Name|Id|Url)$/.test(text)
-  return !hasLongRunOfLetters || endsInKnownWord
-}

@@ -31,8 +31,9 @@ export async function importFileText(
   const result = await importText(text, { ...options, acceptsEmpty: true })
   if (!result.ok) return clarifyFailureForList(result, text)
   if (!result.isValuesFile) return result
+  const requestedMinor = options.chart
   return {
-    ...applyFileHeader(result, text, options.chart),
+    ...applyFileHeader(result, text, requestedMinor),
     syntaxDefects: [...listEncodingDefects(encoding), ...result.syntaxDefects],
   }
 }
@@ -58,12 +59,11 @@ function applyFileHeader(
 
   const releaseWithHeaderNames = { ...importedRelease, release: { name, namespace } }
   if (requestedMinor !== undefined) return releaseWithHeaderNames
-  // This call either drops the version, or keeps it and replaces the empty `versionSource` with a text about
-  // the header.
+  // The version from the header is outdated if the values need a later chart.
   return keepHeaderVersionUnlessOutdated({
     ...releaseWithHeaderNames,
     exactChartVersion: version,
-    declaredChart: { minor: headerMinor, versionSource: '' },
+    declaredChart: { minor: headerMinor, versionSource: '' }, // The called function fills in the source.
     targetMinor: headerMinor,
   })
 }
