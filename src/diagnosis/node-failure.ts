@@ -41,6 +41,7 @@ export function findFailedNode(investigation: ProblemInvestigation): FailedNode 
   const isNodeProblem = problemDetails.problem.symptom.id === 'node-not-ready'
   const runsOnHostCluster = !deploymentMode
   if (!isNodeProblem || !runsOnHostCluster) return null
+  // The output may be about another virtual cluster than the user's values file or command-line options.
   if (diagnosedCluster.cluster === null || diagnosedCluster.isDifferentFromRequested) return null
 
   const node = evidence.objects.find((object) => object.kind === 'node' && isUnready(object))
@@ -61,7 +62,7 @@ export function buildWhatIfStep(
   const fileOptions = valuesFileNames.map((fileName): ShellOption => ['--file', fileName])
   return {
     text: t`See what still works without this node, and what to do now.`,
-    changes: false,
+    changes: false, // The command does not change the cluster.
     commands: [
       formatCommandText('vcluster-wizard whatif', ...fileOptions, ['--node-off', failedNode.simulated]),
     ],

@@ -40,8 +40,8 @@ export function RequiredPrograms({ targetId, isLocal }: RequiredProgramsProps): 
   const [isOpen, setOpen] = useState(isLocal)
   const downloadFormat = getDownloadFormat(targetId)
   // The Docker driver is local too, but needs no host cluster.
-  const needsHostCluster = !findHostlessInstaller(downloadFormat)
-  const needsKindCluster = isLocal && needsHostCluster
+  const isHostless = Boolean(findHostlessInstaller(downloadFormat))
+  const needsKindCluster = isLocal && !isHostless
   const programs = listRequiredPrograms(downloadFormat, { needsKindCluster })
   const installScript = buildShellScript(formatProgramInstallScript(system, programs, chartVersion), 'posix')
   return (

@@ -8,7 +8,7 @@ import { adaptConditionPaths, type ValuesFileFacts, listSettingsOfCause } from '
 
 export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
   return (
-    isOnlyAboutOtherComponents(cause, fileFacts) ||
+    isIrrelevantToFaultyComponent(cause, fileFacts) ||
     isRefutedByValues(cause, fileFacts) ||
     isRefutedByChartVersion(cause, fileFacts.chartVersion) ||
     isRefutedByPermissions(cause, fileFacts) ||
@@ -16,17 +16,18 @@ export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
   )
 }
 
-/** For example, a cause in the settings of the control plane explains nothing about a workload. */
-function isOnlyAboutOtherComponents(cause: Cause, fileFacts: ValuesFileFacts): boolean {
-  // A cause that lists its components itself is exempt, and so is a defect of vCluster, which can hit any
-  // component.
+/**
+ * Checks whether all settings of a cause are irrelevant to the faulty component, which is the part of the
+ * virtual cluster that the error is about. For example, settings of the control plane do not explain an error
+ * of a workload.
+ */
+function isIrrelevantToFaultyComponent(cause: Cause, fileFacts: ValuesFileFacts): boolean {
+  // The settings do not decide if the cause lists its components explicitly. Nor do they for a defect of
+  // vCluster, which can affect any component.
   if (cause.appliesToComponents || cause.requiredChartDefect) return false
   const paths = listSettingsOfCause(cause)
-  const isOfOtherComponent = (path: string): boolean => {
-    const pathInFaultyComponent = fileFacts.adaptPathToComponent(path)
-    return pathInFaultyComponent === null
-  }
-  return paths.length > 0 && paths.every(isOfOtherComponent)
+  const existsInFaultyComponent = (path: string): boolean => fileFacts.adaptPathToComponent(path) !== null
+  return paths.length > 0 && !paths.some(existsInFaultyComponent)
 }
 
 function isRefutedByValues({ requiredConditions = [] }: Cause, fileFacts: ValuesFileFacts): boolean {
@@ -44,7 +45,7 @@ function isRefutedByChartVersion(cause: Cause, chartVersion: string | null): boo
   return isOutsideAffectedVersions(cause, chartVersion)
 }
 
-/** A cause can state the versions with its bug itself, instead of naming an entry in the table of defects. */
+/** Some causes name no defect, but state in which versions their bug appeared and was fixed. */
 function isOutsideAffectedVersions(
   { firstAffectedVersion, fixedInVersions = [] }: Cause,
   chartVersion: string,
@@ -59,27 +60,27 @@ function isOutsideAffectedVersions(
 }
 
 /**
- * For an error that denies a permission, a cause assumes either that the chart's RBAC roles have the
- * permission, or that they lack it.
+ * Checks a cause of a "forbidden" error against the RBAC roles that the chart renders. Such a cause assumes
+ * that the denied permission is either `rendered` in those roles or `missing` from them.
  */
-function isRefutedByPermissions(
-  { requiredPermissionInChartRbac }: Cause,
-  fileFacts: ValuesFileFacts,
-): boolean {
-  if (requiredPermissionInChartRbac === undefined || fileFacts.isDeniedPermissionRendered === null)
-    return false
-  const actualState = fileFacts.isDeniedPermissionRendered ? 'rendered' : 'missing'
-  return actualState !== requiredPermissionInChartRbac
+function isRefutedByPermissions(cause: Cause, { isDeniedPermissionRendered }: ValuesFileFacts): boolean {
+  const assumedState = cause.requiredPermissionInChartRbac
+  if (assumedState === undefined || isDeniedPermissionRendered === null) return false
+  const actualState = isDeniedPermissionRendered ? 'rendered' : 'missing'
+  return actualState !== assumedState
 }
 
 /**
- * Many lint rules need more than the values to find their fault, so a missing finding alone proves nothing. A
- * cause is refuted only if the rule of another cause has a finding, while its own rule has none.
+ * Checks whether lint findings confirm another cause of the error, but not this cause. A cause can name the
+ * lint rule that detects it. A missing finding alone proves nothing, because many rules need more than the
+ * values.
  */
 function isRefutedByLintRules({ lintRuleId }: Cause, fileFacts: ValuesFileFacts): boolean {
   if (lintRuleId === undefined) return false
-  // These are the rules of all possible causes that have a finding at the setting in the error message.
-  const confirmedRuleIds = fileFacts.violatedRuleIds
-  const isAnyCauseConfirmed = confirmedRuleIds.length > 0
-  return isAnyCauseConfirmed && !confirmedRuleIds.includes(lintRuleId)
+  // A rule is in this list if a cause of the error names it, and it reports the setting that the error
+  // mentions.
+  const { violatedRuleIds } = fileFacts
+  const isAnyCauseConfirmed = violatedRuleIds.length > 0
+  const isThisCauseConfirmed = violatedRuleIds.includes(lintRuleId)
+  return isAnyCauseConfirmed && !isThisCauseConfirmed
 }

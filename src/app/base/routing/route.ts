@@ -9,24 +9,25 @@ import {
   writeSessionStorage,
 } from '../state/storage.ts'
 
-// The router of the page. A view is a step of the wizard or another page, such as `findings`. A route is the
-// ID of a view, sometimes with a part after a slash, as in `settings/sync.toHost`.
+// The router of the page.
+// - A view is a step of the wizard or another page, such as `findings`.
+// - A route is the ID of a view, sometimes with a part after a slash, as in `settings/sync.toHost`.
 //
-// The URL fragment is either a route (`#install`) or a share link that contains the configuration. In the
-// second case, the route is kept in the state of the browser's history entry.
+// The URL fragment is either a route (`#install`) or a share link that contains the configuration. With a
+// share link in the URL, the route is kept in the state of the browser's history entry.
 
-/** What the browser keeps, also after a reload, with a URL that contains the configuration. */
+/** What the browser remembers for a URL that contains the configuration. It survives a reload. */
 export interface HistoryEntry {
   /**
-   * The whole route, such as `settings/sync.toHost`; empty for the first step. Browsers have stored it under
-   * this key, so the name stays.
+   * The route, such as `settings/sync.toHost`; empty for the first step. The key is called `view` because
+   * existing browser histories use that name.
    */
   readonly view: string
   /** The open tab of the output pane, such as `values`. */
   readonly tab: string
 }
 
-/** The view (`step`) and the output tab that a share link names. The link may come from another version. */
+/** Where a share link leads: `step` is the ID of any view, and `tab` is a tab of the output pane. */
 export type LinkDestination = Extract<DecodedLink, { readonly ok: true }>['place']
 
 const allStepIds = wizardStepOutlines.map(({ id }) => id)
@@ -57,13 +58,15 @@ const nestedRoutePattern = /^(?<view>settings|broken)(?:\/|$)/
 
 const replacedFragmentListeners = new Set<(fragment: string) => void>()
 
-/** Opens a route with a new entry in the browser history. */
+/**
+ * Opens a route with a new entry in the browser history. Does nothing if the route is the ID of the current
+ * view, except for `settings`. That exception lets the user go from `settings/sync.toHost` back to the list
+ * of all settings, although both are the same view.
+ */
 export function navigate(route: string): void {
-  // On `settings/sync.toHost`, the view is already `settings`. Yet the route `settings` must lead back to the
-  // list, so a settings route is always opened.
-  const isSettingsRoute = route.startsWith('settings')
-  const namesCurrentView = route === readRequestedView()
-  if (isSettingsRoute || !namesCurrentView) location.hash = route
+  const isCurrentView = route === readRequestedView()
+  if (isCurrentView && !route.startsWith('settings')) return
+  location.hash = route
 }
 
 /** Returns the current view, and renders again when it changes. An unknown view gives the first step. */
@@ -72,7 +75,7 @@ export function useView(stepIds: readonly string[]): string {
   return readValidView(stepIds, requestedView)
 }
 
-/** Returns a view, by default that of the current route, if it exists. Otherwise, returns the first step. */
+/** Returns `view` if such a view exists, and otherwise the first step. */
 export function readValidView(stepIds: readonly string[], view = readRequestedView()): string {
   return isKnownView(view, stepIds) ? view : (stepIds[0] ?? '')
 }
@@ -89,11 +92,11 @@ export function readFragment(): string {
   return location.hash.slice(1)
 }
 
-/** Returns the history entry if this browser tab wrote the current URL; null for a link from elsewhere. */
+/** Returns what `replaceUrlFragment` has saved for the current URL; null for a link from elsewhere. */
 export function readOwnHistoryEntry(): HistoryEntry | null {
-  // Entering the same URL again clears `history.state`, so session storage has a copy.
-  const state = (history.state ?? parseStoredObject(readSessionStorage(tabUrlStorageKey)) ?? {}) as JsonObject
-  const { fragment, view, tab } = state
+  // The browser clears `history.state` if the user enters the same URL again, so session storage has a copy.
+  const savedState: unknown = history.state ?? parseStoredObject(readSessionStorage(tabUrlStorageKey))
+  const { fragment, view, tab } = (savedState ?? {}) as JsonObject
   const isForCurrentUrl = fragment === readFragment()
   if (!isForCurrentUrl) return null
   return typeof view === 'string' && typeof tab === 'string' ? { view, tab } : null
@@ -130,7 +133,7 @@ export function subscribeToNavigation(listener: () => void): () => void {
   return () => events.forEach((event) => window.removeEventListener(event, listener))
 }
 
-/** Returns the view that a share link points to; null if it names none that this version has. */
+/** Returns the view that a share link leads to; null if the link names no view, or an unknown one. */
 export function resolveLinkView({ step: linkedView }: LinkDestination): string | null {
   if (linkedView === undefined) return null
   const view = resolveRenamedView(linkedView)

@@ -11,7 +11,7 @@ export interface ValidationContext {
   /** Labels of the pod template around the value. */
   readonly podTemplateLabels: Readonly<Record<string, string>>
   readonly isNamespaced: boolean
-  /** Whether label values in node affinity are free text, as in preferred terms. */
+  /** True inside a preferred node affinity, where Kubernetes does not check the format of label values. */
   readonly allowsFreeTextAffinityValues?: boolean
   /** The names of the pod's resource claims. */
   readonly resourceClaimNames?: readonly string[]
@@ -125,8 +125,9 @@ export function checkPathSegmentName(text: string): Reason {
 }
 
 /**
- * Adapts the check of a name to the start of a generated name, which may end with a dash. Like Kubernetes, it
- * replaces that dash and the character before it with a letter.
+ * Turns the check of a name into a check of `generateName`. That is only a prefix, so it may end with a dash.
+ * Like Kubernetes, the check replaces a final dash and the character before it with a letter: `web-` is
+ * checked as `wea`.
  */
 export const createGenerateNameCheck =
   (checkName: (text: string) => Reason) =>
@@ -177,7 +178,7 @@ export const checkNoParentFolder = (path: string): Reason =>
   path.split('/').includes('..') ? t`a path must not contain ".."` : ''
 export const checkRelativePath = (path: string): Reason =>
   path.startsWith('/') ? t`the path must be relative` : checkNoParentFolder(path)
-/** Checks for a relative path whose first name does not even start with two dots, as `..data` does. */
+/** Checks that a path is relative and does not start with two dots. For example, `..data` is invalid. */
 export function checkProjectedFilePath(path: string): Reason {
   const relativePathReason = checkRelativePath(path)
   if (relativePathReason !== '') return relativePathReason

@@ -104,7 +104,9 @@ function readLine(state: ParserState, range: LineRange): TolerantLine {
   })
   const continuedValue = continueValue(state, range)
   if (continuedValue) {
-    return createLine(continuedValue.continuation.kind === 'flow' ? 'flow' : 'text', [continuedValue.node])
+    // A `text` line is inside a quoted string or a block value.
+    const kind = continuedValue.continuation.kind === 'flow' ? 'flow' : 'text'
+    return createLine(kind, [continuedValue.node])
   }
   if (contentStart >= end) return createLine('blank')
   if (text[contentStart] === '#') return createLine('comment', [], contentStart)
@@ -112,6 +114,7 @@ function readLine(state: ParserState, range: LineRange): TolerantLine {
   if (isMarker) return createLine('marker')
   const nodes = readDashesAndKey(state, range)
   const lastNode = nodes.at(-1)
+  // The `end` of a node is the end of its key or dash. A comment can only start after the key and the value.
   const nodesEnd = lastNode ? Math.max(lastNode.valueEnd, lastNode.end) : contentStart
   return createLine(lastNode ? 'entries' : 'without-colon', nodes, findLineCommentStart(text, nodesEnd, end))
 }

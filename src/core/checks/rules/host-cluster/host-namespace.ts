@@ -39,7 +39,7 @@ export const hostNamespaceRules: readonly Rule[] = [
   {
     id: 'namespace-quota-exceeded',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'store', // With several backing stores, the pods and volumes are unknown.
     requiredHostFacts: ['quotas'],
     title: 'The namespace quota is used up',
     why: 'Kubernetes rejects pods and volumes that exceed the quota.',
@@ -122,9 +122,9 @@ function checkRoomInQuota(context: RuleContext, quota: HostQuota): readonly RawF
  * objects that Kubernetes has created in it.
  */
 function computeNeededAmount(context: RuleContext, key: string): number {
-  const totalAmount = computeQuotaOverhead(context, key) ?? 0
+  const amountUsedByVcluster = computeQuotaOverhead(context, key) ?? 0
   const existingObjectCount = automaticObjectKeyPattern.test(key) ? 1 : 0
-  return totalAmount - existingObjectCount
+  return amountUsedByVcluster - existingObjectCount
 }
 
 /** Builds a finding that concerns no setting, and is shown at the form field for the namespace. */

@@ -9,6 +9,8 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // The user can give the control plane and etcd their own `volumeClaimTemplates` ("vct" in the rule IDs).
 // These rules check such templates, which replace the claim that the chart builds from the setting
 // `volumeClaim`.
+//
+// The volumes depend on the backing store, so the findings are hidden if several stores are enabled.
 
 const chartSources = [
   'loft-sh/vcluster chart/templates/_persistence.tpl@v0.36.1',
