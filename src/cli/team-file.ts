@@ -16,6 +16,9 @@ export interface TeamFile {
   readonly team: TeamConfig
 }
 
+/** The path that stands for standard input. */
+const standardInputPath = '-'
+
 /** Matches the codes with which Node reports that a file or one of its folders does not exist. */
 const missingFileErrorPattern = /ENOENT|ENOTDIR/
 
@@ -29,7 +32,8 @@ export async function loadTeamFile(
   options: { readonly config?: PathOrText | undefined },
   valuesFile: PathOrText | undefined,
 ): Promise<TeamFile | null> {
-  const pathOrText = options.config ?? (await findNearestTeamFile(io, getInputName(valuesFile ?? '-')))
+  const pathOrText =
+    options.config ?? (await findNearestTeamFile(io, getInputName(valuesFile ?? standardInputPath)))
   if (pathOrText === null) return null
   const { name, text } = await readPathOrText(io, pathOrText)
   const parseResult = readTeamFile(text)
@@ -55,8 +59,8 @@ export function applyTeamPolicyToFindings(
   if (!team || findings.length === 0) return findings
   // No values file is passed, so no comment in it can accept these findings.
   const valuesFileText = ''
-  // The date decides whether an acceptance has expired. It is optional in the type, but the command line
-  // always sets it.
+  // Today's date decides whether an acceptance has expired. The options of the command line always contain
+  // the date, although their type makes it optional.
   const { today = '' } = createCliDeriveOptions()
   return buildTeamPolicy(team).applyToFindings(findings, valuesFileText, today).findings
 }
@@ -69,7 +73,10 @@ async function findNearestTeamFile(io: ReadingIo, valuesFilePath: string): Promi
   const workingDirectory = io.folder
   const hasFileSystem = workingDirectory !== undefined && io.readFile !== undefined
   if (!hasFileSystem) return null
-  let folder = valuesFilePath === '-' ? workingDirectory : dirname(resolve(workingDirectory, valuesFilePath))
+  let folder =
+    valuesFilePath === standardInputPath
+      ? workingDirectory
+      : dirname(resolve(workingDirectory, valuesFilePath))
   for (;;) {
     const candidatePath = relative(workingDirectory, join(folder, teamFileName))
     if (await isFilePresent(io, candidatePath)) return candidatePath

@@ -16,11 +16,14 @@ export interface ValuesDifference {
 
 /** The change to which the editor scrolls. */
 interface MainChange {
+  /**
+   * The first line to show. Removed lines are not in the new text, so for a removal, `firstLine` and
+   * `lastLine` are both the line above the removal.
+   */
   readonly firstLine: number
   readonly lastLine: number
   /** The path is empty if only comments have changed. */
   readonly path: Path
-  /** If this is true, the setting was removed from below `firstLine`. */
   readonly isRemoved: boolean
 }
 
@@ -37,23 +40,9 @@ interface Line {
 interface Hunk {
   readonly addedLines: Line[]
   readonly removedLines: Line[]
+  /** The line of the new text at which the hunk starts. */
   readonly startLineNumber: number
 }
-
-/** Texts that differ in more lines are different files, and comparing them would take long. */
-const maxChangedLines = 1000
-
-/**
- * At most this many new lines above a value, such as its parent keys and comments, are scrolled into view
- * with it.
- */
-const maxLeadingLines = 6
-
-/**
- * Settings belong to one section if their paths start with this many equal keys. Fewer keys, such as
- * `controlPlane.statefulSet`, would say too little about a change.
- */
-const sectionDepth = 3
 
 const commentOrBlankPattern = /^\s*(#|$)/
 /** Matches a line that only opens a block, such as `etcd:`. */
@@ -61,30 +50,36 @@ const blockStartPattern = /:\s*$/
 const listIndexPattern = /^\d+$/
 
 /**
- * Compares two values files line by line. `priorityTests` choose the main change, the most important test
- * first: it is a changed setting that passes the first test, or else the second, and so on, or else any
- * changed setting.
+ * Compares two values files line by line.
+ *
+ * `relevanceTests` choose the main change, and the most important test comes first. The main change is a
+ * changed setting that passes the first test. If there is none, the second test is tried, and so on. As a
+ * last resort, any changed setting is taken.
  */
 export function compareValuesTexts(
   oldText: string,
   newText: string,
-  priorityTests: readonly PathPredicate[],
+  relevanceTests: readonly PathPredicate[],
 ): ValuesDifference {
   const hunks = findHunks(oldText, newText)
   const [firstHunk] = hunks
   if (!firstHunk) return { changedLines: [], linesAboveRemovals: [], mainChange: null }
-  const mainChange = findMainChange(hunks, priorityTests) ?? buildChangeWithoutPath(firstHunk)
+  const mainChange = findMainChange(hunks, relevanceTests) ?? buildChangeWithoutPath(firstHunk)
   const changedLines = hunks.flatMap(({ addedLines }) => addedLines.map((line) => line.number))
   const linesAboveRemovals = new Set(hunks.filter(onlyRemovesValues).map(findLineAboveRemoval))
+  // The main change is marked as a removal even if its hunk also adds values.
   if (mainChange.isRemoved) linesAboveRemovals.add(mainChange.firstLine)
   return { changedLines, linesAboveRemovals: [...linesAboveRemovals], mainChange }
 }
 
+/** Texts that differ in more lines are different files, and comparing them would take long. */
+const maxChangedLines = 1000
+
 function findHunks(oldText: string, newText: string): readonly Hunk[] {
   const oldFile = parseLines(oldText)
   const newFile = parseLines(newText)
-  const toComparisonKey = oldFile.hasPaths && newFile.hasPaths ? joinPathAndText : (line: Line) => line.text
-  const diffParts = diffArrays(oldFile.lines.map(toComparisonKey), newFile.lines.map(toComparisonKey), {
+  const toComparedText = oldFile.hasPaths && newFile.hasPaths ? joinPathAndText : (line: Line) => line.text
+  const diffParts = diffArrays(oldFile.lines.map(toComparedText), newFile.lines.map(toComparedText), {
     maxEditLength: maxChangedLines,
   })
   // There is no result if too many lines differ.
@@ -137,8 +132,9 @@ function parseLines(text: string): { readonly lines: readonly Line[]; readonly h
 }
 
 /**
- * Makes `enabled: true` under one key differ from the same text under another key. List indexes are left out,
- * so that an item stays the same if it moves.
+ * Puts the keys of a line's path before its text, so that `enabled: true` under one key differs from
+ * `enabled: true` under another key. List indexes are left out, so that a list item stays the same if it
+ * moves.
  */
 function joinPathAndText(line: Line): string {
   if (isCommentOrBlank(line)) return line.text
@@ -146,19 +142,29 @@ function joinPathAndText(line: Line): string {
   return [...keysWithoutIndexes, line.text].join('\n')
 }
 
-/** Tries one test after another. For each test, an added value is preferred to a removed one. */
-function findMainChange(hunks: readonly Hunk[], priorityTests: readonly PathPredicate[]): MainChange | null {
-  // If a hunk adds a value that passes a priority test, the user wants to see that value, and not what it has
-  // replaced.
-  const addsPriorityValue = ({ addedLines }: Hunk): boolean =>
-    priorityTests.some((isRelevant) => findValueLine(addedLines, isRelevant))
-  const removalCandidates = hunks.filter((hunk) => !addsPriorityValue(hunk))
-  for (const isRelevant of [...priorityTests, acceptAnyPath]) {
-    const change = findAddition(hunks, isRelevant) ?? findRemoval(removalCandidates, isRelevant)
-    if (change) return change
+/** Finds a changed value that passes the earliest possible test. Returns null if no value has changed. */
+function findMainChange(hunks: readonly Hunk[], relevanceTests: readonly PathPredicate[]): MainChange | null {
+  // A hunk may replace a value that passes the first test with a value that passes only the second. The user
+  // then wants to see the new value, so the removal in such a hunk is never chosen.
+  const hunksWithoutRelevantAddition = hunks.filter((hunk) => !addsRelevantValue(hunk, relevanceTests))
+  for (const isRelevant of [...relevanceTests, acceptAnyPath]) {
+    const addition = findAddition(hunks, isRelevant)
+    if (addition) return addition
+    const removal = findRemoval(hunksWithoutRelevantAddition, isRelevant)
+    if (removal) return removal
   }
   return null
 }
+
+function addsRelevantValue({ addedLines }: Hunk, relevanceTests: readonly PathPredicate[]): boolean {
+  return relevanceTests.some((isRelevant) => findValueLine(addedLines, isRelevant) !== undefined)
+}
+
+/**
+ * At most this many new lines above a value, such as its parent keys and comments, are scrolled into view
+ * with it.
+ */
+const maxLeadingLines = 6
 
 function findAddition(hunks: readonly Hunk[], isRelevant: PathPredicate): MainChange | null {
   for (const { addedLines, startLineNumber } of hunks) {
@@ -192,8 +198,14 @@ function buildChangeWithoutPath(hunk: Hunk): MainChange {
 }
 
 /**
- * Shortens a path to the part that it shares with all other values of its section. For example, if the lines
- * set `a.b.c.cpu` and `a.b.c.memory`, the result is `a.b.c`.
+ * Settings belong to one section if their paths start with this many equal keys. Fewer keys, such as
+ * `controlPlane.statefulSet`, would say too little about a change.
+ */
+const sectionDepth = 3
+
+/**
+ * Shortens `path` to the keys that it shares with all values in `lines` that belong to the same section. For
+ * example, if `path` is `a.b.c.cpu` and the lines also set `a.b.c.memory`, the result is `a.b.c`.
  */
 function findCommonPathInSection(lines: readonly Line[], path: Path): Path {
   const sectionPath = path.slice(0, sectionDepth)

@@ -4,8 +4,7 @@ import type { Symptom } from './symptom.ts'
 // The known messages that appear when the vCluster CLI fails with the Docker driver, each with its possible
 // causes and their repair. `$VC` is replaced by the name of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// If a log shows several symptoms, `rankedAs` decides which of them is taken as the cause of the others.
 
 /**
  * Source: vcluster pkg/cli/create_docker.go; vcluster-docs 0.37, docker-container/air-gapped.mdx.
@@ -114,6 +113,7 @@ export const dockerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Kernel modules are missing, or Docker has too little memory',
+        // The diagnosis replaces this marker with the command that shows the log of the container.
         checkCommand: hostlessLogCommandMarker,
         outputIfConfirmed: 'The log names a kernel module or a lack of memory.',
         steps: [

@@ -4,31 +4,28 @@ import type { TracedCluster, GitOpsObject } from './traced-cluster.ts'
 import { createTracedFieldReader } from './traced-fields.ts'
 import type { TracedMap } from './traced.ts'
 
-// Records the owners of a virtual cluster: the Flux and Argo CD objects that install it, directly or through
-// each other. In all lists of owners, the nearest comes first, and each is installed by the next.
-
-/** The name appears in commands, where the user has to replace this placeholder. */
-const unknownName = 'NAME'
+// Records the owners of a virtual cluster: the Flux and Argo CD objects that install it. The owners form a
+// chain, and every list of owners starts with the nearest. For example, a HelmRelease installs the cluster,
+// and a Kustomization applies that HelmRelease. The list is then [HelmRelease, Kustomization].
 
 /**
- * Adds the owners to a virtual cluster. If the nearest is an Application, the cluster counts as installed by
- * Argo CD, even if Kustomize renders its chart.
+ * Returns the virtual cluster with its owners in `gitOpsOwners`. If the nearest owner is an Application, Argo
+ * CD also becomes the installer of the cluster, even if Kustomize renders the chart.
  */
 export function addClusterOwners(cluster: TracedCluster, ownerObjects: readonly TracedMap[]): TracedCluster {
   const gitOpsOwners = describeGitOpsOwners(ownerObjects)
-  const [nearestOwner, ...furtherOwners] = gitOpsOwners.map(({ kind, name, namespace }) => ({
-    kind,
-    name,
-    namespace,
-  }))
+  const [nearestOwner, ...furtherOwners] = gitOpsOwners
   if (nearestOwner?.kind !== 'Application') return { ...cluster, gitOpsOwners }
 
-  const application = {
+  // `installerObject` is the object that the user addresses in printed commands, here the Application. It
+  // refers to its own owners only by kind, name and namespace.
+  const applicationOwners = furtherOwners.map(({ kind, name, namespace }) => ({ kind, name, namespace }))
+  const installerObject = {
     ...cluster.installerObject,
     name: nearestOwner.name,
     namespace: nearestOwner.namespace,
+    ...(applicationOwners.length > 0 ? { owners: applicationOwners } : {}),
   }
-  const installerObject = furtherOwners.length > 0 ? { ...application, owners: furtherOwners } : application
   return { ...cluster, tool: 'argo-cd', installerObject, gitOpsOwners }
 }
 
@@ -43,19 +40,25 @@ export function describeGitOpsOwners(ownerObjects: readonly TracedMap[]): readon
   return owners
 }
 
+/** Stands in for a missing name. The user has to replace it in printed commands. */
+const namePlaceholder = 'NAME'
+
+/**
+ * Describes a Flux or Argo CD object, or returns null for any other kind. `parentObject` installs `object`.
+ */
 function describeOwner(object: TracedMap, parentObject: TracedMap | undefined): GitOpsObject | null {
   const fields = createTracedFieldReader(object)
   const kind = ownerKinds.find((ownerKind) => ownerKind === fields.findScalarField('kind')?.value)
   if (!kind) return null
-  // An ApplicationSet creates its Applications in its own namespace.
-  const fieldsWithNamespace =
+  // An Application that an ApplicationSet creates gets the namespace of the ApplicationSet.
+  const namespaceSource =
     parentObject && isApplicationSet(parentObject) ? createTracedFieldReader(parentObject) : fields
   const isArgoKind = kind === 'Application' || kind === 'ApplicationSet'
   const defaultNamespace = isArgoKind ? 'argocd' : 'flux-system'
   return {
     kind,
-    name: fields.findScalarField('metadata', 'name')?.value ?? unknownName,
-    namespace: fieldsWithNamespace.findScalarField('metadata', 'namespace')?.value ?? defaultNamespace,
+    name: fields.findScalarField('metadata', 'name')?.value ?? namePlaceholder,
+    namespace: namespaceSource.findScalarField('metadata', 'namespace')?.value ?? defaultNamespace,
     file: object.location.file,
     fields,
   }

@@ -93,7 +93,9 @@ function readSecretText(
 
 function isJsonObjectOrNull(text: string): boolean {
   const value = parseJson(text)
-  return typeof value === 'object' && !Array.isArray(value)
+  const isValidJson = value !== undefined
+  if (!isValidJson) return false
+  return value === null || (typeof value === 'object' && !Array.isArray(value))
 }
 
 function validateConfigMap(

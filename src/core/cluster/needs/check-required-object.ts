@@ -72,8 +72,8 @@ function checkAnyObjectExists(
 }
 
 /**
- * Checks whether enough nodes, or all nodes, match one of the required label selectors. With `isByZone`,
- * their zones are counted instead of the nodes.
+ * Checks whether enough nodes match one of the label selectors in `labels`. With `isForAll`, all nodes should
+ * match. Otherwise `count` nodes must match, or with `isByZone`, nodes in `count` zones.
  */
 function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): boolean | null {
   if (!nodes) return null

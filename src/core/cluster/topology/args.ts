@@ -51,7 +51,8 @@ export function joinFlagsWithValues(list: JsonArray): readonly ProgramArgument[]
 export function takesNextItemAsValue(flag: Json | undefined, nextItem: Json | undefined): boolean {
   if (typeof flag !== 'string' || typeof nextItem !== 'string') return false
   if (!flagWithoutValuePattern.test(flag)) return false
-  // A following `true` or `false` shows that the flag is boolean, even if we do not know it.
+  // A following `true` or `false` shows that the flag is boolean, even if we do not know the flag. A boolean
+  // flag accepts a value only after `=`, so the next item is not its value.
   const isBooleanFlag = booleanFlagPattern.test(flag) || nextItem === 'true' || nextItem === 'false'
   return !isBooleanFlag && !flagStartPattern.test(nextItem)
 }

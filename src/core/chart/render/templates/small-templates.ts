@@ -10,8 +10,11 @@ import { emulateUnquotedIfSet, emulateUnquotedValue } from './helm-idioms.ts'
 import { buildChartServiceAccount } from './rbac.ts'
 
 // Four small Helm templates of the vCluster chart, ported to TypeScript: the user's own manifests, the
-// disruption budget and two service accounts. Each returns the objects that Helm would render. The `emulate…`
-// functions return the value that YAML would read from the text that the chart prints.
+// disruption budget and two service accounts. Each returns the objects that Helm would render.
+//
+// The chart prints some values without quotes, so that YAML reads the text `123` as a number.
+// `emulateUnquotedValue` repeats that conversion. `emulateUnquotedIfSet` returns `{ key: convertedValue }`,
+// or `{}` if the value is not set.
 
 const hostManifestsPath = 'experimental.deploy.host'
 const budgetPath = 'controlPlane.advanced.podDisruptionBudget'

@@ -9,7 +9,11 @@ import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
 import { joinNamesWithAnd } from '../../engine/wording.ts'
 
 // These rules check the choice of the backing store, in which the virtual cluster keeps its state: SQLite,
-// etcd or an external database.
+// etcd or an external database. The control plane reaches SQLite and external databases through kine, an
+// adapter that makes a database look like etcd.
+//
+// `isSkippedIfPlatformChoosesStore` is for virtual clusters that get their store from a template of vCluster
+// Platform, which we cannot see.
 
 const embeddedDataSourcePath = [...valuePaths.embeddedDatabase, 'dataSource']
 const productionReplicaCount = 3

@@ -92,6 +92,7 @@ function reportMissingClass(context: RuleContext, kind: ClassKind, className: st
   if (usableNames.length > 0) message += ` ${t`It has ${usableNames.slice(0, maxListedClasses).join(', ')}.`}`
 
   const { settingKey } = fieldsByClassKind[kind]
+  // Unlike `overrides`, `overridesAsWritten` includes the values that repeat a chart default.
   const userSettings = listNestedSettings(context.overridesAsWritten ?? context.overrides)
   return userSettings
     .filter(({ path, value }) => path.at(-1) === settingKey && value === className)
