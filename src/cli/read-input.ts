@@ -23,8 +23,9 @@ export async function readPathOrText(io: ReadingIo, input: PathOrText): Promise<
 }
 
 async function readTextFile(io: ReadingIo, filePath: string): Promise<NamedText> {
-  const binaryContent = { text: '', encoding: null }
-  const content = decodeFile(await readBytes(io, filePath)) ?? binaryContent
+  const decodedFile = decodeFile(await readBytes(io, filePath))
+  // A binary file cannot be decoded. It gets an empty text and no encoding.
+  const content = decodedFile ?? { text: '', encoding: null }
   return { name: filePath === '-' ? 'stdin' : filePath, ...content }
 }
 
@@ -33,16 +34,20 @@ async function readTextFile(io: ReadingIo, filePath: string): Promise<NamedText>
  * @throws UsageError if it cannot be read
  */
 export async function readBytes(io: ReadingIo, filePath: string): Promise<Uint8Array> {
+  const isStdin = filePath === '-'
   try {
-    const isStdin = filePath === '-'
     if (isStdin && io.stdin) return await readWholeStream(io.stdin)
     if (!isStdin && io.readFile) return await io.readFile(filePath)
-    throw new Error(`${filePath} cannot be read: only texts are accepted here`)
   } catch (error) {
-    const reason = getErrorMessage(error)
-    const message = reason.startsWith('ENOENT') ? `${filePath}: no such file or directory` : reason
-    throw new UsageError(message, { cause: error })
+    throw toUsageError(error, filePath)
   }
+  throw toUsageError(new Error(`${filePath} cannot be read: only texts are accepted here`), filePath)
+}
+
+function toUsageError(readError: unknown, filePath: string): UsageError {
+  const reason = getErrorMessage(readError)
+  const message = reason.startsWith('ENOENT') ? `${filePath}: no such file or directory` : reason
+  return new UsageError(message, { cause: readError })
 }
 
 async function readWholeStream(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {

@@ -28,30 +28,25 @@ import { doCommandsUseGeneratedValues, buildPagePlanInput } from './plan-input.t
 // shows the plan that takes the running release to the configuration in the form.
 
 interface UpgradePaneProps {
-  /**
-   * The controls and steps for secrets. Shown only if the commands read the values file that the page
-   * generates.
-   */
+  /** The controls and steps for the secrets in the values file that the page generates. */
   readonly secretsPanel: React.ReactNode
 }
-
-/** The output tab that shows the diff of the user's files. */
-const yourFilesTabId = 'tool'
 
 export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.JSX.Element {
   // The analysis compares the running values with the new ones.
   const analysis = useWizard(({ view }) => view.runningChanges)
   const config = useWizard((state) => state.config)
-  // This is the planned edit of the user's own files, if any are open.
+  // The planned edit of the user's own files. It is null if no files are open, and undefined while it is
+  // still being computed.
   const fileChange = useUserFileChangePlan()
   const isFileChangePending = fileChange === undefined
+  const hasFileChange = Boolean(fileChange)
   const installerReport = useInstallerReport()
-  const areUserFilesOpen = Boolean(fileChange)
-  useYourFilesTab(areUserFilesOpen)
-  const plan = useMemo(
-    () => planUpgradeIfPossible(analysis, config, fileChange),
-    [analysis, config, fileChange],
-  )
+  useYourFilesTab(hasFileChange)
+  const plan = useMemo(() => {
+    if (!analysis || analysis.hasMissingValues || isFileChangePending) return null
+    return planSelectedCluster(analysis, config, fileChange)
+  }, [analysis, config, fileChange, isFileChangePending])
 
   const runningRelease = config.cluster.previous
   if (!analysis || !runningRelease || isFileChangePending) {
@@ -71,8 +66,8 @@ export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.J
     <div className={styles['pane']}>
       {plan && !isUpgradeImpossible(analysis, plan) && <UpgradeSummary plan={plan} otherPlans={otherPlans} />}
       <InstallerFieldTable report={installerReport} />
-      {!areUserFilesOpen && panelWithoutUserFiles}
-      {/* This offers to replace the passwords in the values with references to a Secret. */}
+      {!hasFileChange && panelWithoutUserFiles}
+      {/* A user who has to edit or save the values by hand is offered to move the passwords to a Secret. */}
       {!areFilesEditedAutomatically && <SecretReferenceOffer />}
       <FleetScopePanel fileChange={fileChange} />
       {plan && (
@@ -87,49 +82,52 @@ export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.J
   )
 }
 
-/** Switches the output from the values to the tab "Your files" for as long as this page is shown. */
-function useYourFilesTab(areUserFilesOpen: boolean): void {
+/** The output tab "Your files" shows the diff of the user's files. The output pane knows it as `tool`. */
+const yourFilesTabId = 'tool'
+
+/** Switches the output from the values to the tab "Your files" while this page shows an edit of files. */
+function useYourFilesTab(hasFileChange: boolean): void {
   useEffect(() => {
-    if (!areUserFilesOpen || getOutputTab() !== 'values') return undefined
+    if (!hasFileChange || getOutputTab() !== 'values') return undefined
     openOutputTab(yourFilesTabId)
     return () => {
       if (getOutputTab() === yourFilesTabId) openOutputTab('values')
     }
-  }, [areUserFilesOpen])
+  }, [hasFileChange])
 }
 
-/** Returns the plan of the selected virtual cluster; null while something that it depends on is missing. */
-function planUpgradeIfPossible(
-  analysis: ChangeAnalysis | null,
+/**
+ * Returns the plan of the selected virtual cluster. Returns null if its release was opened from a folder that
+ * is now closed, as it is after a reload of the page.
+ */
+function planSelectedCluster(
+  analysis: ChangeAnalysis,
   config: Config,
-  fileChange: FileChangePlan | null | undefined,
+  fileChange: FileChangePlan | null,
 ): Plan | null {
-  const isFileChangePending = fileChange === undefined
-  if (!analysis || analysis.hasMissingValues || isFileChangePending) return null
-  // A release from a folder has a label, by which the page finds it there. After a reload, the folder is
-  // closed, and the release gets no plan until the user opens it again.
+  // Only a release from a folder has a label.
   const isReleaseFromFolder = config.cluster.previous?.label !== undefined
-  const areUserFilesOpen = fileChange !== null
-  const isWaitingForFolder = isReleaseFromFolder && !areUserFilesOpen
-  if (isWaitingForFolder) return null
+  if (isReleaseFromFolder && !fileChange) return null
+
   const selectedClusterPlan = fileChange?.clusterPlans[0]
   if (fileChange && selectedClusterPlan) {
     // The user sees the merged steps of all virtual clusters that the edit affects.
     return { ...selectedClusterPlan.plan, stepsForDisplay: fileChange.steps }
   }
   const planInput = buildPagePlanInput(analysis, config)
-  return doCommandsUseGeneratedValues(config) ? buildPlan(planInput) : planManualUpgrade(planInput)
+  if (doCommandsUseGeneratedValues(config)) return buildPlan(planInput)
+  // The values are in files that we do not have, so the plan lists the settings to change by hand.
+  return planManualUpgrade(planInput)
 }
 
-/**
- * Checks whether the change needs a new virtual cluster, so that no command can make it. The plan then either
- * has no upgrade, or gets to one only with a step that edits the new values again.
- */
+/** Checks whether the change needs a new virtual cluster, and the plan has found no way around that. */
 function isUpgradeImpossible({ effects }: ChangeAnalysis, plan: Plan): boolean {
   const needsNewCluster = effects.some((effect) => findUpgradeWorkaround(effect) === 'new-cluster')
   if (!needsNewCluster) return false
-  const hasStepThatEditsValues = plan.steps.some(({ edits }) => edits !== undefined)
-  return plan.upgrades.length === 0 || hasStepThatEditsValues
+  if (plan.upgrades.length === 0) return true
+  // A step with `edits` tells the user to revert a setting. Such a plan upgrades, but not to the values that
+  // the user wants.
+  return plan.steps.some(({ edits }) => edits !== undefined)
 }
 
 interface PlanBodyProps {
@@ -144,8 +142,8 @@ interface PlanSectionProps extends PlanBodyProps {
 
 /** Shows the questions on which the plan depends, and then the plan, or the reason why there is none. */
 function PlanSection({ analysis, plan, fileChange, runningRelease }: PlanSectionProps): React.JSX.Element {
-  // This effect means that the backing store changes, and that the outcome depends on the version of the
-  // first install.
+  // The effect `store-perhaps-unchecked` means that the backing store changes. What happens then depends on
+  // the chart version with which the virtual cluster was first installed.
   const needsInstallVersion = analysis.effects.some(({ name }) => name === 'store-perhaps-unchecked')
   const canUpgrade = !isUpgradeImpossible(analysis, plan)
   const hasIntermediateVersions = plan.intermediateUpgrades.length > 0

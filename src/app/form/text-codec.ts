@@ -88,11 +88,12 @@ function createFormatCheck(format: FormatName): TextCheck {
 }
 
 /**
- * The check rejects an invalid Kubernetes quantity with an example that fits the field. If it can, it
- * suggests what the user meant.
+ * Creates a check that rejects an invalid Kubernetes quantity, with an example that fits the field. If it
+ * can, it suggests what the user meant. The form reads that suggestion from the `params` of the zod issue,
+ * which `createCheck` cannot set.
  */
 function createQuantityCheck({ partName, path }: TextConstraints): TextCheck {
-  const resourceName = String(partName ?? path?.at(-1))
+  const resourceName = partName ?? path?.at(-1) ?? ''
   const isCpu = resourceName.endsWith('cpu')
   const exampleSize = resourceName.endsWith('memory') ? '512Mi' : '10Gi'
   return z.check<string>(({ value: input, issues }) => {

@@ -41,7 +41,8 @@ export function useTreeRows(selectedPath: Path, filterId: SettingsFilterId): Vis
 }
 
 /**
- * A section is expanded if the user or the filter has expanded it, or if it contains the selected setting.
+ * A section is expanded if it is expanded by default, or if it contains the selected setting. The user can
+ * override this by toggling the section.
  */
 function useExpandedSections(selectedPath: Path) {
   const selectedRowId = formatFullPath(selectedPath)

@@ -4,9 +4,11 @@ import type { Symptom } from './symptom.ts'
 // causes and their repair. They have no `patterns`, because code detects them and then looks them up by their
 // ID. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// `rankedAs` names the group by which a symptom is ranked. If several symptoms match, the one in the earliest
+// group is taken as the cause of the others. The groups roughly follow the start of a virtual cluster.
+//
+// With `proofRequiredForRepairCommands`, commands that change something stay hidden until the user pastes
+// output that matches this pattern.
 
 /**
  * Matches the annotation that the vCluster CLI or the runbook sets during a restore, with any quotes or
@@ -42,8 +44,8 @@ export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after "kubectl scale", and pkg/lifecycle/lifecycle.go for the annotations.
   {
     id: 'scaled-to-zero',
-    // No object was rejected. This early rank puts the symptom before the faults that follow from a stopped
-    // control plane.
+    // The group is chosen only because it ranks early. A stopped control plane causes many other faults, so
+    // this symptom must come before them.
     rankedAs: 'rejected-object',
     patterns: [],
     meaning: 'The control plane is scaled to zero replicas.',

@@ -9,8 +9,8 @@ import type { SettingTrace } from './trace.ts'
 // index of the manifest: `['3', 'spec', 'replicas']`.
 
 /**
- * A field or block of a manifest, and the settings that produce it. The longest matching `path` applies, so a
- * block that the chart copies from the values needs only one entry.
+ * A field or block of a manifest, and the settings that produce it. The origin of a block also applies to
+ * each field inside it that has no origin of its own.
  */
 export interface FieldOrigin {
   /** The path inside the manifest, without its index: `['spec', 'replicas']`. */
@@ -21,7 +21,7 @@ export interface FieldOrigin {
    * writes the content.
    */
   readonly role: 'value' | 'presence'
-  /** Whether the first setting differs from the chart's default. */
+  /** Whether the user has changed the first of the `settings` from the chart's default. */
   readonly isYours: boolean
 }
 
@@ -30,15 +30,6 @@ export interface ManifestWithOrigins extends Manifest {
 }
 
 type FindTraces = (manifestPath: Path) => readonly SettingTrace[]
-
-/** This leaves room for an image, which depends on 5 settings. A longer list would consist of guesses. */
-const maxSettingsPerField = 6
-
-/**
- * The most relevant source comes first: settings that the user changed, then chart defaults, then chart
- * defaults that are off or empty.
- */
-const sourceOrder: readonly SettingTrace['source'][] = ['yours', 'default', 'unset']
 
 /**
  * Returns a function that finds the traces of the settings that produce a field. A field without traces
@@ -69,35 +60,49 @@ export function attachOrigins(
 }
 
 /**
- * A trace with any other role only says that a different value of the setting would add something to the
- * block.
+ * Checks whether the setting decides the value or the presence of the field. Other traces only record where
+ * the chart would add lines if the setting had a different value.
  */
 function producesField({ role }: SettingTrace): boolean {
   return role === 'value' || role === 'presence'
 }
 
+/** A container image depends on 5 settings, which must all fit. A longer list would consist of guesses. */
+const maxSettingsPerField = 6
+
 /** Selects the traces to show for one field, the most relevant first. */
 function selectMostRelevantTraces(traces: readonly SettingTrace[]): readonly SettingTrace[] {
   const selectedTraces: SettingTrace[] = []
   for (const trace of traces.toSorted(compareByRelevance)) {
-    // If each of several settings suffices to produce the field, the user must see all of them to remove it.
+    // If each of several settings suffices to produce the field, the user must see all of them to remove the
+    // field. The limit does not apply to such settings.
     const isOverLimit = selectedTraces.length >= maxSettingsPerField && !trace.isOneOfSeveralCauses
     if (isOverLimit) continue
-    const containsSelectedSetting = selectedTraces.some(({ settingPath }) =>
-      isPathPrefix(trace.settingPath, settingPath),
+    // Once `image.tag` is selected, neither `image.tag` again nor its parent `image` tells anything new.
+    const isRedundant = selectedTraces.some((selectedTrace) =>
+      isPathPrefix(trace.settingPath, selectedTrace.settingPath),
     )
-    if (!containsSelectedSetting) selectedTraces.push(trace)
+    if (!isRedundant) selectedTraces.push(trace)
   }
   return selectedTraces
 }
 
-/** The user's settings come before defaults. Within each source, those that decide the value come first. */
+/**
+ * The most relevant source comes first: settings that the user changed, then chart defaults, then chart
+ * defaults that are off or empty.
+ */
+const sourceOrder: readonly SettingTrace['source'][] = ['yours', 'default', 'unset']
+
+/** Sorts traces by their source. Within each source, settings that decide the value come first. */
 function compareByRelevance(a: SettingTrace, b: SettingTrace): number {
   if (a.source !== b.source) return sourceOrder.indexOf(a.source) - sourceOrder.indexOf(b.source)
   return Number(b.role === 'value') - Number(a.role === 'value')
 }
 
-/** Origins address whole fields, so the trace of one line in a multi-line string is moved to that string. */
+/**
+ * Moves the trace of one line in a multi-line string to the whole string, because an origin describes a whole
+ * field. For example, the path `['3', 'data', 'Corefile', '7']` loses the line index `7`.
+ */
 function widenLineToField(trace: SettingTrace, manifest: Manifest): SettingTrace {
   const parentPath = getParentPath(trace.manifestPath)
   const parentValue = getAtPath(manifest.object, removeManifestIndex(parentPath))
@@ -105,7 +110,10 @@ function widenLineToField(trace: SettingTrace, manifest: Manifest): SettingTrace
   return isLineOfString ? { ...trace, manifestPath: parentPath } : trace
 }
 
-/** Turns the traces of one manifest into one origin for each field that needs an entry of its own. */
+/**
+ * Turns the traces of one manifest into one origin for each field. A field is left out if its origin follows
+ * from the origin of the enclosing block.
+ */
 function listFieldOrigins(traces: readonly SettingTrace[]): readonly FieldOrigin[] {
   const findTraces = createOriginFinder(traces)
   const pathsByKey = new Map(traces.map(({ manifestPath }) => [toPathKey(manifestPath), manifestPath]))

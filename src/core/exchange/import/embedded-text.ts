@@ -4,7 +4,8 @@ import { createYamlLocator } from '../../text/values/locate.ts'
 import { measureIndent } from '../../text/basics.ts'
 import { memoizeRecent } from '../../text/memoize-recent.ts'
 
-// Cuts a nested map out of a YAML text with its comments, for example the `spec.values` of a HelmRelease.
+// Cuts a nested map out of a YAML text with its comments, for example the `spec.values` of a HelmRelease. It
+// also declares `TextOrigin`, in which importers record where they found such a map.
 
 /** Where imported values are written, so that a finding can point to its line in the imported file. */
 export interface TextOrigin {

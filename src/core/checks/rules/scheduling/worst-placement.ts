@@ -20,6 +20,19 @@ import { memoizePerObject } from '../../../text/memoize-per-object.ts'
 // way as the diagram in the web page. A node is called fitting if it can run the workload.
 
 /**
+ * Wraps a function so that it runs only once for each pair of a context and a workload. A workload can have
+ * many constraints, and the check of each one needs the same result.
+ */
+export function cachePerWorkload<Result>(
+  compute: (context: RuleContext, workload: WorkloadWithPaths) => Result,
+): typeof compute {
+  const getContextCache = memoizePerObject((context: RuleContext) =>
+    memoizePerObject((workload: WorkloadWithPaths) => compute(context, workload)),
+  )
+  return (context, workload) => getContextCache(context)(workload)
+}
+
+/**
  * Puts a workload's pods on as few nodes as its required anti-affinity and spread constraints allow. To try
  * out a fix, pass a copy of the workload with other replicas, or other `placementRules`.
  */
@@ -42,9 +55,9 @@ export function findWorstPlacement(
  */
 export function survivesNodeFailure(context: RuleContext, workload: WorkloadWithPaths): boolean {
   if (workload.replicas <= 1) return true
-  // These pods share one node whose failure would leave too few others.
-  const podsOnCriticalNode = findWorstPlacement(context, workload).crowdedPodOrdinals
-  return podsOnCriticalNode.length === 0
+  // Pods are "crowded" if they share a node, and too few pods would be left if that node failed.
+  const { crowdedPodOrdinals } = findWorstPlacement(context, workload)
+  return crowdedPodOrdinals.length === 0
 }
 
 /** Says how many of the workload's pods share a node in the worst placement. */
@@ -104,23 +117,11 @@ export function countFittingZones(context: RuleContext, workload: WorkloadWithPa
 /** Lists the nodes of the simulated host cluster that can run a workload. */
 const listSimulatedFittingNodes = cachePerWorkload((context, workload): readonly SchedulableNode[] => {
   const clusterFacts = { cluster: context.cluster, host: context.host ?? null }
-  // The workload may be a copy with more replicas, and the size of the simulated cluster depends on those.
+  // The size of the simulated cluster depends on the replicas. `workload` may be a copy with more replicas
+  // than its original in the context, so the list includes both.
   const workloadsToHold = [...listWorkloadsWithPaths(context), workload]
   const simulatedHost = modelHostCluster(clusterFacts, workloadsToHold)
   const { allowedNodeNames } = findAllowedNodes(clusterFacts, simulatedHost, workload)
   // Without a set of names, every node fits.
   return simulatedHost.nodes.filter(({ name }) => allowedNodeNames?.has(name) ?? true)
 })
-
-/**
- * Wraps a function so that it runs only once for each pair of a context and a workload. A workload can have
- * many constraints, and the check of each one needs the same result.
- */
-export function cachePerWorkload<Result>(
-  compute: (context: RuleContext, workload: WorkloadWithPaths) => Result,
-): typeof compute {
-  const getContextCache = memoizePerObject((context: RuleContext) =>
-    memoizePerObject((workload: WorkloadWithPaths) => compute(context, workload)),
-  )
-  return (context, workload) => getContextCache(context)(workload)
-}

@@ -17,7 +17,7 @@ const classImportPath = splitDottedPath('sync.fromHost.gatewayClasses.enabled')
 const routeResourceNamePart = 'routes.gateway.networking.'
 
 // Data for the examples of the rules.
-const enabled = { enabled: true }
+const enabledSection = { enabled: true }
 
 const rules: readonly Rule[] = [
   {
@@ -33,14 +33,17 @@ const rules: readonly Rule[] = [
     check: checkMissingGatewayOrClass,
     examples: {
       bad: [
-        ruleExample.syncToHost({ gatewayApi: { httpRoutes: enabled } }),
-        ruleExample.syncToHost({ gatewayApi: { gateways: enabled } }),
+        ruleExample.syncToHost({ gatewayApi: { httpRoutes: enabledSection } }),
+        ruleExample.syncToHost({ gatewayApi: { gateways: enabledSection } }),
       ],
       good: [
-        ruleExample.syncToHost({ gatewayApi: { ...enabled, tlsRoutes: enabled } }),
+        ruleExample.syncToHost({ gatewayApi: { ...enabledSection, tlsRoutes: enabledSection } }),
         {
           overrides: {
-            sync: { toHost: { gatewayApi: { gateways: enabled } }, fromHost: { gatewayClasses: enabled } },
+            sync: {
+              toHost: { gatewayApi: { gateways: enabledSection } },
+              fromHost: { gatewayClasses: enabledSection },
+            },
           },
         },
       ],
@@ -55,13 +58,15 @@ const rules: readonly Rule[] = [
     docs: ['loft-sh/vcluster pkg/util/gatewayapi/enabled.go@v0.36.1'],
     check: checkMissingRoutes,
     examples: {
-      bad: [importedGatewayExample({}), importedGatewayExample({ gatewayApi: { gateways: enabled } })],
+      bad: [importedGatewayExample({}), importedGatewayExample({ gatewayApi: { gateways: enabledSection } })],
       good: [
         {},
-        ...[enabled, { httpRoutes: enabled }, { tlsRoutes: enabled }].map((gatewayApi) =>
+        ...[enabledSection, { httpRoutes: enabledSection }, { tlsRoutes: enabledSection }].map((gatewayApi) =>
           importedGatewayExample({ gatewayApi }),
         ),
-        importedGatewayExample({ customResources: { 'grpcroutes.gateway.networking.k8s.io': enabled } }),
+        importedGatewayExample({
+          customResources: { 'grpcroutes.gateway.networking.k8s.io': enabledSection },
+        }),
       ],
     },
   },
@@ -73,6 +78,7 @@ export const gatewayApiSyncRules = rules.map(skipWithPrivateNodes)
 function checkMissingGatewayOrClass({ values }: RuleContext): readonly RawFinding[] {
   // Each of these switches provides both the Gateways and their classes.
   if (read.isTrue(values, wholeApiSwitchPath) || read.isTrue(values, gatewayImportPath)) return []
+  // Unlike `read.isTrue`, this also accepts the string "true".
   const isKindSynced = (kind: string): boolean =>
     isSectionSwitchedOn(values, `sync.toHost.gatewayApi.${kind}`)
 
@@ -124,6 +130,6 @@ function buildEnableFix(switchPath: Path): Fix {
 }
 
 function importedGatewayExample(toHost: JsonObject): RuleExample {
-  const gateways = { ...enabled, mappings: { byName: { 'edge/public': 'edge/public' } } }
+  const gateways = { ...enabledSection, mappings: { byName: { 'edge/public': 'edge/public' } } }
   return { overrides: { sync: { toHost, fromHost: { gateways } } } }
 }

@@ -18,6 +18,7 @@ interface Program {
 
 /** Returns commands that download a single binary and install it in /usr/local/bin. */
 const listBinaryInstallCommands = (name: string, url: string): readonly string[] => [
+  // A `shellText` is printed without escaping, so that the shell expands `$arch` in the URL.
   formatInlineCommand('curl', { shellText: `-fL "${url}"` }, redirectToFile(name)),
   formatCommandText('sudo install', name, '/usr/local/bin'),
 ]
@@ -119,6 +120,7 @@ const maxWorkerCount = 9
  * keeps pods off its control-plane node, so `nodeCount` counts only workers.
  */
 export function buildKindClusterScript(nodeCount: number, system: OperatingSystem): Script {
+  // A single node needs no config, and the plain command is the same in every shell.
   if (nodeCount < 2) return buildShellScript(formatCommandText('kind create cluster'), 'posix')
   const workers = '  - role: worker\n'.repeat(Math.min(nodeCount, maxWorkerCount))
   const kindConfig = `kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: control-plane\n${workers}`
