@@ -37,6 +37,7 @@ export function findValuesBlock(text: string, lineIndex: number): ValuesBlock | 
 
 /** Walks up through the parents of a line, and returns the index of the first that is a key for values. */
 function findEnclosingValuesKey(lines: readonly string[], startIndex: number): number | null {
+  // A parent is indented less than every line between it and the start line. Blank lines do not count.
   let smallestIndent = Infinity
   for (let index = startIndex; index >= 0; index--) {
     const line = lines[index] ?? ''

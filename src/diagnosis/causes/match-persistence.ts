@@ -3,17 +3,15 @@ import { symptoms } from '../symptoms/index.ts'
 import type { SymptomMatch } from './match-collector.ts'
 import { getSymptomById } from './symptom-lookup.ts'
 
-// Judges the symptoms (known error messages) in a log by what follows them. A harmless message becomes a
-// fault if it is repeated for long, and a fault no longer counts if it is rare or a later line resolves it.
+// Judges the symptoms (known error messages) in a log by how long they last. A harmless message becomes a
+// fault if it is repeated for long. A fault no longer counts if it is rare, or if a later line shows that it
+// is over.
 
 /** Matches `2026-12-22T09:00:00` and `2026-12-22 09:00:00`. */
 const timestampPattern = /(?<date>\d{4}-\d\d-\d\d)[T ](?<time>\d\d:\d\d:\d\d)/
 
 /** If two lines of a symptom are further apart than this, the second one starts a new series. */
 const maxLineDistanceInSeries = 100
-
-/** Only in a text with more lines than this can a symptom be too rare to count. */
-const maxShortLogLines = 200
 
 const millisecondsPerSecond = 1000
 
@@ -59,47 +57,42 @@ export function parseLogTime(line: string): number {
 }
 
 /**
- * Drops the matches of faults that are resolved or too rare, or whose lines are all explained by other
- * symptoms. Harmless symptoms always stay.
+ * Returns the matches that still count. The match of a harmless symptom always stays. The match of a fault
+ * keeps only the lines that show the fault. It is dropped if no line is left, if the fault is over, or if the
+ * fault is too rare.
  */
 export function keepRelevantMatches(
   matches: readonly SymptomMatch[],
   output: ParsedOutput,
 ): readonly SymptomMatch[] {
+  // This list has every line of the text. Lines that cannot report a fault, such as specs, are empty strings.
   const lines = output.faultCandidateLines
-  const listUnexplainedLines = createUnexplainedLineLister(matches, output)
+  const backupFaultLineIndices = new Set(
+    matches.filter(isBackupFault).flatMap(({ lineIndices }) => lineIndices),
+  )
+  const alwaysHarmlessPatterns = symptoms
+    .filter(({ rankedAs, escalation }) => rankedAs === 'harmless' && !escalation)
+    .flatMap(({ patterns }) => patterns)
+
+  function showsFault(lineIndex: number, match: SymptomMatch): boolean {
+    // A line that shows a backup fault counts for no other kind of fault.
+    if (backupFaultLineIndices.has(lineIndex) && !isBackupFault(match)) return false
+    if (isResolvedByLaterLine(lineIndex, matches, output)) return false
+    const line = lines[lineIndex] ?? ''
+    return !alwaysHarmlessPatterns.some((pattern) => pattern.test(line))
+  }
+
   const relevantMatches: SymptomMatch[] = []
   for (const match of matches) {
     if (match.symptom.rankedAs === 'harmless') {
       relevantMatches.push(match)
       continue
     }
-    const lineIndices = listUnexplainedLines(match)
-    const isRelevant =
-      lineIndices.length > 0 && !hasWholeFaultEnded(match, lines) && !isTooRare(match, lines.length)
-    if (isRelevant) relevantMatches.push({ ...match, lineIndices })
+    const lineIndices = match.lineIndices.filter((lineIndex) => showsFault(lineIndex, match))
+    if (lineIndices.length === 0 || isFaultOver(match, lines) || isTooRare(match, lines.length)) continue
+    relevantMatches.push({ ...match, lineIndices })
   }
   return relevantMatches
-}
-
-/** Returns a function that lists the lines of a match, without those that another symptom explains. */
-function createUnexplainedLineLister(
-  matches: readonly SymptomMatch[],
-  output: ParsedOutput,
-): (match: SymptomMatch) => readonly number[] {
-  const backupLineIndices = new Set(matches.filter(isBackupFault).flatMap(({ lineIndices }) => lineIndices))
-  const alwaysHarmlessPatterns = symptoms
-    .filter(({ rankedAs, escalation }) => rankedAs === 'harmless' && !escalation)
-    .flatMap(({ patterns }) => patterns)
-
-  return (match) =>
-    match.lineIndices.filter((lineIndex) => {
-      // A line that shows a fault of a backup counts for no other kind of symptom.
-      if (backupLineIndices.has(lineIndex) && !isBackupFault(match)) return false
-      if (isResolvedByLaterLine(lineIndex, matches, output)) return false
-      const line = output.faultCandidateLines[lineIndex] ?? ''
-      return !alwaysHarmlessPatterns.some((pattern) => pattern.test(line))
-    })
 }
 
 function isBackupFault({ symptom }: SymptomMatch): boolean {
@@ -107,31 +100,42 @@ function isBackupFault({ symptom }: SymptomMatch): boolean {
 }
 
 /**
- * Checks whether a later line of the same section shows that the program went on after this one. For example,
- * an error of rclone is resolved if the backup job then reports a stored backup.
+ * Checks whether the program went on after one line with an error. For example, an error of rclone does not
+ * count if the backup job later reports a stored backup. That report is a symptom too, and its
+ * `earlierErrorsToIgnorePattern` matches the errors of rclone.
+ *
+ * The report must be in the same section as the error. A section is the output of one command.
  */
 export function isResolvedByLaterLine(
-  lineIndex: number,
+  errorLineIndex: number,
   matches: readonly SymptomMatch[],
   output: ParsedOutput,
 ): boolean {
-  const line = output.faultCandidateLines[lineIndex] ?? ''
-  const isLaterInSameSection = (otherLineIndex: number): boolean =>
-    otherLineIndex > lineIndex && output.findSection(otherLineIndex).start <= lineIndex
+  const errorLine = output.faultCandidateLines[errorLineIndex] ?? ''
+  const followsErrorInSameSection = (reportLineIndex: number): boolean => {
+    if (reportLineIndex <= errorLineIndex) return false
+    const reportSection = output.findSection(reportLineIndex)
+    return errorLineIndex >= reportSection.start
+  }
   return matches.some(
-    ({ symptom, lineIndices }) =>
-      symptom.earlierErrorsToIgnorePattern?.test(line) && lineIndices.some(isLaterInSameSection),
+    (report) =>
+      report.symptom.earlierErrorsToIgnorePattern?.test(errorLine) &&
+      report.lineIndices.some(followsErrorInSameSection),
   )
 }
 
-/** Checks whether a line after the last line of a symptom shows that the fault is over, in any section. */
-function hasWholeFaultEnded({ symptom, lastLineIndex }: SymptomMatch, lines: readonly string[]): boolean {
+/** Checks whether the message that ends a fault appears anywhere after the last line of that fault. */
+function isFaultOver({ symptom, lastLineIndex }: SymptomMatch, lines: readonly string[]): boolean {
   const { resolvedPattern } = symptom
   if (!resolvedPattern) return false
   return lines.some((line, lineIndex) => lineIndex > lastLineIndex && resolvedPattern.test(line))
 }
 
+const maxShortLogLines = 200
+
+/** In a long log, some faults count only if they make up a minimum share of the lines. */
 function isTooRare({ symptom, matchCount }: SymptomMatch, lineCount: number): boolean {
-  if (symptom.harmlessBelowShareOfLines === undefined || lineCount <= maxShortLogLines) return false
-  return matchCount < lineCount * symptom.harmlessBelowShareOfLines
+  const minShareOfLines = symptom.harmlessBelowShareOfLines
+  if (minShareOfLines === undefined || lineCount <= maxShortLogLines) return false
+  return matchCount < lineCount * minShareOfLines
 }

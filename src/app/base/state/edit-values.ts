@@ -18,7 +18,7 @@ const undoStep = { number: 0, lastKeystrokeMs: 0, isClosed: false }
 /** The editor's text if it is not applied to the config yet; otherwise null. */
 let pendingText: string | null = null
 
-/** The patch that `text` makes to `config`. It lets a long text be parsed before it is applied. */
+/** The result of parsing `text`: the patch that gives `config` the values in that text. */
 interface CachedPatch {
   readonly text: string
   readonly config: Config
@@ -37,27 +37,39 @@ export function handleEditorTextChange(text: string): void {
   }
 }
 
+/** Parses the pending text in one task and applies it in the next, so that neither task delays a frame. */
+async function applyLongText(): Promise<void> {
+  // This call only fills the cache, for the next task.
+  if (pendingText !== null) parseAndCachePatch(pendingText)
+  await yieldToEventLoop()
+  applyEditorTextToConfig()
+}
+
 /** Applies the pending text immediately, if there is one. */
 export function applyEditorTextToConfig(): void {
   if (pendingText === null) return
   const text = pendingText
   pendingText = null
   const undoStepNumber = assignKeystrokeToUndoStep()
-  dispatch(
-    { type: 'edit-without-follow-ups', patch: () => parseAndCachePatch(text) },
-    { undoGroup: `text ${undoStepNumber}` },
-  )
+  // The parser is loaded lazily. `dispatch` waits until the parser is there, and then calls this function.
+  const buildPatch = (): ConfigPatch => parseAndCachePatch(text)
+  // An ordinary edit would also adapt related settings. Typed values must stay exactly as they are.
+  dispatch({ type: 'edit-without-follow-ups', patch: buildPatch }, { undoGroup: `text ${undoStepNumber}` })
   cachedPatch = null
 }
 
-/** Returns the text that the editor shows, valid or not. */
-export function getEditorText(): string {
-  return pendingText ?? getWizardState().config.invalidText ?? getWizardState().view.valuesYaml
-}
-
-/** Makes the next change of the text a separate undo step. */
-export function startUndoStep(): void {
-  undoStep.isClosed = true
+/**
+ * Returns the patch that gives the config the values in `text`, and caches it. While the module with the
+ * parser is still loading, it returns an empty patch and caches nothing.
+ */
+function parseAndCachePatch(text: string): ConfigPatch {
+  const { config, view } = getWizardState()
+  if (cachedPatch?.text === text && cachedPatch.config === config) return cachedPatch.patch
+  if (!loadedActionsModule) return {}
+  const lastAppliedText = view.valuesYaml
+  const patch = loadedActionsModule.buildEditorChangePatch(config, text, lastAppliedText)
+  cachedPatch = { text, config, patch }
+  return patch
 }
 
 /** Returns the number of the undo step for a keystroke that happens now. Continuous typing is one step. */
@@ -70,23 +82,12 @@ function assignKeystrokeToUndoStep(): number {
   return undoStep.number
 }
 
-/** Parses a long text and applies it in separate tasks, so that neither delays a frame. */
-async function applyLongText(): Promise<void> {
-  // The first task parses the text. The second task finds the patch in the cache, and only has to apply it.
-  if (pendingText !== null) parseAndCachePatch(pendingText)
-  await yieldToEventLoop()
-  applyEditorTextToConfig()
+/** Makes the next change of the text a separate undo step. */
+export function startUndoStep(): void {
+  undoStep.isClosed = true
 }
 
-/** Returns the patch that gives the config the values in `text`, and caches it. */
-function parseAndCachePatch(text: string): ConfigPatch {
-  const { config, view } = getWizardState()
-  if (cachedPatch?.text === text && cachedPatch.config === config) return cachedPatch.patch
-  // The parser is loaded lazily, and `dispatch` waits for it. Only `applyLongText` can get here earlier, and
-  // it ignores the result, so an empty patch is harmless.
-  if (!loadedActionsModule) return {}
-  const textBeforeTyping = view.valuesYaml
-  const patch = loadedActionsModule.buildEditorChangePatch(config, text, textBeforeTyping)
-  cachedPatch = { text, config, patch }
-  return patch
+/** Returns the text that the editor shows, valid or not. */
+export function getEditorText(): string {
+  return pendingText ?? getWizardState().config.invalidText ?? getWizardState().view.valuesYaml
 }

@@ -54,7 +54,8 @@ const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRule
   ),
 })
 
-// `null` removes a condition of chart 0.26, and `after` names the condition that a new one follows.
+// The chart creates a ClusterRole if any of these conditions holds. `null` removes a condition of chart 0.26,
+// and `after` names the condition that a new one follows.
 const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.conditionsNeedingClusterRole, {
   k8sDistroScheduler: null,
   hybridScheduling: null,
@@ -91,7 +92,7 @@ export const chart = deriveOlderChart(newerChart, {
     conditionsNeedingClusterRole,
     spansNamespaces: whenMultiNamespaceMode,
     metricsEndpoints,
-    // The Service lacks the konnectivity ports, which are for private nodes.
+    // Chart 0.26 also adds the konnectivity ports here, which are for private nodes.
     buildExtraServicePorts: buildSleepModeWakePorts,
     // Chart 0.26 no longer has k0s.
     chooseDistro: (context) => chooseEnabledDistro(context, [k3sDistro, k0sDistro, k8sDistro]),
@@ -123,6 +124,7 @@ function buildFixedProbeTimings(
   probeName: keyof typeof fixedTimingsByProbe,
 ): Omit<Probe, 'httpGet'> {
   const timings = fixedTimingsByProbe[probeName]
+  // Older charts reuse this function. Before 0.22.5, their probes have no timeout.
   if (hasOldBehaviour(context, 'probes-without-timeout')) return { ...timings }
   return { ...timings, timeoutSeconds: 3 }
 }

@@ -147,10 +147,12 @@ function findClusterId(
   controlPlanesById: ReadonlyMap<string, Workload>,
 ): string {
   if (release) return toId(namespace, release)
+  // The claim of the pod `NAME-0` is called `data-NAME-0`.
   const podName = kind === 'Pod' ? name : name.replace(/^data-/, '')
   const guessClusterId = (podPattern: RegExp): string =>
     toId(namespace, podPattern.exec(podName)?.groups?.['clusterName'] ?? '')
-  // The pod of a Deployment can end in digits too, so both patterns are tried.
+  // A name such as `NAME-7d9f8b6c5d-24567` fits both patterns, so a guess counts only if that control plane
+  // exists.
   const statefulSetId = guessClusterId(statefulSetPodPattern)
   if (controlPlanesById.has(statefulSetId)) return statefulSetId
   const deploymentId = guessClusterId(deploymentPodPattern)

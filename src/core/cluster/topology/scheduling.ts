@@ -32,21 +32,21 @@ function buildWorkloadsWithPaths(context: ValuesContext): readonly WorkloadWithP
   const { release, chartMinor, renderedChart } = context
   const { controlPlane, etcd, coredns } = findClusterComponents(context, renderedChart?.manifests ?? [])
   const workloads = [
-    attachSettings(controlPlane, {
+    toWorkloadWithPaths(controlPlane, {
       name: 'control plane',
       podsDisplayName: t`control-plane pods`,
       schedulingPath: [...valuePaths.controlPlaneStatefulSet, 'scheduling'],
       chartPodLabels: { app: 'vcluster', release: release.name },
       replicasPath: valuePaths.controlPlaneReplicas,
     }),
-    attachSettings(etcd, {
+    toWorkloadWithPaths(etcd, {
       name: 'etcd',
       podsDisplayName: t`etcd members`,
       schedulingPath: [...valuePaths.etcdStatefulSet, 'scheduling'],
       chartPodLabels: { app: 'vcluster-etcd', release: release.name },
       replicasPath: valuePaths.etcdReplicas,
     }),
-    attachSettings(coredns, {
+    toWorkloadWithPaths(coredns, {
       name: 'CoreDNS',
       podsDisplayName: t`CoreDNS pods`,
       schedulingPath: [...valuePaths.coredns, 'deployment'],
@@ -58,16 +58,16 @@ function buildWorkloadsWithPaths(context: ValuesContext): readonly WorkloadWithP
 }
 
 /** Returns null if the workload does not exist. */
-function attachSettings(
+function toWorkloadWithPaths(
   workload: Workload | null,
-  settings: Pick<
+  namesAndPaths: Pick<
     WorkloadWithPaths,
     'name' | 'podsDisplayName' | 'schedulingPath' | 'chartPodLabels' | 'replicasPath'
   >,
 ): WorkloadWithPaths | null {
   if (!workload) return null
-  const podLabels = { ...settings.chartPodLabels, ...workload.podLabels }
-  return { ...workload, ...settings, podLabels }
+  const podLabels = { ...namesAndPaths.chartPodLabels, ...workload.podLabels }
+  return { ...workload, ...namesAndPaths, podLabels }
 }
 
 /** A pod affinity or anti-affinity term of a workload. */
@@ -75,11 +75,9 @@ export interface AffinityTerm {
   readonly workload: WorkloadWithPaths
   readonly kind: 'podAffinity' | 'podAntiAffinity'
   readonly isRequired: boolean
-  /**
-   * The path of `listEntry`. A required entry is the term itself, and a preferred one is
-   * `{ weight, podAffinityTerm }`.
-   */
+  /** The path of `listEntry` in the values. */
   readonly path: Path
+  /** A required entry is the term itself. A preferred entry is `{ weight, podAffinityTerm }`. */
   readonly listEntry: Json
   readonly podAffinityTerm: Json | undefined
   readonly topologyKey: string

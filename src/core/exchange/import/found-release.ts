@@ -21,6 +21,7 @@ import {
 
 /** A Helm release as a reader finds it in a text: of any chart, and with values in any format. */
 export interface FoundRelease {
+  /** Tells a release apart from a failed import, which has `ok: false`. */
   readonly ok: true
   readonly kind: ImportKind
   readonly title: string
@@ -28,7 +29,8 @@ export interface FoundRelease {
   /** The values include all defaults of the chart instead of only overrides. */
   readonly includesChartDefaults?: true
   /**
-   * The YAML of the values, with its comments, if the text has it. It may differ from the merged `values`.
+   * The YAML of the values, with its comments, if the text has it. It lacks what `values` has merged in from
+   * other sources.
    */
   readonly valuesText: string | null
   /** Where the values are in the imported text. Null if they are not written there as YAML. */
@@ -55,6 +57,7 @@ export interface FoundRelease {
    * context or repository.
    */
   readonly hasOtherOptions?: boolean
+  /** The YAML object or Terraform block that installs the release. */
   readonly definition?: ReleaseDefinition
   /** The Helm revision. If the text has several revisions of a release, the latest one is used. */
   readonly revision?: number

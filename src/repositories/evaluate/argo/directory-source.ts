@@ -20,9 +20,6 @@ const manifestExtensionPattern = /\.(?:ya?ml|json)$/
 /** Argo CD skips a file that contains this text. */
 const skipFileMarker = '+argocd:skip-file-rendering'
 
-/** In the patterns of `include` and `exclude`, a `*` also matches slashes. */
-const includePatternStyle: GlobStyle = 'manifests'
-
 /** Returns the objects in the manifests of a folder, and records these files as installed. */
 export function readArgoDirectorySource(
   context: DirectorySourceContext,
@@ -56,13 +53,16 @@ function listSelectedFiles(source: TracedMap, folder: string, repository: Reposi
   })
 }
 
-/** Returns null if the source does not have the field. */
+/** Returns a test for the glob in `include` or `exclude`, or null if the source does not have that field. */
 function compileFileFilter(
   source: TracedMap,
   field: 'include' | 'exclude',
 ): ((relativePath: string) => boolean) | null {
   const pattern = getTracedString(source, ['directory', field])
-  return pattern && compileGlobPattern(pattern.value, includePatternStyle)
+  if (!pattern) return null
+  // In this style of glob, a `*` also matches slashes.
+  const globStyle: GlobStyle = 'manifests'
+  return compileGlobPattern(pattern.value, globStyle)
 }
 
 /** Reports the first Jsonnet file, and the Application that uses Jsonnet, so that both files have a gap. */

@@ -21,10 +21,13 @@ import {
 } from '../traced.ts'
 import { helmChartPlaceholderKind } from './resource.ts'
 
-// Works out what an entry of `helmCharts` in a kustomization.yaml installs. During the build,
-// `helm-charts.ts` represents each entry as a placeholder object. It has the entry in `spec`, the merged
-// values in `values`, the paths of the values files in `files`, and the folder in which the chart may be
-// stored in `folder`.
+// Works out what an entry of `helmCharts` in a kustomization.yaml installs. During the build, each entry is
+// represented by a placeholder object with these fields:
+// - `spec`: the entry itself
+// - `values`: the merged values
+// - `files`: the paths of the values files that could be read
+// - `missing`: the values files that could not be read, because they are encrypted or absent
+// - `folder`: the folder in which the chart may be stored
 
 export const isChartPlaceholder = (object: TracedMap): boolean =>
   getTracedString(object, ['kind'])?.value === helmChartPlaceholderKind
@@ -57,21 +60,20 @@ function createCluster(placeholder: TracedMap, releaseName: TracedString): Trace
   const valuesFilePaths = getPlainStringList(placeholder, ['files'])
   return {
     tool: 'helm',
+    // Kustomize only renders the chart, so Helm has no release.
     installerObject: { isRendered: true },
     name: releaseName,
     namespace: getTracedString(placeholder, metadataNamespacePath),
     ...toVersionOrRangeFields(getTracedString(placeholder, ['spec', 'version'])),
     values: getTracedMap(placeholder, ['values']) ?? createTracedMap(placeholder.location),
     unreadableValues: listUnreadableValuesFiles(placeholder),
+    // Kustomize reads these files itself, so no Helm command names them.
     gitOpsValuesFiles: valuesFilePaths,
     file: placeholder.location.file,
   }
 }
 
-/**
- * The field `missing` lists the values files that are encrypted or absent. An absent one has an empty
- * `encryptedText`.
- */
+/** An absent file has an empty `encryptedText` in the placeholder, and null in the result. */
 function listUnreadableValuesFiles(placeholder: TracedMap): readonly UnreadableValuesSource[] {
   return getTracedItems(placeholder, ['missing'])
     .filter((item) => item.kind === 'scalar')

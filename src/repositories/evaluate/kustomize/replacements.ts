@@ -82,6 +82,7 @@ function findSourceValue(
   const source = getTracedMap(replacement, ['source'])
   if (!source) throw new BuildError('a replacement has no source')
 
+  // With `'source'`, the names in the selector are plain text instead of regular expressions.
   const matches = resourceList.select(parseKustomizeSelector(source, 'source'))
   const onlyMatch = matches.length === 1 ? matches[0] : undefined
   if (onlyMatch) return readSourceField(onlyMatch.resource.object, source)
@@ -122,7 +123,8 @@ function copyToTarget(resourceList: ResourceList, target: TracedValue, sourceVal
   const paths = (declaredFieldPaths.length > 0 ? declaredFieldPaths : [defaultFieldPath]).map(splitFieldPath)
   const fieldUpdate = {
     change: (oldField: TracedValue | undefined) => computeNewField(oldField, sourceValue, target),
-    // With `create`, missing fields are added, and count as written on the line of the target.
+    // With `create`, missing fields are added, and count as written on the line of the target. With null, all
+    // fields must exist already.
     newFieldLocation: isTracedTrue(target, ['options', 'create']) ? target.location : null,
   }
   for (const { position, resource } of matches) {
@@ -180,6 +182,6 @@ function convertToOldType(newText: string, oldScalar: TracedScalar['value']): Tr
 function parseScalarText(text: string): TracedScalar['value'] {
   if (booleanWordPattern.test(text)) return text
   const typedScalar = resolveScalarLikeGo(text)
-  const isBooleanOrNumber = 'value' in typedScalar
-  return isBooleanOrNumber ? typedScalar.value : text
+  // Only booleans and numbers are resolved to a `value`. Dates and null stay text.
+  return 'value' in typedScalar ? typedScalar.value : text
 }
