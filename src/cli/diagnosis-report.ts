@@ -86,13 +86,13 @@ function convertInconclusive(diagnosis: InconclusiveDiagnosis, report: Diagnosis
   return { kind: 'unclear', answer: 'unknown', ...messageFields, ...otherDetails }
 }
 
-/** Where nothing was recognised, the output lists the symptoms from which the user can choose. */
+/** Lists the symptoms from which the user can choose. The output has them if no message was recognised. */
 function buildSymptomsField({ input }: DiagnosisReport) {
   return { symptoms: listSymptomChoices(input.release, detectDeploymentModeFromValues(input.values ?? {})) }
 }
 
 /**
- * Adds a place and a fix to each possible cause of a message. The public field for the causes is `answers`.
+ * Converts a recognised message. Its `answers` are the possible causes, which each get a `place` and a `fix`.
  */
 function convertMessage(message: DiagnosedMessage, report: DiagnosisReport) {
   // The first cause is handled separately, so that the type stays a non-empty list.

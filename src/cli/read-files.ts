@@ -26,7 +26,7 @@ export async function readNamedFiles(io: ReadingIo, pathOrText: PathOrText): Pro
     return (await readFolder(io, pathOrText)) ?? readFileOrZip(io, pathOrText)
   // The library and the servers pass the text of a file instead of its path.
   const file = await readPathOrText(io, pathOrText)
-  await assertReleaseLimit(file)
+  await assertNotTooManyReleases(file)
   return [file]
 }
 
@@ -55,12 +55,12 @@ async function readFileOrZip(io: ReadingIo, filePath: string): Promise<readonly 
   const content = decodeFile(bytes) ?? { text: '', encoding: null }
   const file = { name: filePath, ...content }
   io.secrets?.addInput(file.text, filePath)
-  await assertReleaseLimit(file)
+  await assertNotTooManyReleases(file)
   return [file]
 }
 
 /** @throws UsageError if the file installs too many virtual clusters */
-async function assertReleaseLimit(file: NamedFile): Promise<void> {
+async function assertNotTooManyReleases(file: NamedFile): Promise<void> {
   const importResult = await importFileText(file.text, { path: file.name })
   // With several virtual clusters, the import fails and lists them as options to choose from.
   const hasSeveralReleases = !importResult.ok && importResult.reason === 'several'
@@ -86,8 +86,8 @@ export async function readSiblingFile(
 }
 
 /**
- * Adds a version to each values file that belongs to a wrapper chart: the version of vCluster on which that
- * chart depends.
+ * Adds `dependencyVersion` to each file. If the file holds the values of a chart that has vCluster as a
+ * dependency, that is the version of the dependency. Otherwise it is undefined.
  */
 export function addDependencyVersions(io: ReadingIo, files: readonly NamedText[]) {
   return Promise.all(

@@ -50,7 +50,8 @@ export function summariseAndCompareSides(sides: RenderedSides): SummaryCompariso
 function addSummary(side: RenderedSide): SummarisedSide {
   const summary = summariseConfig(side.config, {
     getCatalog: () => side.chart.catalog,
-    // A chart from a package renders asynchronously in a worker, so its current manifests are used instead.
+    // A chart that the user has uploaded can only be rendered asynchronously. So we cannot render `config`
+    // with it here, and use the manifests that the side already has.
     renderManifests: (config) =>
       isUploadedChartId(config.chart) ? side.view.manifests : deriveManifests(config, side.chart),
   })
@@ -136,6 +137,7 @@ function ChangedRowsTable({ from, to, changes }: SummaryComparison): React.JSX.E
 function ValuesLineDiff(comparison: SummaryComparison): React.JSX.Element {
   const { from, to } = comparison
   const formatValues = ({ view, summary }: SummarisedSide): string => {
+    // The secrets in `summary.values` are already redacted.
     const values = haveDifferentCharts(comparison) ? redact(view.effectiveValues).values : summary.values
     // Both sides get the key order of the same catalog, so that only their values differ.
     return dumpValuesYaml(to.chart.catalog, values)

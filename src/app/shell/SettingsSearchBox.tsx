@@ -82,10 +82,7 @@ function countSearchResults(): number {
   return document.querySelectorAll('#search-results [role="option"]').length
 }
 
-/**
- * Opens the selected result, if there is one. Returns whether it is done; it is not while the results are
- * loading.
- */
+/** Opens the selected result, if there is one. Returns false if the results are still loading. */
 function openSelectedResult(): boolean {
   const hasNothingToOpen = isQueryEmpty()
   if (hasNothingToOpen) return true

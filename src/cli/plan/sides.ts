@@ -19,8 +19,8 @@ import { reportAndUnwrapImport } from '../print-remarks.ts'
 // and decides the chart versions and the names of the release.
 
 /**
- * One side of the change, with the files that it was read from. Its field `file` is the text of the file that
- * installs the release.
+ * One side of the change. `sources` are the files that the user gave for this side. The inherited field
+ * `file` is not a name: it is the text of the file that installs the release.
  */
 export type PlanSide = ImportedRelease & { readonly sources: readonly NamedText[] }
 
@@ -41,10 +41,10 @@ export async function readRunningSide(
   io: ReadingIo,
   options: PlanChangeOptions,
 ): Promise<{ readonly runningSide: PlanSide; readonly hasLegacyValues: boolean } | null> {
-  const optionVersion = options.fromChart ?? null
-  const runningSide = await readSide(io, '--from', options.from, chooseConversionMinor(optionVersion))
+  const versionFromOption = options.fromChart ?? null
+  const runningSide = await readSide(io, '--from', options.from, chooseConversionMinor(versionFromOption))
   if (!runningSide) return null
-  if (optionVersion !== null) return { runningSide, hasLegacyValues: isLegacyVersion(optionVersion) }
+  if (versionFromOption !== null) return { runningSide, hasLegacyValues: isLegacyVersion(versionFromOption) }
   const wasConvertedFromLegacyFormat = runningSide.convertedFromDistro !== null
   const hasLegacyValues = isLegacyVersion(runningSide.exactChartVersion) || wasConvertedFromLegacyFormat
   return { runningSide, hasLegacyValues }
@@ -54,7 +54,10 @@ function isLegacyVersion(chartVersion: string | null): boolean {
   return legacyVersionPattern.test(chartVersion ?? '')
 }
 
-/** Chooses the chart minor version that legacy values of the running side are converted to. */
+/**
+ * Chooses the minor that legacy values are converted to: the running minor, or 0.20 if that is legacy or
+ * unknown.
+ */
 function chooseConversionMinor(runningVersion: string | null): string {
   if (runningVersion === null || isLegacyVersion(runningVersion)) return oldestNonLegacyMinor
   return chartVersionPattern.exec(runningVersion)?.groups?.['minor'] ?? runningVersion
@@ -78,20 +81,24 @@ export async function readSide(
   let importResult = await importFilesAsRelease(await addDependencyVersions(io, sources), {})
   const wasConvertedFromLegacyFormat = importResult.ok && importResult.convertedFromDistro !== null
   if (wasConvertedFromLegacyFormat && conversionMinor !== undefined) {
-    // Only the first import shows whether the values are legacy. They are now converted for the requested
-    // minor version.
+    // The values turned out to be legacy, and were converted to the latest possible minor. Import them again
+    // to convert them to `conversionMinor`.
     importResult = await importFilesAsRelease(sources, { chart: conversionMinor })
   }
-  const release = reportAndUnwrapImport(io, sources, importResult)
-  if (!release) return null
+  const importedRelease = reportAndUnwrapImport(io, sources, importResult)
+  if (!importedRelease) return null
   // With plain Helm, the file that installs the release is the values file itself.
-  const installerFileText = release.isValuesFile ? sources[0]?.text : release.file
-  return { ...release, file: installerFileText ?? null, sources }
+  const installerFileText = importedRelease.isValuesFile ? sources[0]?.text : importedRelease.file
+  return { ...importedRelease, file: installerFileText ?? null, sources }
 }
 
 /**
- * Loads the chart of each side. Its version comes from the side's option, else from its file, else from the
- * other side. If none of these gives one, it is the newest version that has all the settings.
+ * Loads the chart of each side. The version comes from the first of these that gives one:
+ * 1. The side's option, `--from-chart` or `--chart`.
+ * 2. The side's files.
+ * 3. The option or the files of the other side.
+ * 4. `targetMinor`, the newest minor that has all the settings. The running side never gets a newer minor
+ *    than the new side.
  */
 export async function loadSideCharts(
   options: Pick<PlanChangeOptions, 'fromChart'> & { readonly chart?: string | undefined },
@@ -106,8 +113,8 @@ export async function loadSideCharts(
   const runningChart = await loadBuiltInChartOrThrow(runningVersion)
   const newChart = await loadBuiltInChartOrThrow(newVersion)
 
-  // A bare "0.36" means the patch version that our templates come from. If a later one is running, keep it
-  // instead of downgrading.
+  // A bare minor such as "0.36" loads the patch release that we have built in. If a later patch release is
+  // running, keep the running chart instead of downgrading.
   const isBareMinor = parsePatchNumber(newVersion) === null
   const wouldDowngradePatch =
     isBareMinor && isLaterPatchOfSameMinor(runningChart.catalog.chartVersion, newChart.catalog.chartVersion)
@@ -128,7 +135,10 @@ export function getSupportedVersion({
   return exactChartVersion ?? declaredChart.minor
 }
 
-/** The new file can supply the name and the namespace, which stay the same, but not the running version. */
+/**
+ * Lists the facts about the running release that nothing states. The name and the namespace may also come
+ * from the new side, because an upgrade keeps them.
+ */
 export function listAssumedFacts(
   options: Pick<PlanChangeOptions, 'fromChart' | 'name' | 'namespace'>,
   runningSide: ImportedRelease,

@@ -60,6 +60,7 @@ function listTextsCopiedFromSecret(
   targetFile: NamedFile,
 ): readonly string[] {
   if (!importedRelease.hasValuesFromSecret || !Array.isArray(oldValue)) return []
+  // `sourceFile` is null if we do not know which file sets the list. The list then does not count as copied.
   const sourceFile = tracedCluster && findFileOfSetting(tracedCluster, path)
   const isCopied = sourceFile !== null && sourceFile !== targetFile
   return isCopied ? listTexts(oldValue) : []

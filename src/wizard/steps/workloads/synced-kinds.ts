@@ -38,12 +38,13 @@ export interface SyncedKind {
  * Checks whether the keys between a direction and `enabled` name a kind, as `ingresses` and
  * `gatewayApi.httpRoutes` do.
  */
-function areKeysOfKind([outerKey, nestedKey, ...deeperKeys]: Path): boolean {
+function doKeysNameKind([outerKey, nestedKey, ...deeperKeys]: Path): boolean {
   if (outerKey === undefined || deeperKeys.length > 0) return false
   // The keys below `customResources` are chosen by the user, and are not part of the chart.
   if (outerKey === 'customResources') return false
   if (nestedKey === undefined) return true
-  // All switches below `pods` are options. Elsewhere, a plural key is a kind.
+  // A nested key names a kind if it is a plural, as `httpRoutes` is. But below `pods`, every key is an option
+  // for syncing pods.
   return outerKey !== 'pods' && nestedKey.endsWith('s')
 }
 
@@ -56,7 +57,7 @@ export function parseSyncedKind(path: Path): SyncedKind | null {
   const isDirection = direction === 'toHost' || direction === 'fromHost'
   if (section !== 'sync' || !isDirection) return null
   const kindKeys = settingKeys.slice(0, -1)
-  if (settingKeys.at(-1) !== 'enabled' || !areKeysOfKind(kindKeys)) return null
+  if (settingKeys.at(-1) !== 'enabled' || !doKeysNameKind(kindKeys)) return null
   return { direction, dottedKey: kindKeys.join('.'), path: path.join('.') }
 }
 
@@ -91,7 +92,10 @@ export function buildSyncedKindsTable(catalog: Catalog): FormTable {
   }
 }
 
-/** Two groups can have a kind of the same name. The second kind then gets its dotted key as its title. */
+/**
+ * Returns the name of the kind. If another kind already has that name in this direction, returns the dotted
+ * key.
+ */
 function chooseRowTitle(syncedKind: SyncedKind, rowsByTitle: ReadonlyMap<string, FormTableRow>): string {
   const title = formatKindTitle(syncedKind.dottedKey)
   const isCellTaken = rowsByTitle.get(title)?.cells[syncedKind.direction] !== undefined
@@ -108,8 +112,8 @@ export function formatKindTitle(dottedKey: string): string {
 }
 
 /**
- * Builds the control for a kind. It is a question with its own anchor, because the step can also have a field
- * for the same setting.
+ * Builds the control for a kind. The control is a question with an ID of its own, because the step can also
+ * have a field for the same setting.
  */
 export function buildSyncedKindQuestion(syncedKind: SyncedKind): QuestionEntry {
   const path = syncedKind.path.split('.')

@@ -36,8 +36,8 @@ const brokenClaimRef = wordWithShellVariables('pvc/data-$member')
 
 /**
  * Returns the instructions that replace a broken member with an empty one, which copies the data from the
- * others. For embedded etcd, deleting the data is enough, because vCluster adds the member by itself (its
- * manual, "Recover a single replica").
+ * others. For embedded etcd, deleting the data is enough, because vCluster adds the member by itself. Source:
+ * "Recover a single replica" in vCluster's documentation.
  */
 export function buildReplaceMemberBlocks(
   access: EtcdAccess,
@@ -114,8 +114,8 @@ function buildRejoinCommands(access: EtcdAccess, containerName: string): readonl
  * refuses a removal that would cost the quorum.
  */
 function buildRemoveMemberCommands(access: EtcdAccess): readonly PrintedCommand[] {
-  // A line of `member list` looks like `8e9e05c5, started, NAME, https://POD.…`. In the line whose URL has
-  // the broken pod, sed deletes everything from the first comma, and prints what is left: the ID.
+  // A line of `member list` looks like `8e9e05c5, started, a-etcd-1, https://a-etcd-1.…`. sed finds the line
+  // whose URL has the broken pod, and prints the text before the first comma, which is the member's ID.
   const printIdCommand = pipeCommands(
     shellCode`echo "$members"`,
     buildShellCommand('sed -n', wordWithShellVariables('s|,.*//$member[.].*||p')),
