@@ -13,9 +13,9 @@ import { getInputName } from '../read-input.ts'
 import { computeSafeFixes } from './compute-safe-fixes.ts'
 import type { FindingFilterOptions } from './report-findings.ts'
 
-// Runs `lint --fix`. A "target" is one virtual cluster to check. In a repository, it may take its values from
-// several files, so its fixes are written back by `repair-repository.ts`. A single file is fixed by
-// `fix-values-file.ts`.
+// Runs `lint --fix`. A "target" is one virtual cluster to check. There are two ways to fix a target:
+// - If its values are in one file, the fixed file is printed, or saved with `--write`.
+// - If a repository builds its values, as with Flux or Kustomize, the files of the repository are edited.
 
 interface FixOptions extends ReportOptions, FindingFilterOptions {
   /** Whether files are saved, instead of printing the values. */
@@ -30,43 +30,41 @@ const cannotWriteExitCode = 2
  */
 export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io): Promise<ExitCode> {
   const request = await prepareLint(input, io)
-  const lintTargets = await resolveLintPaths(input, io)
-  // Without a FILE or FOLDER argument, there is only the configuration of `-f`.
-  if (!lintTargets) return fixSingleFile(request, fixOptions, io)
+  const foundTargets = await resolveLintPaths(input, io)
+  // Without a FILE or FOLDER argument, there are no targets. The request then names the values file of `-f`.
+  if (!foundTargets) return fixSingleFile(request, fixOptions, io)
 
   // The coverage says which parts of a folder were checked, so it exists only for a folder.
-  const isFolderGiven = lintTargets.coverage !== null
+  const isFolderGiven = foundTargets.coverage !== null
   const options: FixOptions = { ...fixOptions, isInFolder: isFolderGiven }
-  const hasSeveralTargets = lintTargets.targets.length > 1
+  const hasSeveralTargets = foundTargets.targets.length > 1
   if (options.write && (isFolderGiven || hasSeveralTargets))
-    return fixAllAndLintAgain(lintTargets, request, options, io)
+    return fixAllAndLintAgain(foundTargets, request, options, io)
 
-  // From here on, the fixed values are printed or saved as one file.
-  if (mayHaveValuesInSeveralFiles(lintTargets))
+  // Either `--write` is missing, and we can print only one file, or `--write` was given for a single file.
+  if (hasSeveralTargets || mayHaveValuesInOtherFiles(foundTargets))
     throw new UsageError('--fix takes one file; --fix --write takes several')
-  const [target] = lintTargets.targets
+  const [target] = foundTargets.targets
   if (!target) return 0
-  return fixSingleFile(buildSingleFileRequest(target, lintTargets, request), options, io)
+  return fixSingleFile(buildSingleFileRequest(target, foundTargets, request), options, io)
 }
 
-/** Returns false only if there is at most one virtual cluster, and all of its values are in one file. */
-function mayHaveValuesInSeveralFiles({ targets, coverage }: LintTargets): boolean {
-  if (targets.length > 1) return true
+/** Checks whether the only target may take values from other files than the file that defines the target. */
+function mayHaveValuesInOtherFiles({ targets: [target], coverage }: LintTargets): boolean {
   const hasUncheckedParts = coverage !== null && coverage.gaps.length > 0
-  const [target] = targets
-  const hasValuesInOtherFiles =
+  const hasKnownOtherFiles =
     target?.repositoryValuesFiles?.some(({ name }) => name !== target.filePath) ?? false
-  return hasUncheckedParts || hasValuesInOtherFiles
+  return hasUncheckedParts || hasKnownOtherFiles
 }
 
 async function fixAllAndLintAgain(
-  lintTargets: LintTargets,
+  foundTargets: LintTargets,
   request: LintRequest,
   options: FixOptions,
   io: Io,
 ): Promise<ExitCode> {
-  const exitCodes = await saveAllFixes(lintTargets, request, options, io)
-  // The remarks about the files are already printed, so discard standard error.
+  const exitCodes = await saveAllFixes(foundTargets, request, options, io)
+  // Reading the files again would repeat the messages on standard error, so those are discarded.
   const lintResult = await runLint(request, { ...io, err: () => {} })
   await io.out(formatLintReport(lintResult.releases, options, lintResult.coverage))
   return exitCodes.includes(cannotWriteExitCode) ? cannotWriteExitCode : lintResult.exitCode
@@ -77,50 +75,51 @@ async function fixAllAndLintAgain(
  * file.
  */
 async function saveAllFixes(
-  lintTargets: LintTargets,
+  foundTargets: LintTargets,
   request: LintRequest,
   options: FixOptions,
   io: Io,
 ): Promise<readonly ExitCode[]> {
   const exitCodes: ExitCode[] = []
-  const fixesByRepository = await collectRepositoryFixes(lintTargets, request, options, io)
+  const fixesByRepository = await collectRepositoryFixes(foundTargets, request, options, io)
   for (const [repositoryFiles, clusterFixes] of fixesByRepository) {
     const { repairRepository } = await import('./repair-repository.ts')
     exitCodes.push(await repairRepository(repositoryFiles, clusterFixes, io))
   }
 
   const ioWithoutReport = { ...io, out: () => Promise.resolve() }
-  for (const target of lintTargets.targets) {
+  for (const target of foundTargets.targets) {
     const isAlreadyFixedWithRepository = target.repository && target.cluster
     if (isAlreadyFixedWithRepository) continue
-    const fileRequest = buildSingleFileRequest(target, lintTargets, request)
+    const fileRequest = buildSingleFileRequest(target, foundTargets, request)
     exitCodes.push(await fixSingleFile(fileRequest, options, ioWithoutReport))
   }
   return exitCodes
 }
 
 /**
- * Works out the safe fixes in memory, and groups them so that each repository is written once. The targets of
- * one repository share the same array of files, which serves as the key.
+ * Finds the findings that have a safe fix, for each target in a repository. Nothing is saved yet. The result
+ * is grouped by repository, so that each repository is written once. The key is the array of the repository's
+ * files, which all its targets share.
  */
 async function collectRepositoryFixes(
-  lintTargets: LintTargets,
+  foundTargets: LintTargets,
   request: LintRequest,
   options: FixOptions,
   io: Io,
 ): Promise<ReadonlyMap<readonly NamedFile[], readonly ClusterFixes[]>> {
   const fixesByRepository = new Map<readonly NamedFile[], ClusterFixes[]>()
-  for (const target of lintTargets.targets) {
+  for (const target of foundTargets.targets) {
     const { repository, cluster } = target
     if (!repository || !cluster) continue
     const lintedRelease = await checkTarget(
       target,
-      { ...request, valuesSources: lintTargets.valuesSources },
+      { ...request, valuesSources: foundTargets.valuesSources },
       io,
     )
+    // `fixInputs` holds the config and its findings. It is null if the values cannot be read.
     const { fixInputs } = lintedRelease
-    const isUnreadable = fixInputs === null
-    if (isUnreadable) continue
+    if (fixInputs === null) continue
     // The findings whose fixes could be applied in memory are the ones to fix in the files.
     const fixableFindings = computeSafeFixes(fixInputs, options).applied
     const clusterFixes = fixesByRepository.get(repository.files) ?? []
@@ -134,41 +133,44 @@ async function collectRepositoryFixes(
   return fixesByRepository
 }
 
+/** Narrows the request of the whole command to one target and the file that defines it. */
 function buildSingleFileRequest(
   target: LintTarget,
-  lintTargets: LintTargets,
+  foundTargets: LintTargets,
   request: LintRequest,
 ): LintRequest {
   return {
     ...request,
     file: [target.filePath],
+    // A file can install several virtual clusters. The ID selects one of them.
     release: target.releaseIdInFile,
     releaseFromFolder: target.releaseFromFolder,
     folderFiles: target.folderFiles,
-    valuesSources: lintTargets.valuesSources,
+    valuesSources: foundTargets.valuesSources,
   }
 }
 
+/** Checks the values in `request.file` and fixes them. Prints the fixed file, or saves it with `--write`. */
 async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
   const lintedRelease = await checkConfiguration(request, io)
-  const { fixInputs } = lintedRelease
-  const isUnreadable = fixInputs === null
-  if (isUnreadable) return reportUnreadableFile(lintedRelease, options, io)
+  const { fixInputs, loadedRelease } = lintedRelease
+  if (fixInputs === null) return reportUnreadableFile(lintedRelease, options, io)
 
-  const { inputFiles, insertIntoWrapperValues, rewriteValuesInFile, versionFromComment } =
-    lintedRelease.loadedRelease
-  const [originalFile = emptyValuesFile] = inputFiles
+  const [originalFile = emptyValuesFile] = loadedRelease.inputFiles
   const valuesFile = request.file?.[0]
-  const outputFilePath = options.write && valuesFile !== undefined ? getInputName(valuesFile) : null
+  const filePathToOverwrite = options.write && valuesFile !== undefined ? getInputName(valuesFile) : null
   return fixValuesFile(
     {
       ...fixInputs,
-      insertIntoWrapperValues,
-      rewriteValuesInFile,
-      versionFromComment,
+      // These two functions put the fixed values back into a file that holds more than the values, such as
+      // the values of a wrapper chart or a HelmRelease.
+      insertIntoWrapperValues: loadedRelease.insertIntoWrapperValues,
+      rewriteValuesInFile: loadedRelease.rewriteValuesInFile,
+      // The chart version, if a comment at the top of the file states it.
+      versionFromComment: loadedRelease.versionFromComment,
       originalFile,
       options,
-      filePathToOverwrite: outputFilePath,
+      filePathToOverwrite,
     },
     io,
   )

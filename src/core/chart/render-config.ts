@@ -42,7 +42,7 @@ interface MergedValues {
   readonly effectiveValues: JsonObject
 }
 
-interface MergedConfig extends MergedValues {
+interface MergedValuesWithMerger extends MergedValues {
   readonly mergeWithDefaults: (overrides: JsonObject) => JsonObject
 }
 
@@ -53,18 +53,21 @@ export interface RenderedConfig extends MergedValues {
   readonly renderResult: RenderResult | null
 }
 
-/** Merges, validates and renders a config, like `helm template`. */
+/**
+ * Merges, validates and renders a config, like `helm template`.
+ * @param encodings faster implementations of base64 and SHA-256, if the runtime has them
+ */
 export function renderConfig(
   config: Config,
   loadedChart: LoadedChart,
   encodings?: ChartRenderEncoders,
 ): RenderedConfig {
   const { chart } = loadedChart
-  const mergedConfig = mergeConfigValues(config, loadedChart)
-  const { catalog, minimalOverrides, effectiveValues } = mergedConfig
+  const mergedValues = mergeConfigValues(config, loadedChart)
+  const { catalog, minimalOverrides, effectiveValues } = mergedValues
   // A chart that the user supplied is given no version, so that it uses the one in its own Chart.yaml.
   const chartVersion = catalog.userChart ? undefined : catalog.chartVersion
-  const { valuesToRender, rejections } = validateDespitePlaceholders(mergedConfig, chart, chartVersion)
+  const { valuesToRender, rejections } = validateDespitePlaceholders(mergedValues, chart, chartVersion)
   const renderResult =
     rejections.length > 0
       ? null
@@ -79,7 +82,7 @@ export function renderConfig(
 export function mergeConfigValues(
   config: Config,
   { catalog: minorCatalog, chart }: LoadedChart,
-): MergedConfig {
+): MergedValuesWithMerger {
   const catalog = getCatalogToInstall(config, minorCatalog)
   const minimalOverrides = minimiseOverrides(catalog.defaults, config.overrides)
   const mergeWithDefaults = createValuesMerger({ catalog, chart })
@@ -93,7 +96,8 @@ export function mergeConfigValues(
 
 /**
  * Returns a function that merges overrides with the defaults of the catalog's exact version, such as 0.36.0.
- * Left to itself, the chart uses those of the latest 0.36.x, which can differ.
+ * Without the version, a built-in chart would use the defaults of the latest 0.36.x, which can differ. A
+ * chart that the user supplied ignores the version here.
  */
 export function createValuesMerger({ catalog, chart }: LoadedChart): (overrides: JsonObject) => JsonObject {
   return (overrides) => chart.mergeWithDefaults(overrides, catalog.chartVersion)
@@ -124,11 +128,11 @@ export function buildRenderInput(
  * can still render.
  */
 function validateDespitePlaceholders(
-  mergedConfig: MergedConfig,
+  mergedValues: MergedValuesWithMerger,
   chart: Chart,
   chartVersion: string | undefined,
 ): { readonly valuesToRender: JsonObject; readonly rejections: readonly HelmRejection[] } {
-  const { minimalOverrides, effectiveValues } = mergedConfig
+  const { minimalOverrides, effectiveValues } = mergedValues
   const rejections = chart.validate(effectiveValues, chartVersion)
   if (rejections.length === 0) return { valuesToRender: effectiveValues, rejections }
 
@@ -137,9 +141,9 @@ function validateDespitePlaceholders(
   const hasPlaceholders = overridesWithoutPlaceholders !== minimalOverrides
   if (!hasPlaceholders) return { valuesToRender: effectiveValues, rejections }
 
-  const valuesToRender = mergedConfig.mergeWithDefaults(overridesWithoutPlaceholders)
+  const valuesToRender = mergedValues.mergeWithDefaults(overridesWithoutPlaceholders)
   const remainingRejections = chart.validate(valuesToRender, chartVersion)
-  const hiddenRejections = findHiddenRejections(rejections, mergedConfig, overridesWithoutPlaceholders)
+  const hiddenRejections = findHiddenRejections(rejections, mergedValues, overridesWithoutPlaceholders)
   return { valuesToRender, rejections: [...remainingRejections, ...hiddenRejections] }
 }
 

@@ -5,8 +5,8 @@ import type { NamedFile } from '../upgrades/identify.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import { isWritableFile } from './values-places.ts'
 
-// Edits values that are not YAML keys of the Helm values, by replacing one word in a line: the chart version,
-// and parameters such as `--set`. Each field of a traced cluster knows the file and line that set it.
+// Edits a file of a repository by replacing one word in a line, such as the chart version or the value of a
+// `--set` parameter. Each field of a traced cluster knows the file and line that set it.
 
 /** An edit that replaces one line, for a version, a parameter, or the value of a JSON patch. */
 export interface LineEdit {
@@ -27,10 +27,8 @@ interface WordReplacement {
 /** Matches a key for a chart version, such as `version:`, `"tag":` or `version =`. */
 const versionKeyPattern = /\b(?:version|tag|semver|targetRevision)["']?[ \t]*[:=]/
 
-/**
- * Matches `~0.34.2`, with the prefix `~` and the patch `.2`. The patch may also be a wildcard, or missing.
- */
-const minorRangePattern = /^(?<prefix>[~^]?v?)\d+\.\d+(?<patch>\.(?:\d+|[xX*]))?$/
+/** Matches a range such as `~0.34.2`. The third part, here `.2`, may also be a wildcard, or missing. */
+const minorRangePattern = /^(?<prefix>[~^]?v?)\d+\.\d+(?<thirdPart>\.(?:\d+|[xX*]))?$/
 
 /** Matches each position that has no letter, digit or dot before it. */
 const wordStartPattern = /(?<![\w.])/g
@@ -104,10 +102,10 @@ export function createParameterEdit(
 function moveVersionRange(range: string, version: string): string | null {
   const parts = minorRangePattern.exec(range)?.groups
   if (!parts) return null
-  const { prefix = '', patch = '' } = parts
+  const { prefix = '', thirdPart = '' } = parts
   const minor = version.split('.', 2).join('.')
-  const hasPatchNumber = /\d/.test(patch)
-  return hasPatchNumber ? prefix + version : prefix + minor + patch
+  const isThirdPartNumber = /\d/.test(thirdPart)
+  return isThirdPartNumber ? prefix + version : prefix + minor + thirdPart
 }
 
 /** Returns the value as a text if it needs no quotes, and otherwise null. */

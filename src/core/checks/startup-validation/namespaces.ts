@@ -88,8 +88,10 @@ function describeInvalidMapping(
     describeInvalidSelector(virtualSelector, releaseName) ??
     describeInvalidSelector(hostSelector, releaseName)
   if (message !== null) return message
-  if (hostSelector === '*')
+  if (hostSelector === '*') {
+    // The example is interpolated, so that it is not translated.
     return t`Add a prefix before the wildcard of the host namespace, such as ${'team-*'}.`
+  }
   return null
 }
 

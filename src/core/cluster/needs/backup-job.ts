@@ -33,6 +33,7 @@ export const listBackupJobChecks: ListFromValues<HostCheck> = (values, config) =
     hasCredentials: secretName !== '',
   }
   const bucketChecks = listBackupBucketChecks(values, bucket, config)
+  // The name is empty, and so not valid, if the job uses a role instead of an access key.
   const isSecretNameValid = parseDnsSubdomain(secretName).ok
   if (!isSecretNameValid) return bucketChecks
   return [buildAccessKeyCheck(secretName, release.namespace), ...bucketChecks]

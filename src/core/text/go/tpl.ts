@@ -26,9 +26,8 @@ export interface TplContext {
    */
   includeTemplate?(name: string): string | undefined
   /**
-   * Makes `values` the values of all templates that run later. A template can change its values, as with
-   * `{{ set .Values "a" 1 }}`. So `tpl` renders with a copy, and passes that copy to this function before it
-   * starts.
+   * Receives the copy of the values that `tpl` is about to render with. The template may change that copy, as
+   * in `{{ set .Values "a" 1 }}`. Templates that run later must read the same copy to see such changes.
    */
   replaceValues?(values: JsonObject): void
 }
@@ -85,8 +84,9 @@ function createPartialObject(objectName: string, knownFields: GoMap): GoObject {
     Object.entries(knownFields).map(([name, value]) => [name, defineGoFunction([], () => value)]),
   )
   const rejectUnknownUse = (): never => {
-    const supportedUses = Object.keys(knownFields).join(', ') || 'its name'
-    throw createUnsupportedError(`use of ${objectName} beyond ${supportedUses}`)
+    const knownFieldNames = Object.keys(knownFields).join(', ')
+    // If no field is known, a template may mention the object, but not read from it.
+    throw createUnsupportedError(`use of ${objectName} beyond ${knownFieldNames || 'its name'}`)
   }
   const partialObject = new GoObject({ type: objectName, data: null, methods })
   return Object.defineProperty(partialObject, 'data', { get: rejectUnknownUse })

@@ -19,8 +19,10 @@ import { readStoreId, backingStores } from './stores.ts'
 import { buildDeployedEtcd, buildSsdPersistence, type PresetInput } from '../start/preset-values.ts'
 import { buildExternalEtcdParts } from '../start/user-infrastructure-presets.ts'
 
-// Rewrites the values when the user chooses another backing store. The new store gets the same settings as in
-// the wizard's presets (ready-made configurations).
+// Rewrites the values when the user chooses another backing store. First, the settings of the old store are
+// removed. Then the new store gets the same settings as in the wizard's presets (ready-made configurations).
+//
+// The "data claim" of a store is the volume claim that holds the store's data.
 
 const statefulSetPath = 'controlPlane.statefulSet'
 const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
@@ -29,15 +31,15 @@ const replicasPath = `${statefulSetPath}.highAvailability.replicas`
 const controlPlaneClaimPath = `${statefulSetPath}.persistence.volumeClaim`
 const etcdClaimPath = `${etcdStatefulSetPath}.persistence.volumeClaim`
 
-/** The dotted path of the volume claim that holds the data of each store. An external store has none. */
+/** The dotted path of the data claim of each store. An external store has none. */
 export const dataClaimPaths: Readonly<Partial<Record<Store, string>>> = {
   sqlite: controlPlaneClaimPath,
   'embedded-etcd': controlPlaneClaimPath,
   'deployed-etcd': etcdClaimPath,
 }
 
-/** The settings of a volume claim that move with the data to the claim of the new store. */
-const movedClaimKeys = ['size', 'storageClass', 'retentionPolicy']
+/** The settings that move from the data claim of the old store to the data claim of the new store. */
+const dataClaimKeys = ['size', 'storageClass', 'retentionPolicy']
 
 /** The presets mount the certificates of an external store under these names. */
 const certificateVolumeNames: Readonly<Partial<Record<Store, string>>> = {
@@ -49,10 +51,12 @@ const certificateVolumeNames: Readonly<Partial<Record<Store, string>>> = {
 interface StoreChange {
   /** The values before the settings of the old store were removed. */
   readonly originalValues: JsonObject
-  /** Undefined if the old store was external. */
+  /** The path of the old store's data claim. Undefined if the old store was external. */
   readonly oldClaimPath: string | undefined
-  /** The volume claim of the old store, or that of a preset if the old store was external. */
-  readonly dataClaim: Json | undefined
+  /**
+   * The old store's data claim. If the old store was external, this is the claim that a preset would have.
+   */
+  readonly claimToCopy: Json | undefined
   readonly presetInput: PresetInput
 }
 
@@ -69,16 +73,16 @@ export function withBackingStore(
   const oldStore = readStoreId(originalValues)
   if (oldStore === store) return originalValues
   const oldClaimPath = dataClaimPaths[oldStore]
-  const dataClaim = oldClaimPath
+  const claimToCopy = oldClaimPath
     ? getDottedValue(originalValues, oldClaimPath)
     : buildPresetClaim(originalValues, presetInput)
-  const change = { originalValues, oldClaimPath, dataClaim, presetInput }
+  const change = { originalValues, oldClaimPath, claimToCopy, presetInput }
   const values = withoutOtherStores(originalValues, oldStore, store)
   // SQLite is the default, so it need not be turned on.
   if (store === 'sqlite') return setUpSqlite(values, change)
 
   const valuesWithStore = withStoreEnabled(values, store)
-  if (store === 'embedded-etcd') return withControlPlaneClaim(valuesWithStore, dataClaim)
+  if (store === 'embedded-etcd') return storeDataInControlPlaneClaim(valuesWithStore, claimToCopy)
   if (store === 'deployed-etcd') return setUpDeployedEtcd(valuesWithStore, change)
   if (store === 'external-etcd') return setUpExternalEtcd(valuesWithStore, presetInput)
   return valuesWithStore
@@ -86,9 +90,12 @@ export function withBackingStore(
 
 /** Checks whether a setting moves with the data to the volume of another store. */
 export const isDataClaimSetting = (path: Path): boolean =>
-  path.at(-2) === 'volumeClaim' && movedClaimKeys.includes(path.at(-1) ?? '')
+  path.at(-2) === 'volumeClaim' && dataClaimKeys.includes(path.at(-1) ?? '')
 
-/** Removes `volumeClaim.enabled: false` from the control plane, unless it uses an existing volume instead. */
+/**
+ * Lets the control plane have a volume claim, by removing `volumeClaim.enabled: false`. Changes nothing if
+ * the control plane uses an existing volume instead of a claim.
+ */
 export function withDataClaimAllowed(values: JsonObject): JsonObject {
   const enabledPath = `${controlPlaneClaimPath}.enabled`
   const usesExistingVolume = getDottedValue(values, `${statefulSetPath}.persistence.dataVolume`) !== undefined
@@ -112,8 +119,9 @@ function buildPresetClaim(values: JsonObject, presetInput: PresetInput): Json | 
 
 /** Removes the settings of every store but the new one, and what was added elsewhere for the old store. */
 function withoutOtherStores(originalValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
-  let values = withoutOldClaim(originalValues, oldStore, newStore)
-  // If the migration stayed on, embedded etcd would get an empty etcd to copy from.
+  let values = clearOldStoreClaim(originalValues, oldStore, newStore)
+  // Turn off a migration from deployed to embedded etcd. Otherwise, embedded etcd would copy from an empty
+  // etcd.
   values = withDottedValue(values, migrationPath, undefined)
   for (const store of backingStores) {
     if (store.id !== newStore) values = withDottedValue(values, store.settingsPath, undefined)
@@ -123,17 +131,17 @@ function withoutOtherStores(originalValues: JsonObject, oldStore: Store, newStor
 }
 
 /**
- * Removes the settings of the old store's claim. If the new store does not use the same claim, the claim's
- * `enabled: true` is removed too.
+ * Removes size, storage class and retention policy from the old store's data claim. If the new store uses
+ * another claim, `enabled: true` is removed too.
  */
-function withoutOldClaim(originalValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
+function clearOldStoreClaim(originalValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
   const claimPath = dataClaimPaths[oldStore]
   if (claimPath === undefined) return originalValues
   const isDataLeaving = claimPath !== dataClaimPaths[newStore]
   const isClaimEnabled = getDottedValue(originalValues, `${claimPath}.enabled`) === true
   let values = originalValues
   if (isDataLeaving && isClaimEnabled) values = withDottedValue(values, `${claimPath}.enabled`, undefined)
-  for (const key of movedClaimKeys) values = withDottedValue(values, `${claimPath}.${key}`, undefined)
+  for (const key of dataClaimKeys) values = withDottedValue(values, `${claimPath}.${key}`, undefined)
   return values
 }
 
@@ -158,23 +166,24 @@ function withStoreEnabled(values: JsonObject, storeId: Store): JsonObject {
 }
 
 /** SQLite allows only one control-plane pod, which has no use for a disruption budget. */
-function setUpSqlite(values: JsonObject, { originalValues, dataClaim }: StoreChange): JsonObject {
-  if (!hasSeveralReplicas(originalValues)) return withControlPlaneClaim(values, dataClaim)
+function setUpSqlite(values: JsonObject, { originalValues, claimToCopy }: StoreChange): JsonObject {
+  if (!hasSeveralReplicas(originalValues)) return storeDataInControlPlaneClaim(values, claimToCopy)
   const valuesWithOneReplica = withDottedValue(withoutDisruptionBudgets(values), replicasPath, undefined)
-  return withControlPlaneClaim(valuesWithOneReplica, dataClaim)
+  return storeDataInControlPlaneClaim(valuesWithOneReplica, claimToCopy)
 }
 
 function setUpDeployedEtcd(values: JsonObject, change: StoreChange): JsonObject {
-  const { originalValues, oldClaimPath, dataClaim, presetInput } = change
-  // If the user goes back during a migration to embedded etcd, the deployed etcd still has settings of its
-  // own, which must not be overwritten. The claim settings, which `withoutOldClaim` has removed, therefore
-  // return to the old store's claim instead of moving to that of etcd.
+  const { originalValues, oldClaimPath, claimToCopy, presetInput } = change
+  // During a migration to embedded etcd, the values configure both kinds of etcd. If the user then returns to
+  // the deployed etcd, its settings must not be overwritten.
   const isEtcdAlreadyConfigured = isObject(getDottedValue(originalValues, etcdStatefulSetPath))
-  if (isEtcdAlreadyConfigured)
-    return oldClaimPath ? withClaimSettings(values, oldClaimPath, dataClaim) : values
+  if (isEtcdAlreadyConfigured) {
+    // No claim settings move in this case, so restore the ones that were removed from the old store's claim.
+    return oldClaimPath ? copyClaimSettings(values, oldClaimPath, claimToCopy) : values
+  }
 
   const valuesWithMembers = hasSeveralReplicas(originalValues) ? withEtcdMembers(values, presetInput) : values
-  const valuesWithClaim = withClaimSettings(valuesWithMembers, etcdClaimPath, dataClaim)
+  const valuesWithClaim = copyClaimSettings(valuesWithMembers, etcdClaimPath, claimToCopy)
   return copySchedulingToEtcd(valuesWithClaim)
 }
 
@@ -194,18 +203,19 @@ function setUpExternalEtcd(inputValues: JsonObject, presetInput: PresetInput): J
   return values
 }
 
-function withControlPlaneClaim(values: JsonObject, sourceClaim: Json | undefined): JsonObject {
-  return withClaimSettings(withDataClaimAllowed(values), controlPlaneClaimPath, sourceClaim)
+/** Allows the control plane's volume claim, and copies the settings of `sourceClaim` to it. */
+function storeDataInControlPlaneClaim(values: JsonObject, sourceClaim: Json | undefined): JsonObject {
+  return copyClaimSettings(withDataClaimAllowed(values), controlPlaneClaimPath, sourceClaim)
 }
 
 /** Copies size, storage class and retention policy from `sourceClaim` to the claim at `claimPath`. */
-function withClaimSettings(
+function copyClaimSettings(
   inputValues: JsonObject,
   claimPath: string,
   sourceClaim: Json | undefined,
 ): JsonObject {
   let values = inputValues
-  for (const key of movedClaimKeys) {
+  for (const key of dataClaimKeys) {
     values = withDottedValue(values, `${claimPath}.${key}`, getAtPath(sourceClaim ?? null, [key]))
   }
   return values

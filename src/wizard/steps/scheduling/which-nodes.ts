@@ -28,7 +28,9 @@ import { customSpotLabelLens, withSpotNodesExcluded } from './spot-nodes.ts'
 
 export const whichNodesQuestion: QuestionEntry = {
   questionId: 'which-nodes',
+  // A question shows the findings about its `paths`. This question shows none.
   paths: [],
+  // The summary names the answer and the pool in the row of the whole step, so neither gets a row of its own.
   summary: { isShownInStepRow: true, hiddenLensNames: [poolNameLens.partName] },
   title: 'Nodes',
   help: 'For the control plane, etcd, CoreDNS and backups.',
@@ -113,6 +115,7 @@ export const nodesRow: FormRow = {
     if (selectsGkeComputeClass(config)) {
       return t`CoreDNS stays outside: GKE may reject a compute class for it.`
     }
+    // Before chart 0.21, CoreDNS has no affinity or tolerations, so the answer does not apply to CoreDNS.
     return isMinorAtLeast(config.chart, '0.21') ? null : t`CoreDNS follows only from vCluster 0.21.`
   },
   followUpEntries: [

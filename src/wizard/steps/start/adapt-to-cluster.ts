@@ -16,10 +16,10 @@ import { setUps } from '../../set-ups/index.ts'
 import { patchAndRegeneratePreset } from './regenerate-preset.ts'
 import { buildStartingPointInput } from './write.ts'
 
-// Adapts the values when the user renames the virtual cluster or changes a fact about the host cluster, such
-// as its platform. `cluster.previous` is set if the virtual cluster is already installed.
+// Adapts the values when the user changes a fact that they depend on: the name or namespace of the release,
+// or a property of the host cluster, such as its platform.
 
-/** Replaces the release name in all label selectors for its pods. */
+/** Replaces the release name in all label selectors for the pods of the control plane and etcd. */
 function renameInSelectors(value: Json, oldName: string, newName: string): Json {
   if (Array.isArray(value)) return value.map((item: Json) => renameInSelectors(item, oldName, newName))
   if (!isObject(value)) return value
@@ -33,46 +33,49 @@ function renameInSelectors(value: Json, oldName: string, newName: string): Json 
 }
 
 /**
- * Applies a patch. If it changes the name or the host cluster, this also adapts the values of the starting
- * point, the label selectors and the settings that depend on the platform. Values that the wizard has saved,
- * in case the user returns to an earlier answer, are adapted too.
+ * Applies a patch. If the patch changes a fact that the preset depends on, this also:
+ * 1. generates the preset again,
+ * 2. adapts the label selectors to the new name, and the set-ups to the new platform,
+ * 3. repeats step 2 for the values that are saved in case the user returns to an earlier answer.
  */
 export function applyPatchAndAdapt(
   config: Config,
   { release, cluster, host, ...otherChanges }: ConfigPatch,
 ): Config {
-  const factsPatch: { -readonly [Key in keyof ConfigPatch]: ConfigPatch[Key] } = {}
-  if (release) factsPatch.release = release
-  if (cluster) factsPatch.cluster = cluster
-  if (host !== undefined) factsPatch.host = host
+  // The facts are applied last, so that we can compare two configs that differ only in the facts.
+  const factsPatch: ConfigPatch = {
+    ...(release && { release }),
+    ...(cluster && { cluster }),
+    ...(host !== undefined && { host }),
+  }
   const configWithOldFacts = applyPatch(config, otherChanges)
   const configWithNewFacts = applyPatch(configWithOldFacts, factsPatch)
-  if (haveSameStartingPointInput(configWithOldFacts, configWithNewFacts)) return configWithNewFacts
+  if (haveSamePresetInput(configWithOldFacts, configWithNewFacts)) return configWithNewFacts
 
-  // For an installed release, a new name only corrects the name that we had assumed. Its values must then
-  // stay as they are: no selector is renamed, and the starting point (or "preset") is not generated again.
-  const isInstalled = Boolean(configWithOldFacts.cluster.previous)
   const oldName = configWithOldFacts.release.name
   const newName = configWithNewFacts.release.name
-  const nameInSelectors = isInstalled ? oldName : newName
-  const adaptValues = (values: JsonObject): JsonObject => {
-    const renamedValues = renameInSelectors(values, oldName, nameInSelectors) as JsonObject
-    return adaptSetUpsToPlatform(
-      renamedValues,
-      configWithOldFacts.cluster.platform,
-      configWithNewFacts.cluster.platform,
-    )
-  }
-  const isInstalledReleaseRenamed = isInstalled && newName !== oldName
-  const regeneratedConfig = isInstalledReleaseRenamed
+  const oldPlatform = configWithOldFacts.cluster.platform
+  const newPlatform = configWithNewFacts.cluster.platform
+
+  // An installed release cannot be renamed. There, a new name only corrects the name that we had assumed, so
+  // the values of the preset and the selectors must stay as they are.
+  const isInstalled = Boolean(configWithOldFacts.cluster.previous)
+  const isNameCorrection = isInstalled && newName !== oldName
+  const configToAdapt = isNameCorrection
     ? configWithNewFacts
     : patchAndRegeneratePreset(configWithOldFacts, factsPatch)
-  const adaptedConfig = applyPatch(regeneratedConfig, { overrides: adaptValues(regeneratedConfig.overrides) })
+
+  const adaptValues = (values: JsonObject): JsonObject => {
+    const nameInSelectors = isNameCorrection ? oldName : newName
+    const valuesWithName = renameInSelectors(values, oldName, nameInSelectors) as JsonObject
+    return adaptSetUpsToPlatform(valuesWithName, oldPlatform, newPlatform)
+  }
+  const adaptedConfig = applyPatch(configToAdapt, { overrides: adaptValues(configToAdapt.overrides) })
   return rewriteSavedValues(adaptedConfig, adaptValues)
 }
 
-/** Checks whether two configs agree in all facts from which a starting point is generated. */
-function haveSameStartingPointInput(oldConfig: Config, newConfig: Config): boolean {
+/** Checks whether two configs agree in all facts from which a preset (a starting point) is generated. */
+function haveSamePresetInput(oldConfig: Config, newConfig: Config): boolean {
   // The copies are for TypeScript, which does not accept an interface as JSON.
   return isSameJson({ ...buildStartingPointInput(oldConfig) }, { ...buildStartingPointInput(newConfig) })
 }
@@ -92,13 +95,16 @@ function adaptSetUpsToPlatform(
 }
 
 /**
- * Builds the patch for a new name. The namespace changes with it, unless the user has chosen one. For an
- * installed release, the name is not marked as confirmed, because the namespace may still be a guess.
+ * Builds the patch for a new release name. The namespace follows the name, unless the user has chosen one.
  */
 export function buildRenamePatch(config: Config, name: string): ConfigPatch {
   const release = { ...config.release, ...buildReleaseRenamePatch(config.release, name) }
   const { previous } = config.cluster
+  // The wizard treats the name and the namespace as guesses until `name` is confirmed, which covers both. We
+  // confirm them only for a new release. An installed release may run in another namespace than we guessed.
   if (!previous) return buildConfirmingPatch(config, ['name'], { release })
+
+  // The installer's own object, such as a HelmRelease, is renamed too if it was named after the release.
   const { installer } = previous
   const isInstallerNamedAfterRelease = installer?.name === config.release.name
   if (!isInstallerNamedAfterRelease) return { release }

@@ -15,6 +15,9 @@ import { formatComponentName } from '../../engine/wording.ts'
 
 // These rules judge whether the storage class of each volume claim suits a database. Unless the user has
 // provided the real classes of the host cluster, they go by the name of the class and the platform.
+//
+// "Platform" means the kind of host cluster, such as EKS. Only in `isSkippedIfPlatformChoosesStore` does it
+// mean the product vCluster Platform, whose templates can choose a backing store that we cannot see.
 
 /**
  * The storage class that a claim really gets: the setting for it in the values (`claimClass`), and the `kind`
@@ -274,7 +277,8 @@ function suggestFasterClass(context: RuleContext, claimClass: StorageClassSettin
   if (ssdClassName !== undefined) {
     return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(claimClass.path, ssdClassName)) }
   }
-  // The platform "other" says nothing about its classes, so it is only asked after the name of the class.
+  // For the platform "other", we can only guess a class. That is why the name of the current class came
+  // first.
   if (platform === 'other') return buildReplaceClassFixField(claimClass, context)
   return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(claimClass.path)) }
 }
