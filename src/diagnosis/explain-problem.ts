@@ -20,42 +20,34 @@ import { selectCausesForMode } from './without-host.ts'
 import type { ObjectOfLine } from './evidence/subject.ts'
 
 // Explains one problem, which is a known error message or state of one object in the pasted text. It builds
-// an answer for each possible cause, and chooses the command whose output the user should paste next. The
-// "check" of a cause is a read-only command that confirms it.
+// an answer for each possible cause, and chooses the command whose output the user should paste next.
+//
+// That next command is one of two. The "check" of a cause is a command that confirms this cause. The "general
+// command" shows more about the problem, whatever its cause is.
 
 export interface ProblemExplanation {
   /** The error message with an answer for each possible cause. */
   readonly recognizedMessage: DiagnosedMessage
   /** The command whose output would show more. */
   readonly nextCommand: string
-  /**
-   * The values file rules out the causes, they are only guesses, or the message alone does not point to one.
-   */
+  /** True if no cause can be named with confidence, for example because the likeliest one is only a guess. */
   readonly isCauseUnknown: boolean
   /** A warning that the pasted text is about another cluster than the user has named. */
   readonly conflict: string | null
 }
 
 interface SelectedCauses {
-  /** The cause of the first answer. If no cause can be named, this is a stand-in that has only a check. */
+  /**
+   * The cause of the first answer. If no cause can be named, this is a fallback, which only suggests a check.
+   */
   readonly mainCause: LikelyCause
   readonly otherCauses: readonly LikelyCause[]
-  /** The likeliest cause, if it is only a guess. The user then sees only its check, through `mainCause`. */
+  /**
+   * Set if the likeliest cause is only a guess. That cause is not shown, but the fallback suggests its check.
+   */
   readonly guessedCause: Cause | null
   readonly isCauseUnknown: boolean
 }
-
-/**
- * Matches `kubectl describe` or `kubectl get` for pods, their controllers or volume claims, without
- * `--output`.
- */
-const podStateCommandPattern =
-  /^kubectl (?:describe|get) (?:pod|statefulset|deployment|replicaset|pvc)(?!.*--output)/
-/** Matches the word that a printed command has in place of an unknown name. */
-const unknownNamePattern = /\bNAME\b/
-
-/** An object with one of these roles may have been created by the chart. */
-const rolesInRelease: readonly VclusterRole[] = ['control-plane', 'etcd', 'unknown']
 
 export function explainProblem(
   problem: ObservedProblem,
@@ -67,7 +59,7 @@ export function explainProblem(
   const mainAnswer = buildCauseAnswer(causes.mainCause, investigation, fileFacts)
   const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
   const generalCommand = suggestGeneralCommand(investigation)
-  const pastedOutput = parsedInput.parsedOutput.evidence
+  const pastedOutput: ParsedOutput = parsedInput.parsedOutput.evidence
   const { symptom, lineIndex, subject } = investigation.problemDetails.problem
   return {
     recognizedMessage: {
@@ -113,8 +105,8 @@ function startInvestigation(
 }
 
 /**
- * Selects the causes to show. If there is none, or the best one is a guess, the user sees only what the
- * message means, and a check.
+ * Selects the causes to show. If no cause is possible, or the likeliest one is only a guess, it selects a
+ * fallback instead.
  */
 function selectCauses(
   { problemDetails, parsedOutput }: ProblemInvestigation,
@@ -123,7 +115,8 @@ function selectCauses(
   const { problem } = problemDetails
   const { symptom, subject } = problem
   const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
-  // There is no ranking if the values file rules out a cause, and the pasted text supports no other one.
+  // Null means that the values file rules out some cause, and nothing in the pasted text points to any of the
+  // remaining causes.
   const areCausesRuledOut = rankedCauses === null
   const [likeliestCause, ...otherCauses] = selectCausesForMode(
     parsedOutput.deploymentMode,
@@ -142,15 +135,11 @@ function selectCauses(
   return { mainCause: likeliestCause, otherCauses, guessedCause: null, isCauseUnknown: areCausesRuledOut }
 }
 
-/**
- * Returns the template of a check for a problem without a known cause, such as that of an object which does
- * not belong to vCluster.
- */
+/** Returns the check for a problem without a known cause. Placeholders such as `$POD` are filled in later. */
 function chooseCheckWithoutCause({ kind }: ObjectOfLine): string {
   return kind === 'release' ? 'helm history $VC --namespace=$NS' : 'kubectl describe pod/$POD --namespace=$NS'
 }
 
-/** Returns a command that shows more about the problem, whatever its cause is. */
 function suggestGeneralCommand({
   parsedOutput,
   problemDetails,
@@ -172,8 +161,8 @@ function describeFaultyObject({ problemDetails, diagnosedCluster }: ProblemInves
 }
 
 /**
- * If the user has already pasted the output of the check, the answer says what to look for in that output,
- * and asks for the general command instead.
+ * Replaces the check of an answer with the general command, if the user has pasted the output of the check
+ * but not that of the general command. A note then says what to look for in the pasted output.
  */
 function replaceCheckIfAlreadyPasted(
   answer: CauseAnswer,
@@ -187,6 +176,9 @@ function replaceCheckIfAlreadyPasted(
   if (expected !== null) notes.unshift(t`Compare with the output that you already have: ${expected}`)
   return { ...answer, check: { command: generalCommand, expected: null }, notes }
 }
+
+/** Matches the word that a printed command has in place of an unknown name. */
+const unknownNamePattern = /\bNAME\b/
 
 /** Returns true if the check of the main cause is the best command to ask for next. */
 function isMainCheckUseful(
@@ -207,9 +199,11 @@ function isMainCheckUseful(
   if (isCheckConditional) return false
   if (containsCommandOutput(command, investigation.parsedOutput.evidence)) return false
   if (showsLessThanDescribingRelease(commandTemplate, investigation)) return false
+  // If we know the name of the faulty object, a command in which the user must fill in a name is a poor
+  // choice.
   const isObjectNameKnown = investigation.problemDetails.problem.subject.name !== undefined
-  const isKnownNameLeftOut = isObjectNameKnown && unknownNamePattern.test(command)
-  return !isKnownNameLeftOut
+  if (isObjectNameKnown && unknownNamePattern.test(command)) return false
+  return true
 }
 
 /**
@@ -220,6 +214,16 @@ function assumesVclusterWithoutEvidence(cause: Cause, { problemDetails }: Proble
   if (!problemDetails.problem.symptom.alsoOccursWithoutVcluster) return false
   return !problemDetails.involvesVirtualCluster && doesCauseAssumeVcluster(cause)
 }
+
+/**
+ * Matches `kubectl describe` or `kubectl get` for pods, their controllers or volume claims, without
+ * `--output`.
+ */
+const podStateCommandPattern =
+  /^kubectl (?:describe|get) (?:pod|statefulset|deployment|replicaset|pvc)(?!.*--output)/
+
+/** An object with one of these roles may have been created by the chart. */
+const rolesInRelease: readonly VclusterRole[] = ['control-plane', 'etcd', 'unknown']
 
 /**
  * Checks whether a command looks at only some objects of a known release. One `kubectl describe` of the whole

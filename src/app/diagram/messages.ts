@@ -12,7 +12,7 @@ export const messages = {
   restoreValidFile: () => t`Restore the last valid file`,
   cleanUpCopiedText: () => t`Clean up the copied text`,
   worstPlacementCaption: () => t`The worst placement that your rules allow.`,
-  /** The argument names the failures that the pods are meant to survive, but do not. */
+  /** `missedGoalText` says how many failures the pods should survive, such as "One, not guaranteed". */
   missedGoalCaption: (missedGoalText: string) =>
     t`${missedGoalText}: this is the worst placement that your rules allow.`,
   footprint: () => t`Footprint`,

@@ -34,8 +34,8 @@ const configOperations: ConfigOperations = {
 
 /**
  * Builds the share link for the exported files, or returns null if it is too long. The user cannot review
- * what this link reveals, so it is as cautious as the URL in the address bar: it has values only for the
- * settings that are allowed there, and only the names of all other settings.
+ * what this link reveals. So, like the URL in the address bar, it has the values of only an allowed list of
+ * settings, and just the names of the other settings.
  */
 const buildEmbeddedLink = memoizePerObject((config: Config): string | null => {
   const fragment = encodeAddressBarFragment(config, defaultConfig)
@@ -68,13 +68,14 @@ export function confirmSecretHandling(generatedFiles: Delivery, handling: Secret
 
 function buildRequest(kind: DeliveryKind): DeliveryRequest {
   const { config, catalog, view } = getStateToExport(kind)
-  const { target: downloadFormatId, shell, ociChart, shouldEmbedShareLink } = getExportOptions()
+  const { target, shell, ociChart, shouldEmbedShareLink } = getExportOptions()
   return {
     kind,
     config,
     catalog,
     view,
-    installerId: downloadFormatId,
+    // `target` is the format that the user has chosen, such as the files for Helm or Flux.
+    installerId: target,
     shell,
     ociChart,
     shareLink: shouldEmbedShareLink ? buildEmbeddedLink(getWizardState().config) : null,
@@ -88,8 +89,7 @@ function buildRequest(kind: DeliveryKind): DeliveryRequest {
  * member that the page shows.
  */
 function getStateToExport(kind: DeliveryKind): Pick<WizardState, 'config' | 'catalog' | 'view'> {
-  const isTextOfValuesFile = kind === 'values-file'
-  if (isTextOfValuesFile) return getShownMemberState(/* if no member is selected: */ 'shared-values')
+  if (kind === 'values-file') return getShownMemberState(/* if no member is selected: */ 'shared-values')
   if (kind === 'manifests') return getShownMemberState(/* if no member is selected: */ 'first-member')
   return getWizardState()
 }

@@ -101,7 +101,7 @@ function KubeVersionField(): React.JSX.Element {
   const chartMinor = useWizard((state) => state.catalog.minor)
   const versionsByDistro = useWizard((state) => state.catalog.kubernetesVersionSupport)
   const input = useFactInput('kubeVersion', parseHostVersion)
-  // With one of these versions on the host, the virtual cluster can run the same one.
+  // We suggest the versions that the virtual cluster can run too.
   const suggestions = listVirtualClusterVersions(chartMinor, versionsByDistro).map((kubeVersion) => ({
     value: kubeVersion,
     note: messages.virtualClusterCanMatchVersion(),
@@ -183,8 +183,8 @@ function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Elem
 }
 
 /**
- * Turns the findings that depend on a fact into notes. The config stores this answer in its list of confirmed
- * checks, under a special ID.
+ * Records that the user answered "Not sure", which turns the findings that depend on the fact into notes. The
+ * config stores this answer in its list of confirmed checks, under a special ID.
  */
 function markAsUnsure(fact: OptionalFactId): void {
   addConfirmedCheck(getNotSureAnswerId(fact))

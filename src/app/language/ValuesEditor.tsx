@@ -11,9 +11,13 @@ import { isSchemaFinding, omitProblemsCoveredByFindings } from './merge-problems
 import { type TextCheckResult, useLatestTextCheck } from './text-problems.ts'
 import { createValuesLanguageService } from './values-language-service.ts'
 
-// The code editor for the values file, with completion, help and quick fixes. It shows markers (underlines)
-// for two things: problems, which a worker finds in the text, and findings, which the rules find in the
-// values.
+// The code editor for the values file, with completion, help and quick fixes. It shows two sets of markers
+// (underlines):
+// - Findings, which the rules find in the values. They are the editor's `markers`.
+// - Problems, such as syntax and schema errors, which a web worker finds in the text. They are the editor's
+//   `draftMarkers`, which it moves along with the text while the user types.
+//
+// A `textCheck` is the worker's latest result. It is null until the worker has answered.
 
 type ValuesEditorProps = Omit<CodePaneProps, 'markers' | 'draftMarkers' | 'languageService'>
 
@@ -54,8 +58,8 @@ export default function ValuesEditor(props: ValuesEditorProps): React.JSX.Elemen
 }
 
 /**
- * Returns the markers for the findings. Until the worker has checked the text, they also cover syntax and
- * schema errors, which the worker then reports as problems.
+ * Returns the markers for the findings. Until the worker has answered, these markers also show syntax and
+ * schema errors. Afterwards, those errors are left to the problem markers.
  */
 function useFindingMarkers(currentText: string, textCheck: TextCheckResult | null): readonly EditorMarker[] {
   // The inputs are deferred, because locating findings in a long text takes time and the user may still be
@@ -76,14 +80,15 @@ function useFindingMarkers(currentText: string, textCheck: TextCheckResult | nul
 }
 
 function buildFindingMarkers(text: string, findings: readonly Finding[]): readonly EditorMarker[] {
-  // An `info` finding gets no marker. A change of such findings therefore causes no update of the editor.
   const errorsAndWarnings = findings.filter(({ severity }) => severity !== 'info')
   return locateFindingsInText(stripBomAndCrlf(text), errorsAndWarnings).map(({ marker }) => marker)
 }
 
 /**
- * These markers refer to the text that was checked, and the editor moves them along with later edits. They
- * must not be rebuilt before the next check, so this reads the findings without subscribing to them.
+ * Returns the markers for the worker's problems, without the problems that a finding already reports.
+ *
+ * This reads the findings without subscribing to them. The user may have typed since the worker's check, so
+ * rebuilding the markers for new findings would move them back to outdated positions.
  */
 function buildProblemMarkers(textCheck: TextCheckResult | null): readonly EditorMarker[] {
   if (!textCheck) return []

@@ -54,8 +54,8 @@ export function locateFindings(
 }
 
 /**
- * Returns the first of these that exists: the finding's own position, that of one of its paths, that of a
- * parent of one of its paths, or the start of the main file.
+ * Returns where a finding is. If it has no position of its own, this is the first of its settings that a file
+ * has. Failing that, it is a parent of one of its settings, or else the start of the main file.
  */
 function findSpan({ filePosition, paths }: Finding, locateValue: ValueLocator): SpanInFile {
   if (filePosition)
@@ -96,7 +96,9 @@ export function isPrintedByDefault(
   return filePosition !== undefined || paths.some((path) => isWrittenInFile(path, locateValue))
 }
 
-/** Whether a file has the setting itself, and not just one of its parents. */
+/**
+ * Checks whether a file has the setting itself, with all keys of its path, and not just one of its parents.
+ */
 function isWrittenInFile(path: Path, locateValue: ValueLocator): boolean {
   return path.length > 0 && locateValue(path)?.foundKeyCount === path.length
 }

@@ -25,7 +25,10 @@ const checkName = 'network-plugin'
  */
 export const enforcementCheckId = `software/${checkName}`
 
-/** The commands that turn enforcement on, with their caption. */
+/**
+ * The commands that turn enforcement on, with their caption. `otherHostVariant` has the commands for a second
+ * kind of cluster in the same cloud.
+ */
 type EnablingHelp = Pick<NonNullable<HostCheck['help']>, 'label' | 'text' | 'otherHostVariant'>
 
 const kubeSystemOption: ShellOption = ['--namespace', 'kube-system']
@@ -174,6 +177,7 @@ export const listNetworkPolicyTestSteps: ListFromValues<PostInstallStep> = (valu
   const usesPolicies = ['policies.networkPolicy', 'sync.toHost.networkPolicies'].some((section) =>
     read.isTrue(values, splitDottedPath(`${section}.enabled`)),
   )
+  // With private nodes, the workloads do not run on the host cluster.
   if (!usesPolicies || read.isTrue(values, splitDottedPath('privateNodes.enabled'))) return []
   return [
     {

@@ -11,12 +11,20 @@ import { replaceEmbeddedText } from './replace-embedded-text.ts'
 
 // Writes changed values back into the file from which they were imported, such as a HelmRelease, and keeps
 // the rest of the file as it is.
+//
+// The `valuesOrigin` of an import says where the values are. Its `text` is the YAML that contains them, which
+// is the whole file or a piece of it, such as a here-document. Its `valuesPath` leads to the values within
+// that YAML, such as `spec.values`.
+//
+// Each of the first three functions builds on the next one: `patchChangedValues` edits the file,
+// `patchAndVerifyEmbeddedValues` also checks the result, and `writeValuesBackOrExtract` falls back to a plain
+// values file.
 
 export interface TextWithNewValues {
   readonly text: string
   /**
-   * Whether `text` can replace the imported file. If not, it has only the values, without the file around
-   * them.
+   * True if `text` can replace the imported file. False if `text` has only the values, without the file
+   * around them.
    */
   readonly isWholeFile: boolean
 }
@@ -42,9 +50,8 @@ export async function writeValuesBackOrExtract(
     const patchedFileText = await patchAndVerifyEmbeddedValues(fileText, newValues, options)
     if (patchedFileText !== null) return { text: patchedFileText, isWholeFile: true }
   }
-  // The new values are patched into an existing text, to keep its comments and order. That text is normally
-  // `valuesFileText`, or empty if there is none. Values that were converted from the format before 0.20 have
-  // no such text, so the imported file is used for them.
+  // Patching an existing text keeps its comments and its order of keys. If the values were converted from the
+  // format before 0.20, the only such text is the imported file.
   const isConverted = convertedFromDistro !== null
   const textToPatch = isConverted ? fileText : (valuesFileText ?? '')
   const patchedText = patchValuesText(textToPatch, newValues)
@@ -73,8 +80,10 @@ export async function patchAndVerifyEmbeddedValues(
 }
 
 /**
- * Returns the file with only the differing values changed, so that values from elsewhere (`set`, parameters,
- * `valuesFrom`) are not duplicated. Returns null if the values cannot be edited. The result is not verified.
+ * Returns the file with the new values, or null if its values cannot be edited. The result is not verified.
+ *
+ * Only the values that changed are written. A release can also get values from elsewhere, such as `set` or
+ * `valuesFrom`, and those must not be copied into the YAML.
  */
 export function patchChangedValues(
   fileText: string,
@@ -84,21 +93,23 @@ export function patchChangedValues(
   if (!valuesOrigin) return null
   const { text: yamlText, valuesPath } = valuesOrigin
   const parsedYaml = readValues(yamlText)
-  // The YAML text may have only some of the release's values, so the changes are applied to what it has.
-  const oldValuesInYaml = parsedYaml.ok ? getAtPath(parsedYaml.values, valuesPath) : undefined
-  let editedValuesInYaml = (oldValuesInYaml ?? {}) as JsonObject
-  for (const { path, after: newValue } of diffValues(oldValues, newValues)) {
-    const isRemoved = newValue === undefined
-    editedValuesInYaml = isRemoved
-      ? unsetAtPath(editedValuesInYaml, path)
-      : setAtPath(editedValuesInYaml, path, newValue)
-  }
+  const valuesInYaml = parsedYaml.ok ? getAtPath(parsedYaml.values, valuesPath) : undefined
+  const editedValues = applyChanges((valuesInYaml ?? {}) as JsonObject, diffValues(oldValues, newValues))
   // In a HelmRelease, for example, the values are below `spec.values`, and the other keys must stay.
   const hasKeysAroundValues = parsedYaml.ok && valuesPath.length > 0
-  const wholeYamlDocument = hasKeysAroundValues
-    ? setAtPath(parsedYaml.values, valuesPath, editedValuesInYaml)
-    : editedValuesInYaml
-  return replaceEmbeddedText(fileText, valuesOrigin, patchValuesText(yamlText, wholeYamlDocument))
+  const editedDocument = hasKeysAroundValues
+    ? setAtPath(parsedYaml.values, valuesPath, editedValues)
+    : editedValues
+  return replaceEmbeddedText(fileText, valuesOrigin, patchValuesText(yamlText, editedDocument))
+}
+
+function applyChanges(values: JsonObject, changes: ReturnType<typeof diffValues>): JsonObject {
+  let result = values
+  for (const { path, after: newValue } of changes) {
+    const isRemoved = newValue === undefined
+    result = isRemoved ? unsetAtPath(result, path) : setAtPath(result, path, newValue)
+  }
+  return result
 }
 
 /**

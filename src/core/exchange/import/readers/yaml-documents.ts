@@ -11,9 +11,11 @@ import { mergeMapsIntoRelease } from '../values-file.ts'
 import type { ImportReader, ReaderInput } from './reader.ts'
 
 // Import readers for values files and Kubernetes objects. Each returns a release, a failure, or null to pass
-// the text on to the next reader. They share the result of `getParsedYaml`, which has already selected the
-// best release in the text. That release comes either from a Kubernetes object, or from the "plain maps": the
-// documents that are maps, but no Kubernetes objects.
+// the text on to the next reader.
+//
+// The readers share the result of `getParsedYaml`. It sorts the YAML documents into Kubernetes objects and
+// "plain maps", which are all other maps. It also selects the release for vCluster among them:
+// `selectedRelease`. If that release comes from the plain maps, `selectedPlainValuesRelease` is set too.
 
 const maxUnreadableDocumentNotes = 5
 
@@ -29,7 +31,7 @@ export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
   return createImportFailure('unreadable', limitMessages.documents(documentCount))
 }
 
-/** Reads a values file with settings of the chart. */
+/** Reads the release in the plain maps, if they have settings of the chart. */
 export const readPlainValuesRelease: ImportReader = (input) => {
   const {
     selectedPlainValuesRelease: release,
@@ -39,7 +41,8 @@ export const readPlainValuesRelease: ImportReader = (input) => {
   } = input.getParsedYaml()
   if (!release) return null
   if (syntaxFailure) return syntaxFailure
-  // Helm rejects a values file with a document that is not a map.
+  // `isValuesFile` means that the whole text could be passed to Helm. Helm then rejects a document that is
+  // not a map.
   const hasNonMapDocument = plainMaps.length < parsedDocuments.length
   if (input.options.shouldReadLikeHelm && release.isValuesFile && hasNonMapDocument) {
     const helmFailure = findHelmReadFailure(input.text)
@@ -70,6 +73,7 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   getParsedYaml,
 }) => {
   const { plainMaps, canBeValuesFile } = getParsedYaml()
+  // A text can be a values file if all its documents are readable, and none is a Kubernetes object.
   if (!options.shouldReadLikeHelm || !canBeValuesFile) return null
   if (plainMaps.some(({ object }) => isChartFile(object))) return null
   // A single unknown key is probably a typo. A file with several unknown keys probably belongs to another
@@ -78,8 +82,8 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   const isChartNamed = options.chart !== undefined
   if (!hasSingleKey && !isChartNamed) return null
   const plainDocuments = { documents: getDocuments(), plainMaps, canBeValuesFile }
-  const mapsToMerge = plainMaps
-  return mergeMapsIntoRelease(text, plainDocuments, mapsToMerge)
+  // The last argument selects the maps to merge. Helm merges all of them.
+  return mergeMapsIntoRelease(text, plainDocuments, plainMaps)
 }
 
 function findHelmReadFailure(text: string): ImportFailure | null {
