@@ -89,8 +89,8 @@ function listFixedTitles(
 }
 
 /**
- * Returns the parts of the config that a fix can change. These include the starting point (`start`) and the
- * values saved from the user's earlier answers (`aside`).
+ * Returns the parts of the config that a fix can change. `text` is the values file as the user wrote it,
+ * `start` is the starting point, and `aside` holds the answers that the user has switched away from.
  */
 function pickFixableParts({ overrides, release, cluster, text, start, aside }: Config): ConfigPatch {
   return { overrides, release, cluster, text, start, aside }

@@ -109,9 +109,10 @@ async function loadOptionalRelease(request: DiagnoseRequest, io: ReadingIo): Pro
   if (request.text === '-' && valuesFiles.includes('-')) {
     throw new UsageError('standard input can be the text or the values file, not both')
   }
-  // The version in a header comment is ignored: if outdated, it would rule out true causes, and end up in
-  // commands. The release gets no default name or namespace, because the text may supply them.
+  // The release gets no default name or namespace, because the pasted text may supply them.
   const noDefaultNames = { name: '', namespace: '' }
+  // A comment at the top of a values file can state the chart version. `ignoresHeader` skips that comment,
+  // because an outdated version would rule out true causes and appear in the commands that we suggest.
   return loadRelease(io, { ...request, ignoresHeader: true }, noDefaultNames)
 }
 
@@ -122,19 +123,23 @@ async function diagnoseWithHostFacts(
   io: ReadingIo,
 ): Promise<DiagnosisReport['diagnosis']> {
   const hostFactFiles = request.cluster
+  // Standard input (`-`) can be read only once. The loader rejects it if another input uses it too.
   const otherInputs = [request.text, ...(request.file ?? [])]
   const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, otherInputs)
   const diagnosis = diagnoseInput(input, await loadDiagnosisReferenceData())
   if (diagnosis.kind === 'too-long') throw new UsageError(diagnosis.message)
 
   const podSentences = hostFacts ? describeUnreadyPods(hostFacts, input.text, input.release) : []
-  if (diagnosis.kind !== 'healthy') return { ...diagnosis, state: [...diagnosis.state, ...podSentences] }
-  // The text may be newer than the host facts, so a healthy answer stays, and the pods are only mentioned on
-  // standard error.
-  for (const sentence of podSentences) {
-    io.err(`${hostFactFiles?.map(getInputName).join(', ')}: ${sentence}\n`)
+  if (diagnosis.kind === 'healthy') {
+    // The pasted text may be newer than the host facts. So the diagnosis stays healthy, and the pods are only
+    // mentioned on standard error.
+    for (const sentence of podSentences) {
+      io.err(`${hostFactFiles?.map(getInputName).join(', ')}: ${sentence}\n`)
+    }
+    return diagnosis
   }
-  return diagnosis
+  // `state` is a list of sentences, such as "Control plane of lab: 1 of 1 ready".
+  return { ...diagnosis, state: [...diagnosis.state, ...podSentences] }
 }
 
 /**
@@ -168,23 +173,26 @@ function buildDiagnosisInput(
   }
 }
 
-/**
- * Takes the installer from `--installer` or the values file. If neither names one but the file reveals
- * details of the installation, Helm is assumed.
- */
+/** Returns the installer that `--installer` or the values file names, with what the file reveals about it. */
 function resolveInstallerDetails(
   request: DiagnoseRequest,
   importedRelease: ImportedRelease | null,
 ): DiagnosisInstaller {
   let installer: DiagnosisInstaller = chooseInstaller(request.installer, importedRelease?.installer ?? null)
-  if (importedRelease?.hasUnknownInputs) installer = { tool: 'helm', ...installer, areInputsKnown: false }
+  // The details below need an installer to belong to. If none is named, we assume Helm.
+  const defaultInstaller = { tool: 'helm' } as const
+
+  // An installer such as Helmfile can pass more to Helm than the values that we have read.
+  if (importedRelease?.hasUnknownInputs) {
+    installer = { ...defaultInstaller, ...installer, areInputsKnown: false }
+  }
   // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
   const wrapperKey = importedRelease?.wrapperKey
-  if (wrapperKey !== undefined) installer = { tool: 'helm', ...installer, wrapper: wrapperKey }
+  if (wrapperKey !== undefined) installer = { ...defaultInstaller, ...installer, wrapper: wrapperKey }
   return installer
 }
 
-/** Renders the values and runs the rules. The release names do not matter for this. */
+/** Renders the values and runs the rules. The name and namespace of the release do not matter for this. */
 function renderAsNewInstallation(
   chart: LoadedChart,
   overrides: JsonObject,
@@ -193,8 +201,8 @@ function renderAsNewInstallation(
 }
 
 /**
- * Returns a function that builds the runbook of the values file, once the diagnosis knows which release the
- * text is about.
+ * Returns a function that builds the runbook for the values file. The diagnosis calls the function once it
+ * knows which release the pasted text is about.
  */
 function createRunbookBuilder(
   chart: LoadedChart,
@@ -202,6 +210,7 @@ function createRunbookBuilder(
 ): NonNullable<DiagnosisInput['buildRunbook']> {
   const { catalog } = chart
   return (release, installer, context) => {
+    // The runbook is for a release that already runs with these values, so they are also the previous values.
     const config = {
       ...defaultConfig,
       chart: catalog.minor,
@@ -216,8 +225,8 @@ function createRunbookBuilder(
 }
 
 /**
- * Returns a function that looks up a setting in the values file, with what `lint` finds about it. `lint` runs
- * on first use.
+ * Returns a function that looks up a setting: its line in the values file, and the findings of `lint` about
+ * it. The function also returns the fix of the rule `ruleId`. `lint` runs only once, at the first lookup.
  */
 function createSettingLookup(
   loadedRelease: LoadedRelease | null,

@@ -42,49 +42,49 @@ function formatVersions({ from, to }: PlannedChange): string {
 
 /**
  * Formats the name, versions and worst effect in one line, such as `shop, 0.33.1 to 0.34.0: … (1 condition)`.
+ * A condition is a requirement that the host cluster must meet before the change.
  */
 export function formatPlannedChangeTitle(
   change: PlannedChange,
   changedValueRows: readonly ChangedValueRow[],
 ): string {
   const title = `${change.name}, ${formatVersions(change)}: ${describeWorstEffect(change, changedValueRows)}`
-  // The title calls the new host checks "conditions": the host cluster must meet them before the change.
-  const conditionCount = change.plan.newHostChecks.length
+  const conditionCount = countConditions(change)
   if (conditionCount === 0) return title
   return conditionCount === 1 ? t`${title} (1 condition)` : t`${title} (${conditionCount} conditions)`
+}
+
+function countConditions({ plan }: PlannedChange): number {
+  return plan.newHostChecks.length
 }
 
 function describeWorstEffect(
   { from, to, effects, unreadableValuesNotes, installerReport }: PlannedChange,
   changedValueRows: readonly ChangedValueRow[],
 ): string {
-  // The group `take-back` has the settings that cause damage, which the user should take back.
-  const isDamagingOrRefused = changedValueRows.some(
-    ({ group }) => group === 'take-back' || group === 'refused',
-  )
-  const installerHeadline = findInstallerHeadline(installerReport, isDamagingOrRefused)
+  // A value in the group `take-back` causes damage. A value in the group `refused` makes the upgrade fail.
+  const areValuesHarmful = changedValueRows.some(({ group }) => group === 'take-back' || group === 'refused')
+
+  // A changed field of the installer, such as a HelmRelease, gives the headline if it matters more than the
+  // values.
+  const installerHeadline = findInstallerHeadline(installerReport, areValuesHarmful)
   if (installerHeadline !== null) return installerHeadline
-  // If we cannot read some of the values, only damage or a refusal is certain.
-  if (unreadableValuesNotes.length > 0 && !isDamagingOrRefused)
-    return t`The effect cannot be determined from these files`
+
+  // The values that we can read may look harmless, while those that we cannot read do harm.
+  const hasUnreadableValues = unreadableValuesNotes.length > 0
+  if (hasUnreadableValues && !areValuesHarmful) return t`The effect cannot be determined from these files`
   return buildChangeHeadline(changedValueRows, effects, countUpgrades(from, to, effects)).title
 }
 
 /** Returns the note for a group of changed settings with the same effect. The note may be empty. */
 export function formatGroupNote(group: EffectGroup, change: PlannedChange): string {
-  const effectNote = formatEffectGroupNote(group, listCertainEffects(change))
-  if (group !== 'restarts') return effectNote
-
-  const hasCertainEffect = effectNote !== ''
-  const sentences = hasCertainEffect ? [effectNote, ...describeRepetition(effectNote, change)] : []
-  const hasConditions = change.plan.newHostChecks.length > 0
-  if (hasConditions) sentences.push(t`This requires the conditions in the plan.`)
-  return sentences.join(' ')
+  const effectSummary = formatEffectGroupNote(group, listCertainEffects(change))
+  return group === 'restarts' ? formatRestartNote(effectSummary, change) : effectSummary
 }
 
 /**
- * Returns the effects, without `no-restart` if that is not certain: if we cannot read some values, or if the
- * installer may do more.
+ * Returns the effects that we can promise. We cannot promise `no-restart` if some values are unreadable, or
+ * if a field of the installer changes in an unknown or harmful way.
  */
 function listCertainEffects({
   effects,
@@ -95,18 +95,27 @@ function listCertainEffects({
   return mayHaveOtherEffects ? effects.filter(({ name }) => name !== 'no-restart') : effects
 }
 
-/** Returns a sentence on how often a restart happens, unless the change takes a single upgrade. */
-function describeRepetition(restartNote: string, { from, to, effects }: PlannedChange): readonly string[] {
-  const upgradeCount = countUpgrades(from, to, effects)
-  if (upgradeCount === 1) return []
-  if (isNoteAboutEtcd(restartNote, effects)) return [t`This applies to each upgrade that changes etcd.`]
-  return [t`This applies to each of the ${upgradeCount} upgrades.`]
+/**
+ * Returns a note that says what restarts, how often, and whether the change has conditions.
+ * @param restartSummary the sentence that says what restarts, or '' if there is none
+ */
+function formatRestartNote(restartSummary: string, change: PlannedChange): string {
+  const sentences: string[] = []
+  if (restartSummary !== '') sentences.push(restartSummary, ...describeRepetition(restartSummary, change))
+  if (countConditions(change) > 0) sentences.push(t`This requires the conditions in the plan.`)
+  return sentences.join(' ')
 }
 
 /**
- * The note of a group is the summary of one of its effects. This checks whether that effect concerns etcd.
+ * Returns a sentence on how often the restart happens, or none if it happens once. A change across several
+ * minor versions takes one upgrade for each version.
  */
-function isNoteAboutEtcd(note: string, effects: readonly ChangeEffect[]): boolean {
-  const etcdEffects = effects.filter(({ affectedComponent }) => affectedComponent === 'etcd')
-  return etcdEffects.some(({ name }) => summariseEffect(name) === note)
+function describeRepetition(restartSummary: string, { from, to, effects }: PlannedChange): readonly string[] {
+  const upgradeCount = countUpgrades(from, to, effects)
+  if (upgradeCount === 1) return []
+  const isEtcdRestart = effects.some(
+    ({ name, affectedComponent }) => affectedComponent === 'etcd' && summariseEffect(name) === restartSummary,
+  )
+  if (isEtcdRestart) return [t`This applies to each upgrade that changes etcd.`]
+  return [t`This applies to each of the ${upgradeCount} upgrades.`]
 }

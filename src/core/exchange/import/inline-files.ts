@@ -193,17 +193,16 @@ function parseHereStringSyntax(openingLine: string): HereDocumentSyntax | null {
 
 function parseCodeBlockOpening(lines: readonly string[], index: number): CodeBlockOpening | null {
   const line = lines[index] ?? ''
-  // There is a test for the closing line only if this line opens a code block.
-  const isClosingLine = createClosingFenceTest(line)
-  const isOpeningFence = isClosingLine !== null
-  if (!isOpeningFence) return null
+  const closingFenceTest = createClosingFenceTest(line)
+  const opensCodeBlock = closingFenceTest !== null
+  if (!opensCodeBlock) return null
   return {
     introduction: getCodeBlockIntroduction(lines, index),
     contentStartIndex: index + 1,
     isCodeBlock: true,
     findVariable: () => undefined,
     shouldExpandShellVariables: false,
-    isClosingLine,
+    isClosingLine: closingFenceTest,
     isYaml: yamlFencePattern.test(line),
     isScript: scriptFencePattern.test(line),
   }

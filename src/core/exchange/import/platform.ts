@@ -28,9 +28,9 @@ interface ResourceType {
 /** The `helmRelease` field that applies to a resource. */
 interface HelmReleaseField {
   readonly content: Json
-  /** Where the field is in the resource, or would be if it did not come from a template. */
+  /** The path of the field in the resource. */
   readonly path: Path
-  /** The values, if they come from a separate VirtualClusterTemplate; otherwise null. */
+  /** The values, if the field comes from a separate VirtualClusterTemplate; otherwise null. */
   readonly templateValues: JsonObject | null
   readonly notes: readonly ImportNote[]
   /** The VirtualClusterTemplate from which the field was taken, if any. */
@@ -62,7 +62,7 @@ const apiVersionPatternsByProduct: Readonly<Record<Product, RegExp>> = {
   'cluster-api': /^(?:infrastructure|controlplane)\.cluster\.x-k8s\.io\//,
 }
 
-/** Where vCluster Platform stores the template of an instance, with its parameters filled in. */
+/** vCluster Platform copies the template of an instance to this path, and fills in the parameters. */
 const statusHelmReleasePath: Path = ['status', 'virtualCluster', 'helmRelease']
 
 /** Matches the namespace of a project in vCluster Platform: `p-team` or `loft-p-team`. */
@@ -82,6 +82,7 @@ export function readPlatformOrClusterApiResource(
   if (!resourceType) return null
 
   const helmReleaseField = selectHelmRelease(resource, resourceType, allObjects)
+  // `values` is a YAML text. The Cluster API provider also accepts a map in `valuesObject` instead.
   const valuesObject = getAtPath(helmReleaseField.content, ['valuesObject']) ?? null
   const usesValuesObject = resourceType.product === 'cluster-api' && valuesObject !== null
   const hasValuesText = readNonEmptyText(helmReleaseField.content, ['values']) !== null
@@ -115,9 +116,8 @@ function findResourceType(object: JsonObject): ResourceType | undefined {
 }
 
 /**
- * Finds the `helmRelease` field that applies. An instance that names a template has the field in its status.
- * Without that status, the template is looked up in `allObjects`. Any other resource has the field in its
- * `spec`; if it has several `spec.versions`, the newest is read.
+ * Finds the `helmRelease` field that applies: in the `spec` of the resource, in its `status`, or in the
+ * VirtualClusterTemplate that it names.
  */
 function selectHelmRelease(
   resource: JsonObject,
@@ -125,26 +125,33 @@ function selectHelmRelease(
   allObjects: readonly JsonObject[],
 ): HelmReleaseField {
   const namesTemplate = readNonEmptyText(resource, ['spec', 'templateRef', 'name']) !== null
-  if (!namesTemplate) {
-    const anyVersionRange = null
-    const versionIndex = findNewestVersionIndex(resource, anyVersionRange)
-    const hasVersions = versionIndex !== null
-    if (!hasVersions) return readOwnHelmRelease(resource, resourceType.helmReleasePath)
-    const versionedPath = [...getVersionPath(versionIndex), 'template', 'helmRelease']
-    return readOwnHelmRelease(resource, versionedPath, versionIndex)
-  }
-  const hasStatus = isObject(getAtPath(resource, statusHelmReleasePath))
-  if (hasStatus) return readOwnHelmRelease(resource, statusHelmReleasePath)
+  if (!namesTemplate) return readHelmReleaseInSpec(resource, resourceType)
 
+  const hasCopyInStatus = isObject(getAtPath(resource, statusHelmReleasePath))
+  if (hasCopyInStatus) return readHelmReleaseAtPath(resource, statusHelmReleasePath, { versionIndex: null })
+
+  // The status has no copy of the template yet. We read the template itself, and treat it as that copy.
   const { helmRelease, values, notes, usedObjects } = readReferencedTemplate(resource, allObjects)
   return { content: helmRelease, path: statusHelmReleasePath, templateValues: values, notes, usedObjects }
 }
 
-/** @param versionIndex the item of `spec.versions` into which the path leads, if any */
-function readOwnHelmRelease(
+/** Reads the `helmRelease` field in `spec`. If the resource lists `spec.versions`, the newest is read. */
+function readHelmReleaseInSpec(resource: JsonObject, { helmReleasePath }: ResourceType): HelmReleaseField {
+  const anyVersionRange = null
+  const versionIndex = findNewestVersionIndex(resource, anyVersionRange)
+  const hasVersions = versionIndex !== null
+  const path = hasVersions ? [...getVersionPath(versionIndex), 'template', 'helmRelease'] : helmReleasePath
+  return readHelmReleaseAtPath(resource, path, { versionIndex })
+}
+
+/**
+ * Reads the `helmRelease` field at `path`. `versionIndex` is the item of `spec.versions` that contains the
+ * field, or null if the field is elsewhere. The notes tell the user that the other items are not read.
+ */
+function readHelmReleaseAtPath(
   resource: JsonObject,
   path: Path,
-  versionIndex: number | null = null,
+  { versionIndex }: { readonly versionIndex: number | null },
 ): HelmReleaseField {
   return {
     content: getAtPath(resource, path) ?? null,
@@ -178,8 +185,8 @@ function readReleaseNameAndNamespace(resource: JsonObject): ReleaseNameAndNamesp
   const isNamedAfterResource = kind === 'VCluster' || kind === 'VirtualCluster'
   if (isNamedAfterResource) return toNameAndNamespace(resourceName, resourceNamespace)
 
-  // Until vCluster Platform has filled in `clusterRef`, the name and namespace follow from the instance and
-  // its project.
+  // vCluster Platform writes the name and namespace of the release into `spec.clusterRef`. Until then, we
+  // derive both from the name and the project of the instance.
   const instanceName = kind === 'VirtualClusterInstance' ? resourceName : null
   const project = projectNamespacePattern.exec(resourceNamespace ?? '')?.groups?.['project']
   const canDeriveNamespace = instanceName !== null && project !== undefined
@@ -191,18 +198,22 @@ function readReleaseNameAndNamespace(resource: JsonObject): ReleaseNameAndNamesp
 }
 
 /**
- * Returns notes about stray values: values in or next to `helmRelease` that have no effect where they are.
+ * Returns notes about stray values: fields that look like Helm values, but have no effect where they are. An
+ * example is a `controlPlane` directly below `helmRelease`.
  */
 function listStrayValueNotes(
   resource: JsonObject,
   helmReleasePath: Path,
-  valuesField: string,
+  valuesField: 'values' | 'valuesObject',
 ): readonly ImportNote[] {
   const parentPath = helmReleasePath.slice(0, -1)
+  // `validFields` lists only the fields that look like Helm values, but belong in that map. An empty `values`
+  // may stand next to `valuesObject`, so `values` is always valid.
   const mapsToCheck = [
     { mapPath: parentPath, validFields: ['helmRelease', 'parameters'] },
     { mapPath: helmReleasePath, validFields: ['values', valuesField] },
     { mapPath: [...helmReleasePath, 'chart'], validFields: [] },
   ]
-  return noteStrayValues(resource, mapsToCheck, [...helmReleasePath, valuesField])
+  const correctValuesPath = [...helmReleasePath, valuesField]
+  return noteStrayValues(resource, mapsToCheck, correctValuesPath)
 }

@@ -37,7 +37,9 @@ const maxChartDepth = 10
 const installerKindPattern = /\bkind:\s*["']?(?:Application|ApplicationSet|HelmRelease|Kustomization)\b/
 
 /** Returns a repository's cache of the results of `canRenderInstallerObjects`, by chart folder. */
-const getInstallerSearchCache = memoizePerObject(() => new Map<string, boolean>())
+const getInstallerSearchCache: (repository: Repository) => Map<string, boolean> = memoizePerObject(
+  () => new Map<string, boolean>(),
+)
 
 export const isChartFolder = ({ files }: Repository, folder: string): boolean =>
   files.has(toNormalizedPath(folder, 'Chart.yaml'))
@@ -170,6 +172,7 @@ function collectChartFiles(repository: Repository, folder: string, depth = 0): C
     name: filePath.slice(folderPrefix.length),
     data: encodeUtf8(repository.files.get(filePath) ?? ''),
   }))
+  // Charts that include each other multiply the work. This call throws if the total work exceeds a limit.
   repository.chargeWorkBudget(filesInFolder.length)
 
   const chartsFolderPrefix = `${toNormalizedPath(folder, 'charts')}/`

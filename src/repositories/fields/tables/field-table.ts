@@ -32,8 +32,10 @@ export type FieldRole =
 export type FieldRoleSpec = FieldRole | ((value: TracedValue, key: string) => FieldRole) | FieldTable
 
 /**
- * The fields of a map, or of each item of a list. `*` stands for all other keys. A list item such as
- * `Replace=true` counts as a field with a value.
+ * The roles of the fields of a map, or of each item of a list. `*` stands for all other keys.
+ *
+ * Argo CD writes its sync options as a list of texts. The text `Replace=true` counts as a field `Replace`
+ * with the value `true`.
  */
 export interface FieldTable {
   readonly [key: string]: FieldRoleSpec

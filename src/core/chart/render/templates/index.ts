@@ -64,7 +64,7 @@ const maxLabelValueLength = 63
 /** The parts for Services, routes, monitoring and policies. */
 const networkParts: NetworkParts = {
   getSelectorReleaseName: (context) => context.release.name,
-  // Only older charts can leave the control plane's pods to another cluster.
+  // In older charts, `experimental.isolatedControlPlane.headless` turns off the pods of the control plane.
   deploysControlPlanePods: () => true,
   buildExtraServicePorts: buildSleepModeWakePorts,
   metricsEndpoints,
@@ -97,6 +97,7 @@ const workloadParts: WorkloadParts = {
   buildDeploymentStrategy,
   isVolumeClaimEnabled,
   backingStores: ['etcd.embedded', 'etcd.deploy', 'etcd.external', 'database.embedded', 'database.external'],
+  // The lookup through `context` lets an older chart replace `chooseDistro` alone.
   getDistroName: (context) => context.versionSpecific.chooseDistro(context).name,
   chooseDistro: () => k8sDistro,
   buildKubernetesInitContainers,
