@@ -36,7 +36,8 @@ interface RenderInput extends ReleaseInput {
 }
 
 interface ExplainSettings {
-  readonly values: JsonObject
+  /** The values that the user has set, without chart defaults. */
+  readonly overrides: JsonObject
   readonly isUpgrade: boolean
   readonly kubeVersion: string
 }
@@ -74,13 +75,14 @@ async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderR
   const rendered = renderRelease(io, loadedRelease, { isUpgrade, kubeVersion })
   if (!rendered) return { ok: false }
 
-  const { manifests, values, config, configHash } = rendered
+  const { manifests, values: overrides, config: vclusterConfig, configHash } = rendered
   const docs = input.explain
-    ? await explainManifests(manifests, loadedRelease, { values, isUpgrade, kubeVersion })
+    ? await explainManifests(manifests, loadedRelease, { overrides, isUpgrade, kubeVersion })
     : manifests
+  // A comment at the top of the values file may name the chart version. The output calls it `headerVersion`.
   const { versionFromComment } = loadedRelease
   const versionField = versionFromComment ? { headerVersion: versionFromComment } : {}
-  return { ok: true, output: { docs, config, configHash, ...versionField } }
+  return { ok: true, output: { docs, config: vclusterConfig, configHash, ...versionField } }
 }
 
 /**
@@ -91,10 +93,10 @@ async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderR
 async function explainManifests(
   manifests: readonly ManifestWithOrigins[],
   { chart, release }: LoadedRelease,
-  { values, isUpgrade, kubeVersion }: ExplainSettings,
+  { overrides, isUpgrade, kubeVersion }: ExplainSettings,
 ): Promise<readonly ManifestWithOrigins[]> {
   const { tracingLimits, traceSettings, attachOrigins } = await import('../../core/chart/origins/index.ts')
-  const traces = traceSettings(chart, { overrides: values, release: { ...release, isUpgrade }, kubeVersion })
+  const traces = traceSettings(chart, { overrides, release: { ...release, isUpgrade }, kubeVersion })
   if (!traces) {
     throw new UsageError(
       `--explain takes at most ${tracingLimits.characters} characters of values, and ${tracingLimits.settings} settings with the defaults`,

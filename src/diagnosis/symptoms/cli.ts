@@ -4,8 +4,7 @@ import type { Symptom } from './symptom.ts'
 // connect, delete or snapshot, each with its possible causes and their repair. `$VC` and `$NS` are replaced
 // by the name and namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// If a log shows several symptoms, `rankedAs` decides which of them is taken as the cause of the others.
 
 /** Matches the name of a kubectl context that `vcluster connect` has created: `vcluster_dev_team_…`. */
 const virtualClusterContextPattern = /vcluster_/
@@ -109,7 +108,7 @@ export const cliSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // The step assumes that the command was meant to take a backup. Source: vcluster pkg/cli.
+  // Source: vcluster pkg/cli.
   {
     id: 'cli-command-too-new',
     rankedAs: 'rejected-input',
@@ -121,6 +120,7 @@ export const cliSymptoms: readonly Symptom[] = [
         title: 'The virtual cluster is older than the command',
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is older than the version in the message.',
+        // This assumes that the refused command was meant to take a backup.
         steps: [{ text: 'Back up in the way of the running version.', runbook: 'back-up' }],
       },
     ],

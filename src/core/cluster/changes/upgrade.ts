@@ -77,9 +77,10 @@ export function combineUpgradeEffects(upgrades: readonly Upgrade[]): readonly Ch
 }
 
 /**
- * Drops the effects that describe one upgrade, but not the whole series: that nothing restarts, and that
- * Kubernetes goes up by one minor version if it does so several times. The plan shows the whole range of
- * Kubernetes versions separately.
+ * Drops the effects that are true of one upgrade, but not of the whole series:
+ * - `no-restart` says that nothing restarts.
+ * - `kubernetes-minor` says that Kubernetes goes up by one minor version. It is dropped only if it occurs
+ *   several times. The plan shows the whole range of Kubernetes versions separately.
  */
 function dropEffectsOfSingleUpgrades(effects: readonly ChangeEffect[]): readonly ChangeEffect[] {
   const droppedEffectIds = new Set<EffectId>(['no-restart'])
@@ -113,6 +114,7 @@ function isIrreversible(effect: ChangeEffect): boolean {
 
 /** Checks whether nothing rejects a change, although it causes damage. */
 function isAcceptedButDamaging(effect: ChangeEffect): boolean {
-  // The group is named after the remedy: the user should take such a change back.
+  // The group `take-back` holds exactly these effects. It has that name because the user should take the
+  // change back.
   return getEffectGroup(effect.name) === 'take-back'
 }

@@ -19,6 +19,9 @@ import type { SimulatedWorkload } from './placement.ts'
 // Parses a failure scenario of `whatif --batch`: one JSON object that describes the virtual cluster directly
 // instead of by Helm values. Users write these field names, so they cannot change. Example: `{"cluster":
 // {"nodes": [["n1", "a"]]}, "vcluster": {"store": "sqlite"}, "event": {"nodes": "n1"}}`.
+//
+// A text that is passed to a schema, such as 'the name of a node', describes the expected input in error
+// messages.
 
 /** The parsed scenario, or an error message. */
 export type ParsedFailureScenario =
@@ -53,6 +56,7 @@ const volumeScopeSchema = createEnumSchema(['none', 'shared', 'any', 'zone', 'no
 
 const nodeNameSchema = z.string('the name of a node')
 const zoneNameSchema = z.string('the name of a zone, or null')
+/** A node is written as `[name, zone]`. `z.unknown()` allows further items, which are ignored. */
 const nodeSchema = z.pipe(
   z.tuple([nodeNameSchema, withDefaultNull(zoneNameSchema)], z.unknown(), 'a node as [name, zone]'),
   z.transform(([name, zone]) => ({ name, zone })),
@@ -230,6 +234,7 @@ function buildControlPlaneWorkload(vcluster: VirtualClusterInput, store: Store):
     isStateful: persistentVolumeScope !== 'none' || store === 'embedded-etcd',
     storesClusterData,
     persistentVolumeScope,
+    // Only the control plane's toleration can be set in a scenario. It replaces the default.
     tolerationSeconds: vcluster.toleration,
     startSeconds: recoverySecondsRanges.start.controlPlane,
   }

@@ -71,7 +71,7 @@ function replaceObstacles(text: string, obstacles: readonly Obstacle[]): string 
 /** Returns only one problem for each kind of obstacle, because a file with one tab often has hundreds. */
 function describeFirstOfEachKind(obstacles: readonly Obstacle[], text: string): readonly PasteProblem[] {
   const firstOffsetsByKind = new Map<Obstacle['kind'], number>()
-  // We go backwards, so that an earlier obstacle overwrites a later one.
+  // The map keeps the offset that is set last. Going backwards, that is the first offset in the text.
   for (const { kind, start } of obstacles.toReversed()) firstOffsetsByKind.set(kind, start)
   return [...firstOffsetsByKind].map(([kind, offset]) => {
     const linesUpToObstacle = text.slice(0, offset).split(/\r\n?|\n/)

@@ -22,17 +22,26 @@ import {
   withSpotNodesExcluded,
 } from './spot-nodes.ts'
 
-// Reads and writes the answer to the form's question on which nodes the control plane, etcd and CoreDNS run.
-// The answer is not stored as such: it is expressed in the node selector, tolerations and affinity of each
-// component.
+// The form asks on which nodes the control plane, etcd and CoreDNS should run. This file reads and writes the
+// answer. The answer has no setting of its own. It is expressed in the scheduling settings of each component:
+// - `pool`: the node selector names a node pool. A toleration may allow the taint of that pool.
+// - `no-spot`: the node affinity excludes the labels of spot nodes. On a platform whose labels we do not
+//   know, the user enters a custom spot label.
+// - `any`: neither is set.
+//
+// The user enters the pool, the taint and the custom spot label for the control plane. The other components
+// get copies.
 
 /** Any node, any node that is not a spot node, or the nodes of one node pool. */
 export type NodesAnswer = 'any' | 'no-spot' | 'pool'
 
-interface ComponentAnswer {
+interface AnswerForComponent {
   readonly schedulingPath: string
   readonly answer: NodesAnswer
-  /** Supplies the platform, the release name, and the control plane's pool, taint and spot label to copy. */
+  /**
+   * The config from which the control plane's pool, taint and custom spot label are copied. It also supplies
+   * the platform and the release name.
+   */
   readonly sourceConfig: Config
 }
 
@@ -70,32 +79,43 @@ export function readComponentNodesAnswer(values: JsonObject, schedulingPath: str
 
 /** Returns the overrides with `answer` written for all components to which it applies. */
 export function writeNodesAnswer(state: ConfigWithView, answer: NodesAnswer): JsonObject {
-  const { config, view } = state
-  // Whether CoreDNS follows the answer depends on the control plane's pool, so the answer is first tried out
-  // on the control plane.
-  const trialOverrides = writeComponentNodesAnswer(config.overrides, {
-    schedulingPath: schedulingPathByComponent.controlPlane,
-    answer,
-    sourceConfig: config,
-  })
-  const newPaths = listSchedulingPaths({ config: { ...config, overrides: trialOverrides }, view })
-  const oldPaths = listSchedulingPaths(state)
+  const { config } = state
+  // An answer can change the components to which it applies. For example, the answer `pool` on GKE Autopilot
+  // does not apply to CoreDNS. Such a component is reset to any node.
+  const pathsAfterChange = listSchedulingPathsAfterChange(state, answer)
+  const pathsBeforeChange = listSchedulingPaths(state)
 
   let values = config.overrides
-  for (const schedulingPath of new Set([...oldPaths, ...newPaths])) {
-    // A component that no longer follows the answer is reset to any node.
-    const componentAnswer = newPaths.includes(schedulingPath) ? answer : 'any'
+  for (const schedulingPath of new Set([...pathsBeforeChange, ...pathsAfterChange])) {
     values = writeComponentNodesAnswer(values, {
       schedulingPath,
-      answer: componentAnswer,
+      answer: pathsAfterChange.includes(schedulingPath) ? answer : 'any',
       sourceConfig: config,
     })
   }
   return values
 }
 
+/**
+ * Lists the scheduling paths of the components to which `answer` will apply once the control plane has it.
+ */
+function listSchedulingPathsAfterChange(
+  { config, view }: ConfigWithView,
+  answer: NodesAnswer,
+): readonly string[] {
+  const overrides = writeComponentNodesAnswer(config.overrides, {
+    schedulingPath: schedulingPathByComponent.controlPlane,
+    answer,
+    sourceConfig: config,
+  })
+  return listSchedulingPaths({ config: { ...config, overrides }, view })
+}
+
 /** Returns `values` with the node selector, tolerations and affinity of one component set for an answer. */
-export function writeComponentNodesAnswer(values: JsonObject, componentAnswer: ComponentAnswer): JsonObject {
+export function writeComponentNodesAnswer(
+  values: JsonObject,
+  componentAnswer: AnswerForComponent,
+): JsonObject {
   const { schedulingPath, answer, sourceConfig } = componentAnswer
   const valuesWithPool =
     answer === 'pool'
@@ -126,9 +146,9 @@ export function hasTenantNodePool({ overrides }: Config): boolean {
 }
 
 /**
- * Checks whether the pool is a compute class, which is how a pool is selected on GKE Autopilot. CoreDNS is
- * not put in such a pool, because GKE may reject a class beside the `kubernetes.io/os` selector that vCluster
- * gives CoreDNS.
+ * Checks whether the control plane's pool is a compute class, which is how GKE Autopilot selects a pool.
+ * CoreDNS is not put into such a pool. vCluster gives CoreDNS the selector `kubernetes.io/os`, and GKE may
+ * reject a compute class beside that selector.
  */
 export function selectsGkeComputeClass({ overrides }: Config): boolean {
   const computeClassLabel = getPoolLabel('gke', { isAutoMode: true })
@@ -166,7 +186,10 @@ function findComponentPool(values: JsonObject, schedulingPath: string): NodePool
   return findNodePool(getDottedValue(values, `${schedulingPath}.nodeSelector`))
 }
 
-/** Gives a component the control plane's pool and its toleration, or else a new pool that has no name yet. */
+/**
+ * Gives a component the control plane's pool, and the toleration for the pool's taint. If the control plane
+ * has no pool yet, the component gets a pool with an empty name, which the user fills in later.
+ */
 function selectPool(values: JsonObject, schedulingPath: string, sourceConfig: Config): JsonObject {
   const { overrides, cluster } = sourceConfig
   const controlPlanePool = findComponentPool(overrides, schedulingPathByComponent.controlPlane)
@@ -187,32 +210,39 @@ function deselectPool(values: JsonObject, schedulingPath: string): JsonObject {
   return hadPool ? writeToleratedTaint(valuesWithoutPool, schedulingPath, undefined) : valuesWithoutPool
 }
 
+/** Writes a pool into a component's node selector. `undefined` removes the pool. */
 function writePool(values: JsonObject, schedulingPath: string, pool: NodePool | undefined): JsonObject {
   return updateDottedValue(values, `${schedulingPath}.nodeSelector`, (selector) =>
     withNodePool(selector, pool),
   )
 }
 
+/**
+ * Writes the toleration for a taint, such as `dedicated=system:NoSchedule`. `undefined` removes the
+ * toleration.
+ */
 function writeToleratedTaint(
   values: JsonObject,
   schedulingPath: string,
   taint: Json | undefined,
 ): JsonObject {
   return updateDottedValue(values, `${schedulingPath}.tolerations`, (tolerations) => {
-    // Writing rebuilds the toleration from the taint, so one that already fits is kept as the user wrote it.
+    // If the taint is tolerated already, the toleration stays as the user wrote it.
     const isUnchanged = poolTaintLens.read(tolerations) === taint
     return isUnchanged ? tolerations : poolTaintLens.write(tolerations, taint)
   })
 }
 
+/** Returns the affinity that a component needs for its answer. */
 function buildAffinity(
   oldAffinity: Json | undefined,
-  { schedulingPath, answer, sourceConfig }: ComponentAnswer,
+  { schedulingPath, answer, sourceConfig }: AnswerForComponent,
 ): Json | undefined {
-  // The answer replaces what the affinity required of node labels, such as an exclusion of spot nodes.
+  // First remove what the old affinity required of node labels, such as an exclusion of spot nodes.
   let affinity = withoutNodeMatchExpressions(oldAffinity)
   if (answer === 'no-spot') affinity = excludeSpotNodes(affinity, sourceConfig)
-  // Any affinity for etcd replaces the chart's default anti-affinity, which must then be spelled out.
+  // The chart keeps the etcd pods apart with a default anti-affinity. Setting any affinity for etcd replaces
+  // that default, so the anti-affinity must then be written out too.
   const changesEtcdAffinity =
     schedulingPath === schedulingPathByComponent.etcd && !isSameJson(oldAffinity, affinity)
   return changesEtcdAffinity ? withEtcdAntiAffinity(affinity, sourceConfig.release.name) : affinity
@@ -225,11 +255,11 @@ function excludeSpotNodes(affinity: Json | undefined, sourceConfig: Config): Jso
   const { overrides, cluster } = sourceConfig
   const controlPlanePath = schedulingPathByComponent.controlPlane
   const controlPlaneAvoidsSpot = readComponentNodesAnswer(overrides, controlPlanePath) === 'no-spot'
-  const affinityToCopy = controlPlaneAvoidsSpot
-    ? getDottedValue(overrides, `${controlPlanePath}.affinity`)
+  const customSpotLabel = controlPlaneAvoidsSpot
+    ? customSpotLabelLens.read(getDottedValue(overrides, `${controlPlanePath}.affinity`))
     : undefined
-  const newAffinity = withSpotNodesExcluded(affinity, cluster.platform, {
+  const affinityWithoutSpotNodes = withSpotNodesExcluded(affinity, cluster.platform, {
     isAutoMode: usesAutoModeNodes(sourceConfig),
   })
-  return customSpotLabelLens.write(newAffinity, customSpotLabelLens.read(affinityToCopy))
+  return customSpotLabelLens.write(affinityWithoutSpotNodes, customSpotLabel)
 }

@@ -17,9 +17,6 @@ import { emulateToYamlIfSet, emulateUnquotedValue } from './helm-idioms.ts'
  */
 const yamlCacheBySection = new WeakMap<object, { readonly key: string; readonly yaml: string }>()
 
-/** Caches the copy of `privateNodes` without `autoNodes`, so that the cache above recognizes it. */
-const copyCacheByPrivateNodes = new WeakMap<JsonObject, JsonObject>()
-
 /** Ports templates/config-secret.yaml. */
 export const configSecretTemplate: Template = (context) => {
   const configYaml = renderConfigYaml(context.values)
@@ -85,11 +82,15 @@ export function computeConfigHash(context: TemplateContext): string {
   if (!isObject(privateNodes)) {
     throw new HelmError('render', 'wrong type for value; expected map[string]interface {}', ['privateNodes'])
   }
+  // Chart 0.28.0 has a bug: its hash covers only `privateNodes`.
   const hashedYaml = hasOldBehaviour(context, 'hash-of-private-nodes-only')
     ? toYaml(omitAutoNodes(privateNodes))
     : renderConfigYaml({ ...values, privateNodes: omitAutoNodes(privateNodes) })
   return encodings.sha256(encodings.base64(hashedYaml))
 }
+
+/** The same `privateNodes` always gives the same copy, so that `yamlCacheBySection` recognizes the copy. */
+const copyCacheByPrivateNodes = new WeakMap<JsonObject, JsonObject>()
 
 function omitAutoNodes(privateNodes: JsonObject): JsonObject {
   const cachedCopy = copyCacheByPrivateNodes.get(privateNodes)

@@ -162,7 +162,7 @@ export const corednsRules: readonly Rule[] = [
   },
 ]
 
-/** CoreDNS runs unless it is explicitly switched off. */
+/** CoreDNS runs unless it is explicitly switched off, by the boolean `false` or by the string "false". */
 export function isCorednsDisabled(values: JsonObject): boolean {
   return read.switchAsString(values, enabledPath) === 'false'
 }
@@ -178,6 +178,7 @@ export function runsPods(values: JsonObject): boolean {
 
 function checkListeningPort({ values }: RuleContext): readonly RawFinding[] {
   const corefile = read.string(values, overwriteConfigPath)
+  // A custom Service may send its queries to any port.
   const hasCustomService =
     read.string(values, [...valuePaths.coredns, 'overwriteManifests']) !== '' ||
     read.list(values, [...valuePaths.coredns, 'service', 'spec', 'ports']).length > 0

@@ -75,7 +75,8 @@ export function buildGitOpsRegistrationSteps(
     note,
     t`These commands copy the credentials, so run them again after certificates are renewed.`,
   ]
-  // An earlier step has pointed kubectl to the virtual cluster, but both Secrets are in the host cluster.
+  // An earlier step has pointed kubectl to the virtual cluster. Disconnect first, because the kubeconfig
+  // Secret and the installer's new Secret are both in the host cluster.
   const commands = [formatCommandText('vcluster disconnect'), copyCredentials.text]
   return [createInstallStep({ id: 'deploy', title, note: notes.join(' ') }, commands, shell)]
 }
@@ -85,8 +86,9 @@ function buildClusterAccess(name: string, namespace: string, values: JsonObject)
   const hasUsualNamespace = namespace === addVclusterPrefix(name)
   return {
     registeredName: hasUsualNamespace ? namespace : `vcluster-${namespace}-${name}`,
-    // The serving certificate lacks the longer DNS names of the Service, and the exported kubeconfig points
-    // to localhost (loft-sh/vcluster pkg/server/cert@v0.20.6,v0.36.1).
+    // The exported kubeconfig points to localhost, so the address of the Service is used instead. It must be
+    // the short name, because the serving certificate lacks the longer DNS names (loft-sh/vcluster
+    // pkg/server/cert@v0.20.6,v0.36.1).
     server: `https://${name}.${namespace}`,
     isInsecure: read.isTrue(values, splitDottedPath('exportKubeConfig.insecure')),
     hasToken: read.string(values, splitDottedPath('exportKubeConfig.serviceAccount.name')) !== '',
