@@ -19,8 +19,10 @@ import { isNamedPod } from './without-host.ts'
 import { keepIfValidWord } from './command-words.ts'
 
 // If the pasted text does not prove a cause, the diagnosis asks for the output of one more command. This file
-// chooses that command from templates, and fills in the names. The "subject" is the object that the error is
-// about.
+// chooses that command from templates, and fills in the names.
+//
+// The "subject" is the object that the error is about. Its `role` is the component to which it belongs, or
+// `other` if it does not belong to vCluster. `evidence` is the pasted text after parsing.
 
 /**
  * Matches the status of a pod without a log to read, such as `Pending`, `ContainerCreating` or
@@ -54,8 +56,9 @@ export function suggestNextCommand(
   lineIndex?: number,
 ): string {
   const { evidence, deploymentMode } = outputWithClusters
-  const cluster = guessCluster(subject, outputWithClusters)
-  // Without a host cluster, only workloads have pods. Anything else shows in the log of the control plane.
+  const cluster = findLikelyCluster(subject, outputWithClusters)
+  // Standalone and Docker have pods only for workloads. Any other fault shows in the log of the control
+  // plane.
   if (deploymentMode && !isNamedPod(subject)) {
     const clusterName = keepIfValidWord('name', cluster?.name ?? findDockerClusterName(evidence))
     return formatHostlessLogCommand(deploymentMode, clusterName ?? unknownNameWords.name)
@@ -70,8 +73,14 @@ export function suggestNextCommand(
   return newCommand ?? fillCommandTemplate(followUpTemplates.events, placeholderValues).text
 }
 
-/** A subject without a virtual cluster is taken to belong to the only one in the pasted text. */
-function guessCluster(subject: ObjectOfLine, { knownClusters }: OutputWithClusters): VirtualCluster | null {
+/**
+ * Returns the virtual cluster of the subject. If that is unknown and the pasted text has only one virtual
+ * cluster, returns that cluster as a guess.
+ */
+function findLikelyCluster(
+  subject: ObjectOfLine,
+  { knownClusters }: OutputWithClusters,
+): VirtualCluster | null {
   if (subject.cluster) return subject.cluster
   const isOutsideVcluster = subject.role === 'other'
   if (isOutsideVcluster || knownClusters.size !== 1) return null
@@ -82,26 +91,27 @@ function guessCluster(subject: ObjectOfLine, { knownClusters }: OutputWithCluste
 /** Works out the values of placeholders such as `$NS` and `$POD`. */
 function resolveCommandPlaceholders(
   subject: ObjectOfLine,
-  guessedCluster: VirtualCluster | null,
+  likelyCluster: VirtualCluster | null,
   evidence: ParsedOutput,
 ): PlaceholderValues {
-  // A pod that the text does not assign to a virtual cluster need not be in the namespace of the guessed one,
-  // so the guess is not used for that pod.
-  const isPodOfUnknownOrigin = !subject.cluster && isSubjectPod(subject, guessedCluster)
-  const subjectCluster = isPodOfUnknownOrigin ? null : guessedCluster
-  // The commands run on the host cluster, where a namespace inside a virtual cluster means nothing.
-  const hostNamespace = subject.isInsideVirtualCluster
-    ? guessedCluster?.namespace
-    : (subject.namespace ?? subjectCluster?.namespace ?? findOnlyNamespace(evidence))
-  return resolvePlaceholderValues({ subject, cluster: subjectCluster, namespace: hostNamespace })
+  // A guessed cluster is not used for a pod. The pod may be in another namespace, and a command with the
+  // namespace of that cluster would not find it.
+  const isClusterGuessed = !subject.cluster
+  const cluster = isClusterGuessed && isSubjectPod(subject, likelyCluster) ? null : likelyCluster
+  // The commands run on the host cluster. There, everything inside a virtual cluster is in the namespace of
+  // that virtual cluster.
+  if (subject.isInsideVirtualCluster) {
+    return resolvePlaceholderValues({ subject, cluster, namespace: likelyCluster?.namespace })
+  }
+  const namespace = subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence)
+  return resolvePlaceholderValues({ subject, cluster, namespace })
 }
 
-/**
- * Checks whether the subject is a pod. Its `kind` is often unknown. But the placeholder `$POD` gets the name
- * of the subject only if that is a pod, so the two names are compared.
- */
+/** Checks whether the subject is a pod, even if its `kind` is unknown. */
 function isSubjectPod(subject: ObjectOfLine, cluster: VirtualCluster | null): boolean {
-  const podName = resolvePlaceholderValues({ subject, cluster, namespace: undefined }).POD
+  // `resolvePlaceholderValues` recognises pods by their names too. It sets `POD` to the name of the subject
+  // only if the subject is a pod.
+  const { POD: podName } = resolvePlaceholderValues({ subject, cluster, namespace: undefined })
   return subject.name === podName
 }
 
@@ -115,10 +125,11 @@ function findOnlyNamespace({ sections, allLines }: ParsedOutput): string | undef
 }
 
 /**
- * A command keeps the kubectl context of the pasted command, unless it is for the host cluster and that
- * context is of a virtual cluster.
+ * Returns the kubectl context of the pasted command, so that the next command uses it too. Returns undefined
+ * if that context leads into a virtual cluster, but the next command is for the host cluster.
  */
 function chooseKubeContext(template: string, pastedKubeContext: string | undefined): string | undefined {
+  // Every template is for the host cluster, except `kubectl config view`, which reads the local kubeconfig.
   const isForHostCluster = template !== followUpTemplates.kubeconfig
   const isContextOfVirtualCluster = vclusterConnectContextPattern.test(pastedKubeContext ?? '')
   return isForHostCluster && isContextOfVirtualCluster ? undefined : pastedKubeContext

@@ -93,11 +93,11 @@ export function respondFromCache(environment: WorkerEnvironment, request: Reques
   if (relativeUrl === null) return null
   if (relativeUrl === teamRulesUrl) return fetchTeamRules(environment, request)
   const { firstScreenFiles, otherFiles } = environment.precache
-  const isPrecached =
+  const mayBeCached =
     isContentHashedUrl(relativeUrl) ||
     firstScreenFiles.includes(relativeUrl) ||
     otherFiles.includes(relativeUrl)
-  if (!isPrecached) return request.mode === 'navigate' ? fetchOrFallBack(environment, request) : null
+  if (!mayBeCached) return request.mode === 'navigate' ? fetchOrFallBack(environment, request) : null
   return findCachedResponse(environment, relativeUrl).then(
     (response) => response ?? fetchOrFallBack(environment, request),
   )
@@ -154,7 +154,10 @@ async function findUncachedUrls(
   return relativeUrls.filter((relativeUrl) => !cachedUrls.has(new URL(relativeUrl, environment.scope).href))
 }
 
-/** Returns the index of the first uncached file from `startIndex` on, or null if there is none. */
+/**
+ * Returns the index of the first uncached file from `startIndex` on, or null if there is none. The worker
+ * fills the cache in batches, and the next batch starts at this index.
+ */
 export async function findNextUncachedIndex(
   environment: WorkerEnvironment,
   relativeUrls: readonly string[],

@@ -30,8 +30,10 @@ export function ReleaseDetailsForm({
 }): React.JSX.Element {
   const { imported } = parsedImport
   const form = useReleaseDetailsForm(parsedImport)
-  // Values that had to be converted are from before 0.20, unless the text names its chart version.
-  const isTooOldToUpgrade = imported.convertedFromDistro !== null && !imported.declaredChart
+  // The import converts values that have the format from before 0.20. Such a release is too old, unless the
+  // text names a supported chart version.
+  const hasOldValuesFormat = imported.convertedFromDistro !== null
+  const isTooOldToUpgrade = hasOldValuesFormat && !imported.declaredChart
 
   const submitAsRunningRelease = form.handleSubmit(() => {
     if (!form.canOpen) return

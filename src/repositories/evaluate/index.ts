@@ -38,7 +38,8 @@ export { memoize } from './memoize.ts'
 export { type UnparsedYamlBlock, listRepeatedBlockKeys, type YamlBlock } from './yaml-blocks.ts'
 
 // The entry point for evaluating a Git repository as Flux, Argo CD, Kustomize and Helm do. A "gap" is a part
-// that we cannot evaluate.
+// that we cannot evaluate. A file "contributes" if a virtual cluster takes its name, version or values from
+// that file.
 
 /** The virtual clusters of a repository, and what the evaluation has learned about its files. */
 export interface EvaluatedRepository {
@@ -50,8 +51,11 @@ export interface EvaluatedRepository {
   readonly irrelevantGapCount: number
   readonly isFileInRelevantGap: (path: string) => boolean
   /**
-   * True for `teams/b/values.yaml` if `teams/a/values.yaml` supplies values, and for a file in a folder that
-   * is a Kustomize base of a virtual cluster.
+   * Whether a file lies where the repository keeps its contributing files. This helps to recognise a values
+   * file that nothing uses. It is true in two cases:
+   * - Only the name of the folder differs from a contributing file. For example, the file is
+   *   `teams/b/values.yaml`, and `teams/a/values.yaml` contributes.
+   * - The file is in the folder of a Kustomize base that a contributing kustomization.yaml refers to.
    */
   readonly isLocatedLikeContributingFile: (path: string) => boolean
   /** Whether a file is the Chart.yaml of a copy of vCluster's chart. */
@@ -79,11 +83,11 @@ export function evaluateRepository(
   skippedFiles?: ReadonlyMap<string, SkippedPathOrLink>,
 ): EvaluatedRepository {
   const repository = openRepository(files, skippedFiles)
+  // `appliedFiles` are the files whose releases and Applications the evaluation has followed.
   const { clusters, unreferencedClusters, appliedFiles, definesWhatIsInstalled } =
     findRepositoryClusters(repository)
   // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
   reportTemplateGaps(repository)
-  // A file "contributes" if a virtual cluster takes its name, version or values from it.
   const contributingFiles = new Set([...clusters, ...unreferencedClusters].flatMap(listClusterFilePaths))
   const relevantGaps = findRelevantGaps(repository, contributingFiles)
   const filesInRelevantGaps = new Set(relevantGaps.flatMap((gap) => gap.usedFiles ?? []))
@@ -98,7 +102,6 @@ export function evaluateRepository(
       isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
     listWrapperClusters: (folder, values) => listClustersOfWrapperChart(repository, folder, values),
     definesWhatIsInstalled,
-    // `appliedFiles` are the files whose releases and Applications the evaluation has followed.
     isFileFullyEvaluated: createCoverageCheck(repository, {
       contributingFiles,
       appliedFiles,
@@ -112,7 +115,7 @@ function createContributingLocationCheck(
   repository: Repository,
   contributingFiles: ReadonlySet<string>,
 ): (path: string) => boolean {
-  // A shorter path, such as `a/values.yaml`, would give a pattern that matches that file in every top-level
+  // Shorter paths are left out. For example, `a/values.yaml` would match `values.yaml` in every top-level
   // folder.
   const filesTwoFoldersDeep = [...contributingFiles].filter((path) => path.split('/').length > 2)
   const contributingPathPatterns = new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
@@ -121,6 +124,7 @@ function createContributingLocationCheck(
   const reachablePaths = findReachablePaths(contributingKustomizations, (path) =>
     listReferencedPaths(repository, path),
   )
+  // A base is a kustomization.yaml that a contributing one refers to, and that does not contribute itself.
   const baseKustomizations = [...reachablePaths].filter(
     (path) => isKustomizationFile(path) && !contributingFiles.has(path),
   )
@@ -138,8 +142,10 @@ function replaceFolderWithWildcard(path: string): string {
 }
 
 /**
- * If several clusters come from one file, such as an ApplicationSet, gives each the file that sets its
- * release name or namespace instead.
+ * Changes the `file` of clusters that share one, so that reports can tell the clusters apart by their files.
+ * For example, one ApplicationSet generates two clusters, whose names are set in `teams/a.yaml` and
+ * `teams/b.yaml`. The clusters then get these two files instead of the file of the ApplicationSet. If the
+ * name is set in the shared file too, the file that sets the namespace is used.
  */
 function assignDistinctFiles(clusters: readonly TracedCluster[]): readonly TracedCluster[] {
   const clustersByFile = groupItems(clusters, ({ file }) => file)
@@ -154,8 +160,8 @@ function assignDistinctFiles(clusters: readonly TracedCluster[]): readonly Trace
 }
 
 /**
- * Reports templates that contain `vcluster create`, or objects of vCluster Platform, Cluster API or k3s. We
- * read these only from plain files.
+ * Reports a gap for each template that contains `vcluster create`, or an object of vCluster Platform, Cluster
+ * API or k3s. We can evaluate such commands and objects only in files that are not templates.
  */
 function reportTemplateGaps(repository: Repository): void {
   for (const [file, text] of repository.files) {

@@ -25,11 +25,11 @@ export interface CursorContext {
   /** The other keys of the map. */
   readonly siblingKeys: readonly string[]
   /**
-   * What comes after the word. `indented-lines` means that it has no colon yet, but the next lines are
+   * What comes after the word. `indented-lines` means that the word has no colon yet, but the next lines are
    * indented deeper.
    */
   readonly followedBy: 'nothing' | 'colon' | 'indented-lines'
-  /** The cursor is in YAML's flow style, such as `{a: [1, 2]}`, where everything stays on the line. */
+  /** The cursor is in YAML's flow style, such as `{a: [1, 2]}`. */
   readonly isFlow: boolean
 }
 
@@ -66,9 +66,9 @@ export function findCursorContext(text: string, offset: number): CursorContext |
   const cursor = { tree, line, lineIndex, offset }
   const isLineWithoutWords = line.kind === 'blank' || line.kind === 'comment'
   if (isLineWithoutWords)
-    return findNewEntryContext(cursor, { start: offset, end: offset, column: offset - line.start })
+    return findNewKeyOrItemContext(cursor, { start: offset, end: offset, column: offset - line.start })
   if (line.kind === 'without-colon') return findUnfinishedWordContext(cursor)
-  if (line.kind === 'entries') return findContextAmongEntries(cursor)
+  if (line.kind === 'entries') return findContextOnKeyOrDashLine(cursor)
   // A line of the kind `flow` continues a `{…}` or `[…]` that was opened on an earlier line.
   const [continuedNode] = line.nodes
   if (line.kind === 'flow' && continuedNode) return findFlowContext(cursor, continuedNode)
@@ -83,23 +83,28 @@ function findUnfinishedWordContext(cursor: Cursor): CursorContext | null {
   const word = tree.text.slice(start, line.commentStart).trimEnd()
   const end = start + word.length
   const isOnWord = offset >= start && offset <= end
-  return isOnWord ? findNewEntryContext(cursor, { start, end, column: line.indent }) : null
+  return isOnWord ? findNewKeyOrItemContext(cursor, { start, end, column: line.indent }) : null
 }
 
 /**
- * Handles a line on which a new key or item begins. The word is what has been typed so far, and may be empty.
+ * Handles a line on which a new key or list item begins. `word` is what has been typed so far, and may be
+ * empty.
  */
-function findNewEntryContext(
+function findNewKeyOrItemContext(
   cursor: Cursor,
   word: Pick<CursorContext, 'start' | 'end' | 'column'>,
 ): CursorContext | null {
   const laterLines = cursor.tree.lines.slice(cursor.lineIndex + 1)
   const nextLine = laterLines.find(({ kind }) => kind !== 'blank' && kind !== 'comment')
-  const wouldSplitScalar = nextLine?.kind === 'without-colon'
-  const hasIndentedLines = nextLine?.kind === 'entries' && nextLine.indent > word.column
+  // A next line without a colon may be the value of the key above, such as `nginx` below `image:`. A new key
+  // would separate that value from its key.
+  const isAboveScalar = nextLine?.kind === 'without-colon'
+  if (isAboveScalar) return null
+  // On an empty line, deeper keys below belong to the key above. For example, the cursor is in column 0
+  // between `sync:` and an indented `toHost:`. A new key would take `toHost` away from `sync`.
+  const isAboveDeeperKeys = nextLine?.kind === 'entries' && nextLine.indent > word.column
   const isNothingTyped = word.start === word.end
-  const wouldTakeChildrenOfKeyAbove = hasIndentedLines && isNothingTyped
-  if (wouldSplitScalar || wouldTakeChildrenOfKeyAbove) return null
+  if (isAboveDeeperKeys && isNothingTyped) return null
 
   const parent = findParentNode(cursor, word.column)
   if (!parent) return null
@@ -112,7 +117,7 @@ function findNewEntryContext(
     path: getTolerantNodePath(parent),
     siblingKeys,
     ...word,
-    followedBy: hasIndentedLines ? 'indented-lines' : 'nothing',
+    followedBy: isAboveDeeperKeys ? 'indented-lines' : 'nothing',
     isFlow: false,
   }
 }
@@ -130,17 +135,24 @@ function findParentNode({ tree, lineIndex }: Cursor, column: number): TolerantNo
 
   const hasSiblingInColumn = parent.children.some((child) => child.column === column)
   if (hasSiblingInColumn) return parent
-  // Keys on later lines that are indented deeper will belong to the word being typed.
-  const wouldBeFirstChild = parent.children.every(
+
+  // Without a sibling, the new key or dash must be the first child. A parent such as `replicas: 3` already
+  // has a value, and cannot have children.
+  const hasValueOnItsLine = parent.valueKind !== 'none'
+  if (hasValueOnItsLine) return null
+  // Children that are below the cursor and indented deeper are no obstacle, because they will move under the
+  // new key.
+  const willAllChildrenMove = parent.children.every(
     (child) => child.lineIndex > lineIndex && child.column > column,
   )
-  const canHaveChildren = parent.valueKind === 'none'
-  return wouldBeFirstChild && canHaveChildren ? parent : null
+  return willAllChildrenMove ? parent : null
 }
 
 /** Handles a line with dashes or a key, such as `- name: demo`. */
-function findContextAmongEntries(cursor: Cursor): CursorContext | null {
+function findContextOnKeyOrDashLine(cursor: Cursor): CursorContext | null {
   const { tree, line, offset } = cursor
+  // Each dash and the key is a node of its own, so `- name: demo` has two. `node.end` is the end of the dash
+  // or key, without the value.
   const node = line.nodes.findLast(({ start }) => start <= offset)
   if (!node) return null
   const isOnKeyOrDash = offset <= node.end
@@ -167,8 +179,8 @@ function buildKeyContext(node: TolerantNode): CursorContext | null {
 }
 
 /**
- * Handles the place after a dash. The item may still become a map or a scalar, unless it already has
- * children.
+ * Handles the place after a dash. What is typed there may become a key or a scalar. Returns null if the item
+ * already has children.
  */
 function findItemContext(cursor: Cursor, item: TolerantNode): CursorContext | null {
   const context = findValueContext(cursor, item)

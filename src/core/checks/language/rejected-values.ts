@@ -9,8 +9,8 @@ import { checkAgainstKubernetesType, type KubernetesProblem } from './kubernetes
 // settings in the values, and checks them against their Kubernetes types.
 
 /**
- * The rules receive `findKubernetesTypeProblems` as part of their input instead of importing it, because this
- * module is loaded on demand.
+ * This module is loaded on demand, so the rules cannot import `findKubernetesTypeProblems`. They import only
+ * this type, and receive the function as part of their input.
  */
 export type KubernetesTypeProblemFinder = typeof findKubernetesTypeProblems
 
@@ -34,7 +34,10 @@ export function findKubernetesTypeProblems(
   return passThroughSettings.flatMap((setting) => checkPassThroughSetting(catalog, setting))
 }
 
-/** Walks through a value and, in step with it, through the tree that maps paths to Kubernetes types. */
+/**
+ * Walks through a value and, in step with it, through the tree that maps paths to Kubernetes types. The
+ * `data` of a tree node is the type at that path, or null if the path has no type.
+ */
 function listPassThroughSettings(
   value: Json,
   path: Path,

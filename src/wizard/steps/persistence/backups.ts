@@ -38,14 +38,15 @@ import {
 } from './snapshot-fields.ts'
 
 // The group "Backups" of the Persistence step. This file declares the question for the snapshots that
-// vCluster Platform takes on a schedule. Deployed etcd has its own backup job instead, which is in
-// `etcd-backups.ts`.
+// vCluster Platform takes on a schedule. Snapshots do not support deployed etcd, which has a backup job
+// instead (`etcd-backups.ts`).
+//
+// A `SnapshotSection` is the part of the values that has the snapshot settings. There are two sections,
+// because chart 0.32 moved the settings from `external.platform.autoSnapshot` to `snapshots.auto`. Each
+// section has its own rows, and the form shows only the rows for the chosen chart version.
 
-/** The method for an external store, which the user backs up with its own tools. */
+/** The `BackupMethod` of an external store, which the user backs up with the tools of that store. */
 const externalToolsMethod = 'own'
-
-/** A chart version that cannot be parsed counts as older than any chart with snapshots. */
-const unknownChartMinor = 0
 
 const adviceByMethod: Readonly<Record<BackupMethod, () => string>> = {
   snapshot: () => t`The vCluster CLI takes a snapshot without a licence.`,
@@ -80,7 +81,10 @@ export const scheduledSnapshotSetUps: readonly SetUp[] = snapshotSections.map((s
   listHostChecks: listSnapshotChecks,
 }))
 
-/** Holds if a production cluster has no scheduled backup. An external store has backups of its own. */
+/**
+ * Holds if a production cluster has no scheduled backup. It never holds for an external store, which is
+ * backed up elsewhere.
+ */
 export const lacksBackups: ConfigCondition = (config, view) => {
   if (resolvePurpose(config) !== 'production') return false
   if (getBackupMethod(config, view) === externalToolsMethod) return false
@@ -88,7 +92,9 @@ export const lacksBackups: ConfigCondition = (config, view) => {
   return !snapshotSections.some((section) => areSnapshotsScheduled(section, view))
 }
 
-/** Finds the question that schedules backups of the current store, if the form shows one. */
+/**
+ * Finds the question that the form shows for scheduling backups: for the etcd backup job, or for snapshots.
+ */
 export function findBackupQuestion(config: Config, view: DerivedView): QuestionEntry | undefined {
   const isShown = ({ when }: { readonly when?: ConfigCondition }): boolean => when?.(config, view) ?? true
   const entries = backupRows.filter(isShown).flatMap((row) => row.entries)
@@ -96,31 +102,30 @@ export function findBackupQuestion(config: Config, view: DerivedView): QuestionE
   return questions.find(isShown)
 }
 
-/** Says how to take a manual backup, and why none can be scheduled if that is so. */
+/** Says how to take a manual backup. If no backup can be scheduled, the text starts with the reason. */
 export function getManualBackupAdvice(config: Config, view: DerivedView): string {
   const method = getBackupMethod(config, view)
-  // Deployed etcd on a host cluster supports no snapshots, but its backup job can be scheduled instead.
-  const canUseBackupJob = method === 'etcdctl' && !resolveDeploymentMode(config)
-  if (canUseBackupJob) return t`Take one with etcdctl, for example before an upgrade.`
-  const obstacle = explainSchedulingObstacle(config, view)
+  // Deployed etcd on a host cluster can have a scheduled backup job, so there is no obstacle to mention.
+  const isDeployedEtcdOnHost = method === 'etcdctl' && !resolveDeploymentMode(config)
+  if (isDeployedEtcdOnHost) return t`Take one with etcdctl, for example before an upgrade.`
+  const obstacle = explainSnapshotObstacle(config, view)
   const advice = adviceByMethod[method]()
   return obstacle ? `${obstacle} ${advice}` : advice
 }
 
 function getBackupMethod({ chart }: Config, { effectiveValues }: DerivedView): BackupMethod {
   const { store } = deriveTopology(effectiveValues, chart)
-  return chooseBackupMethod(store, effectiveValues, parseMinorNumber(chart) ?? unknownChartMinor)
+  // A chart version that cannot be parsed counts as 0, which is older than any chart with snapshots.
+  return chooseBackupMethod(store, effectiveValues, parseMinorNumber(chart) ?? 0)
 }
 
-/**
- * Explains why snapshots cannot be scheduled, or returns null if they can. The vCluster documentation has
- * these settings from 0.26 on.
- */
-function explainSchedulingObstacle(config: Config, view: DerivedView): string | null {
+/** Explains why snapshots cannot be scheduled, or returns null if they can. */
+function explainSnapshotObstacle(config: Config, view: DerivedView): string | null {
   const method = getBackupMethod(config, view)
   if (method === 'etcdctl') return t`Snapshots do not support deployed etcd.`
   if (method === externalToolsMethod) return t`Snapshots are not meant for an external store.`
   if (resolveDeploymentMode(config)) return t`Scheduled snapshots need a host cluster.`
+  // The vCluster documentation has the settings for scheduled snapshots from 0.26 on.
   if (!isMinorAtLeast(config.chart, '0.26')) return t`Scheduled snapshots need vCluster 0.26 or later.`
   const { licence } = config.cluster
   const lacksPaidLicence = licence === 'none' || licence === 'free'
@@ -132,7 +137,8 @@ function buildSnapshotQuestionRow(section: SnapshotSection): FormRow {
     title: 'Scheduled snapshots',
     when: section.appliesToChart,
     entries: [buildSnapshotQuestion(section)],
-    // The form names the required tier of vCluster Platform by itself only for switches, not for a question.
+    // A switch gets a note about the required tier of vCluster Platform automatically. A question does not,
+    // so the note is added here.
     note: () => (section.hasTierNote ? t`Platform tier: ${tierNames.prod} or higher.` : null),
   }
 }
@@ -144,13 +150,14 @@ function buildSnapshotQuestion(section: SnapshotSection): QuestionEntry {
   const enabledPaths = section.hasEnabledKey ? [`${section.path}.enabled`] : []
   return {
     questionId,
+    // The settings that the answers edit, most important first. The answer `off` removes the whole section.
     paths: [...enabledPaths, typePath, section.path],
     title: 'Scheduled snapshots',
     help: 'Does not include the volumes of workloads.',
-    // Stay visible despite an obstacle if the user has or had a schedule, so that it can be turned off and on
-    // again.
+    // If the user has or had a schedule, the question stays visible despite an obstacle. This lets the user
+    // turn the schedule off and on again.
     when: (config, view) =>
-      explainSchedulingObstacle(config, view) === null ||
+      explainSnapshotObstacle(config, view) === null ||
       areSnapshotsScheduled(section, view) ||
       listSavedAnswers(config, questionId).length > 0,
     answers: listSnapshotAnswers,

@@ -58,6 +58,7 @@ interface FileContent extends Pick<MergedLayers, 'values' | 'pathsToFillIn'> {
   readonly commentsByPath: CommentsByDottedPath
 }
 
+/** The comments for all backing stores. The file gets only those that apply to its values. */
 const backingStoreComments = [
   ...embeddedEtcdComments,
   fileComments.deployedEtcd,
@@ -85,7 +86,7 @@ const deploymentModeHeadingSuffixes: Readonly<Record<DeploymentMode, string>> = 
   docker: ' in Docker',
 }
 
-/** The comment for a file without values. It stays true whatever is added below. */
+/** The comment for a file without values. It is worded so that it stays true after the user adds values. */
 const defaultsComment =
   '# Chart defaults: 1 replica, SQLite, a 5 Gi volume.\n# What you change appears below.\n'
 

@@ -35,8 +35,8 @@ const installCommands: InstallCommands = {
   ),
   describeExpectedResult: () => t`The CLI installs the chart and does not wait for the pods.`,
   // The CLI refuses a name that another virtual cluster has, but overwrites any other Helm release with that
-  // name (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`). We expect such a release
-  // only outside the namespace that is dedicated to the virtual cluster.
+  // name (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`). We assume that the
+  // namespace `vcluster-NAME` contains no other releases, so nothing can be overwritten there.
   takesOverExistingRelease({ name, namespace }) {
     const dedicatedNamespace = `vcluster-${name}`
     return namespace !== dedicatedNamespace
@@ -73,7 +73,7 @@ export const vclusterCliInstaller: InstallerSupport = {
   folderInZip: '', // The files are at the top level of the zip with all download formats.
   install: installCommands,
   commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null,
+  adaptSecretsInstruction: null, // The usual advice is enough: keep the files with secrets out of Git.
   licenceDelivery: 'login-or-secret', // The licence comes from a login to vCluster Platform, or from a Secret.
   valuesSource: 'file',
   fleetSupport: {

@@ -172,7 +172,7 @@ export function etcdctl(access: EtcdAccess, verb: string, ...etcdctlArgs: Etcdct
 
   const connectionOptions = buildConnectionOptions(access, etcdctlArgs, deployedContainer.files)
   const commandInPod = buildExecCommandForImage(
-    /* image */ 'etcd',
+    'etcd', // The compiler checks that this image contains the program.
     'etcdctl',
     ...verb.split(' '),
     ...etcdctlArgs,
