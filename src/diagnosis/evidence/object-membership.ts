@@ -31,6 +31,7 @@ function attachCluster(
   clusters: VirtualClusters,
 ): ObjectWithCluster {
   const { kind, name, namespace, lineIndex } = object
+  // Nodes and namespaces are not part of any virtual cluster, so they have no role in one.
   if (kind === 'node' || kind === 'namespace') return { object, role: 'unknown' }
   const connectedClusterName = findConnectedClusterName(output.findSection(lineIndex).command)
   if (connectedClusterName === undefined) {
@@ -49,6 +50,7 @@ function attachCluster(
  * such a connection.
  */
 function findConnectedClusterName(command: PastedCommand | null): string | undefined {
+  // In the example, `commandAfterDashes` is `kubectl get pods`, and the named object is `dev`.
   const isVclusterConnect = command?.tool === 'vcluster' && command.commandAfterDashes !== ''
   if (isVclusterConnect) return command.namedObject.name
   return vclusterConnectContextPattern.exec(command?.kubeContext ?? '')?.groups?.['name']

@@ -17,13 +17,17 @@ import {
 } from './shared-scripts.ts'
 
 // Merges the texts and commands ("blocks") that several virtual clusters have in one step of a plan. Commands
-// that differ only in the names of the clusters are shown once, with variables. A script loops over these
-// clusters if that is safe. Otherwise, the reader chooses one cluster at a time, as for a restore.
+// that differ only in the names of the clusters are shown once, with variables such as `$name`. A script
+// loops over the clusters if that is safe. Otherwise, the user chooses one cluster at a time, as for a
+// restore.
 
 /** The blocks that one virtual cluster has in a step. */
 export interface ClusterBlocks {
   readonly label: string
-  /** Null if they are unknown or cannot be used in a script. */
+  /**
+   * The names that become variables, such as the release name. Null if a name is unknown or unsafe in a
+   * script.
+   */
   readonly names: ClusterNames | null
   readonly blocks: readonly RunbookBlock[]
 }
@@ -40,15 +44,13 @@ interface CommonBlocks {
   readonly step: PlanStep
   readonly clusterNames: readonly ClusterNames[]
   readonly blocks: readonly RunbookBlock[]
-  /**
-   * Those of `blocks` that read variables such as `$name`, and so need a script around them that sets these.
-   */
+  /** The commands in `blocks` that read variables. Each needs a script around it that sets the variables. */
   readonly commandsWithVariables: readonly RunbookCommandBlock[]
 }
 
 /**
- * Returns the blocks of a step for all virtual clusters. One commit serves them all, so everything up to the
- * last Git command appears once.
+ * Returns the blocks of a step for all virtual clusters. One commit serves all clusters, so the blocks up to
+ * the last Git command are taken from the first cluster only.
  */
 export function mergeStepBlocks(
   step: PlanStep,
@@ -81,8 +83,8 @@ function isCommandBlock(block: RunbookBlock): block is RunbookCommandBlock {
 }
 
 /**
- * Groups the clusters whose blocks differ only in their names. For example, another backing store has another
- * backup, and so starts a new group.
+ * Groups the clusters whose blocks differ only in the names. For example, a cluster with etcd and a cluster
+ * with SQLite have different backup commands, so they are in different groups.
  */
 function groupSimilarClusters(clusters: readonly ClusterBlocks[]): readonly (readonly ClusterBlocks[])[] {
   const groups: [ClusterBlocks, ...ClusterBlocks[]][] = []
@@ -146,8 +148,7 @@ function buildGroupBlocks(
 function findCommonBlocks(step: PlanStep, group: readonly ClusterBlocks[]): CommonBlocks | null {
   const blocks = group.length > 1 ? replaceNamesByVariables(group) : null
   if (!blocks) return null
-  // Replacing names by variables is the only change to a command. So a command has variables exactly if the
-  // first cluster has no command with the same text.
+  // A command whose text differs from the original has had names replaced by variables.
   const originalTexts = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
   const commandsWithVariables = blocks.filter(isCommandBlock).filter(({ text }) => !originalTexts.has(text))
   return { step, clusterNames: listKnownNames(group), blocks, commandsWithVariables }
@@ -169,8 +170,10 @@ function buildGroupHeading(
 }
 
 /**
- * The reader must decide for each cluster whether to roll it back, whether to make a second change (such as
- * pruning after a sync), and what to fill in.
+ * Checks whether a loop is unsafe, because the user must decide something for each cluster:
+ * - whether to roll the cluster back
+ * - whether to make a second change, such as pruning after a sync
+ * - what to fill in for a placeholder
  */
 function needsDecisionPerCluster({ step, blocks, commandsWithVariables }: CommonBlocks): boolean {
   if (isRecoveryStep(step)) return true
@@ -179,8 +182,9 @@ function needsDecisionPerCluster({ step, blocks, commandsWithVariables }: Common
 }
 
 /**
- * Checks whether the reader may have to fill something in: in the lines at the top of a command, or in raw
- * shell text that changes the cluster, such as the values of a Secret.
+ * Checks whether the user may have to fill something in. A command can start with lines to fill in, such as
+ * `BACKUP='NAME'`. Raw shell text that changes the cluster can have placeholders too, such as the values of a
+ * Secret.
  */
 function mayHavePlaceholders(command: RunbookCommandBlock): boolean {
   const hasLinesToFillIn = readFillInLines(command) !== ''
@@ -193,9 +197,12 @@ function mayHavePlaceholders(command: RunbookCommandBlock): boolean {
 }
 
 /**
- * Makes each command with variables run for all clusters. The loop of a command that changes a cluster also
- * runs the checks that follow it, so that a failed upgrade does not spread to the next cluster. For example,
- * `[upgrade, check]` becomes one loop with both commands, and a second loop that repeats the check.
+ * Wraps each command with variables in a loop over all clusters. At most one of these commands changes a
+ * cluster, and the others are checks.
+ *
+ * The loop of the change also runs the checks that follow, so that a failed upgrade does not spread to the
+ * next cluster. Each check still gets a loop of its own. For example, the commands `upgrade` and `check`
+ * become `for each cluster: upgrade, check` and `for each cluster: check`.
  */
 function wrapCommandsInLoops({
   step,
@@ -206,15 +213,16 @@ function wrapCommandsInLoops({
   return blocks.map((block) => {
     if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
     const isChange = changesCluster(block)
-    const thisAndLaterCommands = commandsWithVariables.slice(commandsWithVariables.indexOf(block))
-    const loopBody = isChange ? thisAndLaterCommands : [block]
+    const laterChecks = commandsWithVariables.slice(commandsWithVariables.indexOf(block) + 1)
+    const loopBody = isChange ? [block, ...laterChecks] : [block]
+    // Before it changes the first cluster, the script makes sure that the releases of all clusters exist.
     const loop = buildLoopOverClusters(clusterNames, loopBody, { shouldCheckReleasesFirst: isChange })
     const title = t`${block.title ?? step.title} (${clusterNames.length} virtual clusters)`
     return { ...block, ...loop, title }
   })
 }
 
-/** Asks the reader to choose a cluster, and makes each command with variables run for that one. */
+/** Asks the user to choose a cluster, and makes each command with variables run for the chosen cluster. */
 function wrapCommandsForChosenCluster({
   step,
   clusterNames,

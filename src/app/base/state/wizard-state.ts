@@ -20,9 +20,9 @@ import { yieldToEventLoop, runTimeSliced, runAfterNextFrame } from '../loading/s
 import { initialConfig } from './initial-config.ts'
 import { getTodayIsoDate } from '../text/dates.ts'
 
-// Owns the state of the page, and is the only module that writes it. It derives the "view" (values file,
-// findings and manifests) from the config with the "engine" (rules and chart templates). Components use
-// `store.ts` and `dispatch.ts` instead.
+// Owns the state of the page, and is the only module that writes it. Components use `store.ts` and
+// `dispatch.ts` instead. The "engine" (rules and chart templates) derives the "view" (values file, findings
+// and manifests) from the config. The engine is loaded after the first paint.
 
 export interface UndoHistory {
   readonly undoStack: readonly Config[]
@@ -61,13 +61,14 @@ export const wizardStore = create<WizardState | null>()(() => null)
 /** The store that components read. It has the last state whose findings and manifests match its config. */
 export const settledStore = create<WizardState | null>()(() => null)
 
+// At first, the page shows findings that were computed for `initialConfig` at build time. They are wrong for
+// any other state.
 wizardStore.subscribe((state, previousState) => {
-  // The build has run the checks on the initial config, and the page shows those results at first. They do
-  // not apply to any other state.
-  const isUnchangedStart = !previousState && state?.config === initialConfig
-  if (!isUnchangedStart) discardPrecomputedResults()
-  settledStore.setState(state?.stateBeforePendingEdit ?? state, true)
+  const isInitialState = !previousState && state?.config === initialConfig
+  if (!isInitialState) discardPrecomputedResults()
 })
+
+wizardStore.subscribe((state) => settledStore.setState(state?.stateBeforePendingEdit ?? state, true))
 
 /** The current state. It throws until the start of the page has called `initialiseState`. */
 export function getWizardState(): WizardState {
@@ -105,9 +106,12 @@ async function loadEngine(config: Config): Promise<Engine> {
   }
 }
 
+/** A config names its chart by the minor version, such as `0.36`. */
+const isChartOfConfig = ({ catalog }: LoadedChart, config: Config): boolean => catalog.minor === config.chart
+
 /** Returns the engine if it is loaded and has the chart of this config; otherwise null. */
 function findMatchingEngine(config: Config): Engine | null {
-  return engine?.chart.catalog.minor === config.chart ? engine : null
+  return engine && isChartOfConfig(engine.chart, config) ? engine : null
 }
 
 let team: TeamPolicy | undefined
@@ -117,6 +121,7 @@ export const buildPageEnvironment = (): DeriveOptions => ({
   today: getTodayIsoDate(),
   team,
   setUps: engine?.setUps,
+  // The page has a plan that upgrades a running cluster by one minor version at a time.
   followsUpgradePlan: true,
   isInWebPage: true,
 })
@@ -146,7 +151,7 @@ export function deriveConfigView(config: Config, catalog = getWizardState().cata
 
 /** Renders the manifests of a config. The list is empty until the templates of its chart are loaded. */
 export function renderConfigManifests(config: Config, chart = engine?.chart): DerivedView['manifests'] {
-  if (!engine || chart?.catalog.minor !== config.chart) return []
+  if (!engine || !chart || !isChartOfConfig(chart, config)) return []
   return engine.deriveManifests(config, chart)
 }
 
@@ -154,8 +159,8 @@ export function renderConfigManifests(config: Config, chart = engine?.chart): De
 export const getLoadedChart = (): LoadedChart | null => engine?.chart ?? null
 
 /**
- * The first state that `showConfig` has shown in the browser. Parts of the prerendered page may hydrate later
- * and must start from what they show.
+ * The first state that `showConfig` has shown in the browser. React may hydrate parts of the prerendered page
+ * after the state has changed. Those parts must first render with this state, to match their HTML.
  */
 export let hydrationState: WizardState | null = null
 
@@ -170,7 +175,8 @@ export function showConfig(
 ): void {
   const areOutputsReady = findMatchingEngine(config) !== null
   const view = deriveConfigView(config, catalog)
-  // A running release may have an earlier patch version of the chart, with a catalog of its own.
+  // `catalog` may belong to any patch release. The config installs the latest patch release, unless a running
+  // release stays on an earlier one.
   const latestPatchCatalog = getLatestPatchCatalog(catalog)
   const installedCatalog = getCatalogToInstall(config, latestPatchCatalog)
   wizardStore.setState(
@@ -218,8 +224,8 @@ export function showValuesEarlyIfPossible(config: Config, history: UndoHistory):
 }
 
 /**
- * Derives the view of a state, reusing what is unchanged. It keeps the undo history and the marks of changed
- * lines.
+ * Derives the view of a state, reusing what is unchanged. The undo history and `viewBeforeEdit` stay as they
+ * are.
  */
 function updateViewIncrementally(
   { config, undoStack, redoStack, viewBeforeEdit }: WizardState,
@@ -232,9 +238,9 @@ function updateViewIncrementally(
 type SwitchToChart = () => Catalog
 
 /**
- * Loads the chart of a config and that of its running release; null if there is nothing to load. Loading
- * changes nothing yet, because the user may choose another version in the meantime. The caller switches to
- * the charts by calling the resulting function.
+ * Loads the chart of a config and the chart of its running release. Returns null if there is nothing to load.
+ * Loading changes nothing yet, because the user may choose another version in the meantime. To switch to the
+ * loaded chart, call the function that the promise yields.
  */
 export function loadConfigCharts(config: Config): Promise<SwitchToChart> | null {
   const isCurrentChart = config.chart === getWizardState().catalog.minor
@@ -277,9 +283,8 @@ async function loadAndDerive(): Promise<void> {
   if (isFirstEngine)
     await runTimeSliced(loadedEngine.warmUpDerive(getWizardState().config, loadedEngine.chart))
   const { config, catalog } = getWizardState()
-  // Selecting another chart version loads an engine of its own, which must not be replaced.
-  const wasOtherChartSelected = config.chart !== loadedEngine.chart.catalog.minor
-  if (wasOtherChartSelected) return
+  // If the user has selected another chart version meanwhile, that version has loaded its own engine.
+  if (!isChartOfConfig(loadedEngine.chart, config)) return
   engine = loadedEngine
   const view = deriveConfigView(config, catalog)
   await yieldToEventLoop()
@@ -287,8 +292,7 @@ async function loadAndDerive(): Promise<void> {
 }
 
 /**
- * Shows the first view with findings, which was derived from `config`. If the user has edited the config
- * since, the view is derived anew, unless that edit has already done so or has changed the chart.
+ * Shows the first view with findings. `view` was derived from `config`, which the user may have edited since.
  */
 function showFirstFullView(config: Config, catalog: Catalog, view: DerivedView): void {
   const latestState = getWizardState()
@@ -297,14 +301,13 @@ function showFirstFullView(config: Config, catalog: Catalog, view: DerivedView):
     wizardStore.setState({ ...latestState, view, areOutputsReady: true }, true)
     return
   }
-  const hasSameChart = latestState.config.chart === config.chart
-  if (hasSameChart && !latestState.areOutputsReady) updateViewIncrementally(latestState, catalog)
+  // A change of the chart version derives its own view, with its own engine.
+  if (latestState.config.chart !== config.chart) return
+  // Any other edit may have derived a view with findings already.
+  if (!latestState.areOutputsReady) updateViewIncrementally(latestState, catalog)
 }
 
-/**
- * Derives the view from scratch, after the user's chart package has rendered or the rules of the team have
- * changed.
- */
+/** Derives the view again, because an input other than the config has changed. */
 function updateViewFromScratch(): void {
   const state = getWizardState()
   const matchingEngine = findMatchingEngine(state.config)
@@ -318,4 +321,7 @@ function updateViewFromScratch(): void {
   )
   wizardStore.setState({ ...state, view, stateBeforePendingEdit: null }, true)
 }
+
+// A chart package that the user has uploaded is rendered in a worker, so its manifests arrive after the view
+// was derived.
 setPackageRenderedHandler(updateViewFromScratch)

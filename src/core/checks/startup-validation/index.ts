@@ -27,8 +27,9 @@ export { listRequiredKubeOvnSettings, listSharedNodeSwitchPaths } from './privat
 export type { StartupRejection } from './rejection.ts'
 
 // The vCluster control plane validates its values when it starts, and exits if one is invalid. This folder
-// repeats those checks, so that the user learns about them before installing. Most of them run together in
-// `findStartupRejections`; those that a rule reports under its own ID are exported one by one above.
+// repeats those checks, so that the user learns about them before installing. Most checks run together in
+// `findStartupRejections`. The exports above are for rules that run a single check or need one of its
+// helpers.
 
 /** Sources: config/config.go and pkg/config/validation.go of each minor version from 0.20 to 0.37. */
 const startupChecks: readonly StartupCheck[] = [

@@ -52,8 +52,9 @@ export const kubernetesComponentFields: readonly FieldEntry[] = [
     help: 'Runs in place of kube-controller-manager and its flags.',
     example: yamlExamples.controllerManagerCommand,
   },
-  // The virtual scheduler has two switches. The newer one appears in the charts that have its path. From 0.26
-  // on, the older one appears only if the values still set it.
+  // The virtual scheduler has a newer and an older switch. The newer switch needs no `when`, because the form
+  // hides a field whose path the chart lacks. From 0.26 on, the older switch appears only if the values still
+  // set it.
   { path: `${schedulerPath}.enabled`, title: 'Virtual scheduler', help: virtualSchedulerHelp },
   {
     path: olderSchedulerSwitchPath,

@@ -40,8 +40,8 @@ function readLeaseTiming(values: FormState['view']['effectiveValues']): LeaseTim
 }
 
 /**
- * A short timing, tested with managed host clusters. It causes more requests, and a brief outage of the host
- * API triggers a failover sooner.
+ * The fast timing was tested with managed host clusters. It causes more requests, and a brief outage of the
+ * host API triggers a failover sooner.
  */
 const fastTiming: LeaseTiming = { leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }
 
@@ -57,7 +57,7 @@ const buildAnswer = (value: string, timing: LeaseTiming): AnswerOption => ({
   title: t`within ${formatMaxFailoverTime(timing)}`,
 })
 
-/** Offers the chart's default timing and the short one. */
+/** Offers the chart's default timing and the fast timing. With any other timing, no answer is selected. */
 const failoverQuestion: QuestionEntry = {
   questionId: failoverQuestionId,
   paths: timingKeys.map((key) => `${settingsPath}.${key}`),

@@ -122,8 +122,8 @@ export const specialPresets: readonly Preset[] = [
 ]
 
 /**
- * Presets that need no host cluster, the default of each deployment mode first. Their nodes are machines or
- * containers.
+ * Presets that need no host cluster. Their nodes are machines or containers. The first preset of each
+ * deployment mode is the default for that mode.
  */
 export const hostlessPresets: readonly Preset[] = [
   {

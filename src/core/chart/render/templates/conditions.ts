@@ -19,7 +19,8 @@ export const whenTruthy =
     isTruthyInGo(context.getValue(path))
 
 /**
- * Creates a condition for a switch that can be `auto`. It holds only for `true`, not for `auto` or `True`.
+ * Creates a condition for a switch that can be `auto`. It holds for the boolean `true` and the text `true`,
+ * but not for `auto` or `True`.
  */
 export const whenExactlyTrue =
   (path: string): TemplateCondition =>
@@ -46,6 +47,7 @@ export const whenKubeOvnFeatureEnabled =
   (...keys: readonly string[]): TemplateCondition =>
   (context) => {
     const controllerManager = context.getValue('controlPlane.advanced.cloudControllerManager')
+    // `digWithFallback` throws unless it gets a map, so missing settings count as an empty map.
     const managerSettings = isTruthyInGo(controllerManager) ? controllerManager : {}
     return isTruthyInGo(digWithFallback(managerSettings, ['kubeOvn', ...keys, 'enabled'], false))
   }

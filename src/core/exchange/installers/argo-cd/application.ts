@@ -37,9 +37,10 @@ export function getArgoApplication(config: Pick<Config, 'cluster' | 'release'>):
 }
 
 /**
- * Returns the `ignoreDifferences` for fields that Kubernetes fills in, which would keep an Application
- * OutOfSync: the chart renders `nodePort: 0` for any free port, and the Gateway API has defaults within
- * lists. Measured with Argo CD 3.4.
+ * Returns `{ ignoreDifferences }` for the spec of an Application, or `{}` if there is nothing to ignore.
+ * Kubernetes fills in some fields, which would keep the Application OutOfSync (measured with Argo CD 3.4):
+ * - The chart renders `nodePort: 0`, and Kubernetes replaces it by a free port.
+ * - The Gateway API adds defaults within the lists of a TLSRoute.
  * @param name the release name, or an ApplicationSet template for it
  */
 export function buildIgnoreDifferences(name: string, values: JsonObject): JsonObject {
@@ -66,6 +67,7 @@ function listPortsWithAssignedNodePort(values: JsonObject): readonly string[] {
   const service = read.object(values, ['controlPlane', 'service'])
   const hasNodePorts = ['LoadBalancer', 'NodePort'].includes(read.string(service, ['spec', 'type']))
   if (!hasNodePorts) return []
+  // The settings are `httpsNodePort` and `kubeletNodePort`.
   const hasFixedNodePort = (portName: string): boolean =>
     Boolean(read.number(service, [`${portName}NodePort`]))
   return ['https', 'kubelet'].filter((portName) => !hasFixedNodePort(portName))

@@ -14,7 +14,9 @@ import { writeFluxFleet } from './fleet.ts'
 export const fluxInstaller: InstallerSupport = {
   traits: {
     title: 'Flux',
+    // Without a target namespace, Flux installs into the namespace of the HelmRelease.
     defaultsToObjectNamespace: true,
+    // `NAME` stands for the name of the HelmRelease.
     mainFile: 'NAME.yaml',
     isGitOps: true,
     substitutesVariables: true,
@@ -41,10 +43,11 @@ export const fluxInstaller: InstallerSupport = {
     note: describeKubeconfigUse(access),
     secret: formatKubeconfigSecret(access),
   }),
-  // In a fleet, each HelmRelease is called `vcluster`. There are no files for pull requests.
   fleetSupport: {
     writeNamedFleet: writeFluxFleet,
+    // For Flux, we write no files that create a virtual cluster for each pull request.
     writePullRequestFleet: null,
+    // In a fleet, each HelmRelease is called `vcluster`.
     getClusterInstallerFields: () => ({ name: 'vcluster' }),
   },
   operations: fluxOperations,
