@@ -37,8 +37,9 @@ import { loadBuiltInChartOrThrow, warnIfVersionUnverified } from './built-in-cha
 // Turns the files and options of a command into one release: its values, its name and namespace, and its
 // chart.
 //
-// A wrapper chart is the user's own chart that has vCluster as a dependency. Its values files have vCluster's
-// values below a key, such as `vcluster:`.
+// `--chart` names either a version of our built-in chart, or the path of a chart that the user supplies
+// (`userChart`). That may be a wrapper chart, which has vCluster as a dependency. The values files of a
+// wrapper chart have vCluster's values below a key, such as `vcluster:`.
 
 /** Options that identify the virtual cluster and its values. */
 export interface ReleaseInput extends HelmSetOptionValues {
@@ -50,12 +51,14 @@ export interface ReleaseInput extends HelmSetOptionValues {
    */
   readonly release?: string | undefined
   /**
-   * The release as the evaluation of the whole repository gives it. If it is set, the files are not imported.
+   * Set if the command was given a folder, and has already merged the values of this release from the files
+   * in it. The release is used as it is, and no file is imported.
    */
   readonly releaseFromRepository?: ImportedRelease | undefined
   /**
-   * The release as the import of the file's whole folder gives it. The file is still imported by itself, and
-   * takes only the name, version and installer from here.
+   * Set if the command was given a folder, and all values of this release are in one file. That file is
+   * imported as usual. Only the name, version and installer are taken from here, because another file in the
+   * folder may state them.
    */
   readonly releaseFromFolder?: ImportedRelease | undefined
   /** The file's content, if it has already been read. Replaces `file`. */
@@ -108,7 +111,8 @@ interface SplitFiles {
   readonly vclusterFiles: readonly NamedText[]
   /** For each file, the values outside the vCluster part. The list is empty without a wrapper chart. */
   readonly wrapperValuesByFile: readonly JsonObject[]
-  readonly restoreFirstFile: (vclusterText: string) => string
+  /** Puts a new text for the vCluster part back into the first file. */
+  readonly insertIntoWrapperValues: (vclusterText: string) => string
 }
 
 interface ImportedFiles {
@@ -118,9 +122,6 @@ interface ImportedFiles {
 
 /** Without a file, the chart defaults are used. */
 export const emptyValuesFile: NamedText = { name: 'values', text: '' }
-
-/** Matches a version with exactly three numbers, such as `0.30.3`. */
-const patchVersionPattern = /^\d+\.\d+\.\d+$/
 
 /**
  * Loads the release that a command is about. Chart and names come from the options, else from the files, else
@@ -136,31 +137,39 @@ export async function loadRelease(
   const chartOption = input.chart === undefined ? null : await loadChartOption(io, input.chart)
   await warnIfVersionUnverified(io, input.chart)
   const userChart = chartOption?.userChart ?? null
-  const { vclusterFiles, wrapperValuesByFile, restoreFirstFile } = await splitFiles(
+  const { vclusterFiles, wrapperValuesByFile, insertIntoWrapperValues } = await splitFiles(
     await readInputFiles(io, input),
     chartOption,
   )
 
-  const importedFiles = await importFiles(io, input, vclusterFiles, chartOption)
+  const { importResult: resultBeforeSetOptions, referencedFiles } = await importFiles(
+    io,
+    input,
+    vclusterFiles,
+    chartOption,
+  )
   const { importResult, wrapperValues } = await applySetOptionsIfImported(io, input, {
-    importResult: importedFiles.importResult,
+    importResult: resultBeforeSetOptions,
     vclusterPath: userChart?.valuesPrefix ?? [],
     wrapperValues: mergeValuesInOrder(wrapperValuesByFile),
   })
+  // Registers the secrets in the values, so that they are hidden in the output.
   if (importResult.ok) io.secrets?.addInput(importResult.values)
 
-  const chart = chartOption?.chart ?? (await chooseChart(io, input, vclusterFiles, importResult))
+  const chart = userChart
+    ? userChart.withWrapperValues(wrapperValues)
+    : (chartOption?.chart ?? (await chooseChart(io, input, vclusterFiles, importResult)))
   const versionFromComment = reportHeaderVersion(io, vclusterFiles, importResult)
   return {
     inputFiles: vclusterFiles,
-    insertIntoWrapperValues: restoreFirstFile,
-    referencedFiles: importedFiles.referencedFiles,
+    insertIntoWrapperValues,
+    referencedFiles,
     importResult,
     rewriteValuesInFile: createFileRewriter(
       vclusterFiles[0] ?? emptyValuesFile,
       buildImportOptions(input, chartOption),
     ),
-    chart: userChart ? userChart.withWrapperValues(wrapperValues) : chart,
+    chart,
     versionFromComment,
     ...resolveNames(input, importResult, defaultNames),
   }
@@ -211,10 +220,11 @@ async function readInputFiles(io: ReadingIo, input: ReleaseInput): Promise<reado
   return files.length > 0 ? files : [emptyValuesFile]
 }
 
-/** Separates the vCluster part of each file, if `--chart` names the user's own chart. */
+/** Separates the vCluster part of each file, if `--chart` names a chart that the user supplies. */
 async function splitFiles(files: readonly NamedText[], chartOption: ChartOption): Promise<SplitFiles> {
   const userChart = chartOption?.userChart
-  if (!userChart) return { vclusterFiles: files, wrapperValuesByFile: [], restoreFirstFile: (text) => text }
+  if (!userChart)
+    return { vclusterFiles: files, wrapperValuesByFile: [], insertIntoWrapperValues: (text) => text }
   const packageSupport = await importPackageSupport()
   const parts = files.map((file) => ({
     file,
@@ -223,7 +233,7 @@ async function splitFiles(files: readonly NamedText[], chartOption: ChartOption)
   return {
     vclusterFiles: parts.map(({ file, section }) => ({ ...file, text: section.text })),
     wrapperValuesByFile: parts.map(({ section }) => section.wrapperValues),
-    restoreFirstFile: parts[0]?.section.replaceInWholeFile ?? ((text) => text),
+    insertIntoWrapperValues: parts[0]?.section.replaceInWholeFile ?? ((text) => text),
   }
 }
 
@@ -235,8 +245,8 @@ async function importFiles(
   chartOption: ChartOption,
 ): Promise<ImportedFiles> {
   const hasChartOption = chartOption !== null
-  // The values file of a wrapper chart gets its vCluster version from the dependencies of that chart, unless
-  // `--chart` or the scan of a folder supplies the version.
+  // `--chart` or the scan of a folder supplies the chart version. Without them, a values file may still lie
+  // beside the Chart.yaml of a wrapper chart, whose dependency on vCluster tells the version.
   const isVersionSupplied = hasChartOption || isFromFolderScan(input)
   const filesToImport = isVersionSupplied ? files : await addDependencyVersions(io, files)
   const importResult =
@@ -277,6 +287,9 @@ function applyFolderIdentity(
   const { release, exactChartVersion, declaredChart, installer } = releaseFromFolder
   return { ...importResult, release, exactChartVersion, declaredChart, installer }
 }
+
+/** Matches a version with exactly three numbers, such as `0.30.3`. */
+const patchVersionPattern = /^\d+\.\d+\.\d+$/
 
 /** Loads the chart that the files name, or else the newest one that has all of their settings. */
 async function chooseChart(
@@ -341,16 +354,22 @@ function createFileRewriter(
 ): LoadedRelease['rewriteValuesInFile'] {
   return async (importedRelease, values) => {
     const replacement = await writeValuesBackOrExtract(text, importedRelease, values, importOptions)
-    // If the place of the values was not found, the result is a new values file and not an edit of this one.
-    const isEditOfFile = replacement.isWholeFile
+    // If the place of the values was not found, the result has only the values. It is never written over the
+    // file, so it may contain secrets.
+    if (!replacement.isWholeFile) return replacement
     const changedFile = { name, before: text, after: replacement.text }
-    return isEditOfFile && addsSecretToCommittableFile(changedFile, listSecrets(values)) ? null : replacement
+    return addsSecretToCommittableFile(changedFile, listSecrets(values)) ? null : replacement
   }
 }
 
-/** Returns the installer that a file describes, unless `--installer` names a different tool. */
-export const chooseInstaller = (
-  tool: InstallerId | undefined,
+/**
+ * Returns the installer that a file describes, with its details. If `--installer` names a different
+ * installer, it returns that one, without details.
+ */
+export function chooseInstaller(
+  requestedId: InstallerId | undefined,
   importedInstaller: ImportedRelease['installer'],
-): ImportedRelease['installer'] =>
-  tool === undefined || importedInstaller?.tool === tool ? importedInstaller : { tool }
+): ImportedRelease['installer'] {
+  if (requestedId === undefined || requestedId === importedInstaller?.tool) return importedInstaller
+  return { tool: requestedId }
+}

@@ -20,6 +20,9 @@ import { renewTabId } from './tab-identity.ts'
 
 // Saves the user's work automatically as a draft in local storage. Each browser tab has its own draft, whose
 // ID is that of the tab.
+//
+// A config that the user has received as a link is not the user's work. It is saved only after the first
+// edit.
 
 const saveErrorTexts: Readonly<Record<Exclude<DraftResult, 'saved'>, () => string>> = {
   blocked: () =>
@@ -32,37 +35,28 @@ const saveErrorTexts: Readonly<Record<Exclude<DraftResult, 'saved'>, () => strin
 
 interface DraftSavingOptions {
   readonly tabId: string
-  /** True if the page starts with work that its draft may lack. */
+  /** True if the page starts with work that may be missing from the draft. */
   readonly isNewerThanDraft: boolean
   readonly signal: AbortSignal
 }
 
 interface SavingState {
   readonly signal: AbortSignal
-  /**
-   * The config that the draft is known to have. It is null if the page has started with work that the draft
-   * may lack, until that work is saved.
-   */
+  /** The config that is known to be in the draft. Null if that is unknown, until the first save. */
   savedConfig: Config | null
-  /**
-   * The config of the last shared link that was shown without edits. It is not the user's work, so it is
-   * never saved.
-   */
+  /** The config of the last received link, as it was before any edit. It is never saved. */
   uneditedLinkConfig: Config | null
+  /** The result of the last attempt to save. It keeps the same error from being shown after each edit. */
   lastResult: DraftResult
   /** Null until the code that writes drafts has loaded. */
   writeDraft: ((draftId: string, config: Config) => DraftResult) | null
 }
 
-/** The ID under which edits are saved. It is set by `startSavingDrafts`, and renewed for each new draft. */
+// A page saves one draft at a time. `startSavingDrafts` sets these two variables when the page starts.
 let draftId = ''
-/**
- * The state of the last call of `startSavingDrafts`, which `saveDraftAndStartNew` needs too. Null before the
- * first call.
- */
 let activeSaving: SavingState | null = null
 
-/** Saves the draft of this tab until the signal aborts, and reports once if the browser prevents it. */
+/** Saves the draft of this tab after each edit, until the signal aborts. */
 export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavingOptions): void {
   const saving: SavingState = {
     signal,
@@ -75,6 +69,7 @@ export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavi
   activeSaving = saving
   loadWriterAndSave(saving)
   saveAfterEdits(saveDraftIfChanged, signal)
+  // The page also keeps the config in the fragment of its URL, and replaces that fragment after an edit.
   const unsubscribe = subscribeToReplacedFragment((urlFragment) => {
     // The new fragment is only recorded for a draft that is up to date, so the draft is saved first.
     saveDraftIfChanged()
@@ -86,14 +81,15 @@ export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavi
 /** Saves the current draft for the last time. The next edit is saved as a new draft. */
 export function saveDraftAndStartNew(): void {
   saveDraftIfChanged()
-  // The first step should no longer say that earlier work was restored.
+  // The start page of the wizard should no longer say that earlier work was restored.
   setRestoredConfigInfo(null)
   draftId = renewTabId()
 }
 
 /**
- * Loads the code that writes drafts once the rules have loaded, so that it does not delay the start of the
- * page. Unsaved work loads the code earlier, because the user may leave right after a change.
+ * Loads the code that writes drafts, and then saves. It waits until the outputs of the page are ready, so
+ * that it does not delay the start. It stops waiting if there is unsaved work, because the user may leave
+ * right after a change.
  */
 function loadWriterAndSave(saving: SavingState): void {
   void waitForState(({ areOutputsReady, config }) => areOutputsReady || config !== saving.savedConfig)
@@ -109,14 +105,14 @@ function saveDraftIfChanged(): void {
   const saving = activeSaving
   if (!saving) return
   const { config } = getWizardState()
-  // Remember the config of an unedited link, because `findUneditedLink` stops recognising it while the next
-  // link is opening.
+  // `findUneditedLink` knows only the newest link. While a second link is opening, the page still shows the
+  // config of the first, so that config is remembered here.
   if (findUneditedLink(config)) saving.uneditedLinkConfig = config
   const hasUnsavedWork = config !== saving.savedConfig && config !== saving.uneditedLinkConfig
   if (saving.signal.aborted || !saving.writeDraft || !hasUnsavedWork) return
 
-  // After a reload, the page prefers the saved state of the tab to the draft, so that state must never be
-  // older.
+  // The tab keeps another copy of the work in session storage, and a reload prefers that copy to the draft.
+  // The copy is saved first, so that it is never older than the draft.
   trySaveTabState()
   const result = saving.writeDraft(draftId, config)
   const isNewResult = result !== saving.lastResult
@@ -130,8 +126,11 @@ function saveDraftIfChanged(): void {
  */
 function recordDraftUrlFragment(urlFragment: string, savedConfig: Config | null): void {
   const { config } = getWizardState()
-  const isFragmentOfDraft = isLinkFragment(urlFragment) && savedConfig === config && !findUneditedLink(config)
-  if (!isFragmentOfDraft) return
+  const fragmentContainsConfig = isLinkFragment(urlFragment)
+  const isDraftUpToDate = savedConfig === config
+  if (!fragmentContainsConfig || !isDraftUpToDate) return
+  // The fragment of a received link describes the work of the sender, and not the draft.
+  if (findUneditedLink(config)) return
   const doesDraftExist = readLocalStorage(buildDraftStorageKey(draftId)) !== null
   if (doesDraftExist) writeLocalStorage(buildDraftUrlStorageKey(draftId), urlFragment)
 }

@@ -32,8 +32,8 @@ export const hostCheckMessages = {
   kubernetes: (version: string) => `Kubernetes ${version}`,
   nodes: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
   usableNodes: (count: number) => (count === 1 ? t`1 usable node` : t`${count} usable nodes`),
-  nodesInZones: (nodes: string, zones: number) =>
-    zones === 1 ? t`${nodes} in 1 zone` : t`${nodes} in ${zones} zones`,
+  nodesInZones: (nodesText: string, zoneCount: number) =>
+    zoneCount === 1 ? t`${nodesText} in 1 zone` : t`${nodesText} in ${zoneCount} zones`,
   zones: (count: number) => (count === 1 ? t`1 zone` : t`${count} zones`),
   unnamedCluster: () => t`Host cluster`,
   checkedJustNow: () => t`checked just now`,

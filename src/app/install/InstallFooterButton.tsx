@@ -47,7 +47,7 @@ function NewClusterButton(): React.JSX.Element {
 
 /**
  * Copies the commands of the main step, preceded by those of the preparation step if both can be pasted at
- * once.
+ * once. If the user must run the preparation separately, the label tells which step is copied.
  */
 function CopyInstallCommandButton({ guide, variant }: GuideButtonProps): React.JSX.Element {
   const mainStep = findMainInstallStep(guide)

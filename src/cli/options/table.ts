@@ -51,6 +51,7 @@ interface ValueTypesByOptionType {
   string: string
   list: readonly string[]
   count: number
+  /** Never looked up, because the value of a choice has the type of its `choices`. */
   choice: never
 }
 

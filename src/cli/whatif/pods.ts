@@ -40,7 +40,10 @@ export interface PodsReport extends LibraryReport {
    */
   readonly off: RequestedFailureReport | null
   readonly upgrade: NodeUpgradeReport
-  /** The usual failures, which are simulated whatever the user asked for. */
+  /**
+   * The usual failures, such as that of each node and each zone. They are reported whatever the user asked
+   * for.
+   */
   readonly failures: readonly UsualFailureReport[]
 }
 
@@ -113,6 +116,7 @@ function reportNodeUpgrade(
   pods: readonly Pod[],
   release: Partial<Release>,
 ): NodeUpgradeReport {
+  // The simulation treats an upgrade of all nodes as one more kind of failure.
   const upgradeFailure: Failure = { upgrade: true }
   const { pods: podsAfterDrains, blockedEvictions } = simulateUpgradeOfAllNodes(installation.nodes, pods)
   const crowdedNodeOrZone = findCrowdedNodeOrZone(installation, podsAfterDrains)
@@ -126,7 +130,7 @@ function reportNodeUpgrade(
   }
 }
 
-/** The effects of a usual failure are given in their short form. */
+/** Reports each effect by its `jsonValue`, a short text such as `some fail, up to 75 s`. */
 function reportUsualFailure(
   installation: InstallationModel,
   { title, effects, failure }: FailureTableRow,

@@ -28,8 +28,8 @@ export interface ReferencedValuesFile {
 }
 
 /**
- * Finds the line on which a name or version (`word`) is written: in one of `spans`, or else in the other
- * files, if exactly one of their lines has it.
+ * Finds the line on which a name or version (`word`) is written. It searches `spans` first. Then it searches
+ * the files in `otherFilePaths`, where the word counts only if exactly one line has it.
  */
 export type WordFinder = (
   word: string,
@@ -83,8 +83,8 @@ function indexWords(text: string): ReadonlyMap<string, readonly number[]> {
 }
 
 /**
- * Removes the comment of a line. Our generated files state their chart version in a comment, so of that
- * comment, only the prefix with the `#` is removed and the version stays.
+ * Removes the comment of a line. The exception is the comment in which our generated files state their chart
+ * version: `# Chart version: 0.36.1` becomes `0.36.1`, so that the version can be found.
  */
 function stripComment(line: string): string {
   const lineWithoutVersionPrefix = line.replace(chartVersionCommentPrefix, '')
@@ -119,7 +119,8 @@ export function traceValues(
 function createInlineValueLocator({ valuesOrigin, locateNonYamlValue }: Installation): Locator {
   const hasEmbeddedYaml = Boolean(valuesOrigin)
   if (!hasEmbeddedYaml && locateNonYamlValue) return locateNonYamlValue
-  // The paths are looked up as they are, without a translation to the names of charts before 0.20.
+  // If `valuesOrigin` is null, this locator finds nothing. It does not translate paths to the names of charts
+  // before 0.20.
   return createImportedValuesLocator(valuesOrigin, { usesLegacyNames: false })
 }
 

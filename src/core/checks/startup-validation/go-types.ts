@@ -8,7 +8,7 @@ import type { StartupRejection } from './rejection.ts'
 /** `lenientString` is a string that also accepts numbers and booleans. */
 type ScalarType = 'lenientString' | 'string' | 'boolean' | 'integer'
 type ListType = readonly [itemType: DecodedGoType]
-/** A struct or a map. `*` stands for all keys, and keys without a type are ignored. */
+/** A struct or a map. The key `*` stands for all keys. Keys that are not listed are not checked. */
 interface MapType {
   readonly [key: string]: DecodedGoType
 }
@@ -17,7 +17,9 @@ interface MapType {
 export type DecodedGoType = ScalarType | ListType | MapType
 
 interface DecodingOptions {
-  /** The control plane accepts the keys of some settings, such as webhooks, in any case. */
+  /**
+   * In some settings, such as webhooks, the control plane reads keys without regard to upper and lower case.
+   */
   readonly shouldIgnoreKeyCase?: boolean
 }
 

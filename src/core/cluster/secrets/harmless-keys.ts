@@ -1,8 +1,8 @@
 import { assignPatternsToKeys, splitOnWhitespace } from './safe-value-patterns.ts'
 
 // Lists the command-line flags and annotations whose values are never secrets, so that they may appear in the
-// browser's address bar. In each table, a line names one of the `safeValuePatterns`, and lists the flags or
-// annotations whose values must match that pattern.
+// browser's address bar. In each table, a key such as `duration` is the name of a pattern. The text after the
+// key lists the flags or annotations whose values must match that pattern.
 
 /**
  * Flags of the Kubernetes components and of etcd that take no secret. Source: their command-line references.
@@ -36,6 +36,7 @@ export function isHarmlessFlag(argument: string): boolean {
   const { name = '', value } = flagPattern.exec(argument)?.groups ?? {}
   const valuePattern = valuePatternsByFlag.get(name)
   if (valuePattern === undefined) return false
+  // For example, `--audit-log-path=-` writes to standard output.
   const isStandardOutput = value === '-'
   return value === undefined || isStandardOutput || valuePattern.test(value)
 }

@@ -27,8 +27,9 @@ const readApiKeySetting = (values: JsonObject, key: string): string =>
 
 /**
  * Returns the step that provides the Secret with the platform's access key. After a login, `vcluster create`
- * writes that Secret itself, unless the values name one. With all other installers, the Secret must exist
- * first, because a control plane that never had the Secret exits.
+ * writes that Secret itself, unless the values name one. With all other installers, the user must create the
+ * Secret first, because the control plane exits if it is missing at the first start.
+ *
  * Sources: loft-sh/vcluster pkg/cli/create_helm.go (`addVCluster`), create_docker.go and
  * pkg/platform/secret.go at v0.36.1; vcluster-docs troubleshoot/pro-feature-license-error.mdx.
  * @returns null if no feature needs a licence, or if the installer provides the licence itself
@@ -40,7 +41,8 @@ export function buildPlatformConnection(
 ): PlatformConnection | null {
   const { values, release } = settings
   const featureNames = [...new Set(listEnabledProFeatures(settings).map(({ name }) => translate(name)))]
-  if (featureNames.length === 0 || licenceDelivery === 'provided') return null
+  const doesInstallerProvideLicence = licenceDelivery === 'provided'
+  if (featureNames.length === 0 || doesInstallerProvideLicence) return null
   const titleAndReason = {
     title: t`Connect it to vCluster Platform`,
     reason: t`Needs a licence: ${featureNames.join(', ')}`,
