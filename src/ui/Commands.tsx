@@ -17,8 +17,8 @@ export interface CommandBlockProps {
 const optionPattern = /(?<=\s)(?<option>--?[a-z][\w-]*)/
 
 /**
- * Shows commands so that no line breaks after the hyphens of an option, which would make it look like
- * another.
+ * Shows commands, and prevents line breaks inside an option. A break would make `--dry-run` look like
+ * `--dry-` and `run`.
  */
 function renderCode(text: string): React.JSX.Element {
   return <pre>{text.split(optionPattern).map(renderTextOrOption)}</pre>
@@ -141,7 +141,7 @@ function StepTableView({ head, rows }: StepTable): React.JSX.Element {
   )
 }
 
-/** The same command can occur in several branches of a step, so the position is the key. */
+/** A step can contain the same command twice, so the position is the key. */
 function renderStepPart(part: StepPart, index: number): React.JSX.Element {
   if (typeof part === 'string') return <p key={index}>{part}</p>
   if ('rows' in part) return <StepTableView key={index} {...part} />

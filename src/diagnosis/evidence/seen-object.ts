@@ -7,9 +7,8 @@ export type PrintedRow = Readonly<Record<string, string>>
 export interface Health {
   status?: string
   /**
-   * Undefined if the text does not say, or if the object has no such state. For some workloads,
-   * `kubectl describe` counts only running pods, which may not be ready. Too few running pods then give
-   * false, and enough give undefined.
+   * Undefined if the output does not say, or if the object has no such state. For example, `kubectl describe`
+   * may show only that enough pods are running, which does not prove that they are ready.
    */
   isReady?: boolean | undefined
   /** For a StatefulSet, Deployment or ReplicaSet. */

@@ -1,9 +1,14 @@
 // Shortens shared links by replacing passages that also occur in a known text with a reference to that text.
 // Deflate cannot do that for long texts such as a backup job: it looks back only 32 KiB, and a match ends
 // after 258 bytes.
+//
+// Both texts are JSON, and are compared in "tokens": short pieces that end, for example, with a comma.
 
 export interface KnownTextShortener {
-  /** `a,b,c,x` becomes `␁0.3␁x` if the known text begins with the three tokens `a,b,c,`. */
+  /**
+   * Replaces each long passage with a reference. For example, `␁0.3␁` stands for the first 3 tokens of the
+   * known text.
+   */
   readonly shorten: (json: string) => string
   /** Reverses `shorten`. Returns null if a reference is invalid, or the result would exceed `maxLength`. */
   readonly expand: (text: string, maxLength: number) => string | null

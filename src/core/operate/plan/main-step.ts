@@ -13,8 +13,13 @@ import { buildCommentPatchBlocks, buildEditFilesSteps } from './patch-steps.ts'
 import { buildPointOfNoReturnWarning } from './recovery-steps.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
-// The main step of an upgrade applies the new chart and values. This file writes its title, and the text
-// before its commands: what changes, and what the user must edit in their files.
+// The main step of an upgrade applies the new chart and values. This file writes the step's title, and the
+// text before its commands.
+//
+// The new chart and values reach the installer in one of three ways:
+// - The plan has Git patches, which change the user's files.
+// - The printed command takes a values file and a version, as `helm upgrade` does.
+// - The user edits their own file, such as a HelmRelease, by hand.
 
 /** The ID of the upgrade that leads to the new chart and values, and not to an intermediate version. */
 export const lastChartUpgradeId = 'upgrade'
@@ -22,23 +27,27 @@ export const lastChartUpgradeId = 'upgrade'
 const kubernetesIdPrefix = 'kubernetes-'
 
 /**
- * Returns a title such as "Upgrade to 0.31". `installerTitle`, such as "Commit the new HelmRelease", is used
- * if there is no version to name, or if the user makes a single upgrade by editing their own files.
+ * Returns a title such as "Upgrade to 0.31". If only values change, or if the user makes a direct upgrade by
+ * hand, returns `installerTitle`, such as "Commit the new HelmRelease".
  */
 export function chooseMainStepTitle(
   input: PlanInput,
   upgrade: PlannedUpgrade,
   installerTitle: string,
 ): string {
-  const { id, targetVersionLabel, kubernetesOnlyEdit } = upgrade
-  const hasTargetVersion = targetVersionLabel !== ''
-  const hasGitPatches = input.patchesByUpgradeId !== undefined
-  const mustEditFilesByHand = !canPlanPassValuesFile(input) && !hasGitPatches
-  const isSingleManualUpgrade = mustEditFilesByHand && isDirectUpgrade(input, upgrade)
-  if (!hasTargetVersion || isSingleManualUpgrade) return installerTitle
-  if (!kubernetesOnlyEdit) return t`Upgrade to ${targetVersionLabel}`
+  const { id, targetVersionLabel } = upgrade
+  const changesOnlyValues = targetVersionLabel === ''
+  const mustEditFilesByHand = !canPlanPassValuesFile(input) && !hasGitPatches(input)
+  const isDirectUpgradeByHand = mustEditFilesByHand && isDirectUpgrade(input, upgrade)
+  if (changesOnlyValues || isDirectUpgradeByHand) return installerTitle
+  const changesOnlyKubernetes = upgrade.kubernetesOnlyEdit !== undefined
+  if (!changesOnlyKubernetes) return t`Upgrade to ${targetVersionLabel}`
   const kubeMinor = id.slice(kubernetesIdPrefix.length)
   return t`Upgrade Kubernetes to ${kubeMinor}`
+}
+
+function hasGitPatches(input: PlanInput): boolean {
+  return input.patchesByUpgradeId !== undefined
 }
 
 /** Returns everything in the main step that precedes the installer's commands. */
@@ -46,7 +55,7 @@ export function buildMainStepIntroduction(
   input: PlanInput,
   upgrade: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  // If an earlier step applies a Git patch to the user's files, that step has the warning.
+  // If an earlier step applies a Git patch, the warning about the point of no return is shown in that step.
   const hasPatchStep = buildEditFilesSteps(input, upgrade).length > 0
   const warningBlocks = hasPatchStep ? [] : buildPointOfNoReturnWarning(upgrade)
   return [
@@ -82,13 +91,13 @@ function buildImageChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): read
   return sentences.length > 0 ? [runbookBlock.text(sentences.join(' '))] : []
 }
 
-function buildValueChangeBlocks(
-  input: PlanInput,
-  { changes: valueChanges, addedFileName: generatedFileName, file: appliedFileName }: PlannedUpgrade,
-): readonly RunbookBlock[] {
-  const hasGitPatches = input.patchesByUpgradeId !== undefined
-  if (valueChanges.length === 0 || hasGitPatches) return []
-  const changedFileName = generatedFileName ?? appliedFileName
+/** Lists how the upgrade changes the values. */
+function buildValueChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
+  const valueChanges = upgrade.changes
+  if (valueChanges.length === 0 || hasGitPatches(input)) return []
+  // The values are in a file that the plan adds for this upgrade, or else in the file that the commands
+  // apply.
+  const changedFileName = upgrade.addedFileName ?? upgrade.file
   return [
     runbookBlock.introduction(t`${changedFileName} has these changes:`),
     ...runbookBlock.list(valueChanges),
@@ -100,8 +109,7 @@ function buildValueChangeBlocks(
  * them.
  */
 function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
-  const hasGitPatches = input.patchesByUpgradeId !== undefined
-  if (hasGitPatches) return []
+  if (hasGitPatches(input)) return []
   const { from, to, kubernetesOnlyEdit } = upgrade
   const fileLabel = getFileLabel(input, upgrade)
   if (kubernetesOnlyEdit) {
@@ -119,16 +127,13 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
   return text === '' ? [] : [runbookBlock.introduction(text)]
 }
 
-/**
- * Returns how the instructions refer to the user's file. The label is the file's name if the printed command
- * passes the file, or if the file defines the whole release, as a HelmRelease does. Otherwise it is "your
- * file", because the name is unknown or belongs to a values file, which has no chart version to change.
- */
-function getFileLabel(input: PlanInput, { file }: PlannedUpgrade): string {
-  if (canPlanPassValuesFile(input)) return file
-  const isFileKnown = input.files?.newStateFile !== undefined
+/** Returns how the instructions refer to the file that the user must edit: by its name, or as "your file". */
+function getFileLabel(input: PlanInput, { file: fileName }: PlannedUpgrade): string {
+  if (canPlanPassValuesFile(input)) return fileName
+  const isFileNameKnown = input.files?.newStateFile !== undefined
+  // A values file has no chart version, so it would be the wrong file to name for a change of the version.
   const isValuesFile = getInstallerOperations(input.installer).takesValuesFile
-  return isFileKnown && !isValuesFile ? file : t`your file`
+  return isFileNameKnown && !isValuesFile ? fileName : t`your file`
 }
 
 /** Returns an empty text if the values stay the same. */
@@ -142,13 +147,12 @@ function describeValuesToUse({ from, to, addedFileName }: PlannedUpgrade): strin
  * that wraps vCluster.
  */
 export function describeVersionChange({ installer }: PlanInput, fileLabel: string, version: string): string {
+  // A wrapper chart nests the values of vCluster below this key.
   const wrapperKey = installer.wrapper
-  const isWrappedInOtherChart = wrapperKey !== undefined
-  if (!isWrappedInOtherChart) return t`Change ${fileLabel} to chart ${version}.`
-  // If we know the chart's folder and all else that the release is deployed from, the plan prints the
-  // commands that deploy it. Otherwise the user must be told how to prepare the chart.
-  const hasUnknownInputs = installer.areInputsKnown === false
-  const canPrintCommands = installer.chartFolder !== undefined && !hasUnknownInputs
+  if (wrapperKey === undefined) return t`Change ${fileLabel} to chart ${version}.`
+  // The plan prints the commands that deploy the wrapper chart only if we know the chart's folder and all
+  // input files of the installer. Otherwise, the text must tell the user how to prepare the chart.
+  const canPrintCommands = installer.chartFolder !== undefined && installer.areInputsKnown !== false
   if (canPrintCommands) {
     return t`In Chart.yaml, set the vCluster dependency to ${version}. The values stay below ${wrapperKey}.`
   }

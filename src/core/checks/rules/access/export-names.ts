@@ -89,7 +89,8 @@ function buildInvalidNameFinding({ path, key, name }: NameSetting): RawFinding {
 
 /** Returns `blue-config` for `Blue_Config`, or null if no valid name results. */
 function suggestValidName(name: string): string | null {
-  // These names may start with a digit, so they need no prefix.
+  // By default, `toValidObjectName` puts `vc-` before a leading digit. Secrets and namespaces may start with
+  // a digit.
   const noPrefix = ''
   const suggestedName = toValidObjectName(name, noPrefix)
   if (suggestedName === '') return null

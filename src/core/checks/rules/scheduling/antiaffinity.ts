@@ -174,9 +174,9 @@ export const etcdAffinityRules: readonly Rule[] = [
 ]
 
 /**
- * Returns the fields to spread into a finding about pods that may share a node. If the workload has
- * anti-affinity or spread constraints for nodes, that is a `title` that says why they are not enough.
- * Otherwise it is `{}`, so the title of the rule stays.
+ * Returns a more exact title for a finding about pods that may share a node, if the workload already has
+ * anti-affinity or spread constraints for nodes. Otherwise returns `{}`, so that the finding keeps the title
+ * of its rule.
  */
 export function chooseSharedNodeTitleField(workload: WorkloadWithPaths): Pick<RawFinding, 'title'> {
   const perNodePlacements = readPlacementRules(workload).filter(({ domainKind }) => domainKind === 'node')

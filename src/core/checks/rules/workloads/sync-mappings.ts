@@ -11,8 +11,9 @@ import type { RawFinding, RuleExample, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { reportStartupRejections } from '../values/startup-rejected.ts'
 
-// A mapping says which objects of the host cluster appear in the virtual cluster, and under which name. These
-// rules check the mappings of Gateways, ConfigMaps, Secrets and namespaces.
+// A mapping says which objects of the host cluster appear in the virtual cluster, and under which name. It is
+// written as `source: target`. These rules check the mappings of Gateways, ConfigMaps, Secrets and
+// namespaces.
 
 const mappedKinds = ['configMaps', 'secrets']
 /** As the source of a mapping, the empty key matches all objects in the namespace of the release. */

@@ -88,7 +88,8 @@ function buildInstallStep(input: HostlessInstallInput): HostlessStep {
   if (isFips) scriptArguments.push('--fips')
   if (needsLicence) scriptArguments.push(...licenceOptions)
 
-  // Without a file, an earlier command has already saved the values on the machine.
+  // `valuesFileName` is null if the user pastes the values. An earlier command has then saved them on the
+  // machine.
   const copyCommands =
     valuesFileName === null ? [] : [createValuesFolderCommand, buildCopyValuesCommand(valuesFileName)]
   const notes = [t`The cluster has no load balancer, Ingress controller or metrics until you add them.`]

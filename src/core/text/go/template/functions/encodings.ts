@@ -25,8 +25,8 @@ function formatPrettyJson(value: Json, indentation = ''): string {
 }
 
 /**
- * Parses a string. Helm passes parser errors to the template; the messages here differ, but templates only
- * check whether there is one.
+ * Parses a text into a Go value. If the text is invalid, returns the result of `onError`. Our error messages
+ * differ from those of Helm, but templates only check whether there is an error.
  */
 function parseOrHandleError(
   text: string,
