@@ -37,7 +37,8 @@ globalThis.MonacoEnvironment = { getWorker: startEditorWorker }
  */
 export const editorFont = "'JetBrains Mono', var(--mono-installed)"
 
-// Monaco measures characters once. If the font cannot be loaded, the measures of its fallback stay right.
+// Monaco measures characters only once, so it must measure again when the web font has loaded. If loading
+// fails, there is nothing to do.
 document.fonts.load("1em 'JetBrains Mono', monospace").then(monaco.editor.remeasureFonts, () => {})
 
 /** The colours of each theme, as hex digits without `#`, which is how Monaco wants them for tokens. */

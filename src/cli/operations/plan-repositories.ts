@@ -15,7 +15,10 @@ import type { AffectedCluster } from '../plan/repositories-report.ts'
 export interface RepositoryVersionsToCompare {
   readonly from: RepositoryVersion
   readonly to: RepositoryVersion
-  /** The chart version to assume for virtual clusters whose files have none. */
+  /**
+   * The chart version to assume for virtual clusters whose files state none. It also overrides a version that
+   * is stated only in the header comment at the top of a values file.
+   */
   readonly chart: string | undefined
 }
 
@@ -28,20 +31,22 @@ interface RepositoriesPlan {
   readonly isSafeToApply: boolean
 }
 
-/**
- * The sort order, worst first. `error`: something is lost or rejected. `warning`: for example a restart.
- * `notRunning`: the virtual cluster is new, or nothing installed it.
- */
-const severityRanks = { error: 0, unknown: 1, warning: 2, info: 3, notRunning: 4 } as const
+/** The sort order, worst first. */
+const severityRanks = {
+  error: 0, // Something is lost or rejected.
+  unknown: 1,
+  warning: 2, // For example, a restart.
+  info: 3,
+  notRunning: 4, // The virtual cluster is new, or the repository has no installer for it.
+} as const
 
 /** Finds the virtual clusters that differ between two versions of a repository, with the effects on each. */
 export async function planRepositories(
   { from, to, chart: fallbackChartVersion }: RepositoryVersionsToCompare,
   io: ReadingIo,
 ): Promise<RepositoriesPlan> {
-  const difference = await compareRepositories(from, to, {
-    ignoresHeaders: fallbackChartVersion !== undefined,
-  })
+  const overridesHeaderComments = fallbackChartVersion !== undefined
+  const difference = await compareRepositories(from, to, { ignoresHeaders: overridesHeaderComments })
   const unsortedClusters: AffectedCluster[] = []
   for (const [index, cluster] of difference.clusters.entries()) {
     io.progress?.(`${index + 1} of ${difference.clusters.length} virtual clusters compared`)
@@ -55,7 +60,8 @@ export async function planRepositories(
 }
 
 /**
- * Finds the effects on one virtual cluster, and mentions any chart version that only a header comment gives.
+ * Finds the effects on one virtual cluster. Adds a note if its chart version is known only from a header
+ * comment.
  */
 async function assessCluster(
   cluster: ClusterDifference,
@@ -85,10 +91,12 @@ function isHarmedOrUnknown(cluster: AffectedCluster): boolean {
 function getSeverityRank(cluster: AffectedCluster): number {
   if (cluster.change === 'added') return severityRanks.notRunning
   if (cluster.change === 'removed') {
-    // A virtual cluster whose name or namespace changes also counts as removed, and that is always an error.
-    const isReplaced = cluster.identityChanges.length > 0
-    const isInstallerMissing = cluster.latestSnapshot.isInstallerFound === false
-    return isInstallerMissing && !isReplaced ? severityRanks.notRunning : severityRanks.error
+    // A virtual cluster that gets a new name or namespace also counts as removed.
+    const isRenamed = cluster.identityChanges.length > 0
+    if (isRenamed) return severityRanks.error
+    // `isInstallerFound` is null if we cannot tell. We then assume that the virtual cluster was installed.
+    const hadNoInstaller = cluster.latestSnapshot.isInstallerFound === false
+    return hadNoInstaller ? severityRanks.notRunning : severityRanks.error
   }
   // The rank is that of the worst effect. If there may be unknown effects, it is at least as bad as
   // `unknown`.

@@ -10,7 +10,7 @@ export interface BackupJob {
   readonly schedule: string
   /** The number of backups to keep. */
   readonly keep: string
-  /** The size of the backup volume. If it is empty, whoever creates the volume claim computes a size. */
+  /** The size of the backup volume, such as `10Gi`; empty to let the wizard choose one. */
   readonly size: string
   /** `s3://BUCKET/FOLDER`. */
   readonly bucket: string
@@ -19,7 +19,7 @@ export interface BackupJob {
   readonly region: string
   /** The name of the Secret with the S3 keys; empty if the service account has a role. */
   readonly secret: string
-  /** OpenShift assigns the user itself, and rejects a fixed one. */
+  /** OpenShift assigns the user ID of a pod itself, and rejects a fixed one. */
   readonly isOpenShift: boolean
 }
 
@@ -95,7 +95,7 @@ spec:
 
 /** The label `release` lets the pod pass the network policy of the control plane. */
 function formatPodTemplate(job: BackupJob): string {
-  // OpenShift assigns the user itself. Elsewhere, the job runs as a fixed user that is not root.
+  // OpenShift assigns the user ID itself. Elsewhere, the job runs with a fixed ID that is not root.
   const userFields = job.isOpenShift ? '' : 'runAsUser: 65532, fsGroup: 65532, '
   return `metadata:
   labels: {app: ${backupAppLabel}, release: {{ .Release.Name | quote }}}

@@ -28,7 +28,7 @@ const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
     whenAll(whenExternalSecretsEnabled, whenTruthy(`${externalSecretsSyncPath}.externalSecrets.enabled`)),
     buildPolicyRule(externalSecretsApiGroup, ['externalsecrets'], rbacVerbs.all),
   ),
-  // Chart 0.27 also accepts the switch `toHost.stores.enabled`.
+  // Chart 0.27 also grants this rule for `integrations.externalSecrets.sync.toHost.stores.enabled`.
   secretStores: grantRulesWhen(
     whenAll(whenExternalSecretsEnabled, whenTruthy(`${externalSecretsSyncPath}.stores.enabled`)),
     buildPolicyRule(externalSecretsApiGroup, ['secretstores'], rbacVerbs.all),
@@ -40,7 +40,7 @@ const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
 })
 
 const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
-  // Chart 0.27 also accepts the switch `fromHost.clusterStores.enabled`.
+  // Chart 0.27 also grants this rule for `integrations.externalSecrets.sync.fromHost.clusterStores.enabled`.
   clusterSecretStores: grantRulesWhen(
     whenAll(whenExternalSecretsEnabled, whenTruthy(`${externalSecretsSyncPath}.clusterStores.enabled`)),
     buildPolicyRule(externalSecretsApiGroup, ['clustersecretstores'], rbacVerbs.getListWatch),

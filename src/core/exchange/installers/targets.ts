@@ -65,7 +65,7 @@ export function findFleetSupport(id: DownloadFormatId): FleetSupport | null {
 
 /**
  * Returns the files of a format. If there are secrets and the format has no separate file for them, all its
- * files go into the private folder, which Git ignores.
+ * files go into the secrets folder, which Git ignores.
  */
 export function buildDownloadFiles(id: DownloadFormatId, input: DownloadInput): DownloadResult {
   const result = getDownloadFormat(id).buildFiles(input)

@@ -17,8 +17,13 @@ import { omittablePartNames } from './config-schema.ts'
 
 // The page keeps the configuration in the URL of the address bar. Free text could be a secret, so the URL
 // omits it. This file works out what a URL omits, and tells whoever opens that URL.
+//
+// A config that is opened from such a URL remembers what it lacks, so that later URLs report it too:
+// - Each omitted setting gets a comment in the values file.
+// - If the values of the running release are incomplete, `incompletePreviousValuesMarker` is added to
+//   `confirmedChecks`. The marker is not a check, but in that list it outlasts edits of the file.
 
-/** Something other than a known setting that a URL can omit, such as `comments`. URLs store these names. */
+/** A part of the config, other than a known setting, that a URL can omit. `titlesByPart` describes each. */
 type PartName = (typeof omittablePartNames)[number]
 
 /** Names what a URL omits. It contains no text of the user. */
@@ -55,8 +60,8 @@ const incompleteFileComment =
 const unwrappedIncompleteFileComment = unwrapComments(`\n${incompleteFileComment}`).trim()
 
 /**
- * The limit for the settings that get a to-do comment, or that a warning names. Each comment parses the text
- * again, and a longer list would not help the reader.
+ * At most this many settings are named in a warning, because a longer list would not help. The same limit
+ * applies to to-do comments, because adding one means parsing the whole file again.
  */
 const maxNamedSettings = 20
 
@@ -79,19 +84,19 @@ export function omitFreeTextForUrl(config: Config): ConfigForUrl {
 }
 
 /**
- * Returns the part to which free text belongs, from its path within the config: `mutes.some-rule` gives
- * `mutes`. Returns undefined for a path in the overrides, which is reported as a setting instead.
+ * Returns the part to which a possible secret belongs. For example, the path `mutes.some-rule` gives `mutes`.
+ * Returns undefined for the path of a setting.
  */
-function findPartName([configField, nestedField]: Path): PartName | undefined {
+function findPartName([firstKey, secondKey]: Path): PartName | undefined {
   // `cluster.previous` describes the running release.
-  if (nestedField === 'previous') return 'running'
-  // The part `release` also stands for the other facts about the cluster, such as its version.
-  if (configField === 'cluster') return 'release'
-  return omittablePartNames.find((part) => part === configField)
+  if (secondKey === 'previous') return 'running'
+  // The other facts about the cluster, such as its version, count as the part `release`.
+  if (firstKey === 'cluster') return 'release'
+  return omittablePartNames.find((part) => part === firstKey)
 }
 
 /**
- * For a config that was opened from an incomplete URL, returns what the user has not filled in yet. Returns
+ * Returns what a config from an incomplete URL still lacks, according to its comments and the marker. Returns
  * null if the config is complete.
  */
 export function findStillOmittedContent({
@@ -102,8 +107,6 @@ export function findStillOmittedContent({
 }: Config): OmittedContent | null {
   const settings = listLeftOutSettings(text, overrides).map(({ path }) => path.join('.'))
   const hasRunningRelease = cluster.previous !== null
-  // The marker is stored among the confirmed checks, although it is not a check, so that it outlasts edits of
-  // the file.
   const areRunningValuesIncomplete =
     hasRunningRelease && confirmedChecks.includes(incompletePreviousValuesMarker)
   if (areRunningValuesIncomplete) return normalizeOmittedContent({ settings, parts: ['running'] })
@@ -135,13 +138,13 @@ export function listIncompleteUrlWarnings(omitted: OmittedContent, { cluster }: 
   const warnings = [
     t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${formatOmittedContentList(omitted)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
   ]
-  const areValuesOmitted = omitted.settings.length > 0 || hasUnnamedValues(omitted.parts)
+  const areValuesOmitted = omitted.settings.length > 0 || includesPartWithValues(omitted.parts)
   if (cluster.previous && areValuesOmitted) warnings.push(t`The effect on the running cluster is unknown.`)
   return warnings
 }
 
-/** Checks whether omitted parts contain values whose settings the URL does not name. */
-function hasUnnamedValues(parts: readonly PartName[]): boolean {
+/** Checks whether the parts contain values: unknown settings, or the values of the running release. */
+function includesPartWithValues(parts: readonly PartName[]): boolean {
   return parts.includes('unknown') || parts.includes('running')
 }
 
@@ -155,10 +158,9 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
   if (isOnlyProseOmitted) return config
 
   const { cluster, confirmedChecks } = config
-  // An omitted setting is recorded as a comment in the values file. Omitted values without a setting's name
-  // cannot be recorded in that way. So the running values as a whole are marked as incomplete, until the user
-  // provides them again.
-  const shouldMarkRunningValues = cluster.previous !== null && hasUnnamedValues(parts)
+  // A URL does not say which settings of a part it omits, so we cannot add comments for them. Instead, the
+  // running values as a whole count as incomplete until the user provides them again.
+  const shouldMarkRunningValues = cluster.previous !== null && includesPartWithValues(parts)
   return {
     ...config,
     text: addOmissionComments(config, settings),
@@ -169,9 +171,9 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
 }
 
 /**
- * Returns the values file with a comment for each omitted setting. A setting without any value gets a to-do
- * comment in its place, up to `maxNamedSettings`. Every remaining setting gets a comment at the end of the
- * file.
+ * Returns the values file with a comment for each omitted setting. A setting that is missing entirely gets a
+ * to-do comment in its place. A setting that is missing partly gets a comment at the end of the file, and so
+ * does each setting beyond `maxNamedSettings`.
  */
 function addOmissionComments({ text, overrides }: Config, omittedSettings: readonly string[]): string {
   // The comments go between the settings, so the overrides, if there are any, are written into the text

@@ -81,8 +81,8 @@ export function createJsonMapOptions(
       addMapEntry(builder, key, value)
       return explainInvalidValue(value)
     },
-    // js-yaml calls `has` only before it adds a merged key, and skips the key if the answer is true. That
-    // call is the only way to tell merged keys from ordinary ones.
+    // js-yaml calls `has` only before it adds a merged key, so we note the key for `addPair`. If the answer
+    // is true, js-yaml skips the key. That is right only if an earlier map of the same `<<` has added it.
     has: (builder, rawKey) => {
       const key = stringifyKey(rawKey)
       builder.announcedMergeKey = key
@@ -139,6 +139,7 @@ function defineStandardScalarTag(tagName: string, scalarType: ResolvedScalar['ty
       const scalar = resolveScalarLikeGo(source)
       const isIntTaggedAsFloat = isTagExplicit && scalarType === 'float' && scalar.type === 'int'
       if (scalar.type !== scalarType && !isIntTaggedAsFloat) return NOT_RESOLVED
+      // A scalar of the type `null` has no `value` property.
       return 'value' in scalar ? scalar.value : null
     },
     identify: identifyNothing,

@@ -43,8 +43,8 @@ const defaultFlags = {
 }
 
 /**
- * What turning OIDC off removes: all its flags, the volume and mount of the CA, and the binding of the
- * administrators.
+ * What turning OIDC off removes: all its flags, the volume and mount of the CA, and the RBAC binding for the
+ * group of administrators.
  */
 const oidcValues: OwnedValues = {
   ownsItemByListPath: {
@@ -77,8 +77,8 @@ const hasGroupsWithoutDefaultPrefix: ConfigCondition = (_, { effectiveValues }) 
 const oidcSwitch: QuestionEntry = defineSwitch(
   {
     questionId: 'oidc',
-    // A path can address one flag as if it were a key. The switch lists only this flag, because its other
-    // flags have fields of their own.
+    // Findings about these paths are shown at the switch. A path can address one flag as if it were a key.
+    // The other OIDC flags have fields of their own.
     paths: [`${apiServerArgsPath}.--oidc-groups-prefix`],
     title: 'Sign-in with OIDC',
     help: 'Users sign in at your identity provider.',

@@ -36,7 +36,8 @@ export function checkNodeDnsReachable(context: RuleContext): readonly RawFinding
   const explainNodeDns = nodeDnsExplanations[platform]
   const requiredEgressRule = dnsEgressByPlatform[platform]
   if (!explainNodeDns || !requiredEgressRule || !areOnlyChartPoliciesActive(context)) return []
-  // A peer that selects pods instead of addresses has an empty range.
+  // These are the CIDR ranges in the rule's `to` list. An entry that selects pods instead gives an empty
+  // string.
   const resolverRanges = readPeerRanges(requiredEgressRule).filter((range) => range !== '')
   const blockedSides = findSidesWithoutDns(context, resolverRanges)
   if (blockedSides.length === 0) return []
@@ -44,7 +45,7 @@ export function checkNodeDnsReachable(context: RuleContext): readonly RawFinding
   const effect = blockedSides.includes('controlPlane')
     ? t`The control plane then cannot resolve names: allow egress to port 53.`
     : t`CoreDNS then cannot reach the DNS of the host cluster: allow egress to port 53.`
-  // With SQLite, the control plane has no store to look up by name.
+  // Workloads always need DNS. The control plane needs it to find its backing store, unless that is SQLite.
   const wouldCauseOutage = blockedSides.includes('workload') || context.topology.store !== 'sqlite'
   return [
     {
@@ -57,7 +58,8 @@ export function checkNodeDnsReachable(context: RuleContext): readonly RawFinding
 }
 
 /**
- * A resolver on the node is assumed on every GKE cluster, and on EKS only if it is known to use Auto Mode.
+ * Checks whether DNS is probably answered on the node. We assume this for every GKE cluster, and for EKS if
+ * it is known to use Auto Mode.
  */
 function isNodeDnsLikely({ cluster, host }: RuleContext): boolean {
   const isEksAutoMode = host?.csiDrivers?.includes(eksAutoModeCsiDriver) === true
@@ -65,8 +67,8 @@ function isNodeDnsLikely({ cluster, host }: RuleContext): boolean {
 }
 
 /**
- * Lists the sides that cannot reach a resolver on the node. `resolverRanges` are the CIDR ranges in which the
- * platform may have it.
+ * Lists the sides that cannot reach a resolver on the node. The address of that resolver is in one of the
+ * CIDR ranges in `resolverRanges`.
  */
 function findSidesWithoutDns(context: RuleContext, resolverRanges: readonly string[]): readonly PolicySide[] {
   const sides: PolicySide[] = ['controlPlane']
@@ -91,11 +93,11 @@ function doWorkloadsNeedDnsRule(context: RuleContext): boolean {
 
 /** Checks whether an egress rule allows DNS to a resolver on the node, by its address or by its pod label. */
 function allowsNodeDns(egressRule: Json, resolverRanges: readonly string[]): boolean {
-  // The resolver's ranges may include all private addresses. A rule without ports for one of them is probably
-  // meant for an unrelated server, such as a database, so such a rule counts only if it covers link-local
-  // addresses.
-  const hasPorts = read.list(egressRule, ['ports']).length > 0
-  const ranges = hasPorts ? [linkLocalCidr, ...resolverRanges] : [linkLocalCidr]
+  // `resolverRanges` may include all private addresses. An egress rule that allows all ports of a private
+  // address is probably meant for another server, such as a database. So if the egress rule lists no ports,
+  // only link-local addresses count.
+  const listsPorts = read.list(egressRule, ['ports']).length > 0
+  const ranges = listsPorts ? [linkLocalCidr, ...resolverRanges] : [linkLocalCidr]
   const allowsResolverAddress = ranges.some((range) => allowsEgressToRange(egressRule, range, dnsPort))
   if (allowsResolverAddress) return true
 

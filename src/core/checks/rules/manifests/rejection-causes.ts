@@ -25,7 +25,7 @@ export interface RejectionWithCause {
   readonly settingPath: Path | null
 }
 
-/** Further causes are reported once these are fixed. */
+/** At most this many causes are reported at a time. */
 const maxCauseCount = 20
 
 const maxTrialCount = 60
@@ -60,7 +60,10 @@ function traceRejections(context: RuleContext): readonly RejectionWithCause[] {
   return causes
 }
 
-/** A setting explains a rejection unless a trial shows that the rejection remains without it. */
+/**
+ * Checks whether the rejection disappears when one of the known causes is removed. If a trial gives no
+ * result, we assume that it does.
+ */
 function isExplainedByKnownCause(
   rejection: ApiServerRejection,
   knownCauses: readonly RejectionWithCause[],
