@@ -23,6 +23,7 @@ import styles from './NodesRow.module.css'
 
 // The row "Available nodes". If the host cluster has too few nodes for the replicas (a "shortage"), it asks
 // whether the user will add nodes or start with fewer, and then shows that decision.
+// In the texts, "Install" is the name of the installation guide.
 
 const messages = {
   title: () => t`Available nodes`,

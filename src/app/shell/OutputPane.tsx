@@ -38,6 +38,7 @@ const YourFilesPane = createLazyComponent(async () => (await loadScreenImports()
 const ComparePane = createLazyComponent(async () => (await loadScreenImports()).comparePane())
 
 interface OutputTab {
+  /** `values`, `tool` (the files for the installer), `manifests` or `compare`. */
   readonly id: string
   readonly title: string
   /** Allows the title to be shortened if the tabs do not fit. */

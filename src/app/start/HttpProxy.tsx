@@ -45,6 +45,7 @@ export function HttpProxy(): React.JSX.Element {
         />
       )}
       {shouldShowFurtherFields && (
+        // These are the user's own exemptions. The wizard adds further ones.
         <ConfigBoundTextRow
           name="start-proxy-own"
           help={messages.exemptionsHelp()}

@@ -67,6 +67,8 @@ async function answerChange(request: ChangeRequest): Promise<object> {
     firstInstalledMinor: from.created && stripVersionPrefix(from.created),
   }
   const newRelease = renderWithCache(to.chart, newChart, newValues.values)
+  // The effects depend on which new settings are invalid, so the rules run first. They need the charts of
+  // both releases.
   const { errors } = collectFindingsForReport(
     {
       config: defaultConfig,

@@ -75,7 +75,10 @@ export function buildDamagedDatabaseSection(context: RunbookContext): RunbookSec
   }
 }
 
-/** Returns the instructions to back up the data, and the values if only Helm has them. */
+/**
+ * Returns the instructions to back up the data. They also save the Helm values, unless the installer keeps
+ * them in the user's own files.
+ */
 export function buildDataBackupBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const saveValuesCommands = buildValuesBackupCommands(context)
   const storeBlocks = chooseProcedures(context).backUp(context, saveValuesCommands)
@@ -124,6 +127,7 @@ function chooseProcedures(context: RunbookContext): BackupProcedures {
   const method = getBackupMethod(context)
   if (method === 'snapshot') return canRunVclusterSnapshot(context) ? snapshotProcedures : volumeProcedures
   if (method === 'volume') return volumeProcedures
+  // With any other method, the store is backed up with its own tools.
   return context.topology.store === 'external-database' ? databaseProcedures : etcdProcedures
 }
 

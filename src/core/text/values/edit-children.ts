@@ -3,8 +3,9 @@ import { findSourceLine, type YamlChild, type YamlNode, skipBlank } from './node
 import type { ValuesDocument } from './read-document.ts'
 import { dumpYaml } from './write-yaml.ts'
 
-// Removes and inserts the entries of maps and the items of lists in a YAML text, and keeps its comments.
-// "Block" style uses indentation, and "flow" style uses braces and brackets.
+// Removes and inserts the children of maps and lists in a YAML text, and keeps its comments. A child is an
+// entry of a map or an item of a list. "Block" style uses indentation, and "flow" style uses braces and
+// brackets.
 
 /** A range of a text and its replacement. */
 export interface TextReplacement {
@@ -25,8 +26,15 @@ export interface PatchState {
    */
   readonly wholeRewriteDepth: number
   /**
-   * Whether kept comments move left to the column of their keys. If a key below a `|` text is removed, an
-   * indented comment of that key would otherwise become part of the text.
+   * Whether comments move left to the column of their keys. This is needed if `b` is removed here, because
+   * the comment would otherwise become a line of the text in `a`:
+   * ```yaml
+   * a: |
+   *   text
+   * b:
+   *   # comment
+   *   c: 1
+   * ```
    */
   readonly shouldAlignComments: boolean
   /** The value of each anchor after the attempt; undefined if it is removed. */
@@ -52,11 +60,6 @@ export interface ValuePlace {
   readonly isInFlow: boolean
   readonly depth: number
 }
-
-const trailingSpacePattern = /[ \t]*$/
-const leadingLineBreakPattern = /^[ \t]*[\r\n]/
-/** Matches the rest of a line that has at most a comma and a comment, such as `, # why`. */
-const commaAndCommentPattern = /^[ \t]*,?[ \t]*(?:#.*)?$/
 
 /**
  * Applies all replacements; insertions at the same offset keep their order. Returns null if two ranges
@@ -123,20 +126,27 @@ export function removeBlockChildren(
 ): void {
   const [firstChild] = node.children
   const firstKeptChild = node.children.find((child) => !removedChildren.has(child))
-  // A first child that does not start its line follows the dash of a list item, like `a` in `- a: 1`.
+  // In `- a: 1`, the child `a` shares its line with the dash of a list item. That line must not be removed.
   const isChildAfterDashRemoved =
     firstChild &&
     firstKeptChild &&
     removedChildren.has(firstChild) &&
     !isFirstOnLine(state.document.source, firstChild.start)
-  if (isChildAfterDashRemoved) moveChildUpToDash(state, firstChild, firstKeptChild)
-  for (const child of removedChildren) {
-    const isAlreadyRemoved = isChildAfterDashRemoved && child.start < firstKeptChild.start
-    if (!isAlreadyRemoved) removeChildLines(state, child)
+  if (isChildAfterDashRemoved) {
+    // This removes all children above the first kept one.
+    moveChildUpToDash(state, firstChild, firstKeptChild)
+    for (const child of removedChildren) {
+      if (child.start >= firstKeptChild.start) removeChildLines(state, child)
+    }
+    if (state.shouldAlignComments) alignComments(state, node, firstKeptChild)
+    return
   }
-  const topChild = isChildAfterDashRemoved ? firstKeptChild : firstChild
-  if (topChild && state.shouldAlignComments) alignComments(state, node, topChild)
+
+  for (const child of removedChildren) removeChildLines(state, child)
+  if (firstChild && state.shouldAlignComments) alignComments(state, node, firstChild)
 }
+
+const trailingSpacePattern = /[ \t]*$/
 
 /**
  * Removes everything from the child after a dash to the first one that is kept, so that `- a: 1\n  b: 2`
@@ -167,7 +177,10 @@ function removeChildLines(state: PatchState, child: YamlChild): void {
   state.replacements.push({ start, end, text: keptLines.map((line) => line + eol).join('') })
 }
 
-/** Moves the comments between the children of a block, from `topChild` on, left to the children's column. */
+/**
+ * Moves comments left to the column of the children. Only comments that lie between two children, below
+ * `topChild`, are moved. A comment inside a child's value stays.
+ */
 function alignComments(
   { document, replacements }: PatchState,
   { children }: YamlNode,
@@ -175,16 +188,16 @@ function alignComments(
 ): void {
   const { source, comments } = document
   const column = getColumn(source, topChild.start)
-  // Comments and children are both in the order of the text, so one pass over each is enough.
+  // Comments and children are both in the order of the text, so `childIndex` never has to go back.
   let childIndex = 0
   for (const { isOnOwnLine, lineStart, start } of comments) {
-    // Advances to the first child that ends after this comment.
+    // Skip the children above the comment. `child` then either contains the comment or follows it.
     let child = children[childIndex]
     while (child && child.value.end <= start) {
       childIndex++
       child = children[childIndex]
     }
-    // The remaining comments are below the last child.
+    // This comment and all later ones are below the last child.
     if (!child) return
     const isBetweenChildren = lineStart >= topChild.start && start < child.start
     const isIndentedDeeper = start - lineStart > column
@@ -269,7 +282,9 @@ function removeChildUpToNext(
   replacements.push({ start: child.start, end: nextChild.start, text: keptComments.join('') })
 }
 
-/** Removes everything from the last remaining child to the end of the last one, including commas. */
+const leadingLineBreakPattern = /^[ \t]*[\r\n]/
+
+/** Removes the children after the last kept one, with the commas before them. */
 function removeTrailingChildren(
   { document, replacements }: PatchState,
   lastKeptChild: YamlChild,
@@ -292,7 +307,10 @@ function removeTrailingChildren(
   replacements.push({ start, end, text: needsLineBreak ? keptComments + eol : keptComments })
 }
 
-/** Adds children to a flow map or list, after one of its children or before all of them. */
+/** Matches the rest of a line that has at most a comma and a comment, such as `, # why`. */
+const commaAndCommentPattern = /^[ \t]*,?[ \t]*(?:#.*)?$/
+
+/** Adds children to a flow map or list, after `previousChild`. Without `previousChild`, they come first. */
 export function insertFlowChildren(
   state: PatchState,
   node: YamlNode,
@@ -302,16 +320,23 @@ export function insertFlowChildren(
   const { source, eol } = state.document
   const [firstChild] = node.children
   if (!firstChild) return
+  // The new children follow the layout of the first child: each on a line of its own, or all on one line.
   const textBeforeFirstChild = source.slice(findSourceLine(source, firstChild.start).start, firstChild.start)
   const hasChildPerLine = textBeforeFirstChild.trim() === ''
   const spacing = hasChildPerLine ? eol + textBeforeFirstChild : ' '
   const text = childTexts.join(`,${spacing}`)
+
+  // At the start: `[a]` becomes `[new, a]`.
   if (!previousChild) return insertText(state, firstChild.start, `${text},${spacing}`)
+
   const previousEnd = previousChild.value.end
   const lineEnd = findSourceLine(source, previousEnd).end
-  const startsNewLine = hasChildPerLine && commaAndCommentPattern.test(source.slice(previousEnd, lineEnd))
-  if (!startsNewLine) return insertText(state, previousEnd, `,${spacing}${text}`)
-  // A comment after the previous child and its comma stays on its line.
+  const doesPreviousChildEndLine =
+    hasChildPerLine && commaAndCommentPattern.test(source.slice(previousEnd, lineEnd))
+  // Directly after the previous child: `[a]` becomes `[a, new]`.
+  if (!doesPreviousChildEndLine) return insertText(state, previousEnd, `,${spacing}${text}`)
+
+  // Below the line of the previous child, so that the comment in `a, # why` stays with `a`.
   const hasComma = source[skipBlank(source, previousEnd)] === ','
   if (!hasComma) insertText(state, previousEnd, ',')
   insertText(state, lineEnd, spacing + text + (hasComma ? ',' : ''))

@@ -15,8 +15,12 @@ import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 import type { ConfigCondition, FormState } from '../../form/step.ts'
 
 // The switch "Pod disruption budgets". Newer charts have a setting for the control plane's budget. All other
-// budgets are written as extra manifests that the chart deploys on the host cluster. Those are identified by
-// the `app` whose pods they protect: `vcluster`, `vcluster-etcd` or `coredns`.
+// budgets are written as host manifests. Each of these budgets is identified by the `app` whose pods it
+// protects: `vcluster`, `vcluster-etcd` or `coredns`.
+//
+// All host manifests share one text setting. To edit a single manifest, that text is split into items
+// (`KeyedItem`). The `key` of an item is the kind and name of its manifest, and `elements` holds just the
+// text of the manifest.
 
 const budgetPath = 'controlPlane.advanced.podDisruptionBudget'
 const enabledPath = `${budgetPath}.enabled`
@@ -77,23 +81,24 @@ export const withoutDisruptionBudgets = (values: JsonObject): JsonObject =>
 
 /** Adds the budget of an app to the host manifests, unless it is already there. */
 export function withBudgetManifest(values: JsonObject, app: DisruptionBudgetComponent): JsonObject {
-  const [budgetItem] = buildBudgetItems(app)
+  const budgetItem = buildBudgetItem(app)
   if (!budgetItem || hasBudgetManifest(values, app)) return values
-  const keyOrder = disruptionBudgetComponents.flatMap(buildBudgetItems).map(({ key }) => key)
+  // The budgets always appear in the same order, whichever is added first.
+  const keyOrder = disruptionBudgetComponents.flatMap((component) => buildBudgetItem(component)?.key ?? [])
   return withKeyedItem(values, hostManifestsPath, budgetItem, keyOrder)
 }
 
 /** Removes the budget of an app from the host manifests. Other manifests stay. */
 export function withoutBudgetManifest(values: JsonObject, app: DisruptionBudgetComponent): JsonObject {
-  const [budgetItem] = buildBudgetItems(app)
+  const budgetItem = buildBudgetItem(app)
   if (!budgetItem || !hasBudgetManifest(values, app)) return values
-  const emptyReplacement = { key: budgetItem.key, elements: [] }
-  return withKeyedItem(values, hostManifestsPath, emptyReplacement)
+  // An item without elements removes the manifest that has the same key.
+  return withKeyedItem(values, hostManifestsPath, { key: budgetItem.key, elements: [] })
 }
 
 /**
- * Adds the budget of CoreDNS if it has several pods on the host. Before 0.22, they have other labels, so the
- * budget would not select them.
+ * Adds the budget of CoreDNS if CoreDNS has several pods on the host cluster. Before chart 0.22, those pods
+ * lack the labels that the budget selects, so no budget is added.
  */
 export function withDnsDisruptionBudget(values: JsonObject, chartMinor: string): JsonObject {
   const hasSeveralPods = Number(getDottedValue(values, 'controlPlane.coredns.deployment.replicas')) > 1
@@ -124,8 +129,8 @@ function withControlPlaneBudget(values: JsonObject, chartMinor: string): JsonObj
 }
 
 /**
- * A budget cannot have both thresholds. This removes our `maxUnavailable: 1` when the user enters a
- * `minAvailable`, and restores it when they empty that field.
+ * Removes our default `maxUnavailable: 1` when the user enters a `minAvailable`, because a budget cannot have
+ * both thresholds. Restores the default when the user empties `minAvailable`.
  */
 function updateMaxUnavailable(oldValues: JsonObject, newValues: JsonObject): JsonObject {
   const minAvailable = getDottedValue(newValues, minAvailablePath)
@@ -136,6 +141,7 @@ function updateMaxUnavailable(oldValues: JsonObject, newValues: JsonObject): Jso
   const maxUnavailable = getDottedValue(newValues, maxUnavailablePath)
   if (minAvailable === undefined)
     return withDottedValue(newValues, maxUnavailablePath, maxUnavailable ?? defaultMaxUnavailable)
+  // If this same change has set `maxUnavailable` to 1, that value is the user's choice, and stays.
   const wasDefault = getDottedValue(oldValues, maxUnavailablePath) === defaultMaxUnavailable
   const isStillDefault = wasDefault && maxUnavailable === defaultMaxUnavailable
   return isStillDefault ? withDottedValue(newValues, maxUnavailablePath, undefined) : newValues
@@ -146,15 +152,11 @@ function hasBudgetManifest(values: JsonObject, app: DisruptionBudgetComponent): 
   return manifestItems.some((item) => isBudgetItem(item, app))
 }
 
-/** An item of the host manifests has one element, which is the text of one manifest. */
 function isBudgetItem({ elements: [manifest] }: KeyedItem, app: DisruptionBudgetComponent): boolean {
   return typeof manifest === 'string' && isBudgetManifest(manifest, app)
 }
 
-/**
- * Returns the budget of an app as a list with one item. Its key consists of the kind and name of the
- * manifest.
- */
-function buildBudgetItems(app: DisruptionBudgetComponent): readonly KeyedItem[] {
-  return splitSettingIntoItems(hostManifestsPath, buildDisruptionBudgetManifest(app))
+function buildBudgetItem(app: DisruptionBudgetComponent): KeyedItem | undefined {
+  const [item] = splitSettingIntoItems(hostManifestsPath, buildDisruptionBudgetManifest(app))
+  return item
 }
