@@ -24,17 +24,18 @@ interface ReportProps {
 }
 
 /**
- * Chooses the colour for a changed field: red if the change is harmful, and a warning if it has an effect or
- * may have one.
+ * Chooses the colour for a changed field: red if it is harmful, and a warning if it has or may have an
+ * effect.
  */
 export function chooseInstallerTone(change: InstallerChange): Tone {
   if (isHarmful(change)) return 'error'
   const hasKnownEffect = change.effect !== null
-  return hasKnownEffect || change.isUnknown ? 'warning' : 'plain'
+  const mayHaveEffect = change.isUnknown
+  return hasKnownEffect || mayHaveEffect ? 'warning' : 'plain'
 }
 
 /**
- * The table rows for the installer's fields that make the change behave differently than its values suggest.
+ * Shows one table row for each field of the installer that affects the upgrade, with its old and new value.
  */
 export function InstallerFieldRows({ changes }: Pick<InstallerReport, 'changes'>): React.JSX.Element | null {
   if (changes.length === 0) return null

@@ -28,9 +28,11 @@ export function LinkReviewList(props: LinkTextProps): React.JSX.Element {
   const notSecretMarks = listValidNotSecretMarks(config)
   const notSecretPaths = new Set(notSecretMarks.map(({ path }) => formatPath(path)))
   const secretsByPath = new Map(props.replacedSecrets.map((secret) => [formatPath(secret.path), secret]))
-  const rows = listReviewRows(props.freeText, [...props.replacedSecrets, ...notSecretMarks], config)
+  // The values that the user has marked as not a secret are listed too, so that the mark can be removed.
+  const suspectedSecrets = [...props.replacedSecrets, ...notSecretMarks]
+  const rows = listReviewRows(props.freeText, suspectedSecrets, config)
   return (
-    // The keyboard must be able to scroll it.
+    // The section can take the focus, so that the user can scroll it with the keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section aria-label={messages.reviewListLabel()} tabIndex={0} className={styles['text']}>
       <ul>

@@ -6,10 +6,13 @@ import type { LoadedChange } from './load-change.ts'
 import type { PlanSide } from './sides.ts'
 import type { PathOrText } from '../command.ts'
 
-// The steps of `plan --from FILE --to FILE` are commands that the user runs. This file decides which of the
-// user's own files and folders those commands can name. A "side" is what `--from` or `--to` was read into.
-// The plan calls the release of `--from` the running state, and that of `--to` the new state.
+// `plan --from FILE --to FILE` prints commands that the user runs. This file decides which of the user's own
+// files and folders those commands can name.
+//
+// A "side" is the release that was read from the files of one option. `--from` gives the running side, and
+// `--to` gives the new side.
 
+/** Lists the files that the commands can name. A file is undefined if the commands cannot use it as it is. */
 export function listFilesForPlanCommands(change: LoadedChange): InputFiles {
   const { options, runningSide, installer } = change
   const allInputs = [options.from, options.to, options.cluster, options.config].flat()
@@ -17,26 +20,30 @@ export function listFilesForPlanCommands(change: LoadedChange): InputFiles {
   return {
     secretValuesFile,
     allFileNames: allInputs.filter((input) => typeof input === 'string'),
-    runningStateFile: findUsableFile(options.from, runningSide, installer),
+    runningStateFile: findSingleUsableFile(options.from, runningSide, installer),
     newStateFile: findNewStateFile(change, secretValuesFile),
   }
 }
 
 /**
- * Returns the folder of a wrapper chart, which has vCluster as a dependency, if all values files are beside
- * the same Chart.yaml.
+ * Returns the folder of the wrapper chart, which is a chart that has vCluster as a dependency. Returns
+ * undefined if neither side uses a wrapper chart, or if the two sides use wrapper charts in different
+ * folders.
  */
 export function findWrapperChartFolder({ runningSide, newSideAsWritten }: LoadedChange): string | undefined {
+  // A side uses a wrapper chart if its version of vCluster comes from a Chart.yaml.
   const wrapperSides = [runningSide, newSideAsWritten].filter(
     ({ declaredChart }) => declaredChart?.versionSource === 'Chart.yaml',
   )
+  // We take the folder of a side's last file as the folder of its chart.
   const folders = [...new Set(wrapperSides.map(({ sources }) => dirname(sources.at(-1)?.name ?? '')))]
   return folders.length === 1 ? folders[0] : undefined
 }
 
 /**
- * Returns the second `--to` file, if it is the private file in which the wizard's download keeps its secrets.
- * The commands pass it after the first file, so that no step copies the secrets anywhere else.
+ * Returns the second `--to` file, if it holds the secrets. The wizard's download keeps secrets in such a
+ * separate values file. The commands pass both files to the installer, so that no step has to copy the
+ * secrets.
  */
 function findSecretValuesFile({ options, installer }: LoadedChange): string | undefined {
   if (options.to?.length !== 2) return undefined
@@ -47,28 +54,26 @@ function findSecretValuesFile({ options, installer }: LoadedChange): string | un
   return getInstallerOperations(installer).takesValuesFile ? secondInput : undefined
 }
 
-/**
- * Returns the `--to` file that the commands can name. If a second file has the secrets, this is the first
- * file.
- */
+/** Returns the `--to` file that the commands can name for the new values. */
 function findNewStateFile(change: LoadedChange, secretValuesFile: string | undefined): string | undefined {
   const { options, newSideAsWritten, newSideWithSetFlags, installer } = change
-  // A command such as `helm upgrade` passes the `--to` file as it is. If `--set` changes the values, that
-  // file lacks the changes.
-  const isIncomplete =
+  // A command such as `helm upgrade` passes the `--to` file as it is, without the `--set` flags of `plan`.
+  const lacksValuesOfSetFlags =
     getInstallerOperations(installer).takesValuesFile &&
     !isSameJson(newSideAsWritten.values, newSideWithSetFlags.values)
-  if (isIncomplete) return undefined
+  if (lacksValuesOfSetFlags) return undefined
+
+  // Two files are accepted only if the second holds the secrets. The first file then holds the other values.
   const firstInput = options.to?.[0]
   if (secretValuesFile !== undefined && isFileOnDisk(firstInput)) return firstInput
-  return findUsableFile(options.to, newSideAsWritten, installer)
+  return findSingleUsableFile(options.to, newSideAsWritten, installer)
 }
 
 /**
- * Returns the path of the `--from` or `--to` file, if the commands can pass it to the installer unchanged: a
- * values file for Helm, or the tool's own file, such as a HelmRelease for Flux.
+ * Returns the path of a side's only file, if the installer can take that file unchanged. Helm needs a values
+ * file. An installer such as Flux needs its own kind of file, such as a HelmRelease.
  */
-function findUsableFile(
+function findSingleUsableFile(
   inputs: readonly PathOrText[] | undefined,
   side: PlanSide,
   { tool, isRendered }: InstallerDetails,
@@ -76,16 +81,24 @@ function findUsableFile(
   if (inputs?.length !== 1) return undefined
   const [input] = inputs
   if (!isFileOnDisk(input)) return undefined
+  // `isRendered` means that Kustomize renders the chart, instead of Helm installing it.
   const { takesValuesFile } = getInstallerOperations({ tool, isRendered })
-  const isInstallerFile = side.installer !== null // The file itself defines an installer, as a HelmRelease does.
-  const suitsInstaller = takesValuesFile ? isValuesFileForHelm(side) : isInstallerFile
-  return suitsInstaller ? input : undefined
+  const isUsable = takesValuesFile ? isValuesFileForHelm(side) : isReadFromInstallerFile(side)
+  return isUsable ? input : undefined
 }
 
-/** Helm cannot take a file with the format before 0.20, or one with defects in its syntax. */
+/** Checks whether a side was read from a file such as a HelmRelease or an Argo CD Application. */
+function isReadFromInstallerFile(side: PlanSide): boolean {
+  return side.installer !== null
+}
+
 function isValuesFileForHelm(side: PlanSide): boolean {
-  const hasOnlyValues = (side.isValuesFile || side.wrapperKey !== undefined) && !side.installer
-  return hasOnlyValues && side.convertedFromDistro === null && side.syntaxDefects.length === 0
+  // The values file of a wrapper chart has the values of vCluster below a key, such as `vcluster`.
+  const isWrapperValuesFile = side.wrapperKey !== undefined
+  const hasOnlyValues = (side.isValuesFile || isWrapperValuesFile) && !side.installer
+  // We convert values that were written for a chart before 0.20, but Helm does not.
+  const hasCurrentFormat = side.convertedFromDistro === null
+  return hasOnlyValues && hasCurrentFormat && side.syntaxDefects.length === 0
 }
 
 /** An input that is not on disk is standard input (`-`), or a text in memory. */

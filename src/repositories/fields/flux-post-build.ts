@@ -18,21 +18,18 @@ import {
   type InstallerChange,
 } from './installer-report.ts'
 
-// A Flux Kustomization with `postBuild` replaces each `${name}` in the objects that it applies, also in the
-// values of a HelmRelease. This file reports how a change is affected by that substitution, which can damage
-// a script in the values.
+// A Flux Kustomization with `postBuild` replaces each `${name}` in the objects that it applies, including the
+// values of a HelmRelease. A variable without a value becomes empty. That can damage the values: in a shell
+// script, `cd ${HOME}` becomes `cd `. This file reports how that substitution affects a change.
 
 const postBuildPath = ['spec', 'postBuild']
 const substituteAnnotationPath = ['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/substitute']
-
-/** Matches the start of a variable with a default, such as `${name:=default}`. */
-const variableWithDefaultPattern = /\$\{\w+:?[-=]/
 
 /** The `postBuild` fields of all Kustomizations that apply a release. */
 interface PostBuild {
   /** The Kustomization with `postBuild` that is nearest to the release. */
   readonly kustomization: InstallerObject
-  /** All of the fields as one text, for comparison. */
+  /** The `postBuild` fields as one text, to detect whether any of them has changed. */
   readonly fingerprint: string
 }
 
@@ -50,8 +47,9 @@ export function checkPostBuild(comparison: InstallerComparison): InstallerChange
 }
 
 /**
- * Compares `postBuild` before and after the change. The whole folder was evaluated, so both sets of values
- * already have their variables filled in.
+ * Compares `postBuild` before and after the change. Each side has the values as Helm receives them. So a
+ * `${…}` is still in the values only if Flux has not replaced it, for example because that side has no
+ * `postBuild`.
  */
 function comparePostBuilds(comparison: InstallerComparison): InstallerChange | null {
   const { before, after } = comparison
@@ -64,9 +62,10 @@ function comparePostBuilds(comparison: InstallerComparison): InstallerChange | n
   const isAddedOrRemoved = !oldPostBuild || !newPostBuild
   const damagedPaths = newPostBuild ? listDamagedPaths(comparison, { isPostBuildChanged }) : []
   const isDamaging = damagedPaths.length > 0
-  // A changed variable that only another release uses is not a change of this release.
-  const affectsRelease =
-    isDamaging || isAddedOrRemoved || (isPostBuildChanged && triggersHelmUpgrade(comparison))
+  // An edit of `postBuild` may concern only other releases. It matters here only if it changes the values or
+  // the chart version of this release, which makes Flux upgrade the release.
+  const isUpgradedByEdit = isPostBuildChanged && triggersHelmUpgrade(comparison)
+  const affectsRelease = isDamaging || isAddedOrRemoved || isUpgradedByEdit
   if (!affectsRelease) return null
 
   return reportFluxField({
@@ -100,7 +99,7 @@ function describeNewPostBuild(oldPostBuild: PostBuild | null, newPostBuild: Post
   return isEdited ? t`changed` : t`set`
 }
 
-/** Lists the settings in which Flux now replaces a `${…}` that has no value, or that belongs to a script. */
+/** Lists the settings whose text is damaged by the substitution after the change. */
 function listDamagedPaths(
   { before, after }: InstallerComparison,
   { isPostBuildChanged }: { readonly isPostBuildChanged: boolean },
@@ -115,6 +114,10 @@ function listDamagedPaths(
   return damagedPaths
 }
 
+/** Matches the start of a variable with a default, such as `${name:=default}`. */
+const variableWithDefaultPattern = /\$\{\w+:?[-=]/
+
+/** Checks whether Flux has replaced a `${…}` of the old text that was not meant to be replaced. */
 function isTextDamaged({
   oldText,
   newText,
@@ -126,21 +129,24 @@ function isTextDamaged({
 }): boolean {
   const hasLostVariable = countVariables(newText) < countVariables(oldText)
   if (!hasLostVariable) return false
+
   const isScript = oldText.includes('\n')
   if (isScript) {
-    // The variables of a script are meant for the shell. A changed `postBuild` may also give one of them a
-    // value, as with `${HOME}`, so any lost variable counts then. Otherwise, the user may simply have edited
-    // the script.
-    return newText === expandAsUnset(oldText) || isPostBuildChanged
+    // The variables of a script are meant for the shell, so Flux must not replace any of them. But a variable
+    // also disappears if the user edits the script. We blame Flux if `postBuild` has changed, or if the new
+    // text is exactly the old text with its variables unset.
+    return isPostBuildChanged || newText === expandAsUnset(oldText)
   }
-  // In other texts, a default shows that the variable may be unset.
-  if (variableWithDefaultPattern.test(oldText)) return false
-  return newText === expandAsUnset(oldText)
+
+  // In a single line, a variable is meant for Flux. It does damage only if it has neither a default nor a
+  // value.
+  const hasDefault = variableWithDefaultPattern.test(oldText)
+  return !hasDefault && newText === expandAsUnset(oldText)
 }
 
 /** `{ a: { b: 1 } }` gives `[{ path: 'a.b', text: '1' }]`. */
 function listSettingTexts(values: JsonObject): readonly SettingText[] {
-  // The walk needs values with a location, which does not matter here.
+  // `walkTracedLeaves` needs values that know their file and line, so we give them a dummy location.
   const tracedValues = traceJson(values, { file: '', line: 1 })
   return [...walkTracedLeaves(tracedValues)].map(([path, leaf]) => ({
     path,
@@ -158,8 +164,8 @@ function expandAsUnset(text: string): string {
 }
 
 /**
- * A single file does not show whether its Kustomization has `postBuild`. It only shows that the annotation
- * that turns substitution off is removed.
+ * Reports that the annotation that turns substitution off was removed from the HelmRelease. This is all that
+ * we can check in a single file, which does not show whether a Kustomization has `postBuild`.
  */
 function checkRemovedAnnotation(comparison: InstallerComparison): InstallerChange | null {
   const { before, after } = comparison

@@ -10,9 +10,10 @@ import type { WizardState } from './store.ts'
 /** Reads one value from the state of the page, and formats it for a summary: `20 Gi`. */
 type ValueFormatter = (state: WizardState) => string
 
-type Release = ChangeAnalysis['runningRelease']
+/** The running or the new release, with its catalog, values and manifests. */
+type ReleaseWithValues = ChangeAnalysis['runningRelease']
 
-const stateByRunningRelease = new WeakMap<Release, WizardState>()
+const stateByRunningRelease = new WeakMap<ReleaseWithValues, WizardState>()
 
 /** Returns `20 Gi, was 10` if the user has changed the value, and otherwise only `20 Gi`. */
 export function formatNewAndRunningValue(state: WizardState, formatValue: ValueFormatter): string {
@@ -52,7 +53,7 @@ export function summariseStepChanges(
 }
 
 /** Returns a text such as `3 replicas` or `10 Gi`. It is empty for settings that have no such summary. */
-function summariseSetting({ effectiveValues }: Release, path: Path): string {
+function summariseSetting({ effectiveValues }: ReleaseWithValues, path: Path): string {
   const parentPath = path.slice(0, -1)
   const key = path.at(-1) ?? ''
   const value = getAtPath(effectiveValues, path) ?? null

@@ -44,14 +44,17 @@ const strictSpreadFields = { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }
 const softSpreadFields = { maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }
 
 /**
- * Returns `node` or `zone` if only chance decides whether the API survives the failure of one, so that a
- * spread constraint would help. Returns null if survival is already certain, or if the API would not survive
- * even as the pods are placed now.
+ * Returns `node` if only chance decides whether the API survives the failure of a node, and `zone` if the
+ * same holds for a zone. A spread constraint would help in these cases.
+ *
+ * Returns null if survival is already certain, or if the API would not even survive with the pods where the
+ * simulation has placed them.
  */
 export function findUnspreadDomainKind(installation: InstallationModel): FailureDomainKind | null {
   const { zones, nodes, workloads } = installation
   const nodeSurvival = judgeApiSurvival('node', installation)
   if (nodeSurvival === 'no') return null
+  // `as placed` means that the API survives with the simulated placement, but not with every placement.
   const isNodeSpreadLeftToChance = nodeSurvival === 'as placed'
   if (isNodeSpreadLeftToChance) return 'node'
 
@@ -151,8 +154,9 @@ function isMatchingConstraint(
 }
 
 /**
- * Keeps the pods off the control-plane nodes of the host cluster. With more pods than nodes, such a tainted
- * node would count as an empty one, and some pods would stay Pending.
+ * Keeps the pods off the control-plane nodes of the host cluster. Those nodes are tainted, so our pods cannot
+ * run there, but a spread constraint still counts them as empty nodes. No other node could then take a second
+ * pod, so with more pods than nodes, some would stay Pending.
  */
 function listEditsAvoidingControlPlaneNodes(
   schedulingPath: Path,

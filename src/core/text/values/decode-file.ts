@@ -9,8 +9,8 @@ export interface DecodedFile {
   readonly text: string
   readonly encoding: FileEncoding
   /**
-   * The file starts with a UTF-8 byte order mark. It is not in `text`, but a patch for the first lines must
-   * include it.
+   * The file starts with a UTF-8 byte order mark. The mark is not in `text`, but a diff that edits the file's
+   * first line must include the mark.
    */
   readonly hasByteOrderMark?: true
 }
@@ -63,8 +63,9 @@ export function decodeFile(bytes: Uint8Array): DecodedFile | null {
 }
 
 /**
- * Returns null if the file is not UTF-16. Redirected output of Windows PowerShell has a byte order mark.
- * Without one, the zero byte of a first ASCII character shows the order.
+ * Returns the byte order of a UTF-16 file, or null if the file is not UTF-16. Such a file usually starts with
+ * a byte order mark, as when Windows PowerShell wrote it. Without a mark, we expect an ASCII character first,
+ * and look at which of its two bytes is zero.
  */
 function detectUtf16ByteOrder(bytes: Uint8Array): ByteOrder | null {
   if (hasBytes(bytes, littleEndianMark)) return 'little-endian'

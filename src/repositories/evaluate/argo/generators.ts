@@ -19,7 +19,7 @@ import { compileLabelSelector } from './selector.ts'
 // Runs the generators of an Argo CD ApplicationSet: list, git, matrix and merge. A generator yields one
 // parameter set for each Application. Each parameter knows the file and line that it comes from.
 
-/** These count towards the limit on the work for a repository, in which one object counts as 1. */
+/** The work of evaluating a repository is limited. For comparison, one Kubernetes object costs 1. */
 const workPerGenerator = 1
 const workPerParameterSet = 5
 
@@ -78,7 +78,8 @@ function runListGenerator(settings: TracedMap, { renderer }: ArgoGeneratorContex
 function parseElementsYaml(settings: TracedMap): readonly TracedMap[] {
   const field = getTracedValue(settings, ['elementsYaml'])
   if (field?.kind !== 'scalar') return []
-  // If the lines of the text are not lines of a file, everything in it gets the location of the field.
+  // Only a text that is written over several lines of a file has `locateLine`. For any other text, all
+  // elements get the location of the field.
   const locateLine = field.locateLine ?? (() => field.location)
   const result = parseTracedYaml(String(field.value), locateLine)
   if (!result.ok)

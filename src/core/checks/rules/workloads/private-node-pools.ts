@@ -6,8 +6,10 @@ import type { RuleExample, Rule, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // `privateNodes.autoNodes` describes pools of worker machines that a provider creates for a virtual cluster.
-// It lists groups, each with one provider and its static and dynamic pools. This rule reports providers and
-// pools that the control plane rejects at startup.
+// This rule reports providers and pools that the control plane rejects at startup.
+//
+// Since 0.30, `autoNodes` is a list of groups, each with one provider and its static and dynamic pools.
+// Before 0.30, it is a single group, in which each pool names its provider.
 
 interface Pool {
   readonly path: Path
@@ -17,6 +19,7 @@ interface Pool {
 const privateNodesEnabledPath = splitDottedPath('privateNodes.enabled')
 const autoNodesPath = splitDottedPath('privateNodes.autoNodes')
 const poolKinds = ['static', 'dynamic']
+/** The empty string stands for a term without an operator, which is valid. */
 const selectorOperators = ['', 'In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt', 'GtOrEq', 'LtOrEq']
 
 // Data for the examples of the rule.
@@ -57,6 +60,7 @@ export const autoNodesRule: Rule = {
   },
 }
 
+/** Reports groups with a missing or repeated provider. The single group before 0.30 is not checked here. */
 function checkProviders(values: JsonObject): readonly RawFinding[] {
   const groups = read.list(values, autoNodesPath)
   const providerNames = groups.map((group) => read.string(group, ['provider']))
@@ -88,10 +92,8 @@ function checkPools(values: JsonObject): readonly RawFinding[] {
 }
 
 function listPools(values: JsonObject): readonly Pool[] {
-  // Before 0.30, `autoNodes` is a single group of pools, each of which names its provider.
   const isSingleGroup = isObject(getAtPath(values, autoNodesPath))
   if (isSingleGroup) return listPoolsInGroup(values, autoNodesPath)
-  // Since 0.30, it is a list with one group for each provider.
   const groups = read.list(values, autoNodesPath)
   return groups.flatMap((_, index) => listPoolsInGroup(values, [...autoNodesPath, String(index)]))
 }

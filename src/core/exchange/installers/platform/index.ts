@@ -50,12 +50,13 @@ const installCommands: InstallCommands = {
 }
 
 export const platformInstaller: InstallerSupport = {
+  // `managesMachines`: it can also manage a virtual cluster that runs on machines, without a host cluster.
   traits: { title: 'vCluster Platform', cliDriver: 'platform', managesMachines: true },
   description: () => t`One command of the vCluster CLI, which lets the platform install the release.`,
   folderInZip: null, // The zip with the files of all installers leaves this one out.
   install: installCommands,
   commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null,
+  adaptSecretsInstruction: null, // The usual advice, to keep the secrets out of Git, is enough.
   licenceDelivery: 'provided', // The platform provides the licence itself.
   fleetSupport: null, // It installs only one virtual cluster at a time.
   operations,
