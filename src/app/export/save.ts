@@ -54,7 +54,7 @@ function hasErrorsInValues(): boolean {
 function hasUnconfirmedSecrets(generatedFiles: GeneratedFiles): boolean {
   const { request, offeredSecretHandlings, secretChoiceKey, secretHandling: currentHandling } = generatedFiles
   const hasSecrets = offeredSecretHandlings.length > 0
-  // The user confirms a handling for one set of secrets, which the key identifies.
+  // The key identifies the current set of secrets. The user confirms how to handle each set separately.
   const confirmedHandling = request.secretChoicesByKey[secretChoiceKey]
   return hasSecrets && confirmedHandling !== currentHandling
 }
@@ -80,7 +80,7 @@ export async function downloadWithoutAsking(kind: DeliveryKind): Promise<void> {
   return downloadZip(zipName, [...files, ...runbookFiles])
 }
 
-/** Returns a file name without an extension, such as one that ends in `-manifests`. */
+/** Returns the name of the download without an extension, such as `shop-manifests`. */
 function buildBaseName(request: DeliveryRequest): string {
   const { config, kind, installerId } = request
   const hasInstallerFiles = kind === 'installer-files' || kind === 'everything'

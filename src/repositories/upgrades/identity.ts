@@ -8,12 +8,12 @@ import { type ImportedRelease, parseKubernetesObjects } from '../../core/exchang
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
 import { read } from '../../core/text/values/tree.ts'
 
-// Detects changes that make a tool replace a release instead of upgrading it, such as a new name, and
-// explains what happens to its data.
+// Detects changes that make an installer (`tool`) replace a release instead of upgrading it, such as a new
+// name. Also explains what then happens to the data of the release.
 
 /**
- * The fields by which a tool identifies a release: changing one installs a different release. Unknown fields
- * are omitted.
+ * The fields by which an installer identifies a release: changing one installs a different release. Unknown
+ * fields are omitted.
  */
 export interface ReleaseIdentity {
   readonly tool?: InstallerId | undefined
@@ -22,6 +22,7 @@ export interface ReleaseIdentity {
   /** The name of the HelmRelease or Application. */
   readonly objectName?: string | undefined
   readonly objectNamespace?: string | undefined
+  /** The namespace in which Flux keeps Helm's records of the release. */
   readonly storageNamespace?: string | undefined
   /** The host cluster of an Application, by address or name. */
   readonly destination?: string | undefined
@@ -29,16 +30,10 @@ export interface ReleaseIdentity {
 
 type IdentityField = Exclude<keyof ReleaseIdentity, 'tool'>
 
-/**
- * Stands for the namespace of a HelmRelease whose file sets none, so that it is decided when the file is
- * applied.
- */
-const namespaceDecidedOnApply = null
+/** The value of a field. Null stands for a namespace that a HelmRelease leaves open until it is applied. */
+type IdentityValue = string | null
 
-/** The value of a field of the identity. It is null only for `namespaceDecidedOnApply`. */
-type IdentityValue = string | typeof namespaceDecidedOnApply
-
-/** The fields of an identity in a form that can be compared. A field is undefined if it is unknown. */
+/** An identity in a form that can be compared. A field that is undefined is not compared. */
 type ComparableIdentity = { readonly [F in IdentityField]?: IdentityValue | undefined }
 
 /** A field of the identity that differs. */
@@ -67,14 +62,14 @@ const comparedFields: readonly IdentityField[] = [
   'destination',
 ]
 
-/** Argo CD knows the cluster in which it runs under both of these. */
-const argoLocalCluster = { address: 'https://kubernetes.default.svc', name: 'in-cluster' }
-
-/** Checks whether an import is output from the running cluster, and not a file that a tool installs from. */
+/** Checks whether an import is output from the running cluster, and not a file of an installer. */
 export const isLiveClusterOutput = ({ kind }: Pick<ImportedRelease, 'kind'>): boolean =>
   kind === 'config-secret' || kind === 'helm-output'
 
-/** Returns the identity of an imported release. `fileTexts` are the files that it was read from. */
+/**
+ * Returns the identity of an imported release. Without a file of an installer, the identity is only the name
+ * and namespace. `fileTexts` are the files that the release was read from.
+ */
 export function getReleaseIdentity(imported: ImportedRelease, fileTexts: readonly string[]): ReleaseIdentity {
   const { release, installer } = imported
   if (!installer || isLiveClusterOutput(imported)) return release
@@ -108,12 +103,11 @@ function findArgoDestination(
 }
 
 /**
- * Lists the differences that make a tool install another release. A field that only one side knows does not
- * count.
+ * Lists the differences that make an installer install another release. A field that only one of the
+ * identities has does not count.
  */
 export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
-  const oldIdentity = toComparableIdentity(from, { otherIdentity: to })
-  const newIdentity = toComparableIdentity(to, { otherIdentity: from })
+  const [oldIdentity, newIdentity] = makeComparable(from, to)
   const changes: IdentityChange[] = []
   for (const field of comparedFields) {
     const before = oldIdentity[field]
@@ -124,27 +118,40 @@ export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): r
   return changes
 }
 
-/**
- * Normalises an identity for the comparison with another one, so that two spellings of the same thing are
- * equal.
- */
-function toComparableIdentity(
-  identity: ReleaseIdentity,
-  { otherIdentity }: { readonly otherIdentity: ReleaseIdentity },
-): ComparableIdentity {
-  const { tool, name, namespace, objectNamespace, storageNamespace, destination } = identity
-  // Two different tools have only these fields in common.
-  if (tool !== otherIdentity.tool) return { name, namespace }
+/** Returns both identities in a form in which two spellings of the same thing are equal. */
+function makeComparable(
+  from: ReleaseIdentity,
+  to: ReleaseIdentity,
+): readonly [ComparableIdentity, ComparableIdentity] {
+  // Two different installers have only the name and namespace in common.
+  if (from.tool !== to.tool) {
+    return [
+      { name: from.name, namespace: from.namespace },
+      { name: to.name, namespace: to.namespace },
+    ]
+  }
+  // If only one of the two files states the namespace of the HelmRelease, we assume that both are applied in
+  // that namespace.
+  const oldObjectNamespace = from.objectNamespace ?? to.objectNamespace ?? null
+  const newObjectNamespace = to.objectNamespace ?? from.objectNamespace ?? null
+  return [normaliseIdentity(from, oldObjectNamespace), normaliseIdentity(to, newObjectNamespace)]
+}
+
+/** An Application can refer to the cluster in which Argo CD runs by this address or by this name. */
+const argoLocalCluster = { address: 'https://kubernetes.default.svc', name: 'in-cluster' }
+
+/** Replaces the address of Argo CD's own cluster with its name, or fills in Flux's default namespaces. */
+function normaliseIdentity(identity: ReleaseIdentity, objectNamespace: IdentityValue): ComparableIdentity {
+  const { tool, namespace, storageNamespace, destination } = identity
   if (destination === argoLocalCluster.address) return { ...identity, destination: argoLocalCluster.name }
   if (!tool || !installerTraitsById[tool].defaultsToObjectNamespace) return identity
 
-  // Flux uses the namespace of the HelmRelease as the default. If only the other side states that namespace,
-  // we assume that both are applied there. Source: docs/spec/v2/helmreleases.md of fluxcd/helm-controller.
-  const defaultNamespace = objectNamespace ?? otherIdentity.objectNamespace ?? namespaceDecidedOnApply
+  // In Flux, both namespaces default to that of the HelmRelease. Source: docs/spec/v2/helmreleases.md of
+  // fluxcd/helm-controller.
   return {
     ...identity,
-    namespace: namespace ?? defaultNamespace,
-    storageNamespace: storageNamespace ?? defaultNamespace,
+    namespace: namespace ?? objectNamespace,
+    storageNamespace: storageNamespace ?? objectNamespace,
   }
 }
 

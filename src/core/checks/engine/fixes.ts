@@ -8,8 +8,8 @@ import { updateManifests } from '../../text/values/manifest-text.ts'
 // Helpers with which rules build their fixes.
 
 /**
- * The most findings of one rule that get a fix, because checking each fix takes time in proportion to the
- * size of its list or file. The remaining findings get their fixes once the first ones are resolved.
+ * Only this many findings of one rule get a fix. Each fix is checked, which is slow if it edits a long list
+ * or file. The remaining findings get their fixes once the first ones are resolved.
  */
 export const maxFixesPerRule = 100
 
@@ -20,8 +20,8 @@ export const editValue = {
 }
 
 /**
- * Builds edits of lists. Helm replaces lists as a whole, so a single item can be edited only if the list is
- * in the overrides. A default list must be written out first. An `itemPath` ends with the index of an item.
+ * Builds edits of lists. Helm replaces lists as a whole. So if a list comes from the chart defaults, the edit
+ * copies the whole list into the overrides. An `itemPath` ends with the index of an item.
  */
 export const editList = {
   replace(context: RuleContext, itemPath: Path, item: Json): Edit {

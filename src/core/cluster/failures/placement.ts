@@ -3,7 +3,13 @@ import type { FailureDomainKind, PlacementRule } from '../topology/placement.ts'
 import type { SecondsRange } from '../../chart/facts/failure-times.ts'
 
 // A small model of the Kubernetes scheduler. It predicts on which nodes of the host cluster the pods of a
-// virtual cluster run, from their anti-affinity and spread constraints. A failure domain is a node or a zone.
+// virtual cluster run. A "placement rule" is an anti-affinity or a spread constraint. A "domain" is a node or
+// a zone.
+//
+// Pods are placed one after the other, each in two steps:
+// 1. The required rules decide which nodes are candidates.
+// 2. Each candidate gets penalties, and the one with the lowest penalties wins. The penalties either imitate
+//    the scheduler, or pack the pods together to find the worst case.
 
 /** A host node that can run these pods. `zone` is null without a zone label. */
 export interface SchedulableNode {
@@ -53,13 +59,13 @@ export interface SimulatedWorkload {
   readonly usesWorstPlacement?: boolean
 }
 
-/** All that limits where the pods of a workload run. */
+/** The properties of a workload that limit where its pods run. */
 export type PodConstraints = Pick<SimulatedWorkload, 'replicaCount' | 'placementRules' | 'allowedNodeNames'>
 
 export interface Pod {
   readonly name: string
   readonly workload: SimulatedWorkload
-  /** Null: the pod is Pending, because no node matches. */
+  /** Null if the pod has no node: it is not placed yet, or it is Pending because no node matches. */
   readonly node: SchedulableNode | null
 }
 
@@ -76,7 +82,7 @@ export interface HostNodeState {
   readonly unusableNodeNames: ReadonlySet<string>
 }
 
-/** Reasons against a node, the most important first. Each later number only breaks ties. */
+/** The reasons against a node as numbers, the most important first. Each later number only breaks ties. */
 type Penalties = readonly number[]
 
 export const noNodeNames: ReadonlySet<string> = new Set()
@@ -100,19 +106,19 @@ export function placePods(
   for (const workload of workloads) {
     const worstCaseNodes = workload.usesWorstPlacement ? packPodsOntoNodes(workload, nodes) : null
     for (let index = 0; index < workload.replicaCount; index++) {
-      const pod = { name: `${workload.name}-${index}`, workload, node: null }
+      const unplacedPod = { name: `${workload.name}-${index}`, workload, node: null }
       const node = worstCaseNodes
         ? (worstCaseNodes[index] ?? null)
-        : predictScheduledNode(pod, pods, { nodes, unusableNodeNames: noNodeNames })
-      pods.push({ ...pod, node })
+        : predictScheduledNode(unplacedPod, pods, { nodes, unusableNodeNames: noNodeNames })
+      pods.push({ ...unplacedPod, node })
     }
   }
   return pods
 }
 
 /**
- * Returns the probable node of a pod that starts now, or null if it stays Pending. An existing volume limits
- * it to its previous node or zone.
+ * Returns the probable node of a pod that starts now, or null if it stays Pending. If the pod had a node
+ * before, its volume may tie it to that node or to the zone of that node.
  */
 export function predictScheduledNode(
   { workload, node: previousNode }: Pod,
@@ -134,7 +140,10 @@ export function predictScheduledNode(
   )
 }
 
-/** Rates nodes as the scheduler probably does: first by the preferred rules, then by an even spread. */
+/**
+ * Returns a function that rates a node as the scheduler probably does: first by the preferred rules, then by
+ * an even spread.
+ */
 function createSchedulerPenalties(
   { placementRules, usesDefaultSpreading }: SimulatedWorkload,
   workloadPods: readonly ScheduledPod[],
@@ -143,7 +152,8 @@ function createSchedulerPenalties(
   const workloadPodCounts = countPodsPerNodeAndZone(workloadPods)
   const allPodCounts = countPodsPerNodeAndZone(otherScheduledPods)
   const preferredRules = placementRules.filter((rule) => !rule.isRequired)
-  // Pods with only a required per-node rule usually end up in different zones anyway (measured with CoreDNS).
+  // Pods without any rule, or only with required rules about nodes, usually end up in different zones anyway
+  // (measured with CoreDNS).
   const shouldBreakTiesByZone = placementRules.every((rule) => rule.isRequired && rule.domainKind === 'node')
 
   return (node) => {
@@ -170,8 +180,9 @@ export function packPodsOntoNodes(
   constraints: PodConstraints,
   nodes: readonly SchedulableNode[],
 ): readonly SchedulableNode[] {
-  // Spread constraints that honour taints are ignored: they let pods crowd together during a drain, and those
-  // pods do not move back.
+  // A spread constraint with `honorsTaints` does not count drained nodes. So it lets pods crowd onto the
+  // remaining nodes during a drain, and the pods do not move back afterwards. The worst case therefore
+  // ignores such a constraint.
   const lastingConstraints = {
     ...constraints,
     placementRules: constraints.placementRules.filter(({ honorsTaints }) => !honorsTaints),
@@ -193,8 +204,10 @@ export function packPodsOntoNodes(
 }
 
 /**
- * Rates nodes so that as many pods as possible come together. The node of the first pod is filled up to its
- * limit, and after that the fullest of the other nodes.
+ * Returns a function that rates a node so that as many pods as possible come together:
+ * 1. The first pod takes the first candidate.
+ * 2. The following pods aim for the node of the first pod, until that node is full.
+ * 3. The remaining pods take the fullest node that is allowed.
  */
 function createPackingPenalties(
   constraints: PodConstraints,
@@ -204,6 +217,7 @@ function createPackingPenalties(
   const podCounts = countPodsPerNodeAndZone(workloadPods)
   const countNodePods = ({ name }: SchedulableNode): number => podCounts.node.get(name) ?? 0
   const countZonePods = ({ zone }: SchedulableNode): number => podCounts.zone.get(zone) ?? 0
+  // The lowest penalty wins, so negated counts favour the node with the most pods.
   const preferFullestNode = (node: SchedulableNode): Penalties => [-countNodePods(node), -countZonePods(node)]
 
   const firstNode = workloadPods[0]?.node
@@ -211,9 +225,9 @@ function createPackingPenalties(
   const isFirstNodeFull = countNodePods(firstNode) >= countMaxPodsPerDomain(constraints, 'node', nodes)
   if (isFirstNodeFull) return preferFullestNode
 
-  // A spread constraint may forbid the first node for now: with a skew of 1, it gets a second pod only once
-  // every other node has one. The pod then goes to the emptiest zone and node, so that the first node is
-  // allowed again as soon as possible.
+  // The first node wins whenever it is a candidate. But a spread constraint may forbid it for now: with a
+  // skew of 1, the first node gets a second pod only once every other node has one. The pod then goes to the
+  // emptiest zone and node, so that the first node is allowed again as soon as possible.
   const hasRequiredZoneRule = constraints.placementRules.some(
     (rule) => rule.isRequired && rule.domainKind === 'zone',
   )
@@ -259,14 +273,16 @@ function listNodesForNextPod(
   const ruleFilters = requiredRules.map((rule) => {
     const isAntiAffinity = rule.kind === 'apart'
     if (isAntiAffinity) return createAntiAffinityFilter(rule.domainKind, scheduledPods)
-    return createSpreadFilter(rule, scheduledPods, rule.honorsTaints ? usableNodes : nodes)
+    // Without `honorsTaints`, a spread constraint counts drained and failed nodes too.
+    const countedNodes = rule.honorsTaints ? usableNodes : nodes
+    return createSpreadFilter(rule, scheduledPods, countedNodes)
   })
   return usableNodes.filter((node) => ruleFilters.every((allowsNode) => allowsNode(node)))
 }
 
 /**
- * Anti-affinity counts terminating pods, and allows nodes without the label (kubernetes
- * pkg/scheduler/framework/plugins/interpodaffinity).
+ * Returns a test for whether an anti-affinity allows a node. Terminating pods count, and a rule about zones
+ * allows a node without a zone label. Source: kubernetes pkg/scheduler/framework/plugins/interpodaffinity.
  */
 function createAntiAffinityFilter(domainKind: FailureDomainKind, scheduledPods: readonly ScheduledPod[]) {
   const podsPerDomain = countPerDomain(
@@ -280,8 +296,9 @@ function createAntiAffinityFilter(domainKind: FailureDomainKind, scheduledPods: 
 }
 
 /**
- * A spread constraint ignores terminating pods, and excludes nodes without the label (kubernetes
- * pkg/scheduler/framework/plugins/podtopologyspread).
+ * Returns a test for whether a spread constraint allows a node. Terminating pods do not count, and a rule
+ * about zones forbids a node without a zone label. Source: kubernetes
+ * pkg/scheduler/framework/plugins/podtopologyspread.
  */
 function createSpreadFilter(
   rule: PlacementRule,
@@ -332,11 +349,15 @@ function computePodLimit(
   )
   const limits = requiredRules.map((rule) => {
     const isAntiAffinity = rule.kind === 'apart'
+    // Anti-affinity allows one pod in each domain, but any number on nodes without a zone label.
     if (isAntiAffinity) return areAllNodesLabelled ? 1 : constraints.replicaCount
+    // With too few domains, Kubernetes assumes a further, empty one. No domain may exceed it by more than the
+    // skew.
     if (domainCount < rule.minDomains) return rule.skew
-    // The fullest domain has at most `skew` (`maxSkew` in Kubernetes) more pods than each of the other
-    // domains.
-    return Math.floor((constraints.replicaCount + (domainCount - 1) * rule.skew) / Math.max(1, domainCount))
+    // The fullest domain has at most `skew` more pods than each other domain. For example, 5 replicas in 3
+    // zones with a skew of 2 can be placed as 3, 1 and 1.
+    const totalIfAllWereFullest = constraints.replicaCount + (domainCount - 1) * rule.skew
+    return Math.floor(totalIfAllWereFullest / Math.max(1, domainCount))
   })
   return Math.min(constraints.replicaCount, ...limits)
 }

@@ -115,6 +115,7 @@ function describeBlockingTaint(
  * if the node may match one of the selectors.
  */
 function describeWrongLabels(node: HostNode, alternativeSelectors: readonly NodeSelector[]): string | null {
+  // `checkNodeLabels` returns null if a label is unknown, which is not a mismatch.
   const isKnownMismatch = (selector: NodeSelector): boolean => checkNodeLabels(node, selector) === false
   const isRuledOut = alternativeSelectors.length > 0 && alternativeSelectors.every(isKnownMismatch)
   if (!isRuledOut) return null
@@ -140,7 +141,7 @@ function describeMissingResources(
 
 /**
  * Checks whether the node selector and the node affinity of a pod contradict each other, so that no node can
- * ever match.
+ * ever match. There is always at least one alternative, even for a pod without any rules.
  */
 export const hasContradictoryNodeRules = ({ podSpec }: Pick<Workload, 'podSpec'>): boolean =>
   listNodeLabelAlternatives(podSpec).every((selector) => findContradictedLabel(selector) !== undefined)

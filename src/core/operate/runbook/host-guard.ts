@@ -45,8 +45,8 @@ const destructiveCommands = [
 const currentContextCommand = buildShellCommand('kubectl config current-context')
 
 /**
- * The value of `$HOST_CONTEXT`, or the text `CONTEXT` if it is unset. Without that default, an unset variable
- * would match the empty output of a kubectl without a context.
+ * The value of `$HOST_CONTEXT`, which the user sets. An unset variable gets the dummy text `CONTEXT`.
+ * Otherwise, it would match the empty output of a kubectl that has no current context.
  */
 const expectedContext = { shellText: '"${HOST_CONTEXT:-CONTEXT}"' }
 
@@ -79,6 +79,7 @@ export function addKubeContextGuards(
   target: CommandTarget,
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] {
+  // If the commands have `--context`, the current context does not matter.
   const hasExplicitContext = target.context !== undefined
   const firstGuardedIndex = blocks.findIndex(needsContextGuard)
   if (hasExplicitContext || firstGuardedIndex < 0) return blocks
@@ -97,7 +98,10 @@ export function addKubeContextGuards(
   return guardedBlocks.toSpliced(promptIndex, 0, contextPrompt)
 }
 
-/** Returns `script` with a guard that stops it unless `query` prints at least one object. */
+/**
+ * Returns `script` with a variant of the release guard that looks for other objects: it stops the script
+ * unless `query` prints at least one object.
+ */
 export function prependObjectsExistGuard(query: PrintedCommand, script: PrintedCommand): PrintedCommand {
   return prependShellCheck(buildObjectsExistGuard(query), script)
 }

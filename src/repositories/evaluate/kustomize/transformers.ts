@@ -30,7 +30,10 @@ import {
 // objects. Besides their metadata, Kustomize changes the extra fields that the files under `configurations`
 // list.
 
-/** Kustomize adds no prefix or suffix to the names of these kinds. */
+/**
+ * Kustomize adds no prefix or suffix to the names of these kinds. `helmChartPlaceholderKind` is our made-up
+ * kind for an entry of `helmCharts`, which we do not render.
+ */
 const kindsWithFixedNames = new Set([
   'Namespace',
   'CustomResourceDefinition',
@@ -97,6 +100,7 @@ function addNamePrefix(
   extraFields: readonly FieldSpec[],
 ): Resource {
   if (hasFixedName(resource)) return resource
+  // The new name gets the file and line of the prefix.
   const prepend: ScalarUpdate = (name) => ({ ...prefix, value: `${prefix.value}${name.value}` })
   return { ...updateName(resource, extraFields, prepend), prefixes: [...resource.prefixes, prefix.value] }
 }
@@ -107,6 +111,7 @@ function addNameSuffix(
   extraFields: readonly FieldSpec[],
 ): Resource {
   if (hasFixedName(resource)) return resource
+  // The new name gets the file and line of the suffix.
   const append: ScalarUpdate = (name) => ({ ...suffix, value: `${name.value}${suffix.value}` })
   return { ...updateName(resource, extraFields, append), suffixes: [...resource.suffixes, suffix.value] }
 }

@@ -110,7 +110,7 @@ function checkDuplicateObjects(context: RuleContext): readonly RawFinding[] {
 
 /**
  * Returns the rendered objects, but only if the user has named a service account or added host manifests.
- * Otherwise no name can clash.
+ * Otherwise no name can clash. Values that another tool fills in, such as `${NAME}`, are left out.
  */
 function listObjectsToCheck(context: RuleContext): readonly JsonObject[] {
   const { values } = context

@@ -49,14 +49,6 @@ const referenceFormsByDirection: Record<Direction, { source: ReferenceForms; tar
 const serviceSyncDocsLink = 'loft-sh/vcluster pkg/controllers/register.go@v0.36.1'
 const suggestedNameSuffix = '-replicated'
 const maxServiceNameLength = 63
-const firstKubeMinorWithLeadingDigits = 36
-
-/** Matches the `:80` of `web:80`. */
-const portSuffixPattern = /:\d+$/
-/** Matches the DNS name of a Service: `db.team`, `db.team.svc` or `db.team.svc.cluster.local`. */
-const serviceDnsNamePattern = /^(?<name>[^./]+)\.(?<namespace>[^./]+)(?:\.svc(?:\.[^/]*)?)?$/
-/** Matches `1web` and `team/1web`, but not `1team/web`. */
-const leadingDigitPattern = /(?:^|\/)\d[^/]*$/
 
 const rules: readonly Rule[] = [
   {
@@ -295,11 +287,21 @@ function hasValidNames(reference: string): boolean {
   return reference.split('/').every((part) => parseDnsLabel(part).ok)
 }
 
+/** Matches the `:80` of `web:80`. */
+const portSuffixPattern = /:\d+$/
+/** Matches the DNS name of a Service: `db.team`, `db.team.svc` or `db.team.svc.cluster.local`. */
+const serviceDnsNamePattern = /^(?<name>[^./]+)\.(?<namespace>[^./]+)(?:\.svc(?:\.[^/]*)?)?$/
+
 /** Corrects common mistakes. For example, `DB.team.svc:5432` becomes `team/db`. */
 function repairReference(reference: string): string {
   const withoutPort = reference.trim().toLowerCase().replace(portSuffixPattern, '')
   return withoutPort.replace(serviceDnsNamePattern, '$<namespace>/$<name>')
 }
+
+/** Matches `1web` and `team/1web`, but not `1team/web`. */
+const leadingDigitPattern = /(?:^|\/)\d[^/]*$/
+/** Since Kubernetes 1.36, the name of a Service may start with a digit. */
+const firstKubeMinorWithLeadingDigits = 36
 
 /**
  * Reports targets whose name starts with a digit, unless the Kubernetes version of their cluster accepts

@@ -19,9 +19,11 @@ interface EtcdMembers {
 }
 
 /**
- * Checks whether a new control plane must start with one replica: each member of embedded etcd could form its
- * own cluster. No version is known to be safe, because the code is not public (loft-sh/vcluster-docs
- * sizing-and-performance.mdx, "Bootstrap replica order"; loft-sh/vcluster pkg/pro/embedded_etcd.go@v0.36.1).
+ * Checks whether a new control plane must start with one replica. If several members of embedded etcd start
+ * together, each could form its own cluster. No version is known to be safe, because the code is not public.
+ *
+ * Sources: loft-sh/vcluster-docs sizing-and-performance.mdx, "Bootstrap replica order"; loft-sh/vcluster
+ * pkg/pro/embedded_etcd.go@v0.36.1.
  */
 export const mustStartWithOneMember = (hasEmbeddedEtcd: boolean, replicas: number): boolean =>
   hasEmbeddedEtcd && replicas > 1
@@ -69,6 +71,7 @@ const formatSetKey = (path: Path): string => path.map((key) => key.replaceAll('.
  * keys.
  */
 export function getChartReplicasPath(chart: ChartVersionOrDetails): Path {
+  // A string is only a version, such as `0.36.1`, and means the public chart.
   const isPublicChartVersion = typeof chart === 'string'
   const wrapperKeys = isPublicChartVersion ? [] : (chart.userChart?.valuesPrefix ?? [])
   return [...wrapperKeys, ...valuePaths.controlPlaneReplicas]
