@@ -44,7 +44,10 @@ interface StepStatuses {
 /** One difference between the running release and the new one. */
 type ChangeRow = ReturnType<typeof buildChangeRows>[number]
 
-/** For some export formats, the summary of the Install step names this program instead of the installer. */
+/**
+ * The program that installs an export format. For these formats, `StepStatus.tsx` shows the program in place
+ * of the summary that this file computes for the Install step.
+ */
 export const installProgramByExportFormat: Readonly<Record<string, string>> = {
   manifests: 'kubectl',
   'manifest-files': 'kubectl',
@@ -56,6 +59,7 @@ export function computeStepStatuses(state: WizardState): StepStatuses {
   return {
     summaries: summariseAllSteps(state),
     stepIdPerError: listStepIdPerFinding('error', state),
+    // A missing value that has no field in the form is counted on the Install step.
     stepIdPerMissingValue: valuesToFill.map(({ path }) => findFirstFormLocation(path)?.stepId ?? 'install'),
     stepIdPerWarning: listStepIdPerFinding('warning', state),
     stepIdPerLicenceFinding: licenceFindings.map((finding) => findStepForFinding(finding, state)),

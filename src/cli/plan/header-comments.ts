@@ -33,8 +33,10 @@ export function dropOverruledHeaderComments(
   const runningVersion =
     options.fromChart ?? runningSide.exactChartVersion ?? runningSide.declaredChart?.minor
 
-  // The version in the header of the new file is overruled by `--chart`. It is also overruled if both files
-  // have the same one, which asks for no upgrade, or if it could cause a downgrade.
+  // The version in the header of the new file is ignored in three cases:
+  // - `--chart` gives the new version.
+  // - Both headers have the same version. The user has not changed it, so it is no request for an upgrade.
+  // - The version could cause a downgrade.
   const hasChartOption = options.chart !== undefined
   const isHeaderUnchanged =
     getVersionKnownOnlyFromHeader(newSideAsRead) === getVersionKnownOnlyFromHeader(runningSideAsRead)

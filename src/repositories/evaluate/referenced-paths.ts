@@ -11,23 +11,8 @@ import { getFolderPath } from '../../core/text/basics.ts'
 /** Matches a template expression, `{{ .name }}`, or a variable, `${name}`. */
 const placeholderPattern = /\{\{[^{}]*\}\}|\$\{[^{}]*\}/g
 
-/** Matches `chartHome: ../charts`, the folder in which Kustomize looks for the charts in `helmCharts`. */
-const chartHomePattern = /\bchartHome:[ \t]*["']?(?<path>[\w./-]+)/
-
 /** Matches a dependency of a chart such as `file://../common`. */
 const localDependencyPattern = /file:\/\/(?<path>[\w./-]+)/g
-
-/** Matches a field such as `path: ./apps` or `chart: charts/tenant`. */
-const sourceFieldPattern = /\b(?:path|chart)["']?:[ \t]*["']?(?<path>[\w*./-]+)/g
-
-/** Matches the start of `$values/team.yaml`, with which Argo CD means the root of another source. */
-const sourceReferencePattern = /^\$[\w-]+\//
-
-/** Matches everything from the folder `templates` onwards. */
-const templatesFolderPattern = /(?:^|\/)templates\/.*/
-
-/** Matches a word that could be a path, with the colon after it if it is a key. */
-const wordPattern = /[\w$@*./-]+:?/g
 
 const yamlOrJsonExtensionPattern = /\.(?:ya?ml|json)$/
 
@@ -115,6 +100,9 @@ function listFolderContent(repository: Repository, folder: string): readonly str
   return kustomization === null ? repository.listFolder(folder) : [kustomization]
 }
 
+/** Matches `chartHome: ../charts`, the folder in which Kustomize looks for the charts in `helmCharts`. */
+const chartHomePattern = /\bchartHome:[ \t]*["']?(?<path>[\w./-]+)/
+
 /**
  * Takes every word of a kustomization.yaml for a possible path, and for the name of a chart in `chartHome`.
  * The folder `chartHome` itself is left out, because it may also have charts that only other kustomizations
@@ -127,6 +115,9 @@ function guessKustomizationReferences(text: string, folder: string): readonly st
   return [...words, ...chartFolders].map((relativePath) => toNormalizedPath(folder, relativePath))
 }
 
+/** Matches everything from the folder `templates` onwards. */
+const templatesFolderPattern = /(?:^|\/)templates\/.*/
+
 /** For the template of a Helm chart, returns a list with the Chart.yaml of that chart. */
 function listEnclosingChartYaml(repository: Repository, file: string): readonly string[] {
   if (!isTemplateFile(repository, file)) return []
@@ -134,11 +125,19 @@ function listEnclosingChartYaml(repository: Repository, file: string): readonly 
   return expandToExistingPaths(repository, [toNormalizedPath(chartFolder, 'Chart.yaml')])
 }
 
+/** Matches a field such as `path: ./apps` or `chart: charts/tenant`. */
+const sourceFieldPattern = /\b(?:path|chart)["']?:[ \t]*["']?(?<path>[\w*./-]+)/g
+
+/** Matches the start of `$values/team.yaml`, with which Argo CD means the root of another source. */
+const sourceReferencePattern = /^\$[\w-]+\//
+
 /** Lists the folders and values files that the Flux and Argo CD objects in a text may refer to. */
 function guessFluxAndArgoReferences(text: string): readonly string[] {
   if (!hasFluxOrArgoApiGroup(text)) return []
   const sourceFolders = extractPaths(text, sourceFieldPattern)
   const fileWords = listValueWords(text).filter((word) => yamlOrJsonExtensionPattern.test(word))
+  // A values file may be relative to the root of the repository, or to the folder of the chart. Both paths
+  // are tried, and the first source folder is taken for that of the chart.
   const valuesFiles = fileWords.flatMap((word) => {
     const pathFromRoot = word.replace(sourceReferencePattern, '')
     const pathFromSource = toNormalizedPath(sourceFolders[0] ?? '', word)
@@ -151,6 +150,9 @@ function guessFluxAndArgoReferences(text: string): readonly string[] {
 function extractPaths(text: string, pattern: RegExp): readonly string[] {
   return [...text.matchAll(pattern)].map(({ groups }) => groups?.['path'] ?? '')
 }
+
+/** Matches a word that could be a path, with the colon after it if it is a key. */
+const wordPattern = /[\w$@*./-]+:?/g
 
 /** Lists the words of a YAML text that are not keys. */
 function listValueWords(text: string): readonly string[] {

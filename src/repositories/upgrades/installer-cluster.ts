@@ -12,8 +12,12 @@ import type { MergedValues } from './installer-values.ts'
 
 // Turns one installation (a Helm command, a Helmfile entry or a Terraform block) into a traced virtual
 // cluster, whose name, version and values know the file and line that set them.
+//
+// A span is a range of lines in a file. `span` has the lines of the installation. If the installation is
+// inside a Terraform module, `moduleCallSpan` has the lines of the `module` block that calls it.
 
 interface RepositoryLookups {
+  /** Finds the line on which a word is written: in the given spans, or else in the given files. */
   readonly findWord: WordFinder
   readonly getLines: (filePath: string) => readonly string[]
 }
@@ -33,11 +37,12 @@ export function traceInstallation(
   const { parsedInstallation, span, moduleCallSpan } = installation
   const cluster = createCluster(installation, mergedValues, findWord)
   const computedVersionLocation = findComputedVersionLine(moduleCallSpan ?? span, getLines)
-  // With unknown inputs, a Helm command that we print cannot replace the user's own. A Terraform release
-  // needs no Helm command.
-  const hasUnknownInputs =
-    parsedInstallation.kind !== 'terraform' &&
-    !usesOnlyKnownValuesFiles(installation, mergedValues, getLines(span.filePath))
+  // The wizard prints its own Helm command for an upgrade. If it does not know all that the installation
+  // passes to Helm, that command cannot replace the user's. For Terraform, no Helm command is printed.
+  const isTerraform = parsedInstallation.kind === 'terraform'
+  const areInputsKnown =
+    isTerraform || usesOnlyKnownValuesFiles(installation, mergedValues, getLines(span.filePath))
+  const hasUnknownInputs = !areInputsKnown
   if (!computedVersionLocation) return { ...cluster, hasUnknownInputs }
   return { ...cluster, computedVersionLocation, hasUnknownInputs }
 }
@@ -48,6 +53,7 @@ function createCluster(
   findWord: WordFinder,
 ): TracedCluster {
   const { parsedInstallation, span, moduleCallSpan, variableFilePaths } = installation
+  // `unmergedInputs` has what the installation passes to Helm, as it is written there.
   const { release, chart, installer, unmergedInputs } = parsedInstallation
   // The installation of a Terraform module starts at the block that calls the module.
   const outermostSpan = moduleCallSpan ?? span
@@ -58,8 +64,9 @@ function createCluster(
     return { kind: 'scalar', value: word, location }
   }
   const name = traceToSource(release.name)
-  // The field `file` of the result is also used to name a release that has no name. For that purpose,
-  // `values/team-a.yaml` is better than `deploy.sh`, so the last values file is used.
+  // If the name is unknown, reports name the cluster after its `file`. A values file such as
+  // `values/team-a.yaml` says more than a script such as `deploy.sh`, so the last values file becomes the
+  // `file` then.
   const isNamedAfterValuesFile = !name && !moduleCallSpan
   const lastValuesFilePath = valuesFiles.at(-1)?.filePath ?? startLocation.file
   return {
@@ -115,19 +122,21 @@ function findComputedVersionLine(
 }
 
 /**
- * Checks whether an installation is a command that passes nothing but values files, whose whole content we
- * know.
+ * Checks whether an installation is a command that passes only values files to Helm, and we know the whole
+ * content of these files.
  */
 function usesOnlyKnownValuesFiles(
   { parsedInstallation, span }: LocatedInstallation,
   { values, files, notes }: MergedValues,
   scriptLines: readonly string[],
 ): boolean {
-  const { kind, hasOtherOptions: hasUnreproducibleOptions, unmergedInputs } = parsedInstallation
-  const hasSetOptions = unmergedInputs.setOptions.length > 0
-  if (kind !== 'command' || hasUnreproducibleOptions || hasSetOptions) return false
+  const { kind, hasOtherOptions, unmergedInputs } = parsedInstallation
+  if (kind !== 'command') return false
+  // "Other options" are those that the wizard's command would drop, such as another kubectl context.
+  if (hasOtherOptions || unmergedInputs.setOptions.length > 0) return false
   // The import leaves a note for whatever it has missed or guessed.
   if (notes.length > 0 || files.length === 0) return false
+  // Each layer is one source of values: either a file, or values that are written in the script.
   const hasInlineValues = unmergedInputs.layers.some(
     (layer) => !('file' in layer) && Object.keys(layer.values).length > 0,
   )
@@ -135,6 +144,7 @@ function usesOnlyKnownValuesFiles(
 
   const commandLineCount = span.lastLine - span.firstLine + 1
   const restOfScript = scriptLines.toSpliced(span.firstLine, commandLineCount).join('\n')
+  // If the script mentions a values file elsewhere, it may edit that file, for example with `sed -i`.
   const mayScriptEditFiles = files.some(({ filePath }) => restOfScript.includes(getBaseName(filePath)))
   return !mayScriptEditFiles && findPlaceholderPaths(values).length === 0
 }

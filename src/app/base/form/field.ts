@@ -14,10 +14,11 @@ export interface FormField<Content = string, Value extends Json | undefined = Js
   readonly name: string
   readonly title: () => string
   /**
-   * The ID of the step that has the field. It is unset in a dialog, whose invalid text is not listed among
-   * the page's "values to correct".
+   * The ID of the step that has the field. Invalid text in such a field is listed among the page's "values to
+   * correct". A field in a dialog has no step, and is not listed.
    */
   readonly step?: string
+  /** The setting that the field edits, if it edits one of the values. */
   readonly path?: Path
   /** Whether its step has the field in this configuration. */
   readonly isShown?: (state: WizardState) => boolean
@@ -62,6 +63,7 @@ export function readSuggestion(issue: z.core.$ZodIssue | undefined): string | un
  */
 export const buildValidationRules = (schema: z.ZodMiniType) => ({
   validate: (content: unknown): true | string | undefined => {
+    // The form holds null for a field until the user types in it.
     const isNothingTyped = content === null
     if (isNothingTyped) return true
     return findFirstIssue(schema, content)?.message

@@ -21,7 +21,7 @@ const firstMinorLimitingSqliteReplicas = 21
 const firstMinorCheckingPriorityClasses = 21
 const firstMinorPairingSnapshotSyncs = 21
 const lastMinorWithK0s = 25
-const firstMinorWithNewSchedulers = 26
+const firstMinorWithHybridAndK8sScheduler = 26
 const firstMinorCheckingDisruptionBudget = 31
 const lastMinorWithSeveralDistros = 32
 const firstMinorWithReferenceGrants = 35
@@ -72,6 +72,7 @@ function* checkEnum(
 }
 
 function* checkTolerations(values: JsonObject): Generator<StartupRejection> {
+  // `[]` stands for each item of the list.
   for (const [path, value] of findSettingEntries(values, 'sync.toHost.pods.enforceTolerations.[]')) {
     const toleration = convertScalarToText(value)
     if (isToleration(toleration)) continue
@@ -131,7 +132,7 @@ function* checkK0sHasNoKubeConfigPaths(values: JsonObject): Generator<StartupRej
 /** Three settings start a scheduler in the virtual cluster. */
 function hasVirtualScheduler(values: JsonObject, chartMinor: number): boolean {
   if (isSectionEnabled(values, 'controlPlane.advanced.virtualScheduler')) return true
-  if (chartMinor < firstMinorWithNewSchedulers) return false
+  if (chartMinor < firstMinorWithHybridAndK8sScheduler) return false
   if (isSectionEnabled(values, 'sync.toHost.pods.hybridScheduling')) return true
   return getActiveDistro(values) === 'k8s' && isSectionEnabled(values, 'controlPlane.distro.k8s.scheduler')
 }

@@ -79,10 +79,11 @@ function* rejectSettingsNeedingPrivateNodes({
 }
 
 function listSectionsNeedingPrivateNodes(chartMinor: number): readonly string[] {
-  if (chartMinor >= firstMinorCheckingKubeOvnAndKubeVirt) return ['deploy.csi.kubeVirt', kubeOvnPath]
   const checksSnapshotController =
     chartMinor >= firstMinorCheckingSnapshotController && chartMinor <= lastMinorCheckingSnapshotController
-  return checksSnapshotController ? ['deploy.volumeSnapshotController'] : []
+  if (checksSnapshotController) return ['deploy.volumeSnapshotController']
+  if (chartMinor >= firstMinorCheckingKubeOvnAndKubeVirt) return ['deploy.csi.kubeVirt', kubeOvnPath]
+  return []
 }
 
 function buildNeedsPrivateNodesRejection(dottedPath: string): StartupRejection {
@@ -129,6 +130,7 @@ function* rejectFeaturesNeedingSharedNodes({
 
 /** Checks that the fields of the security contexts in `privateNodes.autoUpgrade` have the expected types. */
 function* checkAutoUpgradeSecurityContexts(values: JsonObject): Generator<StartupRejection> {
+  // `key` is the name of a security context, such as `podSecurityContext`.
   for (const [key, expectedShape] of Object.entries(securityContextGoTypes)) {
     for (const [path, securityContext] of findSettingEntries(values, `privateNodes.autoUpgrade.${key}`)) {
       yield* findGoTypeMismatches(expectedShape, securityContext, path)

@@ -43,8 +43,8 @@ export const fleetRepositoryPattern =
 export const addVclusterPrefix = (name: string): string => `vcluster-${name}`
 
 /**
- * The user types this where each virtual cluster's own name belongs. It is a valid name itself, so fields and
- * rules can check the value.
+ * Stands for the name of each virtual cluster in the shared values, as in `each-vcluster.example.com`. It is
+ * a valid name itself, so fields and rules can check such a value.
  */
 export const namePlaceholder = 'each-vcluster'
 

@@ -13,11 +13,14 @@ import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import { nodeFailuresQuestion } from '../high-availability/node-failures-question.ts'
 import { backingStoreQuestion } from './choice.ts'
 
-// Prepares the config before the fix for a finding is applied. A fix sets only a few values, but one that
-// switches the backing store or adds replicas in effect answers a question of the wizard. This file gives
+// Prepares the config before the fix for a finding is applied. A fix sets only a few values. But if it
+// switches the backing store or adds replicas, it in effect answers a question of the wizard. This file gives
 // that answer first, so that related settings, such as volumes and replicas, are adapted too.
 
-/** The stores and replica counts that a config results in. */
+/**
+ * The stores and replica counts that a config results in. Its `declaredStore` is the store that is switched
+ * on in the values.
+ */
 type Topology = ReturnType<typeof deriveTopology>
 
 interface PreparedFix {
@@ -31,42 +34,49 @@ interface PreparedFix {
 const oneFailureAnswer = 'one'
 
 /**
- * Answers the questions "Backing store" and "Nodes that may fail" as the patch of a fix implies. A running
- * virtual cluster gets no answers, so that it changes no further than the fix says. Neither does a config
- * with several stores turned on, because no answer describes that state.
+ * Answers the questions "Backing store" and "Nodes that may fail" as the patch of a fix implies. No question
+ * is answered in two cases:
+ * - The virtual cluster is running. It must not change more than the fix says.
+ * - Several stores are switched on. No answer describes that state.
  */
 export function answerQuestionsImpliedByFix(
   config: Config,
   patch: ConfigPatch,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): PreparedFix {
-  const oldTopology = readTopology(config, charts)
-  // A change of the chart is left out, so that both topologies are for the same version.
-  const newTopology = readTopology(applyPatch(config, { ...patch, chart: config.chart }), charts)
+  const oldTopology = readTopology(config, environment)
+  // The patch may also change the chart version. That change is left out, so that both topologies are for the
+  // same version.
+  const newTopology = readTopology(applyPatch(config, { ...patch, chart: config.chart }), environment)
   const isNewCluster = config.cluster.previous === null && !config.release.isUpgrade
   const hasSeveralStores = oldTopology.enabledStores.length > 1 || newTopology.enabledStores.length > 1
   if (!isNewCluster || hasSeveralStores) return { answeredConfig: config, remainingPatch: patch }
 
-  // The answer "One node may fail" replaces SQLite with deployed etcd, which needs a host cluster.
+  // Standalone and Docker are left out, because `replaceSqlite` can choose deployed etcd, which needs a host
+  // cluster.
   const hasHostCluster = resolveDeploymentMode(config) === null
-  if (hasHostCluster && replacesSqliteForReplicas(oldTopology, newTopology)) {
-    return { answeredConfig: replaceSqlite(config, newTopology.declaredStore, charts), remainingPatch: patch }
-  }
-  if (scalesUpControlPlaneAndEtcd(oldTopology, newTopology)) {
+  if (hasHostCluster && replacesSqliteWithSeveralReplicas(oldTopology, newTopology)) {
     return {
-      answeredConfig: changeAnswer(config, nodeFailuresQuestion, oneFailureAnswer, charts),
+      answeredConfig: replaceSqlite(config, newTopology.declaredStore, environment),
       remainingPatch: patch,
     }
   }
-  return answerStoreQuestion(config, patch, newTopology, charts)
+  if (scalesUpControlPlaneAndEtcd(oldTopology, newTopology)) {
+    return {
+      answeredConfig: changeAnswer(config, nodeFailuresQuestion, oneFailureAnswer, environment),
+      remainingPatch: patch,
+    }
+  }
+  return answerStoreQuestion(config, patch, newTopology, environment)
 }
 
-function readTopology(config: Config, charts: ActionEnvironment): Topology {
-  const { view } = buildFormState(config, charts)
+function readTopology(config: Config, environment: ActionEnvironment): Topology {
+  const { view } = buildFormState(config, environment)
   return deriveTopology(view.effectiveValues, config.chart)
 }
 
-function replacesSqliteForReplicas(oldTopology: Topology, newTopology: Topology): boolean {
+/** Checks whether the fix replaces SQLite, and the control plane has several replicas afterwards. */
+function replacesSqliteWithSeveralReplicas(oldTopology: Topology, newTopology: Topology): boolean {
   const replacesSqlite = oldTopology.declaredStore === 'sqlite' && newTopology.declaredStore !== 'sqlite'
   return replacesSqlite && newTopology.controlPlaneReplicas > 1
 }
@@ -78,34 +88,34 @@ function scalesUpControlPlaneAndEtcd(oldTopology: Topology, newTopology: Topolog
 }
 
 /** Switches from SQLite to another store, and answers "One node may fail". */
-function replaceSqlite(config: Config, newStore: Store, charts: ActionEnvironment): Config {
-  // SQLite with several replicas matches no answer about node failures, so start from the default of one
-  // replica.
+function replaceSqlite(config: Config, newStore: Store, environment: ActionEnvironment): Config {
+  // SQLite with several replicas matches no answer about node failures. So the replicas are first reset to
+  // the default of 1.
   const unsetReplicas = buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined)
-  let newConfig = applyEditsToConfig(buildFormState(config, charts), [unsetReplicas])
-  // The answer "One node may fail" replaces SQLite with deployed etcd by itself. The store question is left
-  // alone in that case, so that undoing the answer brings SQLite back.
+  let newConfig = applyEditsToConfig(buildFormState(config, environment), [unsetReplicas])
+  // Deployed etcd needs no answer to "Backing store", because the answer "One node may fail" already replaces
+  // SQLite with it. If the user later takes back that single answer, SQLite returns.
   if (newStore !== 'deployed-etcd')
-    newConfig = changeAnswer(newConfig, backingStoreQuestion, newStore, charts)
-  return changeAnswer(newConfig, nodeFailuresQuestion, oneFailureAnswer, charts)
+    newConfig = changeAnswer(newConfig, backingStoreQuestion, newStore, environment)
+  return changeAnswer(newConfig, nodeFailuresQuestion, oneFailureAnswer, environment)
 }
 
 /**
  * Answers "Backing store" with the store that the fix results in. The answer may give etcd more replicas than
- * the fix does, such as 5 instead of 3 if two nodes may fail. The fix's edit of the replicas is then dropped,
- * so that it does not lower them again.
+ * the fix does. For example, it gives 5 if two nodes may fail, while the fix sets 3. The edit of the replicas
+ * is then removed from the fix, so that the 5 replicas stay.
  */
 function answerStoreQuestion(
   config: Config,
   patch: ConfigPatch,
   newTopology: Topology,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): PreparedFix {
-  const answeredConfig = changeAnswer(config, backingStoreQuestion, newTopology.declaredStore, charts)
+  const answeredConfig = changeAnswer(config, backingStoreQuestion, newTopology.declaredStore, environment)
   // `changeAnswer` returns the same object if the question already has that answer.
   const hasStoreChanged = answeredConfig !== config
   const hasMoreEtcdReplicas =
-    hasStoreChanged && readTopology(answeredConfig, charts).etcdReplicas > newTopology.etcdReplicas
+    hasStoreChanged && readTopology(answeredConfig, environment).etcdReplicas > newTopology.etcdReplicas
   if (!hasMoreEtcdReplicas) return { answeredConfig, remainingPatch: patch }
   const edits = (patch.edits ?? []).filter(({ path }) => path.join('.') !== getReplicasPath('etcd'))
   return { answeredConfig, remainingPatch: { ...patch, edits } }

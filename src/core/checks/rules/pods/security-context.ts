@@ -22,7 +22,9 @@ interface SecurityPaths {
  * Containers that may run as root, with the edits that give them the security context of the control plane.
  */
 interface RootContainers {
+  /** How the message calls them, such as "the init containers". */
   readonly name: string
+  /** The path of their security context. */
   readonly path: Path
   readonly edits: readonly Edit[]
 }
@@ -242,7 +244,8 @@ function checkFsGroup(values: JsonObject, componentName: 'control plane' | 'etcd
   const userId = readEffectiveUserId(values, security)
   const fsGroupPath = [...security.pod, 'fsGroup']
   const hasFsGroup = read.number(values, fsGroupPath) !== null
-  if (userId <= rootUserId || hasFsGroup) return []
+  const isNonRoot = userId > rootUserId
+  if (!isNonRoot || hasFsGroup) return []
   const message =
     componentName === 'etcd'
       ? t`etcd runs as user ${userId}, but without fsGroup it may not be able to write to its volume.`
