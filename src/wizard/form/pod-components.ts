@@ -37,7 +37,7 @@ export const nodeSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>
   }),
   coredns: defineSpreadQuestion({
     questionId: 'nodes-coredns',
-    appLabel: null,
+    appLabel: null, // The pods of CoreDNS are selected by other labels.
     constraintsPath: `${podComponentPaths.coredns}.topologySpreadConstraints`,
     spreadAcross: 'nodes',
     help: 'With one node, the second pod stays Pending.',
@@ -83,7 +83,7 @@ export const existingClaimLens: Lens = {
   },
   write: (volumes, name) => {
     const otherVolumes = asList(volumes).filter((volume) => !isDataVolume(volume))
-    // An empty `persistentVolumeClaim` makes the page ask for the name as a value to fill in.
+    // If `claimName` is missing, the page asks the user to fill it in.
     return [
       { name: 'data', persistentVolumeClaim: name === undefined ? {} : { claimName: name } },
       ...otherVolumes,

@@ -11,7 +11,8 @@ import {
 } from './file-comments.ts'
 
 // The values file of a starting point begins with a heading such as `# Highly available, vCluster 0.38`. This
-// file checks whether that name is still true after the user has edited the values.
+// file checks whether the name in the heading, here "Highly available", is still true after the user has
+// edited the values.
 
 type Condition = (values: JsonObject) => boolean
 

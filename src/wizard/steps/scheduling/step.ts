@@ -151,6 +151,7 @@ function countConstraints(value: Json | undefined): number {
   return Object.values(value).reduce<number>((sum, child) => sum + countConstraints(child), 0)
 }
 
+/** Returns a text such as "3 rules" for the collapsed section with the affinity and spread fields. */
 const summariseConstraints: Summariser = (config, view) => {
   const visibleFields = affinityAndSpreadFields.filter(({ when }) => when?.(config, view))
   const count = visibleFields.reduce(

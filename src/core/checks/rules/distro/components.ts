@@ -220,7 +220,8 @@ function checkCustomCommand(values: JsonObject, component: string): readonly Raw
 }
 
 /**
- * Checks whether the user asks for the virtual scheduler, even with a setting that the distribution ignores.
+ * Checks whether the user asks for the virtual scheduler. `distro.k8s.scheduler.enabled` counts even if
+ * another distribution is used, which ignores that setting.
  */
 function isAnySchedulerSettingOn({ values }: RuleContext): boolean {
   return read.isTrue(values, legacySchedulerEnabledPath) || read.isTrue(values, schedulerEnabledPath)

@@ -91,7 +91,7 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
         paths: [valuePaths.controlPlaneReplicas],
         message: t`Embedded etcd keeps a single copy of the data, and cannot fail over.`,
       }
-      // Several replicas cannot share a single data volume.
+      // With the setting `dataVolume`, there is only one volume, which several replicas cannot share.
       const hasSingleDataVolume = topology.dataVolumeKind === 'volume'
       if (hasSingleDataVolume) return [finding]
       return [
@@ -193,7 +193,8 @@ function suggestOddMemberCounts(
   { cluster, host }: RuleContext,
   { members, runningMembers }: MemberCounts,
 ): readonly number[] {
-  // Removing a running member takes extra steps in etcd.
+  // Removing a running member takes extra steps in etcd. So we suggest one member less only if that member
+  // does not run yet.
   const canRemoveMember = runningMembers < members
   const canAddMember = cluster.nodes === null || hasAutomaticNodeProvisioning(host) || cluster.nodes > members
   // Two members were meant to tolerate a failure, so a single member is only the last resort.

@@ -80,8 +80,8 @@ function buildWorkloadEdits(context: RuleContext, workloadPath: Path): Edit[] {
  */
 function chooseUserId({ values, cluster }: RuleContext, securityPaths: readonly Path[]): number | null {
   for (const securityPath of securityPaths) {
-    const userId = read.number(values, [...securityPath, 'runAsUser']) || rootUserId
-    if (userId !== rootUserId) return userId
+    const userId = read.number(values, [...securityPath, 'runAsUser'])
+    if (userId && userId !== rootUserId) return userId
   }
   return cluster.platform === 'openshift' ? null : nonRootUserId
 }
@@ -92,8 +92,8 @@ function buildSecurityEdits(
   securityPath: Path,
   requiredFields: JsonObject,
 ): readonly Edit[] {
-  // The required fields have no user ID for the pod, and on OpenShift none for the containers either. A root
-  // user, which the chart sets by default, is then not overwritten, so the fix removes it with null.
+  // The chart sets `runAsUser` to root by default. If `requiredFields` has no user ID to replace it, the fix
+  // removes it with null. That is the case for the pod, and on OpenShift also for the containers.
   const runsAsRoot = read.number(values, [...securityPath, 'runAsUser']) === rootUserId
   const mustRemoveRoot = runsAsRoot && !('runAsUser' in requiredFields)
   const fields: JsonObject = mustRemoveRoot ? { ...requiredFields, runAsUser: null } : requiredFields

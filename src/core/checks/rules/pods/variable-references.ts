@@ -39,8 +39,9 @@ export function sortByVariableReferences(variables: JsonArray): JsonArray {
   const sortedVariablesByIndex = new Map<number, Json>()
 
   /**
-   * Adds a variable after those that it refers to. Returns false, without adding it, if the references lead
-   * back to one of the variables that are waiting for it.
+   * Adds the variables that a variable refers to, and then the variable itself. Returns false, without adding
+   * the variable, if the references form a cycle.
+   * @param waitingIndexes the chain of variables whose references have led to this variable
    */
   function addAfterReferences(index: number, waitingIndexes: readonly number[]): boolean {
     if (sortedVariablesByIndex.has(index)) return true

@@ -34,8 +34,8 @@ const legacyTopLevelPaths = [
 ].map(splitDottedPath)
 
 /**
- * These old settings are in sections that current charts still have. Today they have another name or value,
- * or no equivalent, so moving them is not enough.
+ * Legacy settings inside sections that current charts still have. Each has been renamed or removed, or now
+ * takes other values.
  */
 const legacyNestedPaths = [
   'rbac.clusterRole.create',

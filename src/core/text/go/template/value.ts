@@ -45,8 +45,10 @@ export class GoObject {
 }
 
 /**
- * The result of an expression. Numbers from values are floats. `null` is an empty entry of a map or list, and
- * reading a field of it is an error. `undefined` is a pipeline without a result, whose fields may be read.
+ * The result of an expression in a template.
+ * - `number` is a Go float. All numbers from a values file are floats.
+ * - `null` is an empty entry of a map or list. Reading a field of `null` is an error.
+ * - `undefined` means that an expression has no result. Reading a field of `undefined` is allowed.
  */
 export type GoValue =
   | undefined
@@ -251,6 +253,6 @@ export function formatGoValue(value: GoValue): string {
   return `map[${keys.map((key) => `${key}:${formatGoValue(value[key])}`).join(' ')}]`
 }
 
-/** Returns the output of an action. Helm removes `<no value>` from a file's output. */
+/** Returns what Go prints for `{{ value }}`. Helm later removes `<no value>` from the rendered file. */
 export const formatActionOutput = (value: GoValue): string =>
   value === undefined || value === null ? '<no value>' : formatGoValue(value)
