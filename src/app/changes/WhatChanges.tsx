@@ -75,17 +75,16 @@ function Headline({ analysis, rowsWorstFirst, installerReport }: WhatChangesProp
   )
 }
 
-/**
- * Returns the worst effect of the installer's fields if that matters more, and otherwise that of the
- * settings.
- */
+/** Returns the worst effect, which comes either from the fields of the installer or from the settings. */
 function chooseHeadline(
   analysis: ChangeAnalysis,
   worstGroup: EffectGroup,
   installerReport: InstallerReport,
 ): { readonly text: string; readonly tone: Tone } {
   const hasProblemInSettings = isProblemGroup(worstGroup)
+  // This is null if the installer's fields have nothing to report, or if the settings matter more.
   const installerHeadline = findInstallerHeadline(installerReport, hasProblemInSettings)
+  // The report lists its worst change first.
   const [worstInstallerChange] = installerReport.changes
   if (installerHeadline !== null && worstInstallerChange) {
     return { text: installerHeadline, tone: chooseInstallerTone(worstInstallerChange) }

@@ -73,6 +73,7 @@ export const settingEntryMessages = {
 
 /** The detail pane for a setting that the selected chart does not have. */
 export const absentSettingMessages = {
+  /** `versionRange` is a text such as "in versions 0.20 to 0.32". */
   onlyInOtherVersions: (chartMinor: string, versionRange: string) =>
     t`Chart ${chartMinor} does not have this setting. It exists ${versionRange}.`,
   inNoVersion: () => t`No supported chart version has this setting.`,

@@ -15,11 +15,13 @@ import {
   type TextTemplate,
 } from '../../core/text/shell/template.ts'
 
-// An upgrade plan consists of blocks, such as a text or a command. This file turns blocks that differ only in
-// the names of their virtual clusters into one block with shell variables. It also builds the scripts that
-// set these variables: for each cluster in turn, or for the one that the reader has chosen. In these scripts,
-// the reader sets `$CLUSTER`. The scripts themselves set `$cluster`, which is the virtual cluster that they
-// are working on, and split it into `$namespace`, `$name` and `$app`.
+// An upgrade plan consists of blocks, such as a text or a command. If a plan covers several virtual clusters,
+// their blocks often differ only in the names. This file turns such blocks into one block, whose command
+// reads the names from shell variables.
+//
+// It also builds the script around that command. The script sets `$cluster` to one virtual cluster, such as
+// `team-red/red`, and splits that into `$namespace`, `$name` and `$app`. There are two kinds of script: one
+// loops over all virtual clusters, and the other runs for the one that the user chooses.
 
 /** The names that set the commands of a virtual cluster apart. Each field becomes a shell variable. */
 export type ClusterNames = {
@@ -32,41 +34,23 @@ export type ClusterNames = {
   readonly app?: string
 }
 
-/** Matches a name that Kubernetes could have, such as `team-red`. */
-const kubernetesNamePattern = /^[a-z\d][a-z\d.-]*$/
-
-/** Matches the lines at the top of a block that the reader fills in, such as `BACKUP='NAME'`. */
-const fillInLinesPattern = /^(?:[A-Z_]+='[^']*'(?:\n|$))*/
-
-/**
- * Matches a use of a variable that the scripts of this file set themselves, such as `$name` or `${cluster`.
- */
-const reservedVariablePattern = /\$\{?(?:clusters?|namespace|name|app)\b/
-
-/** Splits `$cluster` at its first slash: `team-red/red` gives the namespace `team-red` and the name `red`. */
-const namespaceAndNameAssignments = 'namespace=${cluster%%/*}; name=${cluster#*/}'
-
-/** Splits `$name` once more: `red/red-app` gives the app `red-app` and the name `red`. */
-const appAssignments = 'app=${name#*/}; name=${name%/*}'
-
-/**
- * A line that ends the script if the command before it has failed. Two shorter ways do not work:
- * - `set -e` misses a failure of `a` in `a && b`.
- * - `command || exit` turns off `set -e` inside the command, if that command is a subshell.
- */
-const stopAfterFailure = shellCode`test $? -eq 0 || { echo "Stopped at $cluster." >&2; exit 1; }`
-
 /** Formats the names as the scripts list them: `team-red/red`, or `team-red/red/red-app`. */
 export function formatClusterNames({ namespace, name, app }: ClusterNames): string {
   return app === undefined ? `${namespace}/${name}` : `${namespace}/${name}/${app}`
 }
+
+/** Matches a name that Kubernetes could have, such as `team-red`. */
+const kubernetesNamePattern = /^[a-z\d][a-z\d.-]*$/
 
 /** Scripts use the names without quotation marks, so only valid Kubernetes names are safe. */
 export function areNamesSafeUnquoted(names: ClusterNames): boolean {
   return Object.values(names).every((name) => kubernetesNamePattern.test(name))
 }
 
-/** Returns the lines at the top of a command that the reader fills in, or an empty text. */
+/** Matches the lines at the top of a command that the user fills in, such as `BACKUP='NAME'`. */
+const fillInLinesPattern = /^(?:[A-Z_]+='[^']*'(?:\n|$))*/
+
+/** Returns the lines at the top of a command that the user fills in, or an empty text. */
 export function readFillInLines({ text }: PrintedCommand): string {
   return fillInLinesPattern.exec(text)?.[0] ?? ''
 }
@@ -81,7 +65,7 @@ export function parameterizeBlock(
   blocks: readonly RunbookBlock[],
   clusterNames: readonly ClusterNames[],
 ): RunbookBlock | null {
-  const blockWithoutCode = parameterizeExplanations(blocks, clusterNames)
+  const blockWithoutCode = parameterizeProse(blocks, clusterNames)
   if (blockWithoutCode === null) return null
   if (blockWithoutCode.kind !== 'command') return blockWithoutCode
   const commandBlocks = blocks.filter((block) => block.kind === 'command')
@@ -89,6 +73,13 @@ export function parameterizeBlock(
   if (!sharedCommand) return null
   return { ...blockWithoutCode, text: sharedCommand.text, programCalls: sharedCommand.programCalls }
 }
+
+/**
+ * A line that ends the script if the command before it has failed. Two shorter ways do not work:
+ * - `set -e` misses a failure of `a` in `a && b`.
+ * - `command || exit` turns off `set -e` inside the command, if that command is a subshell.
+ */
+const stopAfterFailure = shellCode`test $? -eq 0 || { echo "Stopped at $cluster." >&2; exit 1; }`
 
 /**
  * Builds a script that runs the commands for one virtual cluster after the other, and stops at the first
@@ -103,6 +94,7 @@ export function buildLoopOverClusters(
   const buildLoop = (...body: readonly PrintedCommand[]): PrintedCommand =>
     buildLoopOverVariable('cluster', 'clusters', buildNameAssignments(clusterNames), ...body)
   const scriptLines = [
+    // Ctrl-C or a closed terminal ends the whole script.
     shellCode`trap 'exit 130' INT HUP TERM`,
     assignShellVariable('clusters', clusterNames.map(formatClusterNames).join(' ')),
   ]
@@ -116,9 +108,8 @@ export function buildLoopOverClusters(
 }
 
 /**
- * Builds a script that runs a block for the virtual cluster that the reader has put into `$CLUSTER`, but only
- * if that is one of `clusterNames`. The script copies the choice to `$cluster`, as if it were one turn of a
- * loop.
+ * Builds a script that runs a block for one virtual cluster, which the user has chosen by setting `$CLUSTER`.
+ * The script copies that variable to `$cluster`, and stops unless it is one of `clusterNames`.
  */
 export function buildScriptForChosenCluster(
   clusterNames: readonly ClusterNames[],
@@ -142,10 +133,11 @@ export function buildScriptForChosenCluster(
 }
 
 /**
- * Replaces the names by `NAME` and `NAMESPACE` in everything but the shell code, which is left empty. Each
- * block is converted to JSON, so that one template covers all of its fields.
+ * Returns the common form of the blocks without their shell code, or null if there is none. For example, the
+ * texts "Upgrade red" and "Upgrade blue" give "Upgrade NAME". Each block is converted to JSON, so that one
+ * template covers all of its fields.
  */
-function parameterizeExplanations(
+function parameterizeProse(
   blocks: readonly RunbookBlock[],
   clusterNames: readonly ClusterNames[],
 ): RunbookBlock | null {
@@ -157,7 +149,12 @@ function parameterizeExplanations(
   return template && (JSON.parse(formatTemplateAsProse(template)) as RunbookBlock)
 }
 
-/** Replaces the names by shell variables in the text of a command, and in its list of program calls. */
+/** Matches a use of a variable that the script around a command sets, such as `$name` or `${cluster`. */
+const reservedVariablePattern = /\$\{?(?:clusters?|namespace|name|app)\b/
+
+/**
+ * Replaces the names in the commands by shell variables. Returns null if one command cannot stand for all.
+ */
 function parameterizeCommand(
   commands: readonly PrintedCommand[],
   clusterNames: readonly ClusterNames[],
@@ -168,13 +165,16 @@ function parameterizeCommand(
   if (texts.every((text) => text === firstCommand.text)) return firstCommand
 
   const commonText = parameterizeShellText(texts, clusterNames)
-  // The lines that the reader fills in stand once above the script, where `$name` is not set yet.
+  if (commonText === null) return null
+  // The lines that the user fills in stand above the script, where `$name` is not set yet. They must
+  // therefore be the same for all virtual clusters.
   const hasSameFillInLines = new Set(commands.map(readFillInLines)).size === 1
-  // The script around the command would overwrite such a variable.
+  if (!hasSameFillInLines) return null
+  // If the command already has its own `$name`, the script around it would overwrite that variable.
   const usesReservedVariable = reservedVariablePattern.test(firstCommand.text)
-  if (commonText === null || !hasSameFillInLines || usesReservedVariable) return null
+  if (usesReservedVariable) return null
 
-  // A command lists each program that it runs, with the text of that call, for excerpts of the script.
+  // `programCalls` repeats the text of each program call in the command, so the names are replaced there too.
   const programCalls = firstCommand.programCalls.map((call, position) => {
     const callTexts = commands.map((command) => command.programCalls[position]?.text ?? '')
     return { ...call, text: parameterizeShellText(callTexts, clusterNames) ?? call.text }
@@ -200,6 +200,12 @@ function inferCommonTemplate(
 ): TextTemplate | null {
   return findTemplate(texts.map((text, position) => ({ text, values: clusterNames[position] ?? {} })))
 }
+
+/** Splits `$cluster` at its first slash: `team-red/red` gives the namespace `team-red` and the name `red`. */
+const namespaceAndNameAssignments = 'namespace=${cluster%%/*}; name=${cluster#*/}'
+
+/** Splits `$name` once more: `red/red-app` gives the app `red-app` and the name `red`. */
+const appAssignments = 'app=${name#*/}; name=${name%/*}'
 
 /** Builds the line that sets `$namespace`, `$name` and, if the clusters have one, `$app` from `$cluster`. */
 function buildNameAssignments(clusterNames: readonly ClusterNames[]): PrintedCommand {

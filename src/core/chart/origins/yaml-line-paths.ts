@@ -4,20 +4,19 @@ import { readValues } from '../../text/values/yaml.ts'
 
 // Converts between the lines of a YAML document and the paths of its fields. Line numbers begin at 1.
 
-/** Matches the line that starts a block scalar in a list: `- |` or `- |-`. */
-const listBlockScalarPattern = /^(?: *- )+\|[-+\d]*$/
-
-/** The line number of a field that cannot be located. It is as if the field began above the first line. */
+/** Stands in for the line number of a field that the YAML locator cannot find in the text. */
 const unknownLineNumber = 0
 
 /**
- * Returns the path of each line of a YAML document, which is empty before the first key. The lines of a
- * multi-line string are numbered like list items: the line below `script: |` has the path `script.0`.
+ * Returns the path of each line of a YAML document. The lines of a multi-line string are numbered like list
+ * items: the line below `script: |` has the path `script.0`.
  */
 export function listYamlLinePaths(text: string): readonly Path[] {
   const pathsByStartLine = mapStartLinesToPaths(text)
   const lineCount = text.split('\n').length - 1 // The text ends with a line break.
-  const unlocatedFieldPath = pathsByStartLine.get(unknownLineNumber)
+  // Lines above the first field get an empty path. If a field has an unknown line, they get its path instead,
+  // because they are the only lines that it can have.
+  const pathOfLeadingLines = pathsByStartLine.get(unknownLineNumber) ?? []
   const linePaths: Path[] = []
   let currentField: { path: Path; nextInnerLineIndex: number } | undefined
   for (let lineNumber = 1; lineNumber <= lineCount; lineNumber++) {
@@ -29,8 +28,7 @@ export function listYamlLinePaths(text: string): readonly Path[] {
       linePaths.push([...currentField.path, String(currentField.nextInnerLineIndex)])
       currentField.nextInnerLineIndex++
     } else {
-      // No located field has begun yet, so the line can only belong to a field that was not located.
-      linePaths.push(unlocatedFieldPath ?? [])
+      linePaths.push(pathOfLeadingLines)
     }
   }
   return linePaths
@@ -43,21 +41,28 @@ export function createStartLineFinder(text: string): (path: Path) => number {
   const getLine = (lineNumber: number): string => lines[lineNumber - 1] ?? ''
   return (path) => {
     const lineNumber = locate(path)?.startLine ?? unknownLineNumber
-    // For a block scalar in a list, the locator gives the first line of the content. We want the line above.
-    const isBelowDash = isFirstLineOfListScalar(getLine(lineNumber), getLine(lineNumber - 1))
+    // For a multi-line string in a list, the locator gives the first line of the content. The list item
+    // begins one line above, at `- |`.
+    const isBelowDash = isFirstLineOfListString(getLine(lineNumber), getLine(lineNumber - 1))
     return isBelowDash ? lineNumber - 1 : lineNumber
   }
 }
 
-function isFirstLineOfListScalar(line: string, lineAbove: string): boolean {
-  if (!listBlockScalarPattern.test(lineAbove)) return false
-  // The line above may only look like `- |`, and really be the last line of a string. Then `line` is the next
-  // field, which is indented less than the content of a block scalar would be.
+/** Matches the line that starts a multi-line string in a list: `- |` or `- |-`. */
+const listStringStartPattern = /^(?: *- )+\|[-+\d]*$/
+
+function isFirstLineOfListString(line: string, lineAbove: string): boolean {
+  if (!listStringStartPattern.test(lineAbove)) return false
+  // The pattern also matches if `- |` is just the last line in the content of another string. The next line
+  // tells the two cases apart: the content of a list item is empty, or is indented beyond the dash.
   const indentation = line.search(/\S/)
   return line === '' || indentation > lineAbove.indexOf('-')
 }
 
-/** If several fields begin on one line, such as a list item and its first key, the innermost counts. */
+/**
+ * Maps the first line of each field to its path. A list item and its first key share a line, and the key
+ * wins.
+ */
 function mapStartLinesToPaths(text: string): ReadonlyMap<number, Path> {
   const findStartLine = createStartLineFinder(text)
   const pathsByStartLine = new Map<number, Path>()

@@ -36,14 +36,15 @@ export type ReadTeamResult =
   | { readonly ok: true; readonly team: TeamConfig }
   | { readonly ok: false; readonly problems: readonly TeamProblem[] }
 
-/** `cleanPaste` restores lost indentation from known chart settings, and this file has none of them. */
-const noKnownSettings: KnownSettingsTree = { data: null, children: new Map() }
-
 /** Created on first use. */
 let validator: SchemaValidator | null = null
 
+const noKnownSettings: KnownSettingsTree = { data: null, children: new Map() }
+
 /** Reads the file and checks it against its published schema. An empty file is valid. */
 export function readTeamFile(fileText: string): ReadTeamResult {
+  // `cleanPaste` repairs a text that was damaged by copying. It can restore the indentation of known chart
+  // settings, but this file has no such settings.
   const { text, unrepairableDamage } = cleanPaste(fileText, noKnownSettings)
   if (unrepairableDamage) return { ok: false, problems: [{ ...unrepairableDamage, column: 1 }] }
 
@@ -146,6 +147,7 @@ function* checkRuleDefinitions(teamRules: readonly TeamRule[]): Generator<Proble
     if (takenIds.has(rule.id))
       yield { message: t`There is already a rule "${rule.id}".`, path: [...path, 'id'] }
     takenIds.add(rule.id)
+    // `values` is a JSON Schema for the values, and `objects` is one for the rendered objects.
     const schemas = [rule.values, rule.objects].filter((ruleSchema) => ruleSchema !== undefined)
     if (schemas.length !== 1) yield { message: t`A rule needs either "values" or "objects".`, path }
     yield* checkPatterns(rule as unknown as JsonObject, path)

@@ -12,9 +12,10 @@ import type { ValuesFormat } from './values-format.ts'
 import { createVariableLookupByLine } from './variables.ts'
 import { type InlineFileContent, findInlineFiles } from './inline-files.ts'
 
-// Finds the commands in a script or guide that install vCluster, and works out the values of each. Values can
-// come from inline files, which the text itself spells out: here-documents, the strings of `echo`, and code
-// blocks.
+// Finds the commands in a script or guide that install vCluster, and works out the values of each command.
+//
+// Values can come from an "inline file", whose content is written in the text itself. That is a
+// here-document, the string of an `echo` command, or a code block in a guide.
 
 interface ScriptOptions {
   /** Whether the text is YAML, such as a workflow. */
@@ -27,17 +28,16 @@ interface Script {
   readonly isYaml: boolean
   readonly getLineVariables: (lineIndex: number) => ShellVariableLookup
   readonly inlineFiles: readonly InlineFileContent[]
-  /** The inline files that certainly are values for vCluster. */
+  /** The inline files that certainly contain values for vCluster. */
   readonly inlineValuesFiles: readonly InlineFileContent[]
-  /**
-   * The code blocks that a command may mean when it names a values file: the blocks that certainly are
-   * values, or, if there are none, the blocks that may be.
-   */
+  /** The code blocks that a command in a guide may mean when it names a values file. */
   readonly valuesBlocks: readonly InlineFileContent[]
 }
 
 interface CommandWithRelease {
+  /** The command as it is written. Its own `release` field has only the name and namespace. */
   readonly command: FoundCommand
+  /** What the command installs, including the values. */
   readonly release: CommandRelease
 }
 
@@ -51,18 +51,14 @@ interface EvaluatedScript extends Pick<Script, 'inlineValuesFiles'> {
 /** Limits the work, because each command is compared with all inline files. No real script has this many. */
 const maxCommands = 1000
 
-/** Matches the address from which a script downloads the vcluster CLI. The tag is `v0.36.1` or a variable. */
-const cliDownloadPattern = /loft-sh\/vcluster\/releases\/download\/(?<tag>[^/\n]+)\//
-const versionTagPattern = /^v\d/
-
 /** Returns each command that installs vCluster with its release, in the order of the text. */
 export function evaluateInstallCommands(
   text: string,
   options: ScriptOptions,
 ): EvaluatedScript | ImportFailure {
   const script = scanScript(text, options)
-  const { commands: commandsWithPreviews, areCommandsOnlyQuoted } = findRunOrQuotedCommands(script)
-  const commands = dropRedundantPreviews(commandsWithPreviews)
+  const { commands: allCommands, areCommandsOnlyQuoted } = findInstallCommands(script)
+  const commands = dropRedundantPreviews(allCommands)
   if (commands.length > maxCommands) {
     return createImportFailure(
       'unreadable',
@@ -89,19 +85,16 @@ function scanScript(text: string, { isYaml, detectFormat }: ScriptOptions): Scri
   const getLineVariables = createVariableLookupByLine(text)
   const inlineFiles = findInlineFiles(text, getLineVariables)
   const inlineValuesFiles: InlineFileContent[] = []
-  const possibleValuesBlocks: InlineFileContent[] = []
+  const blocksThatMayBeValues: InlineFileContent[] = []
   for (const inlineFile of inlineFiles) {
     const format = detectFormat(inlineFile)
-    // Only the current format is certain, because the values of another chart may resemble the format before
-    // 0.20.
-    // A quoted string, as in `echo "sync: …"`, has lost its quotes and escapes, so its positions no longer
-    // match the script. It counts only if a command names it.
-    if (format === 'current' && !inlineFile.isQuotedString) inlineValuesFiles.push(inlineFile)
+    if (isCertainlyValuesFile(inlineFile, format)) inlineValuesFiles.push(inlineFile)
     const mayBeValues = format !== 'unrelated' && format !== 'empty'
-    if (inlineFile.isCodeBlock && mayBeValues) possibleValuesBlocks.push(inlineFile)
+    if (inlineFile.isCodeBlock && mayBeValues) blocksThatMayBeValues.push(inlineFile)
   }
-  const certainValuesBlocks = inlineValuesFiles.filter((inlineFile) => inlineFile.isCodeBlock)
-  const valuesBlocks = certainValuesBlocks.length > 0 ? certainValuesBlocks : possibleValuesBlocks
+  // A doubtful code block is only used if no code block certainly contains values.
+  const blocksThatAreValues = inlineValuesFiles.filter((inlineFile) => inlineFile.isCodeBlock)
+  const valuesBlocks = blocksThatAreValues.length > 0 ? blocksThatAreValues : blocksThatMayBeValues
   return {
     text,
     isYaml,
@@ -112,11 +105,20 @@ function scanScript(text: string, { isYaml, detectFormat }: ScriptOptions): Scri
   }
 }
 
+/** Checks whether an inline file counts as values for vCluster even if no command names it. */
+function isCertainlyValuesFile(inlineFile: InlineFileContent, format: ValuesFormat): boolean {
+  // The string in `echo "sync: …"` has lost its quotes and escapes, so its positions do not match the script.
+  if (inlineFile.isQuotedString) return false
+  // vCluster has had its current format since 0.20. The older format proves nothing, because the values of
+  // other charts resemble it.
+  return format === 'current'
+}
+
 /**
  * Finds the install commands. If a guide has no command on a line of its own, finds the commands that its
  * sentences quote in backticks.
  */
-function findRunOrQuotedCommands(script: Script): {
+function findInstallCommands(script: Script): {
   readonly commands: readonly FoundCommand[]
   readonly areCommandsOnlyQuoted: boolean
 } {
@@ -126,10 +128,13 @@ function findRunOrQuotedCommands(script: Script): {
   // cannot.
   const isYamlOrProgramCode = isYaml || detectOtherLanguage(text) !== null
   const commands = findCommands(text, { isHashAlwaysComment: isYamlOrProgramCode })
+  // A Markdown guide can happen to be valid YAML. A code block shows that the text may still be a guide.
   const mayBeGuide = !isYaml || inlineFiles.some((inlineFile) => inlineFile.isCodeBlock)
   if (commands.length > 0 || !mayBeGuide) return { commands, areCommandsOnlyQuoted: false }
 
-  const quotedCommands = findCommands(extractInlineCode(text), { isHashAlwaysComment: true })
+  // This keeps only the code between backticks, each piece on its original line.
+  const textInBackticks = extractInlineCode(text)
+  const quotedCommands = findCommands(textInBackticks, { isHashAlwaysComment: true })
   // In a guide that shows values, a command without a values file is only a mention.
   const relevantCommands = quotedCommands.filter(
     (command) => inlineValuesFiles.length === 0 || command.valuesFileNames.length > 0,
@@ -138,8 +143,8 @@ function findRunOrQuotedCommands(script: Script): {
 }
 
 /**
- * Creates a function that finds the install commands in the script, or in an extract with the same line
- * numbers. It skips text that the script only prints, such as its help.
+ * Creates a function that finds the install commands in a text. That text must have the same line numbers as
+ * the script. The function skips lines that the script only prints, such as its help.
  */
 function createCommandFinder({ text, inlineFiles, getLineVariables }: Script) {
   const printedLineIndexes = collectLineIndexes(inlineFiles.filter((inlineFile) => inlineFile.isOnlyPrinted))
@@ -171,6 +176,10 @@ function collectLineIndexes(inlineFiles: readonly InlineFileContent[]): Readonly
   }
   return lineIndexes
 }
+
+/** Matches the address from which a script downloads the vcluster CLI. The tag is `v0.36.1` or a variable. */
+const cliDownloadPattern = /loft-sh\/vcluster\/releases\/download\/(?<tag>[^/\n]+)\//
+const versionTagPattern = /^v\d/
 
 /**
  * Returns the version of the vcluster CLI that a script downloads, or null if there is none or more than one.

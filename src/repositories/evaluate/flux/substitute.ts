@@ -46,8 +46,8 @@ function substituteScalar(scalar: TracedScalar, variables: FluxVariables): Trace
 }
 
 /**
- * Flux replaces variables in the YAML text of an object, so the result can have another type, as in
- * `replicas: ${count}`.
+ * Prints the string as YAML, replaces its variables, and parses it again, as Flux does. The result can
+ * therefore have another type: `replicas: ${count}` becomes a number.
  */
 function substituteSingleLine(template: string, scalar: TracedScalar, variables: FluxVariables): TracedValue {
   const { text, usedVariables, isSingleVariable } = expandWithinSizeLimit(
@@ -79,9 +79,9 @@ function expandWithinSizeLimit(template: string, { location }: TracedScalar, var
 }
 
 /**
- * A variable from an encrypted or absent Secret cannot be read, so it expands to a placeholder, which stays
- * the same when the Secret changes. To make such a change visible, this copies the `encryptedText` of the
- * variables into the value that uses them.
+ * Copies the `encryptedText` of the variables into the value that uses them. A variable has that field if we
+ * cannot read it, for example because its Secret is encrypted. Such a variable always expands to the same
+ * placeholder, so only `encryptedText` shows that the Secret has changed.
  */
 function addEncryptedTexts(scalar: TracedScalar, usedVariables: readonly FluxVariable[]): TracedScalar {
   const encryptedText = usedVariables

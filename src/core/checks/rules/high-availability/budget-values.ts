@@ -38,6 +38,7 @@ export const budgetValueRules: readonly Rule[] = [
     why: 'A disruption budget takes only one of them. With both, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
     check(context) {
+      // The limits are null if the chart creates no budget.
       const limits = readChartBudgetLimits(context)
       const hasBothLimits = isBudgetLimitSet(limits?.minAvailable) && isBudgetLimitSet(limits?.maxUnavailable)
       if (!hasBothLimits) return []

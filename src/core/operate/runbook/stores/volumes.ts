@@ -177,8 +177,8 @@ function buildWaitForSnapshotCommand(context: RunbookContext, snapshotName: stri
 }
 
 /**
- * Returns the VolumeSnapshot of the current claim. The shell fills the two slots with the names of the
- * snapshot and the claim.
+ * Returns the VolumeSnapshot of the current claim. The first `jsonVariableSlot` is replaced by the name of
+ * the snapshot, and the second by the name of the claim.
  */
 function buildVolumeSnapshotJson(): ShellWord {
   const volumeSnapshot = {
@@ -191,8 +191,8 @@ function buildVolumeSnapshotJson(): ShellWord {
 }
 
 /**
- * Returns the claim that the StatefulSet would create, with its snapshot as the data source. The shell fills
- * the two slots with the names of the claim and the snapshot.
+ * Returns the claim that the StatefulSet would create, with its snapshot as the data source. The first
+ * `jsonVariableSlot` is replaced by the name of the claim, and the second by the name of the snapshot.
  */
 function buildRestoredClaimJson({ controlPlane }: RunbookContext, templateName: string): ShellWord {
   const claimTemplate = controlPlane.claimTemplates.find(
