@@ -55,8 +55,8 @@ export function EffectGroupRows({ analysis, group, rows }: EffectGroupRowsProps)
   const groupNote = analysis.hasMissingValues ? '' : formatEffectGroupNote(group, analysis.effects)
   const doesHelmFail = analysis.newRelease.helmRejections.length > 0
 
-  // If Helm fails, the findings that are errors replace the refused rows, because they explain why and offer
-  // fixes.
+  // If Helm fails, the group shows the error findings instead of its rows. The findings explain why Helm
+  // fails, and offer fixes.
   const isRefusedByHelm = group === 'refused' && doesHelmFail
   const errors = isRefusedByHelm ? listFirstErrorPerSetting(findings) : []
   if (errors.length > 0) {
@@ -93,8 +93,8 @@ export function EffectGroupRows({ analysis, group, rows }: EffectGroupRowsProps)
 }
 
 /**
- * Lists the errors, but leaves out one if an earlier error already concerns its setting or a setting below
- * it.
+ * Lists the findings that are errors. An error is left out if an earlier error concerns the same setting, or
+ * a setting below it.
  */
 function listFirstErrorPerSetting(findings: readonly Finding[]): readonly Finding[] {
   const firstErrors: Finding[] = []

@@ -31,6 +31,7 @@ export function MachinesDiagram({
   const { shownMachines, hiddenMachines } = fitMachinesIntoGrid(machinePlan.machines)
   const canSimulate = !isUnableToRun(readiness)
   const isShown = (name: string): boolean => shownMachines.some((machine) => machine.name === name)
+  // A clicked machine may have left the grid since, because the user has changed the values.
   const failedNames = canSimulate ? clickedNames.filter(isShown) : []
   const toggleMachine = (name: string): void => {
     if (failedNames.includes(name)) setClickedNames(failedNames.filter((failedName) => failedName !== name))
@@ -81,7 +82,7 @@ function buildHiddenMachinesColumn(hiddenMachines: readonly Machine[]): GridColu
   }
 }
 
-/** Returns one cell for each of the `rows`. */
+/** Returns one cell for each of the `gridRows`. */
 function buildCells(machines: readonly Machine[]): readonly GridCell[] {
   return [
     { instanceCount: machines.filter(({ isControlPlane }) => isControlPlane).length },

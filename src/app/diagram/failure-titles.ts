@@ -18,6 +18,7 @@ interface FailedNodesPhrase {
 
 const titleKeysByApiState = {
   works: 'apiWorks',
+  // Only some calls fail in this state, so the title still says that the API works.
   partly: 'apiWorks',
   down: 'apiDown',
   lost: 'dataLost',
@@ -27,7 +28,7 @@ const onlyDigitsPattern = /^\d+$/
 
 /**
  * Returns a title such as `If node 1 fails, the API keeps working`.
- * @param failureName names what has failed; it is ignored for a failure of nodes, whose names are looked up
+ * @param failureName what the title calls the failed part. It is not used if nodes have failed.
  */
 export function formatFailureTitle(
   installation: InstallationModel,

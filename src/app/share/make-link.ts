@@ -27,7 +27,10 @@ interface LinkOptions {
 
 export const defaultShareLinkOptions: LinkOptions = { note: '', shouldIncludeComments: true }
 
-/** A link and what a reader finds in it. Its `replacedSecrets` do not include those in the sender's note. */
+/**
+ * A link, with the note and the free text in it. `replacedSecrets` leaves out the secrets in the sender's
+ * note.
+ */
 export interface LinkPreview extends EncodedLink, HumanWrittenLinkText {}
 
 /** Builds the link, and reads it back to find out what the user must review. */
@@ -69,8 +72,9 @@ function buildLink(source: LinkSource, options: LinkOptions): EncodedLink {
 }
 
 /**
- * A comment in the values file can accept a finding, but a link may leave out the comments. The rules of such
- * findings are therefore also stored in `mutes`, with their reasons.
+ * A comment in the values file can accept a finding, but a link may leave out the comments. So the rule of
+ * each such finding is added to `mutes`, which lists the rules whose findings the page hides, each with a
+ * reason.
  */
 function addAcceptedFindingsToConfig({ config, view }: LinkSource): Config {
   // A finding that the team accepts has no line in the values file.

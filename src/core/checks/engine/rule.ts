@@ -43,8 +43,7 @@ export interface Rule {
    */
   readonly examples: { readonly bad: readonly RuleExample[]; readonly good: readonly RuleExample[] }
 
-  // The following fields limit where the rule applies. A skipped rule does not run. A hidden finding is
-  // computed, but not reported.
+  // The following fields limit where the rule applies. Where it does not apply, it reports nothing.
 
   /** The chart versions that the rule applies to. Default: all. */
   readonly versions?: VersionRange
@@ -53,21 +52,22 @@ export interface Rule {
    * rules are about pods.
    */
   readonly alsoInDeploymentModes?: readonly DeploymentMode[]
-  /** The rule is skipped unless these facts about the host cluster are known. */
+  /** The rule runs only if these facts about the host cluster are known. */
   readonly requiredHostFacts?: readonly (keyof HostFacts)[]
   /**
-   * The rule judges the backing store or its storage class. Its findings are hidden for a vCluster Platform
-   * instance without values, which gets its store from a template that we cannot see.
+   * Set if the rule judges the backing store or its storage class. The rule then does not apply to a virtual
+   * cluster that vCluster Platform creates without values. Such a cluster gets its store from a template that
+   * we cannot see.
    */
   readonly isSkippedIfPlatformChoosesStore?: true
   /**
-   * The rule must know which backing store or distribution is used, so its findings are hidden if several are
-   * enabled.
+   * Set if the rule must know which backing store or distribution is used. The rule then does not apply if
+   * several are enabled.
    */
   readonly hiddenIfSeveralEnabled?: 'store' | 'distro'
   /**
-   * Hides the finding until the user changes one of these settings, so that a new configuration has no
-   * findings.
+   * The rule applies only after the user has changed one of these settings, so that a new configuration has
+   * no findings.
    */
   readonly onlyIfSetByUser?: readonly Path[]
 
@@ -84,14 +84,15 @@ export interface Rule {
    */
   readonly hidesSameSettingFindingsOf?: readonly RuleId[]
   /**
-   * The listed rules only guess what this rule can tell from its `requiredHostFacts`. They are skipped if
-   * those facts are known.
+   * The listed rules only guess what this rule can tell from its `requiredHostFacts`. If those facts are
+   * known, the listed rules do not run.
    */
   readonly skipsGuessingRules?: readonly RuleId[]
 
   /**
-   * The rule's fixes can at most restart pods, so they are not simulated on a running virtual cluster. That
-   * saves a render, which matters for a rule that reports the defaults.
+   * Normally, each fix is simulated to see whether it would harm a running virtual cluster. Set this if the
+   * fixes can at most restart pods. It saves a render, which matters for a rule that even the chart defaults
+   * violate.
    */
   readonly skipsFixSimulation?: true
 }
@@ -104,14 +105,12 @@ interface VersionRange {
   readonly to?: string
 }
 
-/**
- * A configuration on which a rule is tested. Omitted fields have the defaults of a new configuration. Without
- * `chart`, which is a chart version such as `0.24`, the example applies to every version in the rule's range.
- */
+/** A configuration on which a rule is tested. Omitted fields have the defaults of a new configuration. */
 export interface RuleExample {
   readonly overrides?: JsonObject
   /** The text of the values file, if the rule reads its comments. */
   readonly text?: string
+  /** A chart version such as `0.24`. Without it, the example applies to every version in the rule's range. */
   readonly chart?: string
   readonly release?: Partial<Release>
   readonly cluster?: Partial<StatedClusterFacts>
@@ -125,8 +124,8 @@ export interface RawFinding {
   /** The form field at which the finding is shown, if it is not about the values. */
   readonly configField?: ConfigField
   /**
-   * Something that the user has not stated, such as the number of nodes, and that decides whether this really
-   * is a fault.
+   * A fact that the user has not stated, such as the number of nodes. It decides whether this really is a
+   * fault.
    */
   readonly missingFact?: OptionalFactId
   /** Replaces the severity of the rule. */
@@ -140,10 +139,7 @@ export interface RawFinding {
   readonly message: string
   readonly fix?: Fix
   readonly alternatives?: readonly Fix[]
-  /**
-   * What to do if a plain upgrade cannot make the change. Set only in the web page, which explains it in its
-   * Apply step.
-   */
+  /** What to do if a plain upgrade cannot make the change. Set only in the web page. */
   readonly upgradeWorkaround?: UpgradeWorkaround
 }
 
@@ -154,6 +150,7 @@ export interface Finding extends RawFinding {
   /** The ID of the rule. */
   readonly rule: string
   readonly severity: Severity
+  /** The `hiddenIfSeveralEnabled` of the rule. */
   readonly skipIfAmbiguous?: 'store' | 'distro'
   readonly title: string
   readonly why: string
@@ -162,7 +159,7 @@ export interface Finding extends RawFinding {
 
   // These fields are added for each finding.
 
-  /** The team lists the rule under `neverAccept`, so the user cannot accept this finding. */
+  /** The user's team has forbidden accepting the findings of this rule. */
   readonly isEnforcedByTeam?: boolean
   /**
    * This warning would have the severity `info`, or disappear, if the purpose were development. Set only in
@@ -219,7 +216,8 @@ export interface RuleInput {
   /** Looks up a scalar as the user spelt it in the file, such as `1.10` for the number 1.1. */
   readonly findScalarSpelling?: ScalarSpellingFinder
   /**
-   * Missing values that only a "TO FILL IN" comment in the file asks for, and that no other setting requires.
+   * The values that a "TO FILL IN" comment in the file asks for. Values that another setting requires anyway
+   * are not listed.
    */
   readonly valuesMarkedToFill?: readonly ValueToFill[]
   /**
@@ -255,7 +253,7 @@ export interface RuleInput {
   /** What the user has stated about the host cluster and the purpose of the virtual cluster. */
   readonly cluster: StatedClusterFacts
   /**
-   * Lists which of the release name and the purpose are only assumed, because the user did not state them.
+   * The inputs that the user did not state, and that are therefore only assumed. `name` is the release name.
    */
   readonly assumedInputs?: readonly ('name' | 'purpose')[]
   /** Standalone or Docker, which have no host cluster. Missing if the control plane runs as pods. */
@@ -274,9 +272,8 @@ export interface RuleInput {
    */
   readonly changes?: ChangeAnalysis
   /**
-   * Renders a whole release with other overrides, in the form that can be compared with the running release.
-   * It is used to simulate a fix, and is set only if a virtual cluster may be running. If the running values
-   * are unknown, the values of the file are used instead.
+   * Renders the release with other overrides, to simulate what a fix would do to a running virtual cluster.
+   * It is set whenever one may be running, even if its values are unknown and `changes` is therefore missing.
    */
   readonly renderRelease?: ChangeAnalysis['render']
 
@@ -302,8 +299,8 @@ export interface RuleContext extends RuleInput {
   /** For example 36 for chart `0.36`. */
   readonly chartMinor: number
   /**
-   * Paths of placeholders, such as `${REPLICAS}`, that another tool fills in before Helm runs. `values` has
-   * the chart defaults there.
+   * The settings that have a placeholder, such as `${REPLICAS}`, which another tool fills in before Helm
+   * runs. In `values`, these settings have their chart defaults.
    */
   readonly placeholderPaths: readonly Path[]
   /** Null for a new installation. */

@@ -20,8 +20,8 @@ export type Store = 'sqlite' | 'deployed-etcd' | 'embedded-etcd' | 'external-etc
 export interface Topology {
   readonly store: Store
   /**
-   * The store that the `enabled` switches select, which the chart and the replica limit follow. It differs
-   * from `store` if SQLite is selected, but a data source or k3s flag points to an external store.
+   * The store that the `enabled` switches select. The chart knows only this store. It differs from `store` if
+   * SQLite is selected, but a data source or k3s flag points to an external store.
    */
   readonly declaredStore: Store
   /**
@@ -85,13 +85,13 @@ export function deriveTopology(values: JsonObject, chartMinorText: string): Topo
   const dataVolumeKind = deriveDataVolumeKind(values, declaredStore)
   const hasClaims =
     dataVolumeKind === 'claim' || read.list(values, valuePaths.volumeClaimTemplates).length > 0
-  const hasStatefulEtcd =
+  const isStatefulForEmbeddedEtcd =
     declaredStore === 'embedded-etcd' && chartMinor >= firstMinorWithStatefulEmbeddedEtcd
   return {
     store: declaredStore === 'sqlite' ? resolveStoreBehindSqlite(values, chartMinor) : declaredStore,
     declaredStore,
     enabledStores,
-    controlPlaneKind: hasClaims || hasStatefulEtcd ? 'StatefulSet' : 'Deployment',
+    controlPlaneKind: hasClaims || isStatefulForEmbeddedEtcd ? 'StatefulSet' : 'Deployment',
     controlPlaneReplicas: read.number(values, valuePaths.controlPlaneReplicas) ?? 1,
     etcdReplicas: read.number(values, valuePaths.etcdReplicas) ?? 1,
     dataVolumeKind,
@@ -138,9 +138,9 @@ function resolveStoreBehindSqlite(values: JsonObject, chartMinor: number): Store
     chartMinor < firstMinorWithoutK3s &&
     read.isTrue(values, splitDottedPath('controlPlane.distro.k3s.enabled'))
   const k3sDatastorePath = isK3s ? findK3sDatastorePath(values) : null
-  const k3sDatastoreTexts = k3sDatastorePath ? readK3sDatastoreTexts(values, k3sDatastorePath) : []
+  const k3sEndpoints = k3sDatastorePath ? readK3sEndpoints(values, k3sDatastorePath) : []
   const dataSource = read.string(values, [...valuePaths.embeddedDatabase, 'dataSource'])
-  const endpoints = [dataSource, ...k3sDatastoreTexts].map(stripDatastoreFlag)
+  const endpoints = [stripDatastoreFlag(dataSource), ...k3sEndpoints]
 
   // A variable with `valueFrom` sets an endpoint too, although we cannot read its text.
   const hasK3sEndpoint = k3sDatastorePath !== null
@@ -165,11 +165,8 @@ export function findK3sDatastorePath(values: JsonObject): Path | null {
   return listPaths.find((path) => read.list(values, path).some(setsK3sDatastore)) ?? null
 }
 
-/**
- * Reads the entries of an `env` or `extraArgs` list that set the endpoint. A variable gives its value, such
- * as `https://etcd:2379`. A flag gives its whole text, such as `--datastore-endpoint=https://etcd:2379`.
- */
-function readK3sDatastoreTexts(values: JsonObject, listPath: Path): readonly string[] {
+/** Returns the endpoints, such as `https://etcd:2379`, that an `env` or `extraArgs` list sets. */
+function readK3sEndpoints(values: JsonObject, listPath: Path): readonly string[] {
   // A flag and its value may be two items of the list, which are joined first. Variables stay as they are.
   const flagsAndVariables = joinFlagsWithValues(read.list(values, listPath)).map(
     ({ joinedArgument }) => joinedArgument,
@@ -177,6 +174,7 @@ function readK3sDatastoreTexts(values: JsonObject, listPath: Path): readonly str
   return flagsAndVariables
     .filter(setsK3sDatastore)
     .map((entry) => (typeof entry === 'string' ? entry : read.string(entry, ['value'])))
+    .map(stripDatastoreFlag)
 }
 
 function setsK3sDatastore(flagOrVariable: Json): boolean {

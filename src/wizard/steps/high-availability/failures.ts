@@ -56,9 +56,8 @@ export function readIntendedToleranceAnswer(state: ConfigWithView): string | nul
   if (!installation) return null
   const intendedTolerance = computeIntendedTolerance(installation)
   if (intendedTolerance === null) return null
-  const hasSeveralReplicas = intendedTolerance > 0
-  const hasSqliteWithSeveralReplicas = installation.store === 'sqlite' && hasSeveralReplicas
-  if (hasSqliteWithSeveralReplicas) return null
+  // SQLite allows only one replica, so it cannot tolerate any failure.
+  if (installation.store === 'sqlite' && intendedTolerance > 0) return null
   return toleratedFailuresAnswers[intendedTolerance] ?? null
 }
 

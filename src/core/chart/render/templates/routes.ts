@@ -14,7 +14,7 @@ import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 
 // The chart's `templates/ingress.yaml` and `templates/tlsroute.yaml`, ported to TypeScript. Both make the
 // control plane's API reachable from outside the host cluster. The chart adds only those fields to the spec
-// that the user has not set.
+// that the user has not set. In both objects, their own annotations win over the global annotations.
 
 const ingressSection = 'controlPlane.ingress'
 const tlsRouteSection = 'controlPlane.tlsRoute'
@@ -88,8 +88,8 @@ export const tlsRouteTemplate: Template = (context) => {
 }
 
 /**
- * Renders a spec that the chart writes as YAML and then runs as a template; the chart's own keys follow. The
- * template may change types.
+ * Returns the user's spec with its Go templates filled in, followed by the fields that the chart adds. Like
+ * the chart, it writes the spec as YAML, runs that text as a template, and parses the result.
  * @throws TemplateError if the template fails, or its result is not valid YAML in this place
  */
 export function renderTemplatedSpec(

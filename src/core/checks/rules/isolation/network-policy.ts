@@ -45,6 +45,7 @@ export const networkPolicyRules: readonly Rule[] = [
       bad: [
         { ...defaultPolicyExample, chart: '0.31' },
         { ...defaultPolicyExample, chart: '0.32' },
+        // A running cluster stays on its patch release, here 0.33.1. A new one gets the fixed release.
         {
           ...defaultPolicyExample,
           chart: '0.33',
@@ -131,7 +132,9 @@ export const networkPolicyRules: readonly Rule[] = [
       return [{ paths: [networkPolicyEnabledPath, privateNodesEnabledPath], message }]
     },
     examples: {
-      bad: [ruleExample.networkPolicy({}, { privateNodes: { enabled: true } })],
+      bad: [
+        { overrides: { policies: { networkPolicy: { enabled: true } }, privateNodes: { enabled: true } } },
+      ],
       good: [defaultPolicyExample],
     },
   },
