@@ -15,25 +15,12 @@ import styles from './UpgradePane.module.css'
 
 // Displays the steps of an upgrade plan. Each step consists of blocks, such as texts and commands, which are
 // converted here to the parts that `CommandSteps` renders.
+//
+// A long command, a "script", is folded: the user sees only its title and the lines that change something.
 
 type StepParts = CommandStep['parts']
 
-/** A script with more lines is folded. */
-const maxUnfoldedLines = 5
-
-/** A script that only reads needs no review, so it is folded sooner. */
-const maxUnfoldedReadOnlyLines = 2
-
-/** A longer note does not fit beside the title of its step. */
-const maxTitleNoteLength = 60
-
-/** The IDs of the steps that change the user's files start like this. */
-const changeFilesStepPrefix = 'edit-files'
-
-/** Matches the colon at the end of `Back up etcd:`, or a full stop there. */
-const finalPunctuationPattern = /[:.]$/
-
-/** Shows the required steps. The steps for recovery and the optional ones follow in folded sections. */
+/** Shows the required steps. The steps for recovery and the optional ones follow in collapsed sections. */
 export function PlanSteps({ steps }: { readonly steps: readonly PlanStep[] }): React.JSX.Element {
   const upgradeSteps = steps.filter((step) => !isRecoveryStep(step))
   const requiredSteps = upgradeSteps.filter(({ isOptional }) => !isOptional)
@@ -41,18 +28,18 @@ export function PlanSteps({ steps }: { readonly steps: readonly PlanStep[] }): R
   return (
     <>
       <CommandSteps steps={requiredSteps.map(toCommandStep)} />
-      <FoldedSteps title={t`If it goes wrong`} steps={steps.filter(isRecoveryStep)} />
-      <FoldedSteps title={t`Optional, afterwards`} steps={optionalSteps} />
+      <CollapsedSteps title={t`If it goes wrong`} steps={steps.filter(isRecoveryStep)} />
+      <CollapsedSteps title={t`Optional, afterwards`} steps={optionalSteps} />
     </>
   )
 }
 
-interface FoldedStepsProps {
+interface CollapsedStepsProps {
   readonly title: string
   readonly steps: readonly PlanStep[]
 }
 
-function FoldedSteps({ title, steps }: FoldedStepsProps): React.JSX.Element | null {
+function CollapsedSteps({ title, steps }: CollapsedStepsProps): React.JSX.Element | null {
   if (steps.length === 0) return null
   return (
     <details className={styles['folded']}>
@@ -63,19 +50,34 @@ function FoldedSteps({ title, steps }: FoldedStepsProps): React.JSX.Element | nu
 }
 
 function toCommandStep(step: PlanStep): CommandStep {
-  const commands = step.blocks.filter((block) => block.kind === 'command')
-  // If the step that changes the user's files has a command, that command applies a patch file.
-  const isPatchStep = step.id.startsWith(changeFilesStepPrefix) && commands.length > 0
-  const titleNote = isPatchStep ? undefined : findTitleNote(commands)
-  const parts = listStepParts(step, { isNoteBesideTitle: titleNote !== undefined })
-  const noteElement = titleNote && <p>{titleNote}</p>
-  const valueCorrections = step.edits
-  const correctedPath = valueCorrections?.[0]?.path
+  const isPatchStep = appliesPatchFile(step)
+  const shortNote = isPatchStep ? undefined : findShortNote(step)
+  const parts = listStepParts(step, { isNoteBesideTitle: shortNote !== undefined })
+  const noteElement = shortNote && <p>{shortNote}</p>
   return {
-    title: correctedPath ? `${step.title}: ${findSettingTitle(correctedPath)}` : step.title,
-    parts: valueCorrections ? [...parts, messages.laterStepsDependOnEdit()] : parts,
+    title: formatStepTitle(step),
+    parts: editsValues(step) ? [...parts, messages.laterStepsDependOnEdit()] : parts,
     aside: isPatchStep ? <DownloadFilesLink /> : noteElement,
   }
+}
+
+/** Checks whether a step asks the user to edit the values, which they do in the form. */
+function editsValues({ edits }: PlanStep): boolean {
+  return edits !== undefined
+}
+
+/** If the step edits the values, its title ends with the name of the first edited setting. */
+function formatStepTitle({ title, edits }: PlanStep): string {
+  const editedPath = edits?.[0]?.path
+  return editedPath ? `${title}: ${findSettingTitle(editedPath)}` : title
+}
+
+/**
+ * The `edit-files…` steps change the user's files. If such a step has a command, that command applies a patch
+ * file.
+ */
+function appliesPatchFile({ id, blocks }: PlanStep): boolean {
+  return id.startsWith('edit-files') && blocks.some((block) => block.kind === 'command')
 }
 
 function DownloadFilesLink(): React.JSX.Element {
@@ -86,28 +88,33 @@ function DownloadFilesLink(): React.JSX.Element {
   )
 }
 
-/** Returns the note of a step's only command, if it is short enough to stand beside the title. */
-function findTitleNote(commands: readonly RunbookCommandBlock[]): string | undefined {
+/** A longer note does not fit beside the title of its step. */
+const maxShortNoteLength = 60
+
+/** Returns the note of a step's only command, if it is short enough to stand beside the title of the step. */
+function findShortNote({ blocks }: PlanStep): string | undefined {
+  const commands = blocks.filter((block) => block.kind === 'command')
   if (commands.length !== 1) return undefined
   const note = commands[0]?.note
-  return note !== undefined && note.length <= maxTitleNoteLength ? note : undefined
+  return note !== undefined && note.length <= maxShortNoteLength ? note : undefined
 }
 
 /**
- * Converts the blocks of a step. A sentence that introduces a folded script moves into the title of that
- * script.
+ * Converts the blocks of a step to parts.
+ *
+ * A script without a title takes the sentence that introduces it as its title. For example, the text block
+ * `Back up etcd:` is left out, and the script after it gets the title `Back up etcd`.
  */
 function listStepParts(
   step: PlanStep,
   { isNoteBesideTitle }: { readonly isNoteBesideTitle: boolean },
 ): StepParts {
-  const isCorrectingValues = step.edits !== undefined
   return step.blocks.flatMap((block, index): StepParts => {
     if (block.kind === 'warning') return [{ warning: block.text }]
     if (block.kind === 'table') return [block]
-    // A step that corrects values lists the settings. The user changes them in the form, so the list is left
-    // out.
-    if (block.kind === 'list') return isCorrectingValues ? [] : block.items
+    // In a step that edits the values, the list names the settings. The user edits them in the form, so the
+    // list is left out.
+    if (block.kind === 'list') return editsValues(step) ? [] : block.items
     if (block.kind === 'text') {
       const nextBlock = step.blocks[index + 1]
       const isUsedAsScriptTitle = findTitleFromIntro(block, nextBlock) !== undefined
@@ -119,9 +126,7 @@ function listStepParts(
   })
 }
 
-/**
- * A short command is shown in full. A long one is folded to its title and the lines that change something.
- */
+/** Shows a short command in full, and folds a script. */
 function toCommandPart(
   command: RunbookCommandBlock,
   title: string,
@@ -132,8 +137,8 @@ function toCommandPart(
 }
 
 /**
- * A folded script needs a title. If it has none, the sentence that introduces it becomes its title:
- * `Back up etcd:` gives `Back up etcd`. Returns undefined if the two blocks are not such a pair.
+ * Returns the title that a script takes from the sentence before it. Returns undefined if `script` needs no
+ * title, or if `intro` does not introduce it.
  */
 function findTitleFromIntro(
   intro: RunbookBlock | undefined,
@@ -141,8 +146,14 @@ function findTitleFromIntro(
 ): string | undefined {
   const needsTitle = script?.kind === 'command' && script.title === undefined && isLongScript(script)
   const isIntro = intro?.kind === 'text' && intro.introducesNextBlock
-  return needsTitle && isIntro ? intro.text.replace(finalPunctuationPattern, '') : undefined
+  return needsTitle && isIntro ? intro.text.replace(/[:.]$/, '') : undefined
 }
+
+/** A command with more lines is folded. */
+const maxUnfoldedLines = 5
+
+/** A command that only reads needs no review, so it is folded sooner. */
+const maxUnfoldedReadOnlyLines = 2
 
 function isLongScript({ text, programCalls }: RunbookCommandBlock): boolean {
   const isReadOnly =

@@ -21,6 +21,7 @@ import { SettingFrame } from './SettingFrame.tsx'
 const maxNarrowTextLength = 26
 
 export function SingleLineField({ setting, entry, ids }: ControlProps): React.JSX.Element {
+  // The codec converts between the text in the input and the value of the setting.
   const codec = useMemo(() => createTextCodec(entry.lens ?? setting, entry.format), [setting, entry])
   const {
     content: text,

@@ -44,6 +44,7 @@ export function TargetChoice({ formatId, isFleet }: TargetChoiceProps): React.JS
   const selectId = useId()
   const isMoreSelected = moreFormatIds.includes(formatId)
   const buttonOptions = buttonFormatIds.map(toOption)
+  // The formats under "More" cannot install a fleet.
   if (!isFleet) buttonOptions.push({ value: moreButtonValue, label: messages.more() })
   return (
     <>
@@ -82,7 +83,10 @@ function toOption(formatId: DownloadFormatId): { readonly value: string; readonl
   return { value: formatId, label: getDownloadFormat(formatId).title }
 }
 
-/** Saves the format in the export options. The config records it only if it is an installer. */
+/**
+ * Saves the format in the export options. If the format is an installer, the config also records it, as
+ * `cluster.tool`.
+ */
 function selectFormat(formatId: string): void {
   if (isInstallerId(formatId)) dispatchEdit(buildInstallerPatch(getWizardState().config, formatId))
   else dispatchEdit({ cluster: { tool: undefined } })

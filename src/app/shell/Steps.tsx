@@ -35,6 +35,7 @@ export function StepList({ currentViewId }: { readonly currentViewId: string }):
   const steps = useTitledSteps(currentViewId)
   const numberedSteps = steps.filter(({ isOptional }) => !isOptional)
   const optionalSteps = steps.filter(({ isOptional }) => isOptional)
+  // Someone who has opened a share link gets one more entry, for the version that was shared.
   const sharedViews = useReceivedLink() ? [{ id: 'shared', title: messages.sharedVersionTitle() }] : []
   const otherViews = [
     { id: 'findings', title: messages.findings() },
@@ -67,8 +68,8 @@ export function StepList({ currentViewId }: { readonly currentViewId: string }):
 }
 
 /**
- * Returns the steps that apply, which always include the current one. A running release has Changes in place
- * of Start, and Apply in place of Install.
+ * Returns the steps that apply, which always include the current one. For a running release, the step "Start"
+ * is titled "Changes", and "Install" is titled "Apply".
  */
 export function useTitledSteps(currentViewId: string): readonly NavEntry[] {
   const hasRunningRelease = useWizard(({ config }) => config.cluster.previous !== null)
@@ -110,7 +111,10 @@ function NavItem({ entry, isStep, isCurrent }: NavItemProps): React.JSX.Element 
   )
 }
 
-/** Until the rules have loaded, a new visitor sees the summaries that were computed at build time. */
+/**
+ * Shows the status of a step. Until the rules have loaded, a new visitor sees a summary that was computed at
+ * build time instead.
+ */
 function LiveOrPrecomputedStatus({
   stepId,
   isCurrent,

@@ -5,7 +5,10 @@ import { type ImportNote, createNotIncludedNote } from './result.ts'
 
 // Detects vCluster values in places where the installer does not read them, so that we can tell the user.
 
-/** A map in an installer's object, with the values-related fields that the installer reads in it. */
+/**
+ * A map in an installer's object, and the fields in which it accepts values. For example, the `spec` of a
+ * HelmRelease accepts `values` and `valuesFrom`.
+ */
 export interface MapWithValidFields {
   readonly mapPath: Path
   readonly validFields: readonly string[]
@@ -21,30 +24,6 @@ const vclusterSettingPattern =
 const valuesFieldPattern = /^(?:helm)?values?(?:object|content|inline|from|files?)?$/i
 /** Matches the fields in which some installers nest values or parameters. */
 const valuesContainerPattern = /^(?:parameters|helm|helmRelease)$/i
-
-/** Matches a sign of vCluster in a YAML text. */
-const vclusterInTextPattern = new RegExp(
-  [
-    /^[ \t]*(?:controlPlane|exportKubeConfig|toHost|fromHost|backingStore):/.source, // A typical setting.
-    /^[ \t]*(?:chart|name): ["']?vcluster["']?$/.source, // The name of the chart.
-    /charts\.loft\.sh/.source, // The repository of the chart.
-  ].join('|'),
-  'm',
-)
-
-const typicalSettingPaths: readonly Path[] = [
-  ['controlPlane', 'backingStore'],
-  ['controlPlane', 'distro'],
-  ['controlPlane', 'statefulSet'],
-  ['controlPlane', 'coredns'],
-  ['controlPlane', 'proxy'],
-  ['sync', 'toHost'],
-  ['sync', 'fromHost'],
-  ['exportKubeConfig'],
-]
-
-/** No real file nests settings more deeply. */
-const maxSearchDepth = 12
 
 /**
  * Returns notes about values that an installer ignores, because they are indented wrongly or have the field
@@ -72,6 +51,30 @@ function isMeantForValues(field: string): boolean {
     vclusterSettingPattern.test(field) || valuesFieldPattern.test(field) || valuesContainerPattern.test(field)
   )
 }
+
+/** Matches a sign of vCluster in a YAML text. */
+const vclusterInTextPattern = new RegExp(
+  [
+    /^[ \t]*(?:controlPlane|exportKubeConfig|toHost|fromHost|backingStore):/.source, // A typical setting.
+    /^[ \t]*(?:chart|name): ["']?vcluster["']?$/.source, // The name of the chart.
+    /charts\.loft\.sh/.source, // The repository of the chart.
+  ].join('|'),
+  'm',
+)
+
+const typicalSettingPaths: readonly Path[] = [
+  ['controlPlane', 'backingStore'],
+  ['controlPlane', 'distro'],
+  ['controlPlane', 'statefulSet'],
+  ['controlPlane', 'coredns'],
+  ['controlPlane', 'proxy'],
+  ['sync', 'toHost'],
+  ['sync', 'fromHost'],
+  ['exportKubeConfig'],
+]
+
+/** No real file nests settings more deeply. */
+const maxSearchDepth = 12
 
 /**
  * Finds the first path below the top level of a document that contains settings of vCluster, as a map or as

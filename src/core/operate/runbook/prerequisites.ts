@@ -63,7 +63,10 @@ function buildToolCheck(): RunbookBlock {
   )
 }
 
-/** Checks permissions for the rendered objects. Those for cluster roles are the ones most often missing. */
+/**
+ * Checks that the user may create the chart's RBAC objects. The permission for cluster roles is the one most
+ * often missing.
+ */
 function buildPermissionCheck({ rendered, config }: RunbookContext): RunbookBlock {
   const commands = [
     buildCanCreateCommand('roles.rbac.authorization.k8s.io', ['--namespace', config.release.namespace]),
@@ -148,6 +151,7 @@ function buildListNodesCommand(workload: NamedWorkload): PrintedCommand {
 }
 
 function describeNodeNeeds(workload: NamedWorkload): string {
+  // A placement rule of the kind `apart` is an anti-affinity.
   const needsNodePerReplica = readPlacementRules(workload).some(
     ({ kind, domainKind, isRequired }) => kind === 'apart' && domainKind === 'node' && isRequired,
   )

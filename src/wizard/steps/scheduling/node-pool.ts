@@ -45,7 +45,10 @@ export function findNodePool(selector: Json | undefined): NodePool | undefined {
   return wellKnownPool ?? candidates.find(({ labelKey }) => canBePoolLabel(labelKey))
 }
 
-/** Replaces the pool in a node selector. Without a new pool, it removes every label that could name one. */
+/**
+ * Replaces the pool in a node selector. If `pool` is undefined, it removes every label that could name a
+ * pool.
+ */
 export function withNodePool(selector: Json | undefined, pool: NodePool | undefined): Json | undefined {
   const labels = Object.entries(asMap(selector))
   if (!pool) {
@@ -79,7 +82,9 @@ export const poolNameLens: Lens = {
   },
 }
 
-/** Reads and writes the key of the pool's label in a node selector. */
+/**
+ * Reads and writes the key of the pool's label in a node selector. The default key leaves the field empty.
+ */
 export const poolLabelLens: Lens = {
   partName: 'LABEL',
   type: 'string',
