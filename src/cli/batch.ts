@@ -33,10 +33,10 @@ const linesPerChunk = 32
 const chunksPerWorker = 3
 
 /**
- * Matches a chart version with three parts, such as `"chart": "0.36.0"`, but not `"chart": "0.36"`. It cannot
- * match inside the values, where quotes are escaped.
+ * Matches an exact chart version in a request, such as `"chart": "0.36.0"`, but not `"chart": "0.36"`. It
+ * cannot match inside the Helm values: a request has them as one JSON string, in which quotes are escaped.
  */
-const patchVersionPattern = /"chart": ?"(?<version>[\w-]+\.\d+\.[\w.-]+)"/g
+const exactVersionPattern = /"chart": ?"(?<version>[\w-]+\.\d+\.[\w.-]+)"/g
 
 /**
  * Answers each line of JSON from standard input with one line, in order. An invalid line only affects its own
@@ -48,7 +48,7 @@ export async function runBatch(io: Io, job: BatchJob): Promise<void> {
   try {
     for await (const lines of readLines(io.stdin)) {
       lineCount += lines.length
-      for (const version of findPatchVersions(lines)) await warnIfVersionUnverified(io, version)
+      for (const version of findExactVersions(lines)) await warnIfVersionUnverified(io, version)
       if (lineCount > maxLinesWithoutWorkers) pool ??= startPool(io, job)
       for (let chunkStart = 0; chunkStart < lines.length; chunkStart += linesPerChunk) {
         const chunk = lines.slice(chunkStart, chunkStart + linesPerChunk)
@@ -66,10 +66,10 @@ export async function runBatch(io: Io, job: BatchJob): Promise<void> {
  * Finds the exact chart versions that the lines ask for, so that the main thread can warn about them: worker
  * threads have no standard error. A pattern is enough, and faster than parsing each line twice.
  */
-function findPatchVersions(lines: readonly string[]): ReadonlySet<string> {
+function findExactVersions(lines: readonly string[]): ReadonlySet<string> {
   const versions = new Set<string>()
   for (const line of lines) {
-    for (const match of line.matchAll(patchVersionPattern)) {
+    for (const match of line.matchAll(exactVersionPattern)) {
       const version = match.groups?.['version']
       if (version !== undefined) versions.add(version)
     }

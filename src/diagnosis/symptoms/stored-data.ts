@@ -5,9 +5,11 @@ import type { RepairStep, Symptom } from './symptom.ts'
 // change of the backing store or the distribution, each with its possible causes and their repair. `$VC` and
 // `$NS` are replaced by the name and namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// Some fields need a word of explanation:
+// - `rankedAs` decides which symptom is shown first if several match.
+// - `countsOnlyIfValuesFit`: the symptom counts only if the user's values fit one of its causes.
+// - `proofRequiredForRepairCommands` is a regular expression. Commands that change something stay hidden
+//   until the user pastes output that matches it.
 
 const stopControlPlaneCommand =
   'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS'

@@ -34,8 +34,9 @@ const busyboxPrograms = [
 ] as const
 
 /**
- * The programs in each image that our jobs and commands use, as read from its build files. The first match
- * counts. An image is known by the end of its name, so a mirror has the programs of the original.
+ * The programs in each image that our jobs and commands use, as read from its build files. An image has the
+ * programs of the first entry whose `namePattern` matches. The patterns look only at the end of the name, so
+ * a mirror has the programs of the original.
  * @checked 2026-12-28
  */
 const knownImages = {

@@ -86,9 +86,7 @@ function* checkMappings(
 /** Finds resources that an integration, the other direction or the proxy already handles. */
 function* findConflicts({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
   const hasOverlapChecks = chartMinor >= firstMinorWithOverlapChecks
-  const proxiedGroups = hasOverlapChecks
-    ? listEnabledResourceNames(values, proxyPath).map(parseCustomResourceGroup)
-    : []
+  const proxiedGroups = listEnabledResourceNames(values, proxyPath).map(parseCustomResourceGroup)
   const resourceNamesFromHost = listEnabledResourceNames(values, getSyncPath('fromHost'))
   for (const direction of directions) {
     for (const resourceName of listEnabledResourceNames(values, getSyncPath(direction))) {
@@ -108,7 +106,7 @@ function* findConflicts({ values, chartMinor }: StartupInput): Generator<Startup
           message: t`${resourceName} is synced both to and from the host cluster: remove one of them.`,
         }
       }
-      if (proxiedGroups.includes(parseCustomResourceGroup(resourceName))) {
+      if (hasOverlapChecks && proxiedGroups.includes(parseCustomResourceGroup(resourceName))) {
         yield {
           path,
           message: t`The API group of ${resourceName} is also in experimental.proxy: remove one of them.`,

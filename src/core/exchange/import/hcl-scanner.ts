@@ -6,6 +6,7 @@ import { measureIndent } from '../../text/basics.ts'
 
 /** A multi-line string that starts with a marker such as `<<YAML`. */
 export interface Heredoc {
+  /** The content without its indentation. Escapes such as `$${` are kept as they are written. */
   readonly text: string
   /** The offset of its first line. */
   readonly start: number
@@ -60,6 +61,7 @@ export class HclScanner {
     return match
   }
 
+  /** Like `consumeMatch`, but returns only the matched text. */
   consumeText(stickyPattern: RegExp): string | undefined {
     return this.consumeMatch(stickyPattern)?.[0]
   }

@@ -108,6 +108,7 @@ function buildStandaloneSections({ config, machines }: HostlessCluster): readonl
 }
 
 function buildLogCommand(deploymentMode: MachinePlan['deploymentMode'], releaseName: string): PrintedCommand {
+  // The command only reads, so it is marked as changing nothing.
   return wrapRawShellText(formatHostlessLogCommand(deploymentMode, releaseName), { changeScope: 'nothing' })
 }
 

@@ -14,7 +14,10 @@ export interface BlockValueLines {
   readonly linesBelow: readonly string[]
 }
 
-/** Where a value is written. On `own-lines`, it has no inline text. */
+/**
+ * Where a value is written. `own-lines` means that no key or dash comes before it, as for the root of a file,
+ * or for entries that are added to an existing map or list.
+ */
 type ValuePosition = 'after-key' | 'after-dash' | 'own-lines'
 
 /** The formatting of a flow map or list. */

@@ -114,8 +114,8 @@ export function buildAddedVolumes(context: TemplateContext): readonly Volume[] {
 }
 
 /**
- * Parses YAML that the chart appends to a list that already has an item. A dummy item stands in for that one,
- * and is dropped again.
+ * Parses YAML that the chart appends to a list that already has items. To parse it in the same position, a
+ * dummy item is put in front, and removed from the result.
  */
 function parseAppendedItems(itemsYaml: string): Json {
   const items = parseYamlBlock(`- first\n${itemsYaml}`)

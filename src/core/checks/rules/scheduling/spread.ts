@@ -20,7 +20,8 @@ import {
 } from './worst-placement.ts'
 
 // These rules report topology spread constraints of the control plane, etcd and CoreDNS that have no effect,
-// or that keep pods Pending. A constraint is called strict if it uses DoNotSchedule.
+// or that keep pods Pending. A constraint is called strict if it uses DoNotSchedule. A node is "fitting" if
+// it can run the pods of a workload, and a zone is fitting if it has such a node.
 
 const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/']
 const zoneKey = 'topology.kubernetes.io/zone'
@@ -257,6 +258,8 @@ function checkZoneLabels(context: RuleContext, constraint: SpreadConstraint): re
   const { workload, path } = constraint
   // If no node fits at all, another rule reports that.
   if (computeHostNodeFit(context, workload)?.fitting.length === 0) return []
+  // If the zones of the nodes are not known, the number that the user has stated is used. Null means that
+  // both are unknown.
   const zoneCount = listFittingZones(context, workload)?.length ?? context.cluster.zones
   if (zoneCount === null) {
     const message = t`Without the label topology.kubernetes.io/zone on the nodes, the scheduler cannot place the ${workload.podsDisplayName}.`

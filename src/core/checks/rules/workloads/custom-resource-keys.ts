@@ -58,8 +58,9 @@ function checkKeys(context: RuleContext, sectionPath: Path): readonly RawFinding
  */
 function isValidKey(key: string, chartMinor: number): boolean {
   const supportsVersion = chartMinor >= firstMinorWithVersionInKey
-  const keyWithoutSubresource = supportsVersion ? key : key.replace(subresourcePattern, '$<plural>.')
-  const [resourceName = '', version, ...extraParts] = keyWithoutSubresource.split('/')
+  // An old chart accepts a subresource, so it is removed before the rest of the key is checked.
+  const keyToCheck = supportsVersion ? key : key.replace(subresourcePattern, '$<plural>.')
+  const [resourceName = '', version, ...extraParts] = keyToCheck.split('/')
   const hasValidName = resourceName.includes('.') && parseDnsSubdomain(resourceName).ok
   if (!hasValidName || extraParts.length > 0) return false
   return version === undefined || (supportsVersion && parseDnsLabel(version).ok)
