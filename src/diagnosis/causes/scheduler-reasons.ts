@@ -41,6 +41,7 @@ export function shortenSchedulerMessage(line: string): string {
   const introductionIndex = line.indexOf(reasonsIntroduction)
   if (introductionIndex < 0) return line
   const textBeforeReasons = line.slice(0, introductionIndex + reasonsIntroduction.length)
+  // For example, the line starts with "preemption: 0/5 nodes are available: ".
   const areAllReasonsAboutPreemption = textBeforeReasons.includes(preemptionIntroduction)
   if (areAllReasonsAboutPreemption) return textBeforeReasons
   const [reasonsText = ''] = line.slice(textBeforeReasons.length).split(preemptionIntroduction, 1)
@@ -62,8 +63,8 @@ function selectDecisiveReasons(reasons: readonly string[]): readonly string[] {
   return reasons.filter((reason) => {
     const isUnknownReason = findFilterIndex(reason) < 0
     if (isUnknownReason || isOfLatestFilter(reason)) return true
-    // A pod that only lacks room could run on any node. Any other pod may be tied to a node that has broken,
-    // so that reason is kept too.
+    // A pod that only lacks room could run on any node, so a broken node is not the cause. If something else
+    // stops the pod, such as the zone of its volume, the pod may be tied to the broken node.
     return !isOnlyRoomLacking && brokenNodePattern.test(reason)
   })
 }

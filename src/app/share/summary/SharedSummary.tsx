@@ -61,8 +61,8 @@ export default function SharedSummary(): React.JSX.Element | null {
 }
 
 /**
- * A link is incomplete if it was copied from the browser's address bar, which leaves out some values. It may
- * then be the user's own bookmark.
+ * An incomplete link was copied from the browser's address bar, which leaves out some values. Such a link may
+ * be the user's own bookmark, so its title does not say that it was shared.
  */
 function formatTitle(link: ReceivedLink | null, config: Config): string {
   const releaseNames = listReleaseNames(config).join(', ')
@@ -76,9 +76,12 @@ interface OmissionNoticesProps {
   readonly config: Config
 }
 
-/** Says what the link does not contain, and whether the secrets in the user's draft make up for that. */
+/**
+ * Shows the notice about what the link lacks, such as its secrets. If the user has a draft with secrets, also
+ * says whether those secrets are kept.
+ */
 function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Element {
-  const { notice: omissionNotice, userDraftOfSameRelease: userDraft, isIncomplete } = link
+  const { notice, userDraftOfSameRelease: userDraft, isIncomplete } = link
   const draftSecretsText = userDraft ? describeDraftSecrets(config, userDraft) : null
   const hasDraftSecrets = draftSecretsText !== null
   // The text about the draft's secrets replaces a notice that would only ask for secrets.
@@ -86,9 +89,9 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
   return (
     <>
       {hasDraftSecrets && <p className={styles['aside']}>{draftSecretsText}</p>}
-      {omissionNotice && !isNoticeRedundant && (
+      {notice && !isNoticeRedundant && (
         <p>
-          <StatusText tone="warning">{omissionNotice.text}</StatusText>{' '}
+          <StatusText tone="warning">{notice.text}</StatusText>{' '}
           {isIncomplete && userDraft && <a href="#open">{messages.showDrafts()}</a>}
         </p>
       )}
@@ -97,19 +100,21 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
 }
 
 /**
- * A notice does not record its topic, so this rules out the other topics: values that an incomplete link
- * leaves out, and the chart.
+ * Guesses whether the notice of a link only says that secrets are missing. A notice is just a text and a
+ * tone, so the other possible topics are ruled out one by one.
  */
 function isNoticeOnlyAboutSecrets(link: ReceivedLink, linkConfig: Config): boolean {
-  // A notice about a missing chart has the tone of an error.
-  const isInfoNotice = link.notice?.tone === 'info'
-  const hasSameChartAsDraft = link.userDraftOfSameRelease?.chart === linkConfig.chart
-  return isInfoNotice && hasSameChartAsDraft && !link.isIncomplete
+  // A notice about a chart that cannot be loaded has the tone `error`.
+  if (link.notice?.tone !== 'info') return false
+  // If the link and the draft have different charts, the notice may be about the chart version.
+  if (link.userDraftOfSameRelease?.chart !== linkConfig.chart) return false
+  // The notice of an incomplete link is also about the values that the address bar leaves out.
+  return !link.isIncomplete
 }
 
 /**
- * Says whether the secrets in the draft are kept if the user takes the version of the link. Returns null if
- * the draft has none.
+ * Says whether the secrets in the draft are kept if the user replaces the draft with the link's
+ * configuration. Returns null if the draft has no secrets.
  */
 function describeDraftSecrets(linkConfig: Config, userDraft: Config): string | null {
   const { redactedSecrets: draftSecrets } = redact(userDraft.overrides, userDraft.notSecret)
@@ -134,11 +139,11 @@ function WorstEffect({ view: { runningChanges } }: { readonly view: DerivedView 
   const isHarmful = mustBeReverted || isRejectedByHelmOrKubernetes
   // If the link leaves values out, a mild effect may not be the worst one, and naming it would mislead.
   if (hasMissingValues && !isHarmful) return null
+  // A change has no explanation if it only causes a restart. The title of the effect is shown then.
+  const text = worstChange.explanation || runningChanges.describeWorstEffect().title
   return (
     <p>
-      <StatusText tone={isHarmful ? 'error' : 'plain'}>
-        {worstChange.explanation || runningChanges.describeWorstEffect().title}
-      </StatusText>{' '}
+      <StatusText tone={isHarmful ? 'error' : 'plain'}>{text}</StatusText>{' '}
       <a href="#start">{messages.showEffects()}</a>
     </p>
   )
@@ -169,8 +174,8 @@ function ComparisonOrSummary({ link, state }: ComparisonOrSummaryProps): React.J
 }
 
 /**
- * A link is compared with the running release, or else with the user's draft. Returns null if there is
- * neither.
+ * Returns the two sides of the comparison. The link is compared with the running release (baseline
+ * `previous`), or else with the user's draft (baseline `yours`). Returns null if there is neither.
  */
 function chooseComparisonSides(
   { userDraftOfSameRelease: userDraft }: ReceivedLink,

@@ -9,7 +9,9 @@ import {
 } from '../../text/json.ts'
 import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 
-// Helpers that find out what the edits of a fix do to the values, without looking at the rest of a long file.
+// Finds out what the edits of a fix do to the values. `pickEditedBranches` reduces the values to the edited
+// parts, which keeps the work small for a long values file. `findUnmatchedValues` compares two versions of
+// the values.
 
 /** A value that one version of the values has, and another one lacks. */
 export interface UnmatchedValue {
@@ -30,9 +32,10 @@ export function findUnmatchedValues(
 ): readonly UnmatchedValue[] {
   if (Object.is(value, otherValue)) return []
   if (isObject(value) && (isObject(otherValue) || otherValue === undefined)) {
-    return Object.entries(value).flatMap(([key, child]) =>
-      findUnmatchedValues(child, otherValue && getAtPath(otherValue, [key]), [...path, key]),
-    )
+    return Object.entries(value).flatMap(([key, child]) => {
+      const otherChild = otherValue === undefined ? undefined : getAtPath(otherValue, [key])
+      return findUnmatchedValues(child, otherChild, [...path, key])
+    })
   }
   if (Array.isArray(value) && Array.isArray(otherValue)) return findUnmatchedItems(value, otherValue, path)
   return isSameJson(value, otherValue) ? [] : [{ path, value, otherValue }]

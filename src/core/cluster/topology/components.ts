@@ -22,7 +22,7 @@ export interface ClusterComponents {
   /** This is null without deployed etcd. */
   readonly etcd: Workload | null
   /**
-   * This is null if CoreDNS has no pods of its own. Private nodes do not make it null, although the pods then
+   * This is null if CoreDNS has no pods of its own. With private nodes, CoreDNS does have pods, although they
    * run outside the host cluster.
    */
   readonly coredns: Workload | null

@@ -8,7 +8,8 @@ import { valuePaths } from './paths.ts'
 import { splitCommaSeparatedList } from './env-variables.ts'
 
 // Lists the etcd servers or the database in which the control plane keeps its state, each with the egress
-// rule and the NO_PROXY entry that the connection needs.
+// rule and the NO_PROXY entry that the connection needs. `requiredEgressRule` is null if the chart's network
+// policy already allows the connection.
 
 type ReleaseNames = Pick<Release, 'name' | 'namespace'>
 

@@ -91,8 +91,8 @@ export function isLoadBalancerRestricted({ values, placeholderPaths, cluster }: 
  * private.
  */
 export function isLoadBalancerOnNodeNetwork({ values, cluster: { platform } }: RuleContext): boolean {
-  // Only platforms outside the clouds, such as k3s and bare metal, state whether they come with a load
-  // balancer.
+  // `hasBuiltInLoadBalancer` is true or false for the platforms outside the clouds, such as k3s and bare
+  // metal. It is undefined for the others.
   const isOnPremises = getPlatformFacts(platform).hasBuiltInLoadBalancer !== undefined
   if (platform === 'kind' || isOnPremises) return true
   const annotationKeys = listLoadBalancerAnnotations(values).map(({ key }) => key)

@@ -24,8 +24,8 @@ export const distroRules: readonly Rule[] = [
     id: 'distro-k0s',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity({ chartMinor, convertedFromDistro }) {
-      // Values that were converted from a chart before 0.20 need an upgrade, but there is no upgrade path
-      // from k0s to a supported chart.
+      // If the values were converted from a chart before 0.20, the user is planning an upgrade. There is no
+      // upgrade path from k0s to a supported chart.
       if (convertedFromDistro === 'k0s') return 'error'
       return getRetirementSeverity('k0s', chartMinor)
     },
@@ -107,6 +107,7 @@ export const distroRules: readonly Rule[] = [
       if (listEnabledDistros(values).length > 0) return []
       const path = buildDistroEnabledPath('k8s')
       const message = t`No distribution is enabled, so the control plane runs standard Kubernetes (k8s).`
+      // The user may have set `k8s.enabled` to false or null, which has no effect.
       const isSetByUser = getAtPath(overrides, path) !== undefined
       if (!isSetByUser) return [{ paths: [path], message }]
       return [{ paths: [path], message, fix: fix.safe(t`Remove the setting`, editValue.unset(path)) }]

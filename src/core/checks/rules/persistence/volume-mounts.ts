@@ -93,7 +93,7 @@ export const volumeMountRules: readonly Rule[] = [
 function checkBinariesVolume({ values }: RuleContext): readonly RawFinding[] {
   const volumeNames = readNames(values, binariesVolumePath)
   if (volumeNames.includes('binaries')) return []
-  // If the user sets the whole section to null, Helm removes it. The rule `chart-refuses` reports that.
+  // If the user sets `persistence` to null, Helm removes that section. The rule `chart-refuses` reports that.
   if (getAtPath(values, persistencePath) === undefined) return []
   const message =
     volumeNames.length === 0
