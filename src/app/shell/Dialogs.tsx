@@ -44,6 +44,8 @@ const TeamDialog = createLazyComponent(
 export function Dialogs(): React.JSX.Element {
   const dialog = useDialog()
   return (
+    // If a dialog fails to load, there is no place for an inline error. A notice of the page reports it
+    // instead.
     <LazyPart shouldHideInlineError>
       {dialog?.name === 'about' && <AboutDialog onClose={closeDialog} />}
       {dialog?.name === 'chart' && <ChartDialog differences={dialog.differences} onClose={closeDialog} />}

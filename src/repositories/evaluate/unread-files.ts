@@ -2,7 +2,7 @@
 // skipped when it was read.
 
 /** Why a file or folder was skipped. */
-interface UnreadCause {
+interface SkipCause {
   readonly reason: string
   /**
    * True if only our own limits, such as that on size, kept us from reading it. A reference to it is then no
@@ -12,21 +12,25 @@ interface UnreadCause {
 }
 
 interface SymbolicLink {
+  /** The path that the link points to, from the root of the repository. */
   readonly target: string
 }
 
-export type SkippedPathOrLink = UnreadCause | SymbolicLink
+export type SkippedPathOrLink = SkipCause | SymbolicLink
 
 /** Linux follows at most this many links in a row. */
 const maxLinks = 40
 
 /** Resolves the symbolic links in a path. */
-export function followLinks(unreadByPath: ReadonlyMap<string, SkippedPathOrLink>, path: string): string {
+export function followLinks(
+  skippedOrLinkByPath: ReadonlyMap<string, SkippedPathOrLink>,
+  path: string,
+): string {
   let resolvedPath = ''
   for (const segment of path.split('/')) {
     resolvedPath = resolvedPath === '' ? segment : `${resolvedPath}/${segment}`
     for (let linkCount = 0; linkCount < maxLinks; linkCount++) {
-      const entry = unreadByPath.get(resolvedPath)
+      const entry = skippedOrLinkByPath.get(resolvedPath)
       if (!entry || !('target' in entry)) break
       resolvedPath = entry.target
     }
@@ -34,15 +38,15 @@ export function followLinks(unreadByPath: ReadonlyMap<string, SkippedPathOrLink>
   return resolvedPath
 }
 
-/** Returns why a path, or a folder above it, was not read. Returns null if nothing is known about it. */
+/** Returns why a path, or a folder above it, was skipped. Returns null if neither was skipped. */
 export function findSkipCause(
-  unreadByPath: ReadonlyMap<string, SkippedPathOrLink>,
+  skippedOrLinkByPath: ReadonlyMap<string, SkippedPathOrLink>,
   path: string,
-): UnreadCause | null {
-  const segments = followLinks(unreadByPath, path).split('/')
+): SkipCause | null {
+  const segments = followLinks(skippedOrLinkByPath, path).split('/')
   for (let depth = segments.length; depth > 0; depth--) {
     const pathOrParent = segments.slice(0, depth).join('/')
-    const entry = unreadByPath.get(pathOrParent)
+    const entry = skippedOrLinkByPath.get(pathOrParent)
     if (entry && 'reason' in entry) return entry
   }
   return null

@@ -115,8 +115,8 @@ class ScrollAnchor {
   #restorePosition(): void {
     const { control, scrollContainer } = this.elements
     if (!control.isConnected) return this.stop()
-    // The scroll event arrives an animation frame late, and the user's scrolling must not be undone
-    // meanwhile.
+    // The user may have scrolled since the last scroll event, because that event arrives an animation frame
+    // late. We move the target by that distance, so that we do not undo the user's scrolling.
     this.#targetTopPx -= this.#measureUserScrollPx()
     this.#scrollToTarget()
     this.#lastScrollTopPx = scrollContainer.scrollTop
@@ -136,6 +136,7 @@ class ScrollAnchor {
     const { scrollContainer, content } = this.elements
     if (Math.abs(this.#measureDriftPx()) < tolerancePx) return
     scrollContainer.scrollTop += this.#measureDriftPx()
+    // If the control is still too low after scrolling, the page has ended. A margin makes room to scroll on.
     const isPageTooShort = this.#measureDriftPx() >= tolerancePx
     if (!isPageTooShort) return
     this.#extraMarginPx += scrollContainer.clientHeight

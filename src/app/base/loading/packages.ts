@@ -38,9 +38,7 @@ let siteChartsPromise: Promise<readonly SiteChart[]> | null = null
 export async function loadPackagedChart(packageId: string): Promise<LoadedChart | null> {
   const openedChart = openedChartsById.get(packageId)
   if (openedChart) return openedChart
-  // The packages of the site have the same form of ID as those that the user uploads.
-  const isPackageId = isUploadedChartId(packageId)
-  if (!isPackageId) return null
+  if (!isUploadedChartId(packageId)) return null
   const storedSource = await readStoredPackageSource(packageId)
   if (storedSource) return openPackageSource(storedSource)
   return loadSiteChart(packageId)

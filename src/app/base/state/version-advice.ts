@@ -22,6 +22,7 @@ function buildSupportQuery({ cluster: { licence }, overrides }: Config): {
   today: string
   hasPlatform: boolean
 } {
+  // Both the free and the paid licence come from vCluster Platform.
   const hasPlatformLicence = licence === 'free' || licence === 'paid'
   const hasPlatformApiKey = platformApiKeyPaths.some((path) => Boolean(getAtPath(overrides, path)))
   return { today: getTodayIsoDate(), hasPlatform: hasPlatformLicence || hasPlatformApiKey }
@@ -30,8 +31,8 @@ function buildSupportQuery({ cluster: { licence }, overrides }: Config): {
 function describeSupport({ state, until }: SupportStatus): string {
   const date = formatDisplayDate(until)
   if (state === 'ended') return t`no fixes since ${date}`
-  // Show no date for "critical fixes only": it can be later than the end of full support of a newer version,
-  // which would mislead.
+  // "Critical fixes only" gets no date. An old version can get critical fixes for longer than a newer version
+  // gets full support, so the date would make the old version look better.
   return state === 'security' ? t`critical fixes only` : t`supported until ${date}`
 }
 

@@ -18,8 +18,8 @@ interface UserInput {
   /** Describes the input in the to-do comment of the values file, which is never translated. */
   readonly todoCommentText: string
   /**
-   * Whether the input replaces a placeholder inside a setting. Its path is then not a real one, but ends in
-   * the name of the placeholder, such as `BUCKET`.
+   * Whether the input fills in only a part of a setting. The path of the input is then the path of the
+   * setting, followed by a name for that part, such as `…nodeSelector.POOL`.
    */
   readonly isPlaceholderInSetting?: true
   /** Returns the paths at which the effective values need this input and lack it. */
@@ -193,8 +193,8 @@ export const findMissingUserInputs = (values: JsonObject): readonly UserInputAtP
   )
 
 /**
- * Inputs that no other setting needs. The wizard asks for one only if a starting point or the user has put a
- * to-do comment for it into the values file.
+ * Inputs that may stay empty, so that the values do not show whether one is missing. The wizard asks for such
+ * an input only if a starting point or the user has put a to-do comment for it into the values file.
  */
 export const optionalUserInputs: readonly UserInputAtPath[] = [
   {

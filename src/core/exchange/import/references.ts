@@ -7,29 +7,39 @@ import { readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { buildValuesElsewhereNote, readNonEmptyText } from './found-release.ts'
 import type { ImportNote } from './result.ts'
 
-// Resolves references to values that are stored elsewhere: in a Secret, a ConfigMap or another file. Other
-// files are passed around as pseudo-objects of the kind `File`, in the same list as the Kubernetes objects.
+// An installer's object, such as a Fleet bundle, can have a list like `valuesFrom`. Each item of that list
+// refers to values in a Secret or ConfigMap. This file parses those items, finds the objects that they name,
+// and reads the values in them.
+//
+// A release can also refer to a file. Files are wrapped as pseudo-objects of the kind `File`, so that one
+// list, `objects`, holds both the files and the Kubernetes objects.
 
-/**
- * Identifies a key of a Secret or ConfigMap, or another source of values outside the object that names it.
- */
+/** Identifies one key in the data of an object, which is usually a Secret or a ConfigMap. */
 export interface DataKeyReference {
   readonly kind: string
   readonly name: string
   /** Null if it is not known. */
   readonly namespace: string | null
+  /**
+   * Null if the source has no keys that we can read. Such a reference only serves to be shown in a message.
+   */
   readonly key: string | null
 }
 
-/** Limits the work: both the keys of one item, and the references of a whole list. */
+/** Limits the work for a huge input. Further references are ignored. */
 const maxReferences = 20
 const maxShownItemLength = 80
 const kindsByKeyRefField = { secretKeyRef: 'Secret', configMapKeyRef: 'ConfigMap' }
 const sopsEncryptedPrefix = 'ENC['
 
 /**
- * Returns the references in one item of `valuesFrom`, `valueFrom` or `valuesSecrets`. Sources: the API types
- * of Crossplane's provider-helm, Fleet, Sveltos and the Helm controller of K3s.
+ * Returns the references in one item of `valuesFrom`, `valueFrom` or `valuesSecrets`. An item has one of
+ * these forms:
+ * - `{ secretKeyRef: { name, key } }`, or the same with `configMapKeyRef`
+ * - `{ kind, name, key }`, in which `key` may also be called `valuesKey`
+ * - `{ name, keys }`, which gives one reference for each key
+ *
+ * Sources: the API types of Crossplane's provider-helm, Fleet, Sveltos and the Helm controller of K3s.
  */
 export function parseValuesReferences(
   item: Json,
@@ -39,7 +49,6 @@ export function parseValuesReferences(
   const keyRef = parseKeyRef(item, namespace, defaultKey)
   if (keyRef) return [keyRef]
 
-  // Otherwise, the item has the form `{ kind, name, key }`.
   const name = readNonEmptyText(item, ['name'])
   if (name === null) return [createUnknownReference(item, namespace)]
   return listDataKeys(item, defaultKey).map((key) => ({
@@ -66,8 +75,8 @@ function parseKeyRef(item: Json, namespace: string | null, defaultKey: string): 
 }
 
 /**
- * Stands for an item of an unknown form. It matches no object, and only serves to show the item in a message,
- * as in `source {"url":…}`.
+ * Creates a reference for an item of an unknown form. The reference matches no object. A message shows it as
+ * `source {"url":…}`.
  */
 function createUnknownReference(item: Json, namespace: string | null): DataKeyReference {
   return { kind: t`source`, name: JSON.stringify(item).slice(0, maxShownItemLength), namespace, key: null }
@@ -86,8 +95,9 @@ const getNamespace = (object: JsonObject): string | null =>
   readNonEmptyText(object, ['metadata', 'namespace'])
 
 /**
- * Finds the object of a kind and name in a namespace. Objects without a namespace get theirs when they are
- * applied, so they match any.
+ * Finds the object with a kind and name, preferably in the given namespace. An object without a namespace
+ * matches too, because it only gets one when it is applied. If the given namespace is null, any namespace
+ * matches.
  */
 export function findObject(
   objects: readonly JsonObject[],
@@ -125,8 +135,8 @@ export function normalizeFilePath(filePath: string): string {
 }
 
 /**
- * Finds the file whose path ends in `filePath`, because it is not known in which folder the repository is.
- * Returns null unless exactly one file matches.
+ * Finds the file whose path ends in `filePath`. Only the end is compared, because `filePath` is relative to a
+ * repository whose folder we do not know. Returns null unless exactly one file matches and has a text.
  */
 export function findFileObject(
   objects: readonly JsonObject[],
@@ -192,7 +202,7 @@ interface ReferencedText {
   readonly text: string
 }
 
-/** Returns the text that a reference names, or null if it is not among the objects, or encrypted by SOPS. */
+/** Returns the text that a reference names. Returns null if that text is missing or encrypted by SOPS. */
 export function findReferencedText(
   objects: readonly JsonObject[],
   reference: DataKeyReference,
@@ -205,8 +215,9 @@ export function findReferencedText(
 }
 
 /**
- * Reads the values that a reference names. If they are missing or invalid, a note about the field at `path`
- * says so.
+ * Reads the values that a reference names. If the values are missing or invalid, the result has a note for
+ * the user instead.
+ * @param path the field that contains the reference, at which the note is shown
  */
 export function readReferencedValues(
   reference: DataKeyReference,
@@ -226,7 +237,10 @@ export function readReferencedValues(
   }
 }
 
-/** Reads the values that the items of the list at a path refer to, merged in order. */
+/**
+ * Reads the values that each item of a list such as `valuesFrom` refers to, and merges them in order.
+ * @param listPath the field that contains the items, for notes
+ */
 export function mergeReferencedValues(
   items: readonly Json[],
   listPath: Path,

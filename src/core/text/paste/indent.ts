@@ -22,8 +22,8 @@ export function restoreIndentation(
     (line) => !isBlankLine(line) && !commentOrDocumentMarkerPattern.test(line),
   )
   if (firstContentIndex < 0) return null
-  const withFirstLineIndented = restoreFirstLineIndent(lines, firstContentIndex, knownSettings)
-  if (withFirstLineIndented) return reportRestoredLines(lines, withFirstLineIndented)
+  const linesWithFirstIndentRestored = restoreFirstLineIndent(lines, firstContentIndex, knownSettings)
+  if (linesWithFirstIndentRestored) return reportRestoredLines(lines, linesWithFirstIndentRestored)
 
   if (!hasLostAllIndentation(lines, knownSettings)) return null
   const indentedLines = indentFlatLines(lines, knownSettings)

@@ -108,9 +108,13 @@ export function buildLaterSettingFinding(
   }
 }
 
-/** Chooses a chart version that has the setting, such as `0.36`. */
+/**
+ * Chooses a chart version that has the setting, such as `0.36`. If the setting was removed again, this is the
+ * last version that has it. Otherwise, it is the advised version, or the first version with the setting if
+ * the advised one is too old.
+ */
 function chooseVersionWithSetting({ today }: RuleContext, versionRange: SettingOfOtherVersions): string {
-  // If the setting is a section, a key that the user set in it may be even newer than the section.
+  // The setting may be a section, in which the user has set a key that is newer still. That key then decides.
   const newestKeyRange = versionRange.newestNestedSetting
   const { first: firstVersion, last: lastVersion } = newestKeyRange ?? versionRange
   const isRemovedInLaterChart = lastVersion !== null

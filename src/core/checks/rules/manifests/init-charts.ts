@@ -184,9 +184,10 @@ function findChartsWithNameInRepo({ values }: RuleContext): readonly InitChart[]
 }
 
 /**
- * Returns `info` if the name may be repeated on purpose. That is so if it is the whole path of each
- * repository, as in `oci://public.ecr.aws/karpenter`, which is often an organization with a chart of its own
- * name.
+ * Returns `warning` if any of the reported repositories has several path segments, as in
+ * `oci://ghcr.io/team/podinfo`. Returns `info` if all have only one, as in `oci://public.ecr.aws/karpenter`.
+ * A single segment is often an organization that has a chart of the same name, so the repetition may be
+ * right.
  */
 function getRepeatedNameSeverity(context: RuleContext): 'warning' | 'info' {
   const hasLongerPath = findChartsWithNameInRepo(context).some(({ repo }) => {
@@ -242,7 +243,8 @@ function createsIngressClass({ name, parseValuesText }: InitChart): boolean {
   const switchDottedPath = ingressClassSwitchByChart.get(name)
   if (switchDottedPath === undefined) return false
   const chartValues = parseValuesText().value
-  if (chartValues === undefined) return false
+  const areValuesUnreadable = chartValues === undefined
+  if (areValuesUnreadable) return false
   const switchValue = read.switchAsString(chartValues, splitDottedPath(switchDottedPath))
   const isSwitchUnset = switchValue === ''
   return isSwitchUnset || switchValue === 'true'
