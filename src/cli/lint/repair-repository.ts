@@ -18,7 +18,7 @@ import type { ExitCode, Io } from '../command.ts'
 import { formatChangedPaths, saveFixedFile } from './fix-values-file.ts'
 
 // `lint --fix --write` for a repository. Each fix is written to the file that sets the value. A fix is
-// blocked if it cannot be written, for example because other virtual clusters share the value. A second
+// blocked if an "obstacle" prevents that, for example if other virtual clusters share the value. A second
 // attempt then writes the remaining fixes.
 
 /** The fixes that are to be written for one virtual cluster of a repository. */

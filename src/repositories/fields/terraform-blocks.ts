@@ -15,10 +15,15 @@ import {
 } from './trace-terraform-block.ts'
 
 // Collects the Terraform blocks that affect one Helm release, so that they can be compared field by field
-// before and after a change. Each block becomes an `InstallerObject`: its `pairingKey` finds its counterpart
-// after the change, and its `fieldRoles` say what a change of each argument means.
+// before and after a change. Each block becomes an `InstallerObject`. Its `pairingKey` identifies the same
+// block after the change, and its `fieldRoles` say what a change of each argument means.
+//
+// A `module` block can play two parts:
+// - A "call" uses a folder of this repository as a module, and that folder defines the release.
+// - A "remote module" is outside the repository. Its `module` block names the chart, and so defines the
+//   release.
 
-/** The `module` block that calls the folder with a release. */
+/** A `module` block whose `source` is the folder in which the release is defined. */
 export interface TerraformCall {
   readonly file: NamedFile
   /** The line on which the block starts, from 0. */
@@ -33,9 +38,9 @@ const moduleOpeningPattern = /^[ \t]*module[ \t]+"?(?<label>[^"\s{]*)"?[ \t]*\{/
 const maxOpeningLength = 500
 
 /**
- * Returns the block of a release, the call of its module and its provider, as far as they exist. Also returns
- * the addresses that `moved` blocks rename.
- * @param call null if no other folder calls the folder of the release as a module
+ * Returns the blocks of the release, the call and the provider, as far as they exist. Also returns the
+ * addresses that `moved` blocks rename.
+ * @param call null if the folder of the release is not used as a module
  */
 export function collectTerraformBlocks(
   definition: TerraformDefinition,
@@ -71,9 +76,10 @@ export function collectTerraformBlocks(
 }
 
 /**
- * Returns the variables of a called folder. The inputs of the call override its own variables. The caller's
- * variables are included with the lowest priority, because an input that is not fully resolved still refers
- * to them.
+ * Returns the variables that apply in a called folder. From the highest priority to the lowest, they are:
+ * 1. The inputs of the call.
+ * 2. The variables of the called folder.
+ * 3. The variables of the calling folder, because an input that is not fully resolved still refers to them.
  */
 function applyInputs(
   inputs: JsonObject,
@@ -87,10 +93,7 @@ function applyInputs(
   return variables
 }
 
-/**
- * Converts a `helm_release` resource, or a `module` block that passes the chart to a module outside the
- * repository.
- */
+/** Converts the block that defines the release: a `helm_release` resource or a remote module. */
 function convertRelease(
   definition: TerraformDefinition,
   file: NamedFile,
@@ -113,18 +116,21 @@ function convertRelease(
 }
 
 /**
- * Returns the arguments that affect one release of a remote module. One `module` block can have several
- * releases, each as a map: `module "apps" { source = "…", shop = { chart = "vcluster" } }`. So the `source`,
- * `providers` and `version` of the block are added, and the maps of releases are left out.
+ * Returns the arguments of a remote module that affect one release. The block can define several releases,
+ * each as a map: `module "apps" { source = "…", shop = { chart = "vcluster" } }`.
  */
 function buildRemoteModuleBody({ body, text, line: lineIndex }: TerraformDefinition): HclBody {
+  // `body` has the entries of this release's map, merged with those of the surrounding map. The surrounding
+  // map also contains the maps of all releases, which we leave out.
+  const releaseArguments = Object.entries(body.attributes).filter(([, value]) => !isReleaseMap(value))
+
+  // These arguments of the `module` block itself affect every release.
   const moduleArguments = parseModuleBlock(text, lineIndex)?.body.attributes ?? {}
   const { source = null, providers = null, version = null } = moduleArguments
-  const releaseArguments = Object.entries(body.attributes).filter(([, value]) => !isReleaseMap(value))
   // The block's `version` gets the name `module_version`, because a release may have a `version` of its own.
-  // If both are equal, a change is to be reported only once.
-  const isVersionListed = version === body.attributes['version']
-  const moduleVersion = isVersionListed ? null : version
+  // If both are equal, the block's version is left out, so that a change is reported only once.
+  const isSameAsReleaseVersion = version === body.attributes['version']
+  const moduleVersion = isSameAsReleaseVersion ? null : version
   return {
     attributes: { ...Object.fromEntries(releaseArguments), source, providers, module_version: moduleVersion },
     blocks: body.blocks,
@@ -136,7 +142,8 @@ function isReleaseMap(value: Json): boolean {
 }
 
 /**
- * Converts the `module` block of a call. Returns null for the inputs of Terragrunt, which have no such block.
+ * Converts the `module` block of a call. Returns null if Terragrunt makes the call, because it uses no such
+ * block.
  */
 function convertModuleCall(
   { file, line: lineIndex }: TerraformCall,
@@ -181,6 +188,11 @@ function getProviderName({ content }: InstallerObject, defaultName: string): str
   return unwrapTerraformExpression(expression) || defaultName
 }
 
+/**
+ * Returns the `provider` block of this name; null if the folder has none.
+ * @param referringBlock the release or call that uses the provider. The result records which argument of that
+ *   block selects the provider.
+ */
 function findProvider(
   folder: TerraformFolder,
   name: string,

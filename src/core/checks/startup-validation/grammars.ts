@@ -32,8 +32,8 @@ export function isToleration(text: string): boolean {
 }
 
 /**
- * Checks for a quantity such as `500m`, `4Gi` or `1e3`. Like Kubernetes, and unlike our form, this accepts a
- * unit without a number, which means zero, except for `Pi` and `Ei`.
+ * Checks for a quantity such as `500m`, `4Gi` or `1e3`. Unlike our form, Kubernetes also accepts a unit
+ * without a number, such as `Gi`, and reads it as zero. Only `Pi` and `Ei` need a number.
  */
 export const isQuantity = (text: string): boolean =>
   text !== '' && quantityPattern.test(text) && !bareHugeUnitPattern.test(text)

@@ -26,11 +26,12 @@ const apiGroupPattern = /^(?<group>.+)\//
  */
 function shouldCheckGroup(group: string): boolean {
   if (!group.includes('.')) return false
-  const isGatewayGroup = group.startsWith('gateway.')
-  // The Gateway API ends in `.k8s.io` too, but must be installed.
-  if (group.endsWith('.k8s.io')) return isGatewayGroup
-  // Known limit: groups such as `gateway.envoyproxy.io` get no check, although they need a CRD.
-  return !isGatewayGroup
+  // The Gateway API, `gateway.networking.k8s.io`, ends in `.k8s.io` too, but must be installed.
+  if (group.startsWith('gateway.')) {
+    // Known limit: groups such as `gateway.envoyproxy.io` get no check, although they need a CRD.
+    return group.endsWith('.k8s.io')
+  }
+  return !group.endsWith('.k8s.io')
 }
 
 /**

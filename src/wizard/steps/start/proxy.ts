@@ -29,6 +29,8 @@ const proxyUrlPattern =
 
 const envPath = controlPlaneEnvPath.join('.')
 
+// The `read` function of an input returns null if the value comes from a Secret or ConfigMap.
+
 /**
  * The input for the proxy's URL. If the login comes from a Secret, the stored URL has variable references in
  * place of user and password, which the input hides.
@@ -83,9 +85,9 @@ export const proxyExemptionsInput: MultiSettingTextInput = {
   parse: (text, { config }) => {
     const result = parseExemptions(text)
     if (!result.ok) return result
-    // The input replaces the typed text if `read` returns something else than `parse` did, and `read` hides
-    // required exemptions. So `localhost` could vanish while the user is typing `localhost.corp`. To prevent
-    // that, we write the exemptions to a trial config, and return what `read` would find there.
+    // `parse` must return exactly what `read` will return afterwards, or the input replaces the typed text.
+    // But `read` hides required exemptions, so `localhost` would vanish while the user is typing
+    // `localhost.corp`. We therefore write the exemptions to a trial config, and read them back.
     const trialConfig = withUserProxyExemptions(config, result.value)
     return { ok: true, value: readProxySettings(trialConfig).userExemptions ?? '' }
   },

@@ -79,7 +79,8 @@ export function allowsPort(trafficRule: Json, port: number): boolean {
 }
 
 /**
- * Checks an entry such as `{ port: 5000, endPort: 5432 }`. An entry with a named port or none never matches.
+ * Checks whether an entry such as `{ port: 5000, endPort: 5432 }` includes a port. Returns false if the entry
+ * has no port number.
  */
 function includesPort(portEntry: Json, port: number): boolean {
   const firstPort = read.number(portEntry, ['port'])

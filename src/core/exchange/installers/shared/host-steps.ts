@@ -27,6 +27,8 @@ const passwordPlaceholderPattern = /\bPASSWORD\b/
 /**
  * Returns the read-only step that checks the host cluster. It is one block of commands if only storage
  * classes must be checked, and else a checklist.
+ * @param canOverwriteRelease whether the install commands would overwrite an existing release of the same
+ *   name
  */
 export function buildHostCheckInstallStep(
   requirements: HostRequirements,
@@ -114,6 +116,7 @@ export function mustCreateNamespaceFirst({ config, manualHostChecks }: HostRequi
  * the namespace of its object.
  */
 function passesOnlyAfterPreparation(check: HostCheck, requirements: HostRequirements): boolean {
+  // Help of the kind `preparation` has the command that creates the object as its `text`.
   if (check.help?.kind === 'preparation') return true
   const isInReleaseNamespace = check.requiredObject.namespace === requirements.config.release.namespace
   return isInReleaseNamespace && mustCreateNamespaceFirst(requirements)

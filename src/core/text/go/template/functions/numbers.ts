@@ -144,6 +144,7 @@ function readDigitsAsOctal(value: GoValue): bigint {
   return /^[0-7]{1,20}$/.test(digits) ? BigInt(`0o${digits}`) : 0n
 }
 
+/** Ports sprig's `round`. Unlike `Math.round`, it always rounds a negative number down: -1.2 becomes -2. */
 function roundToPlaces(value: GoValue, places: number): number {
   const scale = 10 ** places
   const scaledValue = scale * toFloat(value)
@@ -161,6 +162,7 @@ function pickExtremeInteger(
   )
 }
 
+/** Takes one argument of any type, followed by any number of further arguments of any type. */
 const max = defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
   pickExtremeInteger([first, ...rest], (a, b) => a > b),
 )
