@@ -21,20 +21,7 @@ import { requireConfirmationIfUnsafe } from './fix-safety.ts'
 // and verifies the fixes of the remaining findings. A "placeholder" is a value that another tool fills in
 // later, such as `${REPLICAS}`.
 
-/**
- * These rules use facts about the host cluster. Each lists, in `skipsGuessingRules`, the rules that can only
- * guess the same thing.
- */
-const factBasedRules = rules.filter(({ skipsGuessingRules }) => skipsGuessingRules)
-
-const backingStoreRuleIds = new Set(
-  rules.filter(({ isSkippedIfPlatformChoosesStore }) => isSkippedIfPlatformChoosesStore).map(({ id }) => id),
-)
-
-/** Matches a character that suggests a placeholder, as in `${NAME}` or `{{ name }}`. */
-const placeholderCharacterPattern = /[$%{]/
-
-/** Runs the rules and returns their findings, sorted by severity and then by rule ID. */
+/** Runs the rules and returns their findings, the most severe first. */
 export function runRules(input: RuleInput, selectedRules: readonly Rule[] = rules): readonly Finding[] {
   const context = buildRuleContext(input)
   const placeholderPaths = new PathSet(context.placeholderPaths)
@@ -69,15 +56,15 @@ function isRenderedByChart(path: Path): boolean {
 }
 
 /**
- * Removes the placeholders from the overrides, so that rules see the chart defaults there.
- * `overridesAsWritten` keeps them, so that fixes do not overwrite them.
+ * Removes the placeholders from the overrides, so that rules see the chart defaults there. The overrides with
+ * their placeholders remain available as `overridesAsWritten`, so that fixes do not overwrite a placeholder.
  */
 function resetPlaceholdersToDefaults(input: RuleInput): RuleInput {
   const { catalog } = input
   const overrides = removePlaceholders(input.overrides, { shouldKeepListItems: true })
   const values = computeEffectiveValues(catalog.defaults, overrides)
   return {
-    // This is only a fallback. If the input has its own `overridesAsWritten`, the next line replaces it.
+    // This comes before the spread, so that an `overridesAsWritten` in the input wins.
     overridesAsWritten: input.overrides,
     ...input,
     overrides,
@@ -98,16 +85,25 @@ function buildRunningClusterValues({ cluster, catalog }: RuleInput): RunningClus
   }
 }
 
+/**
+ * Each of these rules uses host facts, and replaces other rules that can only guess. For example, with the
+ * list of priority classes we know whether a class is missing, and need not remind the user to check.
+ */
+const factBasedRules = rules.filter((rule) => rule.skipsGuessingRules !== undefined)
+
+/**
+ * Keeps the rules that have the host facts that they need, apply in the deployment mode, and are not
+ * replaced.
+ */
 function filterApplicableRules(candidateRules: readonly Rule[], input: RuleInput): readonly Rule[] {
-  // A rule that only guesses is needless if the host facts are there for the rule that replaces it.
-  const needlessRuleIds = new Set<string>(
+  const replacedRuleIds = new Set<string>(
     factBasedRules
       .filter((rule) => hasRequiredHostFacts(rule, input))
       .flatMap((rule) => rule.skipsGuessingRules ?? []),
   )
   return candidateRules.filter(
     (rule) =>
-      !needlessRuleIds.has(rule.id) &&
+      !replacedRuleIds.has(rule.id) &&
       hasRequiredHostFacts(rule, input) &&
       appliesInDeploymentMode(rule, input),
   )
@@ -119,8 +115,8 @@ function hasRequiredHostFacts({ requiredHostFacts = [] }: Rule, input: RuleInput
 }
 
 /**
- * A deployment mode (Standalone or Docker) is a way to run without a host cluster. There, only a team's own
- * rules apply, and those that list the mode.
+ * On a host cluster, every rule applies. With Standalone or Docker, only a team's own rules apply, and the
+ * rules that list that mode.
  */
 function appliesInDeploymentMode(
   { teamName, alsoInDeploymentModes = [] }: Rule,
@@ -131,7 +127,10 @@ function appliesInDeploymentMode(
   return isTeamRule || alsoInDeploymentModes.includes(deploymentMode)
 }
 
-/** Checks whether a finding holds whatever the placeholders are replaced with. */
+/** Matches a character that suggests a placeholder, as in `${NAME}` or `{{ name }}`. */
+const placeholderCharacterPattern = /[$%{]/
+
+/** Checks whether a finding stays true, no matter which values replace the placeholders. */
 function holdsDespitePlaceholders({ rule: ruleId, paths }: Finding, placeholderPaths: PathSet): boolean {
   // This rule is about the placeholders themselves.
   if (ruleId === 'value-filled-later') return true
@@ -144,11 +143,19 @@ function holdsDespitePlaceholders({ rule: ruleId, paths }: Finding, placeholderP
   return !paths.some((path) => placeholderPaths.hasPathAncestorOrDescendant(path))
 }
 
-/** Removes the findings that others make redundant, and those about a backing store that we cannot know. */
+/** The rules that judge the backing store or its storage class. */
+const backingStoreRuleIds = new Set(
+  rules.filter(({ isSkippedIfPlatformChoosesStore }) => isSkippedIfPlatformChoosesStore).map(({ id }) => id),
+)
+
+/**
+ * Removes the findings that others make redundant. If the backing store is unknown, it also removes the
+ * findings about the store.
+ */
 function removeIrrelevantFindings(findings: readonly Finding[], input: RuleInput): readonly Finding[] {
   const overridesAsWritten = input.overridesAsWritten ?? input.overrides
   const distinctFindings = removeRedundantFindings(findings, overridesAsWritten)
-  // A new vCluster Platform instance without values gets them from a template that we cannot see.
+  // A new instance of vCluster Platform that has no values gets its store from a template that we cannot see.
   const isNewCluster = !input.cluster.previous
   const isStoreUnknown =
     input.hasVclusterPlatform && isNewCluster && Object.keys(overridesAsWritten).length === 0
@@ -167,8 +174,8 @@ function verifyFixes(
   placeholderPaths: PathSet,
 ): readonly Finding[] {
   const judgedFindings = findings.map((finding) => judgeFixesByEdits(finding, context, placeholderPaths))
-  // A file in the format before chart 0.20 must be converted as a whole. No chart could read a mix of old and
-  // current settings.
+  // In a file with the format before chart 0.20, no fix is safe. It would mix current settings with the old
+  // ones, and no chart could read that.
   const wasConvertedFromLegacyFormat = Boolean(context.convertedFromDistro)
   const hasLegacyFormat =
     wasConvertedFromLegacyFormat || judgedFindings.some(({ rule }) => rule === legacyValuesFormatRule.id)
