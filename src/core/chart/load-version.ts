@@ -45,9 +45,6 @@ const templateImportersByMinor: Readonly<Record<string, () => Promise<{ chart: C
   '0.20': () => import('./render/v0.20.ts'),
 }
 
-/** The template of the Secret that contains all values as YAML. */
-const configSecretFileName = 'config-secret.yaml'
-
 /**
  * Loads the catalog and templates of a chart minor version (`0.36`). Returns null if it is not supported.
  * @param runningMinor the minor version of the running virtual cluster. If it differs, that chart and those
@@ -95,7 +92,7 @@ export async function loadIntermediateCharts(
 
 /**
  * Builds the functions that merge, validate and render values. Defaults and schema can differ between the
- * patch versions of a minor version, so the first two functions take an exact version such as `0.36.0`.
+ * patch releases of a minor version, so merging and validating take an exact version such as `0.36.0`.
  */
 function createBuiltInChart(catalog: Catalog, templates: ChartTemplates): Chart {
   return {
@@ -108,32 +105,44 @@ function createBuiltInChart(catalog: Catalog, templates: ChartTemplates): Chart 
   }
 }
 
+/**
+ * Renders the templates. Two versions are involved:
+ * - `chartVersion` is only printed: in the `chart` label, and as the default image tag. It can be any
+ *   version.
+ * - `templatesVersion` selects the patch release whose behaviour the templates imitate. The templates of 0.36
+ *   can imitate 0.36.0, but not 0.35.0. For such a version, they behave as the version of the catalog.
+ */
 function renderBuiltInChart(catalog: Catalog, templates: ChartTemplates, input: RenderInput): RenderResult {
-  // This version appears in the manifests, in the `chart` label and as the default image tag.
   const chartVersion = input.chartVersion ?? catalog.chartVersion
-  // This version decides how the templates behave. They can only imitate patches of their own minor version.
   const isOfSameMinor = chartVersion.startsWith(`${catalog.minor}.`)
   const templatesVersion = input.templatesVersion ?? (isOfSameMinor ? chartVersion : catalog.chartVersion)
-  const fullInput = { ...input, chart: templates, chartVersion, templatesVersion }
-  if (!input.canSkipConfigYaml) return renderTemplatesCached(fullInput)
-  // A caller that can skip the config YAML runs a trial: a render with one setting changed, to find out which
-  // fields that setting affects.
-  return renderTemplates({ ...fullInput, chart: createTrialTemplates(templates) })
+  const inputWithVersions = { ...input, chartVersion, templatesVersion }
+  if (input.canSkipConfigYaml) {
+    // The caller only compares many renders with each other. The "trial" templates are faster for that,
+    // because they leave the `config.yaml` in the config Secret empty.
+    return renderTemplates({ ...inputWithVersions, chart: createTrialTemplates(templates) })
+  }
+  return renderTemplatesCached({ ...inputWithVersions, chart: templates })
 }
 
-/** Runs each part once, so that the first real render is fast. The caller can pause at every `yield`. */
+/** The template of the config Secret, which contains all values as YAML. */
+const configSecretFileName = 'config-secret.yaml'
+
+/**
+ * Prepares the validation and runs each template once, so that the first real render is fast. The caller can
+ * pause at every `yield`.
+ */
 function* warmUpInSteps(
   catalog: Catalog,
-  templates: ChartTemplates,
+  chartTemplates: ChartTemplates,
   input: RenderInput,
 ): Generator<undefined, void> {
   prepareValidation(catalog)
   yield
+  const templatesByFileName = chartTemplates.templates
   const renderOneFile = (fileName: string, values: JsonObject): void => {
-    const chartWithOneFile = {
-      ...templates,
-      templates: { [fileName]: templates.templates[fileName] as Template },
-    }
+    const template = templatesByFileName[fileName] as Template
+    const chartWithOneFile = { ...chartTemplates, templates: { [fileName]: template } }
     renderTemplates({ ...input, values, chart: chartWithOneFile, chartVersion: catalog.chartVersion })
   }
   // Writing all values as YAML is slow, so the config Secret is warmed up with one section at a time.
@@ -145,7 +154,7 @@ function* warmUpInSteps(
     encodings.sha256(JSON.stringify(section))
     yield
   }
-  for (const fileName of Object.keys(templates.templates)) {
+  for (const fileName of Object.keys(templatesByFileName)) {
     renderOneFile(fileName, input.values)
     yield
   }

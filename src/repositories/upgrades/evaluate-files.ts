@@ -22,14 +22,19 @@ export interface RepositoryWithFiles extends EvaluatedRepository {
 
 /** Detects the root of the repository, and traces the virtual clusters of all installers below it. */
 export function evaluateFiles(files: readonly NamedFile[]): RepositoryWithFiles {
-  const textsByName = new Map(files.filter(hasText).map(({ name, text }) => [toNormalizedPath(name), text]))
-  const root = findRepositoryRoot(textsByName)
+  const textsByOpenedName = new Map(
+    files.filter(hasText).map(({ name, text }) => [toNormalizedPath(name), text]),
+  )
+  const root = findRepositoryRoot(textsByOpenedName)
   const rootPrefix = root === '' ? '' : `${root}/`
   const toRepositoryPath = (fileName: string): string => toNormalizedPath(fileName).slice(rootPrefix.length)
 
   const filesInRoot = files.filter(({ name }) => toNormalizedPath(name).startsWith(rootPrefix))
   const filesByPath = new Map(filesInRoot.map((file) => [toRepositoryPath(file.name), file]))
-  const textsByPath = new Map([...textsByName].map(([name, text]) => [name.slice(rootPrefix.length), text]))
+  // The root was derived from the files with text, so all of them are below it.
+  const textsByPath = new Map(
+    [...textsByOpenedName].map(([name, text]) => [name.slice(rootPrefix.length), text]),
+  )
   const unreadFilesByPath = new Map(
     filesInRoot
       .filter((file) => !hasText(file))
@@ -50,7 +55,10 @@ function hasText({ encoding }: NamedFile): boolean {
   return encoding !== null
 }
 
-/** Returns the target of a symbolic link, and for any other file the reason why we have not read it. */
+/**
+ * Returns the target of a symbolic link, and for any other file the reason why we have not read it. The
+ * default reason, `other-kind`, means a kind of file that we never read, such as an image.
+ */
 function describeUnreadFile(
   { symlinkTarget, unreadReason = 'other-kind' }: NamedFile,
   toRepositoryPath: (fileName: string) => string,

@@ -11,17 +11,23 @@ import {
 } from './unevaluated-terraform.ts'
 
 // We cannot run scripts or fully evaluate Terraform, so a change to them may affect a virtual cluster without
-// showing in its values. This file collects the source text on which the unevaluated parts depend into a
-// fingerprint. If that differs between two versions of a repository, the effect is reported as unknown.
+// showing in its values. This file therefore builds a "fingerprint": the source text on which the unevaluated
+// parts may depend. If the fingerprint differs between two versions of a repository, the effect is reported
+// as unknown.
+//
+// An "installation" is one command of a script, or one block of Terraform, that installs vCluster.
 
-/** The inputs that we could not evaluate, for one command or block that installs vCluster. */
+/** The inputs that we could not evaluate, for one installation. */
 export interface UnevaluatedInputs {
   readonly filePath: string
   /** Undefined if the name is computed. */
   readonly releaseName: string | undefined
   /** A loop with unknown items can stand for any number of virtual clusters. */
   readonly isInUnknownLoop: boolean
-  /** The rest of a script, or Terraform definitions as JSON. It is empty if everything was evaluated. */
+  /**
+   * The lines of the script around the command, or Terraform definitions as JSON. It is empty if everything
+   * was evaluated.
+   */
   readonly fingerprint: string
   /** The other files that the fingerprint may refer to. */
   readonly mentionedFiles: readonly (readonly [filePath: string, text: string])[]
@@ -29,45 +35,17 @@ export interface UnevaluatedInputs {
 
 type TextsByFilePath = ReadonlyMap<string, string>
 
-/** The fingerprint of an installation in which everything was evaluated. */
-const emptyFingerprint = ''
-
 /**
  * Matches the Terraform resources that can create a virtual cluster without Helm. We never expand their
  * loops.
  */
 const manifestResourcePattern = /"(?:kubernetes_manifest|loft_virtual_cluster)/
-/**
- * Matches the name under which the `for_each` or `count` of such a resource is listed, such as
- * `loop.kubernetes_manifest.team`.
- */
-const manifestLoopNamePattern = /^loop\.(?:kubernetes_manifest|loft_virtual_cluster)/
-
-/** Matches `--namespace "team-$ID"`. */
-const computedNamespacePattern = /(?:-n|namespace)[ =:"']+[\w-]*[${]/
-/** Matches `--version "$VERSION"`. */
-const computedVersionPattern = /version[ =:"']+[${]/
-/** Matches the start of `0.34.1` or `v0.34.1`. */
-const versionNumberPattern = /^v?\d/
-/** Matches `for team in a b; do`, up to the end of its line. */
-const loopHeadPattern = /\b(?:for|while) .*/
-
-/**
- * Matches code that lists or calls a folder: `fileset(…`, `ls …`, `find …`, the `"source":…` of a module in
- * JSON, and a folder before a wildcard or variable, as in `teams/$NAME`.
- */
-const folderUsePattern = /\b(?:fileset\(|ls |find |source":)[^)\n]{1,100}|[\w.-]{1,100}"?\/[*$]/g
-/**
- * Matches a wildcard without a folder: `for file in *.yaml`, or `fileset(path.module, \"*.yaml\")` as JSON
- * escapes it.
- */
-const wildcardPattern = /(?:path\.\w+, ?\\"| in )\*(?<ending>[\w.-]+)/g
 
 /** Lists the unevaluated inputs of all scripts and modules. */
 export function listUnevaluatedInputs(textsByFilePath: TextsByFilePath): readonly UnevaluatedInputs[] {
-  // Files that need no other file to be imported can have unevaluated parts, too.
-  const includeSelfContained = true
-  const installations = findRepositoryInstallations(textsByFilePath, includeSelfContained)
+  // A self-contained file takes no values from other files. It can still have unevaluated parts.
+  const shouldIncludeSelfContained = true
+  const installations = findRepositoryInstallations(textsByFilePath, shouldIncludeSelfContained)
   const manifestResourceFiles = [...textsByFilePath].filter(
     ([filePath, text]) => filePath.endsWith('.tf') && manifestResourcePattern.test(text),
   )
@@ -85,21 +63,28 @@ function getInstallationInputs(
   terraform: TerraformIndex,
   textsByFilePath: TextsByFilePath,
 ): UnevaluatedInputs {
-  const { unmergedInputs, release } = installation.parsedInstallation
-  // The installation of a Terraform module belongs to the file that calls the module.
-  const { filePath } = installation.moduleCallSpan ?? installation.span
+  const { release } = installation.parsedInstallation
+  const { tool, loopState } = installation.parsedInstallation.unmergedInputs
+  // An installation inside a Terraform module belongs to the file that calls the module.
+  const filePath = installation.moduleCallSpan?.filePath ?? installation.span.filePath
   const fingerprint =
-    unmergedInputs.tool === 'terraform'
+    tool === 'terraform'
       ? fingerprintTerraformRelease(terraform, installation)
       : fingerprintScript(installation, textsByFilePath)
   return {
     filePath,
     releaseName: release.name,
-    isInUnknownLoop: unmergedInputs.loopState === 'unknown',
+    isInUnknownLoop: loopState === 'unknown',
     fingerprint,
     mentionedFiles: listMentionedFiles(fingerprint, filePath, textsByFilePath),
   }
 }
+
+/**
+ * `listTerraformDefinitions` lists the `for_each` or `count` of a resource under a name such as
+ * `loop.kubernetes_manifest.team`.
+ */
+const manifestLoopNamePattern = /^loop\.(?:kubernetes_manifest|loft_virtual_cluster)/
 
 /**
  * Returns the inputs on which the loops of a file's `kubernetes_manifest` and `loft_virtual_cluster`
@@ -120,15 +105,19 @@ function getManifestLoopInputs(
   return {
     filePath,
     releaseName: undefined,
+    // These loops are covered by the fingerprint instead.
     isInUnknownLoop: false,
     fingerprint,
     mentionedFiles: listMentionedFiles(fingerprint, filePath, textsByFilePath),
   }
 }
 
+/** Matches `for team in a b; do`, up to the end of its line. */
+const loopHeadPattern = /\b(?:for|while) .*/
+
 /**
- * Returns the script without the install command if that command has a part that we could not determine,
- * because any line may decide that part. Otherwise the fingerprint is empty.
+ * Returns the script without its install command, because any line may decide an unknown part of that
+ * command. Returns an empty fingerprint if all parts of the command are known.
  */
 function fingerprintScript(
   { parsedInstallation, span }: LocatedInstallation,
@@ -137,7 +126,7 @@ function fingerprintScript(
   const scriptLines = (textsByFilePath.get(span.filePath) ?? '').split('\n')
   const commandLines = scriptLines.slice(span.firstLine, span.lastLine + 1)
   const command = commandLines.join('\n')
-  if (!hasUnknownParts(parsedInstallation, command)) return emptyFingerprint
+  if (!hasUnknownParts(parsedInstallation, command)) return ''
 
   const otherLines = scriptLines.toSpliced(span.firstLine, commandLines.length)
   // A loop that begins on a line of the command is an input too.
@@ -148,6 +137,13 @@ function fingerprintScript(
   const codeWithoutVersion = code.replaceAll(parsedInstallation.chart.version ?? '', '')
   return codeWithoutVersion.replaceAll(/\s+/g, ' ').trim()
 }
+
+/** Matches `--namespace "team-$ID"`. */
+const computedNamespacePattern = /(?:-n|namespace)[ =:"']+[\w-]*[${]/
+/** Matches `--version "$VERSION"`. */
+const computedVersionPattern = /version[ =:"']+[${]/
+/** Matches the start of `0.34.1` or `v0.34.1`. */
+const versionNumberPattern = /^v?\d/
 
 function hasUnknownParts(
   { release, chart, values }: LocatedInstallation['parsedInstallation'],
@@ -162,8 +158,19 @@ function hasUnknownParts(
 }
 
 /**
- * Lists the files that a fingerprint names or matches with a wildcard, and those in the folders that it lists
- * or calls. The installer's own file is left out.
+ * Matches code that uses a whole folder: `fileset(…`, `ls …`, `find …`, the `"source":…` of a Terraform
+ * module, and a folder before a wildcard or variable, as in `teams/$NAME`.
+ */
+const folderUsePattern = /\b(?:fileset\(|ls |find |source":)[^)\n]{1,100}|[\w.-]{1,100}"?\/[*$]/g
+/**
+ * Matches a wildcard without a folder: `for file in *.yaml`, or `fileset(path.module, \"*.yaml\")`. The
+ * quotes are escaped there, because a fingerprint of Terraform is JSON.
+ */
+const wildcardPattern = /(?:path\.\w+, ?\\"| in )\*(?<ending>[\w.-]+)/g
+
+/**
+ * Lists the files that a fingerprint mentions: by name, by a wildcard, or by their folder. The installer's
+ * own file is left out.
  */
 function listMentionedFiles(
   fingerprint: string,

@@ -45,8 +45,8 @@ const provisioners: readonly NodeProvisioner[] = [
     poolLabel: 'kubernetes.azure.com/agentpool',
     spotLabels: { 'kubernetes.azure.com/scalesetpriority': 'spot' },
   },
-  // karpenter.sh/docs/concepts/scheduling. That Auto Mode rejects capacityType is one vendor's report:
-  // komodorio/helm-charts#640.
+  // karpenter.sh/docs/concepts/scheduling. According to one vendor, Auto Mode rejects the label
+  // eks.amazonaws.com/capacityType: komodorio/helm-charts#640.
   {
     title: 'Karpenter, EKS Auto Mode',
     platforms: ['eks', 'aks'],

@@ -46,10 +46,8 @@ export function buildHostFacts(
     priorityClasses: listFacts('PriorityClass', getName),
     ingressClasses,
     runtimeClasses: listFacts('RuntimeClass', getName),
-    namespaces: listFacts('Namespace', ({ name, enforce: podSecurityLevel }) => ({
-      name,
-      enforce: podSecurityLevel,
-    })),
+    // `enforce` is the Pod Security level of the namespace.
+    namespaces: listFacts('Namespace', ({ name, enforce }) => ({ name, enforce })),
     quotas: listFacts('ResourceQuota', ({ namespace, name, hard, used }) => ({
       namespace,
       name,
@@ -86,8 +84,9 @@ function toHostNode(node: ParsedHostObject<'Node'>): HostNode {
     zone: zone === '0' ? null : zone,
     ready,
     schedulable: !isCordoned(node),
-    // This means the control plane of a virtual cluster, and the next field that of the host cluster.
+    // Whether the node can run the control plane of a virtual cluster.
     runsControlPlane: judgeWhetherNodeTakesPods(node),
+    // Whether the node belongs to the control plane of the host cluster.
     isControlPlane: isHostControlPlaneNode(node),
     taints: node.taints ?? null,
     os,

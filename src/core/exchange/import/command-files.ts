@@ -6,10 +6,13 @@ import type { InlineFileContent } from './inline-files.ts'
 import { getBaseName } from '../../text/basics.ts'
 
 // Finds the content of a values file that a shell command names (`-f values.yaml`) in the script or guide
-// around the command. The content can come from several "writes": one that creates the file (`>`), and others
-// that append to it (`>>`). Line indices start at 0.
+// around the command. Two terms are used here:
+// - A "write" is content that we can read: a here-document, the quoted string of an `echo`, or a code block
+//   of a guide. One write creates the file (`>`), and others may append to it (`>>`).
+// - An "edit" is a line that changes a file, such as `sed -i`. We do not evaluate edits, and only warn.
+//
+// Line indices start at 0. The `firstLineIndex` of a write is the first line of its content.
 
-/** A line that changes a file in a way that is not evaluated, such as `sed -i`. */
 interface FileEdit {
   readonly lineIndex: number
   readonly words: readonly string[]
@@ -17,31 +20,20 @@ interface FileEdit {
 
 /** What a script or guide reveals about the files that its commands can name. */
 export interface KnownFiles {
-  /** All writes: here-documents, the text of `echo`, and the code blocks of a guide. */
+  /** All writes, to any file. */
   readonly files: readonly InlineFileContent[]
   /** The code blocks among these writes that contain values for vCluster. */
   readonly valuesBlocks: readonly InlineFileContent[]
   readonly edits: readonly FileEdit[]
 }
 
-/** This limits the work. No real script has this many edits. */
-const maxEdits = 100
-/** Only this many characters at the end of a line are searched for the name of the edited file. */
-const maxEditLineLength = 500
-
-const editingToolPattern = /\b(?:sed|yq|perl)\b/
-/** Matches `-i`, `-pi`, `--inplace` and `--in-place`. */
-const inPlaceFlagPattern = /\s(?:-\w?i|--in-?place)\b/
-const wordSeparatorPattern = /[\s>]+/
-const nonEmptyLineStartPattern = /^(?=.)/gm
-
 export function isStandardInput(fileName: string): boolean {
   return fileName === '-' || fileName === '/dev/stdin'
 }
 
 /**
- * Finds the writes that make up the file that a command names, or none if the text does not contain that
- * file.
+ * Finds the writes that make up the file that a command names. Returns none if the script does not contain
+ * that file.
  * @param isOnlyValuesFile whether the command has no other values file
  */
 export function findWritesToFile(
@@ -66,17 +58,20 @@ export function findWritesToFile(
 
 /** Checks whether a write is the standard input of a command: its here-document, or a text piped into it. */
 function isInputOfCommand(write: InlineFileContent, command: ShellCommand): boolean {
+  // A write has no name if it goes to a command instead of a file. A code block may simply lack a name.
   const isPassedToSomeCommand = write.name === null && !write.isCodeBlock
   if (!isPassedToSomeCommand) return false
-  // The here-document of `helm … <<EOF` starts in the next line at the latest.
+  // The input of a command starts no later than in the line after the command.
   const belongsToLaterCommand = write.firstLineIndex > command.lastLineIndex + 1
   if (belongsToLaterCommand) return false
 
-  const isHereDocument = !write.isQuotedString
-  if (isHereDocument) return write.firstLineIndex > command.firstLineIndex
-  // In `echo "…" | helm …`, the quoted text reaches down to the line of the command.
-  const lastTextLineIndex = write.firstLineIndex + write.text.split('\n').length - 1
-  return lastTextLineIndex >= command.firstLineIndex
+  if (write.isQuotedString) {
+    // In `echo "…" | helm …`, the string starts before the command, and reaches down to its line.
+    const lastTextLineIndex = write.firstLineIndex + write.text.split('\n').length - 1
+    return lastTextLineIndex >= command.firstLineIndex
+  }
+  // In `helm … <<EOF`, the here-document starts below the first line of the command.
+  return write.firstLineIndex > command.firstLineIndex
 }
 
 /** Finds the writes to exactly this file, or else to files with the same name in any folder. */
@@ -115,6 +110,8 @@ function dropOverwrittenWrites(writes: readonly InlineFileContent[]): readonly I
   return lastOverwriteIndex < 0 ? writes : writes.slice(lastOverwriteIndex)
 }
 
+const nonEmptyLineStartPattern = /^(?=.)/gm
+
 /**
  * Returns the text of a file. An appended text keeps the indentation that it has beyond that of the first
  * write.
@@ -127,6 +124,12 @@ export function joinWritesIntoText(writes: readonly InlineFileContent[]): string
   })
   return texts.join('')
 }
+
+/** This limits the work. No real script has this many edits. */
+const maxEdits = 100
+/** Only this many characters at the end of a line are searched for the name of the edited file. */
+const maxEditLineLength = 500
+const wordSeparatorPattern = /[\s>]+/
 
 /** Finds the lines that change a file in place, or append the output of a command to it. */
 export function findFileEdits(
@@ -142,6 +145,10 @@ export function findFileEdits(
   }
   return edits.slice(0, maxEdits)
 }
+
+const editingToolPattern = /\b(?:sed|yq|perl)\b/
+/** Matches `-i`, `-pi`, `--inplace` and `--in-place`. */
+const inPlaceFlagPattern = /\s(?:-\w?i|--in-?place)\b/
 
 function doesLineEditFile(line: string): boolean {
   const isComment = line.trimStart().startsWith('#')
@@ -171,7 +178,8 @@ export function listUnreadFileEditNotes(
     const isBetweenWriteAndCommand =
       firstWrite.firstLineIndex < lineIndex && lineIndex < command.firstLineIndex
     if (!isBetweenWriteAndCommand || !words.includes(fileName)) continue
-    // A line such as `echo "a: 1" >> values.yaml` is an edit, but also a write whose text we have read.
+    // `echo "a: 1" >> values.yaml` was listed as an edit because of the `>>`. If we have read it as a write,
+    // it needs no note.
     const isKnownWrite = writes.some((write) => write.firstLineIndex === lineIndex)
     if (!isKnownWrite) messages.push(t`Line ${lineIndex + 1} changes ${fileName}. That change is not read.`)
   }

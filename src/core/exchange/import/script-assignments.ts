@@ -30,10 +30,6 @@ interface ValueAndEnd {
 
 /** Longer lines are data, not code. */
 const maxLineLength = 2000
-/** The assignments of a shell can continue in later lines, as an array does. */
-const maxShellAssignmentsLength = 2 * maxLineLength
-/** This many characters after an assignment are searched for the start of a command. */
-const commandSearchLength = 80
 
 /** Matches the key in `NAME: a`. */
 const yamlKeyPattern = /^(?<name>[\w-]+):(?= )/
@@ -48,38 +44,6 @@ const nonShellAssignmentPattern = new RegExp(
     /(?![=~])/.source, // `==` and `=~` are comparisons.
   ].join(''),
 )
-/** Matches the rest of a line, including the lines that a backslash continues. */
-const restOfLinePattern = /(?:\\\r?\n|.)*/
-const lineContinuationPattern = /\\\r?\n/g
-const trailingCommentPattern = /\s#.*/
-/** Matches `"a"` or `'a'`, also with a comma after it. */
-const quotedValuePattern = /^(?<quote>["'])(?<content>[^"']*)\k<quote>,?$/
-/**
- * Matches the start of a value that we cannot know: a text of several lines, a list, a map, a command or a
- * function call.
- */
-const complexValuePattern = /^(?:[|>@[{`]|[\w-]+\()/
-
-/** Matches `: "${SIZE:=small}"`, which sets a variable if it has no value. */
-const defaultAssignmentPattern = /^:[ \t]+"?(?<expansion>\$\{(?<name>[A-Za-z_]\w*):?=[^{}]*\})/
-
-const statementStartSource = [
-  /^(?:[-$][ \t]+)?/.source, // The start of the line, with an optional list dash or prompt.
-  /(?<condition>&&|\|\||\bthen\b|\belse\b|\)(?=[ \t]))[ \t]*/.source, // The `)` ends a pattern of `case`.
-  /;[ \t]*/.source,
-].join('|')
-/** Matches `export `, `declare -r ` or the `ARG ` of a Dockerfile. */
-const declarationKeywordSource = /(?:export|local|readonly|declare|typeset|set|ARG|ENV)[ \t]+(?:-\w+[ \t]+)*/
-  .source
-/** Matches what precedes `NAME=` in a shell statement, such as `&& export `. */
-const assignmentLeadInPattern = new RegExp(
-  String.raw`(?:${statementStartSource})(?:${declarationKeywordSource})?(?=[A-Za-z_]\w*\+?=)`,
-  'g',
-)
-/** Matches `NAME=`, `NAME+=`, or `NAME=(` for an array, exactly at `lastIndex`. */
-const assignmentTargetPattern = /[ \t]*(?<name>[A-Za-z_]\w*)(?<plusSign>\+?)=(?<arrayBracket>\()?/y
-/** Matches spaces followed by the start of a program's name or path. */
-const commandStartPattern = /^[ \t]+[\w./"$]/
 
 /**
  * Yields the assignments of a line lazily, because a statement can use the variable that the previous
@@ -91,6 +55,7 @@ export function* parseLineAssignments(
   findVariable: ShellVariableLookup,
 ): Generator<ParsedAssignment> {
   if (line.content.length > maxLineLength) return
+  // `NAME: a` is an assignment only in a YAML map of variables, such as below `env:`.
   const nonShellPattern = line.isVariableMapEntry ? yamlKeyPattern : nonShellAssignmentPattern
   const nonShellMatch = nonShellPattern.exec(line.content)
   if (!nonShellMatch) {
@@ -110,6 +75,18 @@ export function* parseLineAssignments(
     isAppended: spacedOperator === '+=',
   }
 }
+
+/** Matches the rest of a line, including the lines that a backslash continues. */
+const restOfLinePattern = /(?:\\\r?\n|.)*/
+const lineContinuationPattern = /\\\r?\n/g
+const trailingCommentPattern = /\s#.*/
+/** Matches `"a"` or `'a'`, also with a comma after it. */
+const quotedValuePattern = /^(?<quote>["'])(?<content>[^"']*)\k<quote>,?$/
+/**
+ * Matches the start of a value that we cannot know: a text of several lines, a list, a map, a command or a
+ * function call.
+ */
+const complexValuePattern = /^(?:[|>@[{`]|[\w-]+\()/
 
 /**
  * Reads a value up to the end of its line, without its quotes and comment. A value that we cannot know
@@ -134,6 +111,26 @@ function parseNonShellValue(
   return { text, isSetBeforeShellRuns: true }
 }
 
+/** Matches `: "${SIZE:=small}"`, which sets a variable if it has no value. */
+const defaultAssignmentPattern = /^:[ \t]+"?(?<expansion>\$\{(?<name>[A-Za-z_]\w*):?=[^{}]*\})/
+
+const statementStartSource = [
+  /^(?:[-$][ \t]+)?/.source, // The start of the line, with an optional list dash or prompt.
+  /(?<condition>&&|\|\||\bthen\b|\belse\b|\)(?=[ \t]))[ \t]*/.source, // The `)` ends a pattern of `case`.
+  /;[ \t]*/.source,
+].join('|')
+/** Matches `export `, `declare -r ` or the `ARG ` of a Dockerfile. */
+const declarationKeywordSource = /(?:export|local|readonly|declare|typeset|set|ARG|ENV)[ \t]+(?:-\w+[ \t]+)*/
+  .source
+/** Matches what precedes `NAME=` in a shell statement, such as `&& export `. */
+const assignmentLeadInPattern = new RegExp(
+  String.raw`(?:${statementStartSource})(?:${declarationKeywordSource})?(?=[A-Za-z_]\w*\+?=)`,
+  'g',
+)
+
+/** The assignments of a shell can continue in later lines, as an array does. */
+const maxShellAssignmentsLength = 2 * maxLineLength
+
 /** Yields the assignments in all statements of a line, such as `A=1; test && export B=2`. */
 function* parseShellStatements(
   scriptText: string,
@@ -145,21 +142,27 @@ function* parseShellStatements(
     yield { name, value: { text: expandShellVariables(expansion, findVariable) } }
   }
 
-  // Indices count from the start of the line's content, and offsets from the start of the script.
-  let firstUnreadIndex = 0
+  let readEndInLine = 0
   for (const leadIn of content.matchAll(assignmentLeadInPattern)) {
     // In `A="x; B=1"`, the `; ` looks like the start of a statement, but belongs to the value of A.
-    const isInsideEarlierValue = leadIn.index < firstUnreadIndex
+    const isInsideEarlierValue = leadIn.index < readEndInLine
     if (isInsideEarlierValue) continue
-    const nameIndex = leadIn.index + leadIn[0].length
-    const nameOffset = contentOffset + nameIndex
-    const textFromName = scriptText.slice(nameOffset, nameOffset + maxShellAssignmentsLength)
+    const nameStartInLine = leadIn.index + leadIn[0].length
+    const nameStartInScript = contentOffset + nameStartInLine
+    const textFromName = scriptText.slice(nameStartInScript, nameStartInScript + maxShellAssignmentsLength)
     const { assignments, readLength } = parseLeadingAssignments(textFromName, findVariable)
     const followsCondition = leadIn.groups?.['condition'] !== undefined
     for (const assignment of assignments) yield { ...assignment, followsCondition }
-    firstUnreadIndex = nameIndex + readLength
+    readEndInLine = nameStartInLine + readLength
   }
 }
+
+/** Matches `NAME=`, `NAME+=`, or `NAME=(` for an array, exactly at `lastIndex`. */
+const assignmentTargetPattern = /[ \t]*(?<name>[A-Za-z_]\w*)(?<plusSign>\+?)=(?<arrayBracket>\()?/y
+/** Matches spaces followed by the start of a program's name or path. */
+const commandStartPattern = /^[ \t]+[\w./"$]/
+/** This many characters after an assignment are searched for the start of a command. */
+const commandSearchLength = 80
 
 /**
  * Parses `A=1 B=(2 3)` at the start of a text. The list is empty if a command follows, because the variables
@@ -198,9 +201,10 @@ function readStringValue(
 ): ValueAndEnd {
   const word = matchAtOffset(shellWordPattern, text, valueOffset)?.[0] ?? ''
   const endOffset = valueOffset + word.length
-  // If an unquoted `$(…)` spans several lines, the word ends before its bracket.
+  // If an unquoted `$(…)` spans several lines, the word ends at the `$`, and the bracket comes next.
   const endsBeforeBracket = text.charAt(endOffset) === '('
-  // `"$(dirname "$0")/values.yaml"` is a path that we can follow, so such commands do not count.
+  // `$(dirname "$0")` is only the folder of the script. We replace it first, so that
+  // `"$(dirname "$0")/values.yaml"` stays a path instead of becoming unknown output.
   const startsWithQuotedCommand = replaceScriptFolderCommands(word).startsWith('"$(')
   const isCommandOutput = word.startsWith('`') || endsBeforeBracket || startsWithQuotedCommand
   const valueText = isCommandOutput ? createShellPlaceholder(name) : unquoteShellWord(word, findVariable)

@@ -83,15 +83,16 @@ function listDetailPaths(method: AccessMethod): readonly string[] {
 /** Returns the edits that remove all settings of the methods. */
 function buildDisableEdits(methods: readonly AccessMethod[], values: JsonObject): Edit[] {
   const paths = methods.flatMap((method) => [method.enabledBy.path, ...listDetailPaths(method)])
-  const edits = paths.map((path) => buildSetOrUnsetEdit(path, undefined))
+  const unset = undefined
+  const edits = paths.map((path) => buildSetOrUnsetEdit(path, unset))
   const hasLoadBalancer = methods.some(({ id }) => id === 'load-balancer')
   if (hasLoadBalancer) edits.push(...listLoadBalancerSchemeRemovals(values))
   return edits
 }
 
 /**
- * Chooses the address after a switch: the one that the new method already has, or else the old one. The port
- * is dropped.
+ * Chooses the address after a switch of method, without a port. If the new method was already enabled beside
+ * the old one, it keeps its own address. Otherwise it takes over the old address.
  */
 function chooseAddress(
   newMethod: AccessMethod,

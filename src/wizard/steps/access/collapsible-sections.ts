@@ -28,11 +28,12 @@ const isNodePortService = whenServiceTypeIs('NodePort')
 const isLoadBalancerService = whenServiceTypeIs('LoadBalancer')
 
 /**
- * A load balancer always has a field for the node port. A NodePort Service has it only while the address of
- * the API has no port, because such a port already sets it.
+ * A load balancer always has a field for the node port. With a NodePort Service, a port in the address of the
+ * API sets the node port, so the field is needed only if the address has none.
  */
 const needsNodePortField: ConfigCondition = (config, view) => {
-  if (!isNodePortService(config, view)) return isLoadBalancerService(config, view)
+  if (isLoadBalancerService(config, view)) return true
+  if (!isNodePortService(config, view)) return false
   const apiAddress = extractAddress(readAddressText(view.effectiveValues))
   return apiAddress === null || apiAddress.port === null
 }

@@ -37,8 +37,8 @@ const ingressClassField: FieldEntry = {
 }
 
 /**
- * Fields for the chosen access method. The page shows the address as one field, whatever settings it is
- * written to.
+ * Fields for the chosen access method. Where the address is stored depends on the method, so there are three
+ * definitions for it. The page shows a single address field.
  */
 const accessFields: readonly StepEntry[] = [
   defineAddressField(
