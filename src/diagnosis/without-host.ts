@@ -9,6 +9,8 @@ import { releaseNamePlaceholderPattern, showLogPseudoCommand } from './template-
 // The symptom tables, which list the causes of known errors, assume a host cluster. This file adapts the
 // causes and their command templates to the deployment modes that have none: Standalone and the Docker
 // driver. In a template, `$VC` is the release name and `$NS` its namespace.
+// The template `showLogPseudoCommand` is later replaced by the command that shows the log of the control
+// plane in the given mode.
 
 /** The circumstances of an error in a virtual cluster without a host cluster. */
 interface ErrorSituation {
@@ -33,8 +35,8 @@ const hostClusterTermPattern = combineAlternatives([
 ])
 
 /**
- * Matches Kubernetes objects. Without a host cluster, only workloads consist of them, and the control plane
- * does not.
+ * Matches the words for Kubernetes objects, such as "pod". Without a host cluster, the control plane has no
+ * such objects, so a text with these words can only apply to the user's workloads.
  */
 const kubernetesObjectPattern =
   /\b(?:[Pp]ods?|namespaces?|StatefulSet|claims?|storage class|Ingress|NodePort|Secret)\b|\$(?:POD|NS)\b/
@@ -47,8 +49,9 @@ const connectPrefixPattern = /^vcluster connect .*? -- /
 const releaseManagementPattern = /^(?:vcluster (?:connect|resume|platform add)|etcdctl|flux|argocd) /
 
 /**
- * Lists the causes that are possible in a deployment mode: first those written for it, then the others as far
- * as they need no host cluster. The mode is null on a host cluster.
+ * Lists the causes that are possible in a deployment mode, which is null on a host cluster. A cause is
+ * "mode-specific" if it names the modes to which it applies, and otherwise "general". Mode-specific causes
+ * come first. General causes follow, without the parts that need a host cluster.
  */
 export function selectCausesForMode(
   deploymentMode: DeploymentMode | null,
@@ -57,10 +60,11 @@ export function selectCausesForMode(
 ): readonly LikelyCause[] {
   const generalCauses = likelyCauses.filter(({ cause }) => !cause.onlyInDeploymentModes)
   if (deploymentMode === null) return generalCauses
-  // If the whole symptom occurs in only one mode, even its general causes were written for that mode.
-  const isSymptomModeSpecific = Boolean(symptom.onlyInDeploymentMode)
-  if (isSymptomModeSpecific) return generalCauses
+  // Some symptoms occur in only one mode. All of their causes were written for that mode, and need no
+  // adapting.
+  if (symptom.onlyInDeploymentMode) return generalCauses
 
+  // The subject is the Kubernetes object that the error message is about.
   const situation = { deploymentMode, isAboutWorkloadPod: isNamedPod(subject) }
   const modeSpecificCauses = likelyCauses.filter((likelyCause) =>
     isLikelyCauseOfMode(likelyCause, deploymentMode),
@@ -98,13 +102,12 @@ export function adaptTemplateToDeploymentMode(template: string, situation: Error
   return needsHelmRelease || hasHostClusterTerms(directTemplate, situation) ? null : directTemplate
 }
 
-/**
- * Checks whether a cause was written for this mode. A cause that has typical signs in the pasted text also
- * needs evidence.
- */
+/** Checks whether a cause was written for this mode, and has the evidence that it needs. */
 function isLikelyCauseOfMode(likelyCause: LikelyCause, deploymentMode: DeploymentMode): boolean {
   const { onlyInDeploymentModes, supportingPatterns } = likelyCause.cause
   if (!onlyInDeploymentModes?.includes(deploymentMode)) return false
+  // `supportingPatterns` describe output that is typical of the cause. Such a cause is not listed on the
+  // strength of the error message alone.
   const needsEvidence = supportingPatterns !== undefined
   return !needsEvidence || likelyCause.hasSupportingEvidence
 }
@@ -141,14 +144,17 @@ function adaptCause(cause: Cause, situation: ErrorSituation): Cause {
     adaptedCause.outputIfConfirmed = outputIfConfirmed
   }
   if (warningText !== undefined && isApplicable(warningText)) adaptedCause.warningText = warningText
-  // The conditions in a list only count together, so the list is dropped if one of them needs a host cluster.
+  // All conditions in a list must hold together, so the whole list is dropped if one of them needs a host
+  // cluster.
   if (requiredConditions?.every(isConditionApplicable)) adaptedCause.requiredConditions = requiredConditions
   if (supportingConditions?.every(isConditionApplicable))
     adaptedCause.supportingConditions = supportingConditions
   return adaptedCause
 }
 
-/** Later steps need the earlier ones, so the steps end before the first one that needs a host cluster. */
+/**
+ * Returns the steps before the first one that needs a host cluster, because later steps build on that one.
+ */
 function adaptSteps({ steps = [], warningText }: Cause, situation: ErrorSituation): readonly RepairStep[] {
   // No step is safe without the warning that belongs to it.
   const isWarningDropped = warningText !== undefined && hasHostClusterTerms(warningText, situation)

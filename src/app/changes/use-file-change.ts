@@ -25,9 +25,7 @@ interface Computation {
   readonly result: Promise<FileChangePlan | null>
 }
 
-/**
- * The computation for the newest request. An equal request reuses it, and older ones throw `OutdatedError`.
- */
+/** The computation for the newest request. An equal request reuses it. */
 let latestComputation: Computation | null = null
 
 /** Ends a computation that a newer request has replaced. */
@@ -53,8 +51,7 @@ export function useUserFileChangePlan(): FileChangePlan | null | undefined {
       isCurrent = false
     }
   }, [config, analysis, userFiles])
-  const areUserFilesOpen = canOfferFilePatch(config, userFiles.files)
-  return areUserFilesOpen ? plan : null
+  return canOfferFilePatch(config, userFiles.files) ? plan : null
 }
 
 /** Returns the plan for the current state of the page; null if the user's files are not open. */

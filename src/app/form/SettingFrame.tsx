@@ -56,7 +56,7 @@ export function SettingFrame({
   onReset,
   ...forwardedProps
 }: SettingFrameProps): React.JSX.Element {
-  const { tableCell } = use(FieldLayoutContext)
+  const isInTableCell = use(FieldLayoutContext).tableCell !== null
   const [isLongHelpOpen, setLongHelpOpen] = useState(false)
   const status = useDeepEqualSelector((state) => readFieldStatus({ entry, setting }, state))
   const toggleLongHelp = (): void => setLongHelpOpen(!isLongHelpOpen)
@@ -74,7 +74,7 @@ export function SettingFrame({
       onHelp={toggleLongHelp}
       actionButtons={
         <>
-          {!tableCell && (
+          {!isInTableCell && (
             <LongHelpButton fieldTitle={entry.title} isOpen={isLongHelpOpen} onClick={toggleLongHelp} />
           )}
           {hasSomethingToReset && <ResetButton entry={entry} setting={setting} onReset={onReset} />}
@@ -92,13 +92,13 @@ export function SettingFrame({
   )
 }
 
-/**
- * Reads what the frame shows about a field. The `anchors` are the element ID and the paths whose findings
- * appear at this field.
- */
+/** Reads what the frame shows about a field. */
 function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   const { config, view } = state
+  // Links and findings locate a field by its `anchors`. The first anchor is the element ID, which for a whole
+  // setting is its dotted path.
   const fieldElementId = getEntryElementId(entry)
+  // The chart renders the values of some settings as Go templates.
   const acceptsTemplates = entry.isTemplateWhen?.(config, view) ?? false
   if (entry.lens) {
     const isOverridden = isEntryChanged(entry, state)
@@ -112,19 +112,23 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   }
   // A field may copy its value to other settings, its "mirrored" paths. It shows their findings too.
   const mirroredPaths = entry.listMirroredPaths?.(config, view) ?? []
+  // This is called for the new and for the running state of the virtual cluster, to compare the two.
+  const formatValue = (comparedState: WizardState): string => summariseEntry(entry, comparedState)
   return {
     anchors: [fieldElementId, ...mirroredPaths],
     isOverridden: getAtPath(view.minimalOverrides, setting.path) !== undefined,
     acceptsTemplates,
     hostRequirements: findHostRequirements({ entry, setting }, view),
-    runningValue: formatRunningValueIfChanged(state, (anyState) => summariseEntry(entry, anyState)),
+    runningValue: formatRunningValueIfChanged(state, formatValue),
   }
 }
 
 /**
- * Returns what is needed to tell the user what the setting requires of the host cluster. Its `turnOffEdits`
- * serve to find the RBAC permissions that the setting adds. Returns null for a switch that is off, and for
- * any other setting that the user has not set.
+ * Returns the input for the note that tells what the setting requires of the host cluster. Returns null for a
+ * switch that is off, and for any other setting that the user has not set.
+ *
+ * The note lists the RBAC permissions that the setting adds. It finds them by comparing the manifests before
+ * and after `turnOffEdits`.
  */
 function findHostRequirements({ entry, setting }: SettingField, view: DerivedView): HostRequirements | null {
   const { hostRequirementText } = entry
@@ -189,8 +193,8 @@ function ResetButton({
 }: SettingField & { readonly onReset: () => void }): React.JSX.Element | null {
   // Under "All settings", this button is the way to remove any value.
   const isAlwaysShown = useIsAllSettingsView()
-  // The configuration after a reset is the same whatever the user types into this field, so its problems are
-  // computed only once.
+  // A "problem key" identifies an error or warning. The problems after a reset do not depend on what the user
+  // types into this field, so `useState` computes them only once.
   const [problemKeysAfterReset] = useState(() =>
     isAlwaysShown ? [] : listProblemKeysAfterReset({ entry, setting }),
   )

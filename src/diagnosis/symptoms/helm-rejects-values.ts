@@ -5,8 +5,8 @@ import type { Symptom } from './symptom.ts'
 // their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version of the
 // virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// `rankedAs` names the group by which a symptom is ranked. If several symptoms match, the one in the earliest
+// group is taken as the cause of the others.
 
 /** Top-level keys that are typical of the values for vCluster 0.19 and earlier. */
 const legacyKeys = [

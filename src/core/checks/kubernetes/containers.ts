@@ -59,6 +59,7 @@ const envFieldPathPattern =
 /** Matches the resources that a variable or file can expose, such as `limits.cpu`. */
 const exposableResourcePattern = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.*)$/
 
+/** Each key is the name of a Kubernetes type. Its check runs for every value of that type. */
 export const containerChecksByType: ChecksByKubernetesType = {
   Probe: validateHandlerAction,
   LifecycleHandler: validateHandlerAction,

@@ -37,7 +37,7 @@ type DecodedObject<Type> = string extends keyof Type
   ? Readonly<Type>
   : { readonly [Key in keyof Type]?: DecodedField<Key, NonNullable<Type[Key]>> }
 
-/** A field holds quantities if both its key and its type fit. The tuple tests both at once. */
+/** A field holds quantities if its key is a `QuantityMapKey` and its value is a map of strings. */
 type DecodedField<Key, Value> = [Key, Value] extends [QuantityMapKey, Record<string, string>]
   ? BillionthsByResource
   : ApiServerDecoded<Value>
@@ -104,7 +104,8 @@ export function decodeKubernetesValue(
   const type = parseKubernetesType(typeText)
   if (value === null) return getZeroValue(type)
   if (type.name === listTypeName) return decodeList(type, value, path, report)
-  const isScalarType = type.name !== mapTypeName && !type.fieldTypeTexts
+  const isStruct = type.fieldTypeTexts !== null
+  const isScalarType = type.name !== mapTypeName && !isStruct
   if (isScalarType) return decodeScalar(type.name, value, path, report)
   if (!isObject(value)) {
     report('decode', path, explainExpectedType(t`a map`))
@@ -124,6 +125,7 @@ function getZeroValue({ name, fieldTypeTexts }: KubernetesType): unknown {
 function decodeScalar(typeName: string, value: Json, path: Path, report: ReportRejection): unknown {
   if (typeName === 'quantity') return decodeQuantity(value, path, report)
   const scalarType = scalarTypesByName[typeName]
+  // A type that is not in the table, such as `any`, accepts every value.
   if (!scalarType || scalarType.accepts(value)) return value
   report('decode', path, explainExpectedType(scalarType.describe()))
   return undefined
@@ -189,8 +191,9 @@ function decodeList(listType: KubernetesType, value: Json, path: Path, report: R
 }
 
 /**
- * Reports the list items that server-side apply cannot tell apart, because they are null, unnamed references
- * or duplicates. It identifies an item by its merge keys, such as `name`, or in a set by the item itself.
+ * Reports the list items that server-side apply cannot tell apart: null items, object references without a
+ * name, and duplicates. Two items are duplicates if their merge keys, such as `name`, are equal. If the list
+ * is declared as a `set`, whole items are compared instead.
  */
 function reportUnidentifiableItems(
   { itemTypeText, listMergeKeys }: KubernetesType,

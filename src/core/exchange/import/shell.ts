@@ -10,16 +10,16 @@ import {
 } from './shell-words.ts'
 
 // Finds the `helm` and `vcluster` commands in any text, such as a script, Makefile, pipeline or guide, and
-// splits them into words.
+// splits them into words. For each place that names one of these programs, it takes three steps:
+// 1. It reads the text before the name, to see whether the program is run or only mentioned.
+// 2. It reads the arguments after the name.
+// 3. It fills in variables, and finds out where standard input comes from.
 
 /** A simple command of a shell script. Its lines count from 0. */
 export interface ShellCommand {
   /** The program, `helm` or `vcluster`, followed by its arguments. */
   readonly words: readonly string[]
-  /**
-   * The file or variable that standard input comes from. It is null if the text names no source, and empty if
-   * a pipe has no command before it.
-   */
+  /** The file or variable that standard input comes from, or null if the text names none. */
   readonly stdinSource: string | null
   readonly firstLineIndex: number
   readonly lastLineIndex: number
@@ -34,7 +34,10 @@ export interface ShellCommand {
 interface ShellText {
   readonly text: string
   readonly lineStarts: ReturnType<typeof indexTextPositions>['lineStarts']
-  /** Without a `then` or `do` anywhere, an `if` before a program is taken for the start of a sentence. */
+  /**
+   * Whether the text has a `then` or `do` anywhere. If so, `if helm …` is a condition of the shell. Otherwise
+   * that `if` starts an English sentence.
+   */
   readonly hasShellConditions: boolean
 }
 
@@ -49,41 +52,25 @@ interface ProgramCall {
 
 /** Matches `helm`, `helm3`, `helm.exe`, `vcluster-linux-amd64` and the image `helm:3.17`. */
 const programNameSource = [
-  /(?:(?<![\w-])|(?<=\s-|microk8s\.))/.source, // The start of a word, the `-` of a Makefile recipe, or `microk8s.`.
+  // The name starts a word, or follows the `-` of a Makefile recipe, or follows `microk8s.`.
+  /(?:(?<![\w-])|(?<=\s-|microk8s\.))/.source,
   /(?<name>helm|vcluster)/.source,
-  /(?:[34]|-cli|[-_][\w.-]{0,40}(?:linux|darwin|windows)[-_]\w+)?/.source, // A major version, or the rest of a download's name.
-  /(?:\.exe|:[\w.]+)?/.source, // An extension or image tag.
+  // A major version, or the rest of a download's name.
+  /(?:[34]|-cli|[-_][\w.-]{0,40}(?:linux|darwin|windows)[-_]\w+)?/.source,
+  // An extension or image tag.
+  /(?:\.exe|:[\w.]+)?/.source,
 ].join('')
 /** Matches a variable that is named after the program: `$HELM`, `$(HELM)` or `${MY_VCLUSTER_BIN}`. */
 const programVariableSource =
   /\$[{(]?(?:\w{0,40}_)?(?<nameInVariable>HELM|helm|VCLUSTER|vcluster)\w{0,40}[)}]?/.source
-/** Matches either form of the program, if a space follows. */
+/** Matches either form of the program, if a space follows. `closingQuote` is the last quote of `"$HELM"`. */
 const programPattern = new RegExp(
   String.raw`(?:${programNameSource}|${programVariableSource})(?<closingQuote>["']?)(?=[ \t])`,
   'g',
 )
 
-/** Matches `/usr/bin/`, `C:\tools\` and `$(BIN)/`. */
-const folderSource = /(?:[A-Za-z]:)?(?:\$\(\w+\)|[^\s"'`;&|()<>=:#])*[/\\]/.source
-const wordStartSource = /(?<![^\s"'`;&|(])/.source
-/**
- * Matches what is attached to the front of a program's name: its folder, `microk8s.`, or the `@`, `+` and `-`
- * of a Makefile recipe.
- */
-const attachedTextPattern = new RegExp(String.raw`${wordStartSource}(?:${folderSource}|microk8s\.|[@+-]+)$`)
-
-const trailingQuotePattern = /["']$/
-/** Matches a `then` or `do` that starts a statement. */
-const conditionKeywordPattern = /(?:;|^)[ \t]*(?:then|do)\b/m
-/** Matches a line that ends with its only pipe: `cat a.yaml |` or `cat a.yaml | \`. */
-const trailingPipePattern = /^(?<pipedInCommand>[^|]*)\|[ \t]*\\?\n$/
-
 /** No real command has this many characters before its program. */
 const maxPrefixLength = 300
-/** No real command within a string is this long. */
-const maxStringLength = 4000
-
-const standardInputName = '-'
 
 /**
  * Returns all `helm` and `vcluster` commands of a text, with known variables filled in. A command in a line
@@ -92,7 +79,7 @@ const standardInputName = '-'
  */
 export function findShellCommands(
   originalText: string,
-  getVariableFinderForLine: (lineIndex: number) => ShellVariableLookup,
+  getLineVariables: (lineIndex: number) => ShellVariableLookup,
   { isHashAlwaysComment }: { readonly isHashAlwaysComment: boolean },
 ): readonly ShellCommand[] {
   const shellText = createShellText(originalText)
@@ -106,7 +93,7 @@ export function findShellCommands(
     if (!call) continue
     const rawArguments = readArguments(shellText.text, call)
     previousCommandEnd = rawArguments.end
-    const command = buildCommand(shellText, call, rawArguments, getVariableFinderForLine(call.lineIndex))
+    const command = buildCommand(shellText, call, rawArguments, getLineVariables(call.lineIndex))
     allCommands.push(command)
     if (!call.prefix.isAfterLeadingHash) commandsWithoutHash.push(command)
   }
@@ -114,14 +101,29 @@ export function findShellCommands(
   return isHashRootPrompt ? allCommands : commandsWithoutHash
 }
 
+/** Matches a `then` or `do` that starts a statement. */
+const thenOrDoPattern = /(?:;|^)[ \t]*(?:then|do)\b/m
+
 function createShellText(originalText: string): ShellText {
   const text = rewriteYamlCommandsAsShell(originalText)
   return {
     text,
     lineStarts: indexTextPositions(text).lineStarts,
-    hasShellConditions: conditionKeywordPattern.test(text),
+    hasShellConditions: thenOrDoPattern.test(text),
   }
 }
+
+/** Matches `/usr/bin/`, `C:\tools\` and `$(BIN)/`. */
+const folderSource = /(?:[A-Za-z]:)?(?:\$\(\w+\)|[^\s"'`;&|()<>=:#])*[/\\]/.source
+/** Matches at the start of the text, and after a space, a quote or an operator of the shell. */
+const wordStartSource = /(?<![^\s"'`;&|(])/.source
+/**
+ * Matches what is attached to the front of a program's name: its folder, `microk8s.`, or the `@`, `+` and `-`
+ * of a Makefile recipe.
+ */
+const attachedTextPattern = new RegExp(String.raw`${wordStartSource}(?:${folderSource}|microk8s\.|[@+-]+)$`)
+
+const trailingQuotePattern = /["']$/
 
 /** Returns null if the text before the program does not run it, as in `echo "Run helm install"`. */
 function parseProgramCall(
@@ -155,6 +157,9 @@ function readArguments(text: string, { argumentsOffset, prefix }: ProgramCall): 
   return { ...argumentsInString, end: argumentsOffset + argumentsInString.end, missingBackslashOffset: null }
 }
 
+/** No real command within a string is this long. */
+const maxStringLength = 4000
+
 /** Returns the text from an offset up to the closing quote, with its escaped quotes unescaped. */
 function readRestOfString(text: string, offset: number, quote: string): string {
   const stringContentPattern = new RegExp(String.raw`^(?:\\.|[^${quote}\\])*`, 's')
@@ -183,11 +188,14 @@ function buildCommand(
   }
 }
 
+const standardInputName = '-'
+
 /** Expands the variables of a word. `<(cat a.yaml)` becomes the name of the file that it prints. */
 function expandArgument(word: string, findVariable: ShellVariableLookup): readonly string[] {
   const isProcessSubstitution = word.startsWith('<(')
   if (!isProcessSubstitution) return expandShellArguments(word, findVariable)
   const innerCommand = word.slice('<('.length, -')'.length)
+  // In `<(echo "a: 1")`, there is no file to name. Such a text is treated as if it came from standard input.
   return [findPrintedSource(innerCommand, findVariable) ?? standardInputName]
 }
 
@@ -202,10 +210,13 @@ function findPipedSource(
 ): string | null {
   const pipedInCommand = prefix.pipedInCommand ?? findPipeInPreviousLine(shellText, lineIndex)
   if (pipedInCommand === null) return null
-  const isPipedInCommandBlank = pipedInCommand === ''
-  if (isPipedInCommandBlank) return ''
+  // A `|` without a command before it has a source, but we cannot name it.
+  if (pipedInCommand === '') return ''
   return findPrintedSource(pipedInCommand, findVariable)
 }
+
+/** Matches a line that ends with its only pipe: `cat a.yaml |` or `cat a.yaml | \`. */
+const trailingPipePattern = /^(?<pipedInCommand>[^|]*)\|[ \t]*\\?\n$/
 
 /** Returns the command before the `|` that ends the previous line, or null if there is none. */
 function findPipeInPreviousLine({ text, lineStarts }: ShellText, lineIndex: number): string | null {

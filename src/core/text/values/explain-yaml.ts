@@ -120,8 +120,8 @@ const inlineMistakes: readonly InlineMistake[] = [
 ]
 
 /**
- * Matches the errors that the parser reports only after the mistake, because the text could have continued
- * differently.
+ * Matches the errors that the parser may report on a later line than the mistake. For example, it notices an
+ * unclosed quote only at the end of the text.
  */
 const lateErrorPattern =
   /^(?:tab characters|bad indentation|deficient indentation|end of the stream|can not read|unexpected end|missed comma|expected|a whitespace|a line break|directives end)/

@@ -90,20 +90,23 @@ export const stripMarkers = (text: string): string => text.replace(markerPattern
 
 export const hasMarker = (text: string): boolean => text.search(markerPattern) >= 0
 
+/**
+ * Appends a marker to each line that has visible text. `getMarkerAtOffset` chooses the marker. It gets the
+ * offset in `text` of the line's last visible character.
+ */
+export function markLinesByOffset(text: string, getMarkerAtOffset: (offset: number) => string): string {
+  return text.replace(
+    lineEndPattern,
+    (lastCharacter, offset: number) => lastCharacter + getMarkerAtOffset(offset),
+  )
+}
+
 /** Appends the same marker to each line that has visible text and no marker yet. */
 export function markUnmarkedLines(text: string, marker: string): string {
   return text
     .split('\n')
     .map((lineText) => (hasMarker(lineText) ? lineText : markLinesByOffset(lineText, () => marker)))
     .join('\n')
-}
-
-/** Appends to each line with visible text the marker for the offset of its last visible character. */
-export function markLinesByOffset(text: string, getMarkerAtOffset: (offset: number) => string): string {
-  return text.replace(
-    lineEndPattern,
-    (lastCharacter, offset: number) => lastCharacter + getMarkerAtOffset(offset),
-  )
 }
 
 /**
@@ -155,8 +158,9 @@ function listLineMarkers(lineText: string): readonly PositionedMarker[] {
 }
 
 /**
- * Chooses the marker that determines some columns of a line. A marker follows its text, so if no value is
- * printed in these columns, the next marker counts, even one beyond `endColumn`.
+ * Chooses the marker for the text between two columns of a line. The last marker of a value in that range
+ * wins. Otherwise the first marker after `startColumn` counts, because a marker follows its text. If there is
+ * none, the last marker of the line counts.
  */
 function chooseMarkerForColumns(
   lineMarkers: readonly PositionedMarker[],
