@@ -11,7 +11,10 @@ const tokenPattern = combineAlternatives(
   'g',
 )
 
-/** Matches the quantifiers that may make the character before them optional: `?`, `*` and `{0,3}`. */
+/**
+ * Matches the quantifiers that may make the character before them optional: `?`, `*` and `{0,3}`. For
+ * simplicity, every count in braces is treated like that.
+ */
 const optionalQuantifierPattern = /^(?:[?*]|\{\d)/
 
 /** Matches the tokens that are not one fixed character: `.`, `^`, `$`, `+`, `[a-z]` and `\d`. */
@@ -59,6 +62,7 @@ function listFixedTexts(source: string): readonly string[] {
   let currentText = ''
   let groupDepth = 0
   for (const [token] of source.matchAll(tokenPattern)) {
+    // Both parentheses count as part of their group.
     if (token === '(') groupDepth++
     const isInGroup = groupDepth > 0
     if (token === ')') groupDepth--

@@ -13,8 +13,8 @@ export interface RowColumn {
   /** In a list of objects, the property that the column edits. */
   readonly property?: string
   /**
-   * The character shown between the previous column and this one. Typing it in an earlier column moves the
-   * rest of the text here, as in `pool=infra`.
+   * The character shown between the previous column and this one. If the user types `pool=infra` into an
+   * earlier column, and this column has the separator `=`, then `infra` moves to this column.
    */
   readonly separator?: '=' | ':'
   /** The options of the select. It also has an empty option, which leaves the property out. */
@@ -52,7 +52,8 @@ export interface RowShape {
   /** Selects the settings that are edited in this shape, by the end of their dotted path. */
   readonly pathPattern?: RegExp
   /**
-   * Selects the settings that are edited in this shape, by the type of their values or items in the schema.
+   * Selects the settings that are edited in this shape, by their schema: maps or lists that contain only
+   * strings.
    */
   readonly itemType?: 'string'
   /** Returns the noun for one row, such as "label" in "Add label". */

@@ -30,9 +30,10 @@ import {
 import { explainMaxLength, type Reason } from './reasons.ts'
 
 // Maps fields of Kubernetes types, written as `Type.field`, to the check of their format. A check returns the
-// reason why a value is invalid, or '' if it is valid. Missing values are not checked. The values '' and 0
-// are checked only if the field is a pointer in Go, because Go otherwise cannot tell them from a missing
-// value.
+// reason why a value is invalid, or '' if it is valid.
+//
+// Missing values are not checked. Go cannot tell '' or 0 from a missing value unless the field is a pointer.
+// So '' and 0 are checked only in pointer fields.
 
 /** The value is declared as `never` so that one table can hold checks of strings, numbers and lists. */
 type AnyFormatCheck = FormatCheck<never>
@@ -93,6 +94,7 @@ const containerChecks: ChecksByField = {
   'SecretKeySelector.key': checkDataKeyFormat,
   'ConfigMapKeySelector.name': checkDnsSubdomain,
   'SecretKeySelector.name': checkDnsSubdomain,
+  // Kubernetes checks these two names like a `generateName` prefix, so they may end with a dash.
   'ConfigMapEnvSource.name': createGenerateNameCheck(checkDnsSubdomain),
   'SecretEnvSource.name': createGenerateNameCheck(checkDnsSubdomain),
   'ObjectFieldSelector.apiVersion': createEnumCheck('v1'),

@@ -16,7 +16,7 @@ export interface ChangeEffect {
    * version causes it.
    */
   readonly paths: readonly Path[]
-  /** The section to revert if the change alters none of the settings in `paths`. */
+  /** If none of the settings in `paths` has changed, the user has to revert this whole section instead. */
   readonly fallbackSectionPath?: Path
   /** Missing if the effect concerns the control plane. */
   readonly affectedComponent?: 'etcd'

@@ -12,16 +12,13 @@ import type { InlineFileContent } from './inline-files.ts'
 // Finds vCluster releases in a shell script or a guide. `readPastedScriptOrGuide` is lenient, because the
 // user wants to import something from the text. `findReleasesThatScriptInstalls` is strict, and only counts
 // the commands that really run.
+//
+// An "inline" file is spelled out in the text, for example in a here-document. An "external" file is only
+// named by a command, so its content is unknown.
 
 type ScriptResult = { readonly ok: true; readonly releases: readonly FoundRelease[] } | ImportFailure
 
 const maxUnusedValuesNotes = 5
-
-const commentLinePattern = /^\s*#/
-/**
- * Matches `| kubectl apply` and `| kubectl --context a create`, with up to 200 characters before the verb.
- */
-const pipeToKubectlPattern = /\|[\s\\]*kubectl\b.{0,200}\b(?:apply|create)\b/
 
 /**
  * Returns the virtual clusters that a text installs with `helm` or `vcluster`. Without such a command, each
@@ -82,22 +79,25 @@ function convertInlineFilesToReleases(
 }
 
 /**
- * Checks whether all values of a command are in files outside the text. Only such a release carries a failure
- * to report in that case.
+ * Checks whether a command takes all of its values from external files. `externalValuesFailure` is set for
+ * exactly these commands.
  */
 function hasOnlyExternalValues(release: CommandRelease): boolean {
   return release.externalValuesFailure !== null
 }
 
 /**
- * A guide often shows the same command with and without an external values file. This drops the command
- * without any values.
+ * Drops a command without any values if another command installs the same release from external files. For
+ * example, a guide often shows both `vcluster create dev` and `vcluster create dev --values vcluster.yaml`.
+ * Only the second is kept.
  */
 function dropVariantsWithoutValues(releases: readonly CommandRelease[]): readonly CommandRelease[] {
   const keysWithExternalValues = new Set(releases.filter(hasOnlyExternalValues).map(formatReleaseKey))
   return releases.filter((release) => {
     const hasValues = hasOnlyExternalValues(release) || Object.keys(release.values).length > 0
-    return hasValues || !keysWithExternalValues.has(formatReleaseKey(release))
+    if (hasValues) return true
+    const hasVariantWithExternalValues = keysWithExternalValues.has(formatReleaseKey(release))
+    return !hasVariantWithExternalValues
   })
 }
 
@@ -117,12 +117,13 @@ function listUnusedValuesNotes(
 }
 
 /**
- * Returns the releases of the commands that a script really runs. A command that reuses the values of an
- * earlier command replaces that command's release.
+ * Returns the releases of the commands that a script really runs. A command such as
+ * `helm upgrade --reuse-values` builds on the previous command for the same release. The two commands then
+ * give one combined release.
  */
 export function findReleasesThatScriptInstalls(text: string, isYaml: boolean): readonly FoundRelease[] {
-  // Here, an inline file counts as values only if a command names it. So the detection by content treats
-  // every file as unrelated to vCluster.
+  // Here, an inline file counts as values only if a command names it. `detectFormat` therefore recognises no
+  // file by its content.
   const script = evaluateInstallCommands(text, { isYaml, detectFormat: () => 'unrelated' })
   if (!script.ok) return []
   // A command that a sentence quotes in backticks is never run.
@@ -134,18 +135,28 @@ export function findReleasesThatScriptInstalls(text: string, isYaml: boolean): r
   for (const { command, release } of script.installations) {
     if (!isReallyInstalling(command, lines)) continue
     const releaseKey = formatReleaseKey(command)
-    const reusedRelease = command.operation === 'reuse' ? latestReleasesByKey.get(releaseKey) : undefined
-    if (reusedRelease) releases.delete(reusedRelease)
-    const latestRelease = reusedRelease ? includeReusedRelease(release, reusedRelease) : release
-    releases.add(latestRelease)
-    latestReleasesByKey.set(releaseKey, latestRelease)
+    const previousRelease = latestReleasesByKey.get(releaseKey)
+    let newRelease: FoundRelease = release
+    if (previousRelease && command.operation === 'reuse') {
+      // The combined release takes the place of the previous one in the result.
+      newRelease = combineReleases(previousRelease, release)
+      releases.delete(previousRelease)
+    }
+    releases.add(newRelease)
+    latestReleasesByKey.set(releaseKey, newRelease)
   }
   return [...releases]
 }
 
+const commentLinePattern = /^\s*#/
 /**
- * A command installs nothing if it is commented out, or if it is a preview whose output kubectl does not
- * apply.
+ * Matches `| kubectl apply` and `| kubectl --context a create`, with up to 200 characters before the verb.
+ */
+const pipeToKubectlPattern = /\|[\s\\]*kubectl\b.{0,200}\b(?:apply|create)\b/
+
+/**
+ * Checks whether a command installs something. A command that is commented out does not. A preview, such as
+ * `helm template`, does only if its output is piped to kubectl.
  */
 function isReallyInstalling(command: FoundCommand, lines: readonly string[]): boolean {
   if (commentLinePattern.test(lines[command.firstLineIndex] ?? '')) return false
@@ -156,17 +167,17 @@ function isReallyInstalling(command: FoundCommand, lines: readonly string[]): bo
 }
 
 /**
- * Adds the notes and the external values files of an earlier command to a release. The values that the script
- * spells out are already merged into the release's `values`.
+ * Returns `release` with the notes and the external files of `previousRelease` added. The inline values of
+ * `previousRelease` are in `release.values` already.
  */
-function includeReusedRelease(release: FoundRelease, reusedRelease: FoundRelease): FoundRelease {
-  // `unmergedInputs` lists the values files and flags of a command. Without both lists, nothing can be
-  // joined.
-  if (!reusedRelease.unmergedInputs || !release.unmergedInputs) return release
-  const externalFileLayers = reusedRelease.unmergedInputs.layers.filter((layer) => 'file' in layer)
+function combineReleases(previousRelease: FoundRelease, release: FoundRelease): FoundRelease {
+  // Every release of a command has `unmergedInputs`, although the type makes them optional.
+  if (!previousRelease.unmergedInputs || !release.unmergedInputs) return release
+  // Each layer is one source of values: either inline values, or the name of an external `file`.
+  const externalFileLayers = previousRelease.unmergedInputs.layers.filter((layer) => 'file' in layer)
   return {
     ...release,
-    notes: [...new Set([...reusedRelease.notes, ...release.notes])],
+    notes: [...new Set([...previousRelease.notes, ...release.notes])],
     unmergedInputs: {
       ...release.unmergedInputs,
       layers: [...externalFileLayers, ...release.unmergedInputs.layers],

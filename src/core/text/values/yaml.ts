@@ -36,8 +36,8 @@ type YamlResult = { readonly ok: true; readonly value: Json } | YamlReadError
 type ValuesResult = { readonly ok: true; readonly values: JsonObject } | YamlReadError
 
 /**
- * When js-yaml adds a value to a map or list, it calls us and expects an error message. The empty text tells
- * it that the value is valid.
+ * js-yaml calls the tags below for each value of a map or list, and expects an error message. An empty
+ * message means that the value is valid.
  */
 const noErrorMessage = ''
 /** Matches a `---` below the first line. Without one, a text has a single document. */
@@ -80,6 +80,7 @@ export const parseYamlEvents = memoizeRecent((source: string): readonly Event[] 
 function readValuesUncached(text: string): ValuesResult {
   if (!laterDocumentMarkerPattern.test(text)) return readDocumentValues(text)
   const documents = splitDocuments(text)
+  // The list is empty if all documents have only comments or directives.
   if (documents.length === 0) return readDocumentValues(text)
   if (documents.length > inputLimits.documents)
     return createYamlError(limitMessages.documents(documents.length))

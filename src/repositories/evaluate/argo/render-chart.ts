@@ -100,6 +100,7 @@ function renderDocuments(
   )
   const input: RenderInput = { chart, folder, release }
   const outputs = renderWithoutMarkers(input, effectiveValues)
+  // A value without any known location is attributed to the line with the release name.
   const locatedValues = addLocations(effectiveValues, tracedValues, release.name.location)
   const markedRendering = renderWithMarkers(input, locatedValues)
   return outputs.flatMap((output) => {
@@ -150,6 +151,7 @@ function runMarkedTemplates(
   return runTemplates(input.chart, templateData, defaultKubeVersion, {
     budget: new WorkBudget(defaultRenderLimits),
     createEvaluator: (environment, data, template) => {
+      // `template` is null for a template inside the values, which has no file of its own.
       const getMarkerAtOffset = template ? (offset: number) => getTemplateMarker(template, offset) : null
       return new TracingEvaluator(environment, data, valueFactory, getMarkerAtOffset)
     },

@@ -145,8 +145,10 @@ function checkFallbackServersAreValid(context: RuleContext): readonly RawFinding
  * Sources: coredns/coredns plugin/pkg/parse/host.go and plugin/forward/setup.go, v1.8.4 to v1.14.2.
  */
 function isValidServer({ values }: RuleContext, server: string): boolean {
+  const parts = schemeAndAddressPattern.exec(server)?.groups
+  const scheme = parts?.['scheme'] ?? 'dns'
   // Without a scheme, the whole text is the address.
-  const { scheme = 'dns', address = server } = schemeAndAddressPattern.exec(server)?.groups ?? {}
+  const address = parts?.['address'] ?? server
   if (scheme !== 'dns' && scheme !== 'tls') return false
   const isFile = address.startsWith('/')
   if (!isFile) return isIpAddressForGo(stripPortAndZone(address))

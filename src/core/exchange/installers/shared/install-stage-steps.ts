@@ -15,6 +15,12 @@ import type { ValuesDelivery } from './values-delivery.ts'
 
 // The steps that commit the files and install the release. An installation has one stage, or two if embedded
 // etcd must start with one member before the other members join. Each stage becomes one step.
+//
+// The `commitEffect` of a download format says what a commit of its files does:
+// - `installs`: the commit is enough to install the release, as with Flux.
+// - `may-install`: that depends on the repository, as with Argo CD.
+// - `nothing`: the user still has to run the installer, as with Terraform.
+// - null: the files are not meant for Git.
 
 /** The files to install, and how the commands get the values. */
 export interface FilesToInstall extends Pick<InstallContext, 'config' | 'files' | 'manifests'> {
@@ -26,9 +32,6 @@ export interface FilesToInstall extends Pick<InstallContext, 'config' | 'files' 
   /** Whether the files contain passwords, so that they must not be committed. */
   readonly hasSecrets: boolean
 }
-
-/** Matches a line break that ends a command, because the line does not end with a backslash. */
-const commandEndPattern = /(?<! \\)\n/
 
 /**
  * Returns a step for each stage and, if the files are meant for Git, the commit, in the order in which the
@@ -45,7 +48,8 @@ export function buildCommitAndStageSteps(
   if (!canCommitFiles) return stageSteps
   const commitStep = buildCommitStep(filesToInstall, shell)
   const hasJoinStage = stageSteps.length > 1
-  // If the commit came first, the installer would start all etcd members together.
+  // The committed files have all etcd members. If the commit came first, Flux or Argo CD would start them
+  // together.
   if (canInstallFromGit(format) && hasJoinStage) return [...stageSteps, commitStep]
   const isCommitEnough = format.commitEffect === 'installs'
   return isCommitEnough ? [commitStep] : [commitStep, ...stageSteps]
@@ -59,6 +63,9 @@ function isMeantForGit({ commitEffect }: DownloadFormat): boolean {
   return commitEffect !== null
 }
 
+/** A step can say what the user should see afterwards. The steps of the stages do not. */
+const noExpectedResult = ''
+
 function buildStageSteps(
   format: DownloadFormat,
   filesToInstall: FilesToInstall,
@@ -71,7 +78,7 @@ function buildStageSteps(
   if (firstStage) {
     const script = buildScriptWithValues(firstStage.commands, filesToInstall.delivery?.stdinText, shell)
     const note = chooseInstallNote(format, filesToInstall, firstStage, { isOnlyStage: stages.length === 1 })
-    steps.push({ id: 'install', title: t`Install`, script, note, result: '', readsFiles })
+    steps.push({ id: 'install', title: t`Install`, script, note, result: noExpectedResult, readsFiles })
   }
   if (joinStage) {
     const script = buildShellScript(joinStage.commands, shell)
@@ -80,7 +87,7 @@ function buildStageSteps(
       title: t`Add the other etcd members`,
       script,
       note: joinStage.note,
-      result: '',
+      result: noExpectedResult,
       readsFiles,
     })
   }
@@ -89,8 +96,8 @@ function buildStageSteps(
 
 function doCommandsReadFiles({ delivery, files }: FilesToInstall): boolean {
   if (!delivery) return files.length > 0
-  const needsValuesFile = delivery.reasonForFile !== null
-  return needsValuesFile
+  // `reasonForFile` is null if the command contains the values, and so needs no file.
+  return delivery.reasonForFile !== null
 }
 
 /** Returns the note of the step "Install", which may be empty. */
@@ -100,7 +107,8 @@ function chooseInstallNote(
   firstStage: InstallStage,
   { isOnlyStage }: { readonly isOnlyStage: boolean },
 ): string {
-  // The note of a single stage that passes values is about the pods, which the next step shows anyway.
+  // If a single command such as `helm install` installs the release, the note of its stage is only about the
+  // pods. The guide's next step shows the pods anyway, so the note is left out.
   const passesValuesToCommand = filesToInstall.delivery !== undefined
   if (passesValuesToCommand && isOnlyStage) return ''
   const canCommitLeakSecrets = isMeantForGit(format) && filesToInstall.hasSecrets
@@ -108,6 +116,9 @@ function chooseInstallNote(
     return t`The values contain a password. Encrypt the file that has it before you commit it.`
   return firstStage.note
 }
+
+/** Matches a line break that ends a command, because the line does not end with a backslash. */
+const commandEndPattern = /(?<! \\)\n/
 
 /** Passes the values in `stdinText`, if there are any, to the first command on its standard input. */
 function buildScriptWithValues(commands: string, stdinText: string | undefined, shell: Shell): Script {
