@@ -79,6 +79,7 @@ function describeAssumptions(change: ChangeDetails): readonly string[] {
       `The running version is not known. This plan assumes ${runningRelease.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
     )
   }
+  // If the name or the namespace is unknown, the commands contain the placeholder NAME or NAMESPACE.
   const placeholderFacts = listFactsWithPlaceholders(change)
   if (placeholderFacts.length > 0) {
     const placeholders = placeholderFacts.map((fact) => fact.toUpperCase()).join(' and ')
@@ -103,8 +104,9 @@ function listFactsWithPlaceholders({
 
 /** Asks for the Kubernetes version if it matters, and says how well the new chart version is supported. */
 function listVersionRemarks(change: ChangeDetails): readonly string[] {
-  const runningMinor = change.from.catalog.minor
-  const newMinor = change.to.catalog.minor
+  const { from: runningRelease, to: newRelease } = change
+  const runningMinor = runningRelease.catalog.minor
+  const newMinor = newRelease.catalog.minor
   const remarks: string[] = []
   if (change.plan.dependsOnHostVersion) remarks.push(hostVersionQuestion)
   if (change.newChartSupport) remarks.push(describeVersionSupport(newMinor, change.newChartSupport))

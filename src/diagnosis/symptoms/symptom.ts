@@ -37,8 +37,9 @@ export type LogSource =
 export type VclusterRole = 'control-plane' | 'etcd' | 'coredns' | 'workload' | 'other' | 'unknown'
 
 /**
- * A known error message or state. Its texts are English, and are translated where they are shown. `$NS`,
- * `$VC`, `$POD` and similar words stand for names, also in commands.
+ * A known error message or state. Its texts are in English, and are translated where they are shown. Texts
+ * and commands may contain placeholders for real names, such as `$NS` (namespace), `$VC` (release) and
+ * `$POD`.
  */
 export interface Symptom {
   readonly id: string
@@ -64,19 +65,22 @@ export interface Symptom {
   readonly needsEvidenceToPickCause?: true
   /** A line that matches any of these patterns shows the symptom. */
   readonly patterns: readonly RegExp[]
-  /** Set if the symptom counts only when the values fit one of its causes. */
+  /** Set if the symptom counts only when the user's values fit one of its causes. */
   readonly countsOnlyIfValuesFit?: true
-  /** Other programs write the same message, so it counts only if some line of the text matches this. */
+  /**
+   * For a message that other programs write too. The symptom counts only if some line matches this pattern.
+   */
   readonly requiredContextPattern?: RegExp
   /**
-   * This symptom shows that the program went on, so earlier lines of the same output that match this pattern
-   * are no failure.
+   * For a message which proves that the program kept running. Earlier lines of the same output that match
+   * this pattern did not stop the program, so they are ignored.
    */
   readonly earlierErrorsToIgnorePattern?: RegExp
+  /** The symptom occurs only with Standalone, or only with the Docker driver. */
   readonly onlyInDeploymentMode?: DeploymentMode
   /**
-   * Set if other programs write the same message, so that it counts only if the values or other lines show
-   * the mode in `onlyInDeploymentMode`.
+   * Makes `onlyInDeploymentMode` stricter, for a message that other programs write too. The symptom then
+   * counts only if the values or other lines prove that the mode is in use.
    */
   readonly needsEvidenceOfMode?: true
   /** If the message repeats for this many seconds, it shows another symptom instead. */
@@ -103,20 +107,20 @@ export interface SettingCondition {
 export interface Cause {
   readonly title: string
   /**
-   * The cause applies only to objects with one of these roles, or with an unknown role. The default is every
-   * role but `other`. A cause with only `other` is special for an object of unknown role: it ranks high if
-   * any cluster can write the message and nothing points to vCluster, and low otherwise.
+   * The roles of the objects to which the cause applies. The default is every role except `other`.
+   *
+   * An unknown role never rules a cause out, but it affects the rank of a cause that lists only `other`. Such
+   * a cause normally ranks low. It ranks high if any cluster can write the message and nothing points to
+   * vCluster.
    */
   readonly appliesToComponents?: readonly VclusterRole[]
-  /**
-   * The cause applies only to these deployment modes. Other causes are adapted to the mode
-   * (`diagnosis/without-host.ts`).
-   */
+  /** The cause is possible only in these deployment modes. */
   readonly onlyInDeploymentModes?: readonly DeploymentMode[]
   /** A message from one of these log sources makes this cause more likely. */
   readonly likelyFromSources?: readonly LogSource[]
   /**
-   * For a failed DNS lookup of a Service's name: whether it must have come from inside or outside a cluster.
+   * For a failed DNS lookup of a Service's name. The cause requires that the lookup came from inside a
+   * cluster, or from outside.
    */
   readonly dnsLookupOrigin?: 'inside' | 'outside'
   /** A match in the text makes this cause more likely. */
@@ -125,10 +129,7 @@ export interface Cause {
   readonly supportingPatternStrength?: 'strong' | 'very-strong'
   /** A match of any of these patterns in the text rules the cause out. */
   readonly excludingPatterns?: readonly RegExp[]
-  /**
-   * The cause requires all of these conditions. If the values, including their defaults, break one, it is
-   * ruled out.
-   */
+  /** The cause is ruled out unless the effective values meet all of these conditions. */
   readonly requiredConditions?: readonly SettingCondition[]
   /**
    * If the values meet all of these conditions, the cause is more likely, but it is also possible without
@@ -136,17 +137,19 @@ export interface Cause {
    */
   readonly supportingConditions?: readonly SettingCondition[]
   /**
-   * For a message that denies a permission: whether the chart's rendered RBAC roles must have it, or lack it.
+   * For a message that denies a permission. The cause requires that the chart's RBAC roles grant that
+   * permission (`rendered`), or that they lack it (`missing`).
    */
   readonly requiredPermissionInChartRbac?: 'rendered' | 'missing'
   /**
-   * Set if the cause is a wrong chart version. That is likely if only some versions have the setting in the
-   * message, and ruled out if all or none do.
+   * Set if the cause is a wrong chart version, for a message that names a setting. The cause is likely if
+   * only some chart versions have that setting. It is ruled out if all versions have the setting, or if none
+   * has it.
    */
   readonly isVersionMismatch?: true
   /**
-   * The source of a regular expression, in which names such as `$PVC` are filled in. Commands that change
-   * something are shown only if the pasted text matches it.
+   * The repair commands that change something are shown only if the pasted text matches this regular
+   * expression. It is a string, so that placeholders such as `$PVC` can be filled in first.
    */
   readonly proofRequiredForRepairCommands?: string
   /**
@@ -156,8 +159,8 @@ export interface Cause {
   /** The cause is not possible in versions with this defect. */
   readonly excludingChartDefect?: DefectId
   /**
-   * For a bug that is not in the table of defects, the first releases that fix it, such as `0.31.0` or
-   * `k3s 1.22.2`.
+   * The first releases that fix the bug behind this cause, such as `0.31.0` or `k3s 1.22.2`. Use this for a
+   * bug that has no `DefectId`.
    */
   readonly fixedInVersions?: readonly string[]
   /** The first release that has the bug of `fixedInVersions`. */
@@ -167,8 +170,8 @@ export interface Cause {
   /** The ID of the lint rule that finds the same fault in the values. */
   readonly lintRuleId?: string
   /**
-   * A read-only command that confirms the cause. `log` stands for the command that shows the log of
-   * Standalone or of the Docker driver.
+   * A read-only command that confirms the cause. The special value `log` stands for the command that shows
+   * the log of Standalone or of the Docker driver.
    */
   readonly checkCommand: string
   /** What `checkCommand` shows if this is the cause. */
@@ -182,7 +185,7 @@ export interface RepairStep {
   readonly text: string
   /** Whether the step changes the values file, which must then be applied. */
   readonly editsValuesFile?: boolean
-  /** `apply` stands for the command that applies the values file. */
+  /** The special value `apply` stands for the command that applies the values file. */
   readonly commands?: readonly string[]
   /** The section of the runbook with the commands of this step. */
   readonly runbook?: 'back-up' | 'restore' | 'failures'

@@ -33,15 +33,13 @@ const likelyLegacySections = [
 ]
 
 /**
- * Matches an indented section of legacy values, such as `  syncer:` in the data of a ConfigMap. Callers use
- * it for values that already have the legacy format, to tell vCluster's from those of another chart.
+ * Matches an indented section that is typical of vCluster's legacy values, such as `  syncer:` in the data of
+ * a ConfigMap. Embedded values without such a section may belong to another chart.
  */
 export const embeddedLegacySectionPattern = new RegExp(
   `^[ \\t]+(?:${distinctiveLegacySections.join('|')}|vcluster|sync|isolation):`,
   'm',
 )
-
-const maxShortKeyLength = 5
 
 /** The keys on the first two levels of some values, compared with those of all vCluster charts. */
 interface KeyComparison {
@@ -126,6 +124,8 @@ function compareKeys(values: JsonObject, keysOfAllCharts: KnownSettingsTree): Ke
   const hasUnknownSection = knownSections.length < writtenSections.length
   return { knownSections, knownSettings, unknownSettingCount, hasUnknownSection }
 }
+
+const maxShortKeyLength = 5
 
 /**
  * Returns the known key that `key` stands for, allowing for typos, or null. Short keys must match exactly,

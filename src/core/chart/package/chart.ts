@@ -46,19 +46,6 @@ const maxChartDepth = 10
 
 const reservedFileNames = ['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']
 
-const chartYamlTextFields = [
-  'name',
-  'home',
-  'version',
-  'description',
-  'icon',
-  'condition',
-  'tags',
-  'appVersion',
-  'kubeVersion',
-  'type',
-]
-
 /** Matches the `---` that begins a YAML document. */
 const documentMarkerPattern = /^---(?=\s|$)/m
 
@@ -135,6 +122,7 @@ function readSubcharts(files: readonly ChartPackageFile[], depth: number): Parse
       subcharts.push(readChart(readTgz(firstFile.data), depth + 1))
       continue
     }
+    // An entry that is a file itself, such as `charts/README.md`, has an empty name, and is no chart.
     const filesInFolder = entryFiles.filter((file) => file.name !== '')
     if (filesInFolder.length > 0) subcharts.push(readChart(filesInFolder, depth + 1))
   }
@@ -181,6 +169,19 @@ function parseDependency(entry: JsonObject): ChartDependency {
     ),
   }
 }
+
+const chartYamlTextFields = [
+  'name',
+  'home',
+  'version',
+  'description',
+  'icon',
+  'condition',
+  'tags',
+  'appVersion',
+  'kubeVersion',
+  'type',
+]
 
 /**
  * Builds the `.Chart` object of templates: it has Go's field names, and an empty value for each missing

@@ -5,9 +5,11 @@ import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newerChart } from './v0.30.ts'
 
-// The Helm templates of vCluster chart 0.29, written as their differences from chart 0.30. The main one is in
-// RBAC: chart 0.30 has two rules each for persistent volumes and snapshot resources, and grants one of them
-// even if nothing is synced. Chart 0.29 has a single rule for each, and only if the resource is synced.
+// The Helm templates of vCluster chart 0.29, written as their differences from chart 0.30.
+//
+// The main difference is in RBAC. Chart 0.30 has two rules for persistent volumes, and two for each snapshot
+// resource. It grants one rule of each pair even if nothing is synced. Chart 0.29 has a single rule for each
+// resource, and grants it only if the resource is synced.
 
 const newerParts = newerChart.versionSpecific
 
@@ -24,6 +26,7 @@ const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
   volumeSnapshotsWatch: null,
 })
 
+// The verbs are in the order of the real chart, which differs from rule to rule.
 const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
   persistentVolumesReadOnly: null,
   persistentVolumes: grantRulesWhen(

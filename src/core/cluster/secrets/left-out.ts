@@ -6,7 +6,7 @@ import { getAtPath } from '../../text/values/tree.ts'
 // The URL of the page contains the configuration, but leaves out values that could be secrets. When somebody
 // opens such a URL, the values file gets a to-do comment for each setting that was left out entirely, and an
 // "Incomplete" comment for each that was left out in part. This file defines these comments, and finds them
-// again.
+// again. In the comments, the URL is called "the address".
 
 /**
  * The text of the to-do comment for a setting that the URL left out. It must never change, because saved and
@@ -15,9 +15,9 @@ import { getAtPath } from '../../text/values/tree.ts'
 export const leftOutTodoText = 'a value that the address lacks'
 
 /**
- * Marks that the URL left out values of the release that runs now. The marker is stored among the IDs in
- * `Config.confirmedChecks`, although it is not a check, because that list outlasts every edit of the values
- * file.
+ * Marks that the URL left out some of the previous values, which belong to the release that runs now. The
+ * marker is not a check, but it is stored in `Config.confirmedChecks`, because that list outlasts every edit
+ * of the values file.
  */
 export const incompletePreviousValuesMarker = 'running-values-partial'
 
@@ -58,13 +58,13 @@ export function listLeftOutSettings(valuesText: string, overrides: JsonObject): 
 }
 
 /**
- * Whether a change to a running virtual cluster cannot be judged, because the old or the new values are
+ * Whether a change to a running virtual cluster cannot be judged, because the previous or the new values are
  * incomplete.
  */
 export function isChangeImpactUnknown(config: Config): boolean {
   const { cluster, confirmedChecks, text: valuesText, overrides } = config
   const hasRunningRelease = cluster.previous !== null
   if (!hasRunningRelease) return false
-  const areOldValuesIncomplete = confirmedChecks.includes(incompletePreviousValuesMarker)
-  return areOldValuesIncomplete || listLeftOutSettings(valuesText, overrides).length > 0
+  const arePreviousValuesIncomplete = confirmedChecks.includes(incompletePreviousValuesMarker)
+  return arePreviousValuesIncomplete || listLeftOutSettings(valuesText, overrides).length > 0
 }

@@ -13,23 +13,30 @@ import type { ValueLayers } from './value-layers.ts'
 
 // Many tools describe a Helm release as a map with similar fields: `values`, `valuesFiles`, `set` and so on.
 // This file reads the values from such a release map, whichever tool it belongs to.
+//
+// The result has four layers, of which later ones win:
+// 1. base values: `valuesFrom`, and all inline values fields but the last
+// 2. main values: the last inline values field, which usually is the only one
+// 3. overriding values: `templateValues`
+// 4. set options: fields such as `set`
 
-/** The path of inline values in the release map, or the values themselves if no single path leads to them. */
+/**
+ * Inline values in one of two forms. `{ path }` leads to them in the release map, so that their lines can be
+ * found later. `{ decodedValues }` holds the values themselves, if no single path leads to them.
+ */
 type PathOrValues = ValueLayers['mainValuesSource']
 
 /** All that the fields of a release map say about its values. */
 interface ReleaseValues {
-  /**
-   * The values, not yet merged. From the weakest to the strongest: base, main, overriding, `--set` options.
-   */
+  /** The four layers, not yet merged. */
   readonly layers: ValueLayers
   readonly notes: readonly ImportNote[]
   /** The ConfigMaps and Secrets from which `valuesFrom` takes values. */
   readonly valuesSourceObjects: readonly JsonObject[]
   /**
-   * In a Helmfile, `values` is a list of maps and file names. Its items are kept so that a caller with access
-   * to the files can merge them in order. Null unless the release map has exactly one inline values field,
-   * and it is a list.
+   * The items of a list of maps and file names, such as `values` in a Helmfile. A caller that has the files
+   * can merge the items in order. Null if there is no such list, or if there is also another inline values
+   * field.
    */
   readonly valuesListItems: readonly ValuesLayerSource[] | null
   readonly hasValuesFields: boolean
@@ -37,9 +44,9 @@ interface ReleaseValues {
 
 /** The content of one inline values field. */
 interface InlineField {
-  readonly source: PathOrValues
+  readonly pathOrValues: PathOrValues
   readonly notes: readonly ImportNote[]
-  /** Only set if the field is a list. */
+  /** If the field is a list, its items. Each is either values or the name of a file. */
   readonly listItems?: readonly ValuesLayerSource[]
 }
 
@@ -85,7 +92,7 @@ const knownFieldNames: ReadonlySet<string> = new Set([
  * Matches field names that suggest values: `extraValues`, `valuesUrl`, `secretRef`, `overrideFiles`,
  * `inherit`, `setJson`.
  */
-const valuesLikeNamePattern = /values?$|^values|secret|override|inherit|^set(?=[A-Z_])/i
+const valuesLikeFieldPattern = /values?$|^values|secret|override|inherit|^set(?=[A-Z_])/i
 const reuseFlagPattern = /reuse/i
 
 /** Matches a text that has several lines or starts with `key:`, and so is YAML instead of a file name. */
@@ -93,10 +100,7 @@ const inlineYamlPattern = /\n|^[\w.-]+:(?:\s|$)/
 
 const noValues: PathOrValues = { decodedValues: {} }
 
-/**
- * Reads all values of a release map, with notes about the fields that cannot be read. Later sources override
- * earlier ones: `valuesFrom`, the inline values fields, `templateValues`, and fields such as `set`.
- */
+/** Reads all values of a release map, with notes about the fields that cannot be read. */
 export function readReleaseFields(
   releaseMap: JsonObject,
   namespace: string | null,
@@ -119,19 +123,18 @@ export function readReleaseFields(
     ...listUnknownFieldNotes(releaseMap),
   ]
 
-  // The last inline field is the main source. The earlier ones are merged into the base values.
   const mainField = inlineFields.at(-1)
   const earlierFields = inlineFields.slice(0, -1)
   let baseValues = valuesFrom.values
-  for (const { source } of earlierFields) {
-    baseValues = mergeValues(baseValues, resolveValuesSource(releaseMap, source))
+  for (const { pathOrValues } of earlierFields) {
+    baseValues = mergeValues(baseValues, resolveValuesSource(releaseMap, pathOrValues))
   }
   // A field that we cannot read, such as `valuesFiles`, leaves only a note.
   const hasUnreadValuesFields = notes.length > 0
   return {
     layers: {
       baseValues,
-      mainValuesSource: mainField?.source ?? noValues,
+      mainValuesSource: mainField?.pathOrValues ?? noValues,
       overridingValues: readTemplateValuesField(releaseMap),
       setOptions: sortSetOptions(setOptions),
     },
@@ -142,53 +145,52 @@ export function readReleaseFields(
   }
 }
 
-/** Returns the values that a source contains, or those to which its path leads in the release map. */
-export function resolveValuesSource(releaseMap: JsonObject, source: PathOrValues): JsonObject {
-  return 'decodedValues' in source
-    ? source.decodedValues
-    : parseInlineValues(getAtPath(releaseMap, source.path))
+/** Returns the values that `pathOrValues` contains, or the values to which it leads in the release map. */
+export function resolveValuesSource(releaseMap: JsonObject, pathOrValues: PathOrValues): JsonObject {
+  return 'decodedValues' in pathOrValues
+    ? pathOrValues.decodedValues
+    : parseInlineValues(getAtPath(releaseMap, pathOrValues.path))
 }
 
 function readInlineField(releaseMap: JsonObject, fieldName: string): InlineField {
   const content = releaseMap[fieldName]
   if (Array.isArray(content)) return readValuesList(content as readonly Json[], fieldName)
+  // For example, `values: ${VALUES}`.
   const isFilledInByOtherTool =
     typeof content === 'string' && !content.includes('\n') && hasExternalPlaceholder(content)
   if (isFilledInByOtherTool)
-    return { source: noValues, notes: [buildValuesElsewhereNote(content, [fieldName])] }
-  return { source: { path: [fieldName] }, notes: [] }
+    return { pathOrValues: noValues, notes: [buildValuesElsewhereNote(content, [fieldName])] }
+  return { pathOrValues: { path: [fieldName] }, notes: [] }
 }
 
 /**
- * Reads a list such as Helmfile's `values: [base.yaml, { sync: … }]`, in which later items win. The result
- * lists all items, including the file names. Its `source` covers only the items that contain values.
+ * Reads a list such as Helmfile's `values: [base.yaml, { sync: … }]`, in which later items win. We cannot
+ * read the files here, so each file name gets a note, and only the inline items provide values.
  */
 function readValuesList(items: readonly Json[], fieldName: string): InlineField {
-  const listItems: ValuesLayerSource[] = []
-  const itemsWithValues: { readonly path: Path; readonly values: JsonObject }[] = []
+  const allItems: ValuesLayerSource[] = []
+  const inlineItems: { readonly path: Path; readonly values: JsonObject }[] = []
   const notes: ImportNote[] = []
   for (const [index, item] of items.entries()) {
     const path = [fieldName, String(index)]
     const isFileName = typeof item === 'string' && !inlineYamlPattern.test(item)
     if (isFileName) {
       const missingFileNote = buildValuesElsewhereNote(item, path)
-      listItems.push({ file: item, missingFileNote })
+      allItems.push({ file: item, missingFileNote })
       notes.push(missingFileNote)
       continue
     }
     const values = parseInlineValues(item)
-    listItems.push({ values })
-    if (isObject(item) || typeof item === 'string') itemsWithValues.push({ path, values })
+    allItems.push({ values })
+    const isMapOrYamlText = isObject(item) || typeof item === 'string'
+    if (isMapOrYamlText) inlineItems.push({ path, values })
   }
 
-  // The path of a sole inline item is kept, so that its values can be located in the text.
-  const soleItem = itemsWithValues.length === 1 ? itemsWithValues[0] : undefined
-  if (soleItem) return { source: { path: soleItem.path }, notes, listItems }
-  const mergedValues = itemsWithValues.reduce<JsonObject>(
-    (merged, { values }) => mergeValues(merged, values),
-    {},
-  )
-  return { source: { decodedValues: mergedValues }, notes, listItems }
+  // A path can lead to a single inline item. Several items have to be merged instead.
+  const soleItem = inlineItems.length === 1 ? inlineItems[0] : undefined
+  if (soleItem) return { pathOrValues: { path: soleItem.path }, notes, listItems: allItems }
+  const mergedValues = inlineItems.reduce<JsonObject>((merged, { values }) => mergeValues(merged, values), {})
+  return { pathOrValues: { decodedValues: mergedValues }, notes, listItems: allItems }
 }
 
 /** Returns the values in a map or YAML text. Anything else, and invalid YAML, has no values. */
@@ -200,8 +202,8 @@ function parseInlineValues(content: Json | undefined): JsonObject {
 }
 
 /**
- * In Rancher Fleet, `templateValues` has a template for each top-level key, which replaces that key in
- * `values`.
+ * Reads `templateValues` of Rancher Fleet, which maps top-level keys of the values to templates. A template
+ * that is a YAML map is parsed. Any other template, such as a single word, is kept as it is.
  */
 function readTemplateValuesField(releaseMap: JsonObject): JsonObject {
   const entries = Object.entries(asMap(releaseMap['templateValues'])).map(
@@ -226,7 +228,7 @@ function listUnknownFieldNotes(releaseMap: JsonObject): readonly ImportNote[] {
   const notes: ImportNote[] = []
   for (const [fieldName, content] of Object.entries(releaseMap)) {
     const isUnset = content === false || content === null || content === ''
-    if (isUnset || knownFieldNames.has(fieldName) || !valuesLikeNamePattern.test(fieldName)) continue
+    if (isUnset || knownFieldNames.has(fieldName) || !valuesLikeFieldPattern.test(fieldName)) continue
     // A flag contains no values itself. It matters only if it makes Helm reuse old values, as
     // `reuseValues: true` does.
     const isEnabledFlag = content === true

@@ -83,8 +83,8 @@ function findReleaseName(operands: readonly string[]): string | null {
 }
 
 /**
- * Checks whether an operand is a variable that may expand to options. An array can hold both the name and
- * options.
+ * Checks whether an operand is a variable that may expand to options. That holds for any variable except the
+ * release name. Even the name may include options if it is a shell array, such as `${args[@]}`.
  */
 function canHoldOptions(operand: string, releaseName: string | null): boolean {
   if (!hasExternalPlaceholder(operand)) return false
@@ -120,8 +120,8 @@ function getChartName(options: ParsedCommandOptions, isLegacy: boolean): string 
 }
 
 function listUnreadOptionNotes(options: ParsedCommandOptions): readonly ImportNote[] {
-  // Parameters, as in `--params password=…`, are often secret. With `--template`, they belong to the
-  // template, so only the template gets a note.
+  // With `--template`, the parameters belong to the template, and the note about the template covers them.
+  // That also keeps them out of the notes, as they are often secret: `--params password=…`.
   const templateOrParameterNames = hasPlatformTemplate(options) ? ['template'] : parameterOptionNames
   const notes: ImportNote[] = []
   for (const name of [...unreadOptionNames, ...templateOrParameterNames]) {

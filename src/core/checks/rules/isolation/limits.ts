@@ -10,6 +10,8 @@ import {
 
 // The chart can create a LimitRange and a ResourceQuota for tenants. Both also apply to the control plane,
 // which runs in the same namespace. These rules check that they do not starve or reject its pods.
+//
+// Enabling the quota also turns on the LimitRange, unless the LimitRange is explicitly disabled.
 
 const limitRangeTemplateSource = 'loft-sh/vcluster chart/templates/limitrange.yaml@v0.36.1'
 

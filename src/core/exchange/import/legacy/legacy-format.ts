@@ -36,7 +36,10 @@ const chartWithDistroPattern = /(?:^|\/)vcluster(?:-pro)?-(?<distro>k8s|k0s|eks)
 /** Matches `vcluster` or `loft/vcluster-pro`. */
 const chartWithoutDistroPattern = /(?:^|\/)vcluster(?:-pro)?$/
 
-/** Checks whether a path is a setting of the charts before 0.20, a map of such settings, or below one. */
+/**
+ * Checks whether a path leads to a setting of the charts before 0.20, to a parent of such a setting, or to a
+ * key inside it.
+ */
 export function isLegacySettingPath(path: Path): boolean {
   const [topLevelKey = ''] = path
   // Once the path is joined with dots, the single key `"sync.nodes"` would look like `nodes` below `sync`.
