@@ -49,7 +49,10 @@ export const fileRules = {
     title: 'Several virtual clusters in one namespace',
     why: 'Each virtual cluster needs its own namespace on the host cluster. Since 0.25, a control plane exits at startup if it finds another one there. In 0.24, experimental.reuseNamespace still allows it.',
   },
-  /** Reports a comment or an entry of the team's file that accepts a finding that does not occur. */
+  /**
+   * A comment or the team's file can accept a finding. This rule reports an acceptance whose finding does not
+   * occur.
+   */
   unusedAcceptance: {
     ...fileRuleDefaults,
     docs: [],

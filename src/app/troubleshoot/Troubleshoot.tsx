@@ -67,6 +67,7 @@ function useUrlForStage(stage: string): void {
  */
 function CurrentPage(): React.JSX.Element {
   const { stage, recognisedMessage, causeIndex, healthyResult, resultCount } = useDiagnosisState()
+  // The `answers` to a message are its possible causes.
   const cause = recognisedMessage?.answers[causeIndex]
   const hasFoundCause = stage === 'answer'
   const needsMoreOutput = stage === 'more'

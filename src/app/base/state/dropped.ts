@@ -1,8 +1,8 @@
 import { navigate } from '../routing/route.ts'
 
-// Routes files and text that the user drops or pastes on the page. They are imported as a configuration,
-// unless the visible view has registered its own handler. A text that is no configuration can be passed on to
-// the troubleshooting view.
+// The page imports dropped or pasted files and text as a configuration. This file holds the state for two
+// exceptions: the visible view can register its own handler, and a text that is no configuration can be
+// passed on to the troubleshooting view.
 
 /** The content of a drop or paste. */
 export interface DroppedContent {

@@ -10,7 +10,8 @@ import {
 } from './templates/component-containers.ts'
 import { createCoreDnsTemplate } from './templates/coredns-configmap.ts'
 
-// The templates of vCluster chart 0.20, written as their differences from chart 0.21.
+// The templates of vCluster chart 0.20, written as their differences from chart 0.21. The "parts" are the
+// settings and functions in which the templates differ between chart versions, grouped by topic.
 
 // templates/limitrange.yaml sets only defaults, and no minimum or maximum.
 const networkParts = { limitRangeBounds: [] } satisfies Partial<NetworkParts>

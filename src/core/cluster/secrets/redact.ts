@@ -17,6 +17,13 @@ import { findSecretsInAnyText } from './in-diffs.ts'
 
 // Replaces secrets by a placeholder before they are shared, in Helm values, in any text, or in a whole
 // config. The user can exempt a value by marking it "Not a secret".
+//
+// A secret is found in one of two ways:
+// - It reveals itself, for example by the key `password`.
+// - It is a "copy": it repeats a secret that was found elsewhere. For example, a comment mentions the
+//   password from the values.
+//
+// A span is the position of a secret in a text.
 
 /** Where a secret was replaced, and why it was treated as one. */
 export interface RedactedSecret {
@@ -51,16 +58,10 @@ interface ScalarSecrets {
   readonly exemptParts: readonly string[]
 }
 
-/** Replacing a secret can make a broken text parseable, which can reveal further secrets. */
-const maxRedactionRounds = 4
-const minDistinctiveSecretLength = 8
-/** Matches a name with several parts, such as `cluster-1` or `db.example.com`. */
-const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
-
 /**
- * Returns the values with every secret replaced by the placeholder, and the paths of the secrets. Secrets are
- * detected by key, content, variable or flag name, and within strings of YAML, JSON or commands, whose other
- * parts are kept. Redacting again changes nothing.
+ * Returns the values with every secret replaced by the placeholder, and the paths of the secrets. A secret is
+ * detected by its key, by its content, or by the name of its variable or flag. In a string that contains
+ * YAML, JSON or a command, only the secret is replaced. Redacting again changes nothing.
  */
 export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMark[]): RedactedValues {
   const root = toValueTree(values)
@@ -87,7 +88,7 @@ export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMa
 
 /** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
 export const redactTextAndCopies = (text: string, values: readonly JsonObject[]): string =>
-  redactFoundSecrets(text, createValuesCopySearch(values))
+  redactFoundSecrets(text, createCopySearch(values))
 
 /** Replaces every secret in any text by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment. */
 export const redactText = (text: string): string => redactTextAndCopies(text, [])
@@ -101,9 +102,8 @@ export function redactConfig(config: Config): RedactedConfig {
   const marks = listValidNotSecretMarks(config)
   const redaction = redact(config.overrides, marks)
   const { values, redactedSecrets } = redaction
-  // A "copy" is a secret of the overrides that is repeated elsewhere, for example in a comment.
   const valuesWithSecrets = redactedSecrets.length > 0 ? [config.overrides] : []
-  const findCopies = createValuesCopySearch(valuesWithSecrets, marks)
+  const findCopies = createCopySearch(valuesWithSecrets, marks)
   return {
     config: {
       ...configWithoutMarks,
@@ -113,13 +113,18 @@ export function redactConfig(config: Config): RedactedConfig {
       text: redactValuesFile(config.text, redaction, marks, findCopies),
       invalidText: config.invalidText === null ? null : redactFoundSecrets(config.invalidText, findCopies),
       mutes: redactMuteReasons(config.mutes, findCopies),
+      // `aside` is the stored name of the saved answers.
       aside: config.aside.map(redactSavedAnswer),
     },
     redactedSecrets,
   }
 }
 
-/** Redacts an answer that the user has switched away from, and that the config keeps in case they return. */
+/**
+ * Redacts a saved answer. The config keeps such an answer after the user has switched to another one, in case
+ * they return. It has two sets of overrides: those that the answer writes, and those that the user had with
+ * it.
+ */
 function redactSavedAnswer(savedAnswer: Config['aside'][number]): Config['aside'][number] {
   const { plain: overridesOfAnswer, wanted: overridesOfUser } = savedAnswer
   return { ...savedAnswer, plain: redact(overridesOfAnswer).values, wanted: redact(overridesOfUser).values }
@@ -134,20 +139,22 @@ function redactValuesFile(
 ): string {
   const hasMarks = marks.length > 0
   const hasSecretsOrMarks = redaction.redactedSecrets.length > 0 || hasMarks
-  const noDefaults = {}
+  /** Edits a text so that its settings are the redacted values. Comments stay as they are. */
   const writeRedactedValues = (text: string): string =>
-    hasSecretsOrMarks ? writeOverridesIntoText(text, redaction.values, noDefaults) : text
+    hasSecretsOrMarks ? writeOverridesIntoText(text, redaction.values, /* chartDefaults */ {}) : text
 
-  // First the values are redacted, and then the rest of the text, such as comments.
+  // 1. Redact the settings.
   const textWithRedactedValues = writeRedactedValues(fileText)
+
+  // 2. Redact the whole text, to reach the comments. This can replace too much, which steps 3 and 4 undo.
   let text = redactFoundSecrets(textWithRedactedValues, findCopies)
 
-  // With the password `postgres`, the search for copies also replaces the name of a Secret called `postgres`.
-  // Writing the values again restores that name.
-  const mayHaveLostNames = text !== textWithRedactedValues
-  if (mayHaveLostNames) text = redactText(writeRedactedValues(text))
+  // 3. Restore the settings that were taken for copies. For example, the password is `postgres`, and a Secret
+  //    has that name too. Then redact once more, without looking for copies.
+  const mayHaveReplacedTooMuch = text !== textWithRedactedValues
+  if (mayHaveReplacedTooMuch) text = redactText(writeRedactedValues(text))
 
-  // Redacting a text ignores the "Not a secret" marks, so the marked values are written back into it.
+  // 4. Restore the settings that are marked "Not a secret", because steps 2 and 3 ignore the marks.
   return hasMarks ? writeRedactedValues(text) : text
 }
 
@@ -207,6 +214,9 @@ function redactScalar({ scalar, spans, exemptParts }: ScalarSecrets): RedactedTe
   return redactInRounds(scalar.text, spans, findMoreSecrets)
 }
 
+/** Replacing a secret can make a broken text parseable, which can reveal further secrets. */
+const maxRedactionRounds = 4
+
 /**
  * Replaces the given spans, and then whatever the search finds in the result. Returns null if nothing was
  * replaced.
@@ -227,12 +237,17 @@ function redactInRounds(
   return { text: redactedText, reason: firstRound.reason }
 }
 
-/** Also finds copies of the secrets under harmless keys, as a YAML alias creates them. */
+/**
+ * Finds the secrets in the values, and their copies under harmless keys. A YAML alias creates such a copy,
+ * for example.
+ */
 function findSecretsAndCopiesInTree(
   root: ValueNode,
   marks?: readonly NotSecretMark[],
 ): readonly ScalarSecrets[] {
   const allSecrets = findSecretsInTree(root, marks)
+  // Only distinctive secrets are searched for. Replacing each copy of a password such as `postgres` would
+  // change unrelated settings.
   const findCopies = createKnownSecretSearch(listCertainSecrets(allSecrets).filter(isDistinctive))
   return allSecrets.map((secrets) => {
     const { scalar, spans, exemptParts } = secrets
@@ -257,7 +272,10 @@ function findSecretsInTree(root: ValueNode, marks: readonly NotSecretMark[] = []
   return allSecrets
 }
 
-/** Leaves out the marks whose value has changed since. */
+/**
+ * Groups the marks by the node that they are for. A mark is left out if the value has changed since the user
+ * marked it.
+ */
 function groupMarksByNode(root: ValueNode, marks: readonly NotSecretMark[]) {
   const marksByNode = new Map<ValueNode, readonly NotSecretMark[]>()
   for (const mark of marks) {
@@ -276,21 +294,21 @@ function isHarmlessNumber({ node, name, secretReason }: ClassifiedScalar<ValueNo
 }
 
 /**
- * Returns a search that finds the secrets of `values` wherever another text, such as a comment, repeats them.
- * It also looks for passwords that are not distinctive, which the search within the values leaves out because
- * it would change unrelated settings.
+ * Returns a search that finds copies of the secrets of `values` in another text, such as a comment. It finds
+ * even copies of a common word such as `postgres`.
  */
-function createValuesCopySearch(
-  values: readonly JsonObject[],
-  marks?: readonly NotSecretMark[],
-): SecretSearch {
+function createCopySearch(values: readonly JsonObject[], marks?: readonly NotSecretMark[]): SecretSearch {
   const allSecrets = values.flatMap((tree) => findSecretsInTree(toValueTree(tree), marks))
   return createKnownSecretSearch(listCertainSecrets(allSecrets))
 }
 
+const minDistinctiveSecretLength = 8
+/** Matches a name with several parts, such as `cluster-1` or `db.example.com`. */
+const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
+
 /**
- * Whether a secret is distinctive enough to redact its copies. Passwords such as `postgres` or `cluster-1`
- * also name other things.
+ * Whether a secret is unlikely to occur by chance. Passwords such as `postgres` or `cluster-1` are not
+ * distinctive, because they also name other things.
  */
 function isDistinctive(secret: string): boolean {
   return (
@@ -300,16 +318,23 @@ function isDistinctive(secret: string): boolean {
   )
 }
 
-/** Lists the texts of the secrets, without those that are only guessed from the text before them. */
+/** Lists the texts of the secrets, without the guessed ones. */
 function listCertainSecrets(allSecrets: readonly ScalarSecrets[]): string[] {
   return allSecrets.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans.filter(isCertain)))
 }
 
+/**
+ * A secret is either certain or guessed. For example, we only guess that `abc` is a secret if a URL has the
+ * unknown parameter `&magic=abc`. Only a guessed secret has a prefix, here `&magic=`.
+ */
 function isCertain(span: SecretSpan): boolean {
   return span.prefixOfGuessedSecret === undefined
 }
 
-/** Cuts the secrets out of a text. A guessed secret includes the text that led to the guess: `&magic=abc`. */
+/**
+ * Returns the text of each span. A guessed secret is returned with its prefix, as `&magic=abc` instead of
+ * `abc`.
+ */
 function extractSecretTexts(text: string, spans: readonly SecretSpan[]): string[] {
   return spans.map(
     ({ start, end, prefixOfGuessedSecret = '' }) => prefixOfGuessedSecret + text.slice(start, end),

@@ -66,9 +66,9 @@ export const networkPoliciesTemplate: Template = (context) => {
     isTruthyInGo(context.getValue('controlPlane.coredns.enabled')) &&
     !isTruthyInGo(context.getValue('controlPlane.coredns.embedded'))
   // Policies on the host cluster have no effect on private nodes, but some chart versions create them anyway.
+  const usesPrivateNodes = isTruthyInGo(context.getValue('privateNodes.enabled'))
   const hasWorkloadPolicies =
-    hasOldBehaviour(context, 'workload-policies-with-private-nodes') ||
-    !isTruthyInGo(context.getValue('privateNodes.enabled'))
+    !usesPrivateNodes || hasOldBehaviour(context, 'workload-policies-with-private-nodes')
 
   const policies: KubernetesObject[] = []
   if (hasWorkloadPolicies) policies.push(buildWorkloadPolicy(context))

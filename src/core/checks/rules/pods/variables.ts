@@ -14,29 +14,6 @@ import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 // These rules check the environment variables of the control plane. Kubernetes expands `$(NAME)` and `$$` in
 // their values, and Go parses the proxy variables as URLs, so a value may not arrive as it was written.
 
-/** Splits `http://bob:secret@proxy:3128` into `http://`, `bob:secret` and `proxy:3128`. */
-const proxyUrlPattern = /^(?<scheme>\w+:\/\/)?(?<login>.*)@(?<address>[^@]*)$/s
-
-/**
- * Matches what Go's `net/url` rejects in a login: a `%` without two hex digits, and characters such as `\`.
- */
-const invalidLoginCharacterPattern = /%(?![\da-f]{2})|[^\w.~!$&'()*+,;=:@%-]/giu
-
-/**
- * Matches two or three dollar signs, as in `pa$$word`. Four or more have been doubled already. `$$(` and
- * `$${` are left alone, because they escape a reference on purpose, for Kubernetes or for another tool.
- */
-const accidentalEscapePattern = /(?<!\$)\${2,3}(?![$({])/g
-
-/** Matches an address with `$$` in its login, such as `http://bob:pa$$word@proxy`. */
-const loginWithDollarsPattern = /^(?:\w+:\/\/)?[^\s/]*\$\$\S*@[^\s@]+$/
-/** `loginWithDollarsPattern` backtracks, so it gets only the start of a long value. */
-const maxAddressLength = 2000
-
-const secretNamePattern = /pass|pwd|secret|token|key/i
-/** Matches the start of a password hash with escaped dollar signs, such as `$$2y$$` or `$$argon2id$$`. */
-const escapedHashPattern = /\$\$(?:\d\w?|apr1|argon2\w*)\$\$/
-
 const exampleLoginVariable = { name: 'LOGIN', valueFrom: { secretKeyRef: { name: 'proxy', key: 'login' } } }
 
 export const environmentVariableRules: readonly Rule[] = [
@@ -150,6 +127,13 @@ function buildMoveFix(values: JsonObject, variable: EnvVariable, laterVariable: 
   return fix.toConfirm(t`Define ${laterVariable.name} first`, editValue.set(listPath, items))
 }
 
+/**
+ * Matches two or three dollar signs, as in `pa$$word`. The fix doubles them, so four or more count as fixed.
+ * `$$(` and `$${` are left alone, because they escape a reference on purpose, for Kubernetes or for another
+ * tool.
+ */
+const accidentalEscapePattern = /(?<!\$)\${2,3}(?![$({])/g
+
 function checkDollarSigns({ values }: RuleContext): readonly RawFinding[] {
   const findings: RawFinding[] = []
   for (const { name, value, path } of listControlPlaneEnvVariables(values)) {
@@ -164,6 +148,15 @@ function checkDollarSigns({ values }: RuleContext): readonly RawFinding[] {
   }
   return findings
 }
+
+/** Matches an address with `$$` in its login, such as `http://bob:pa$$word@proxy`. */
+const loginWithDollarsPattern = /^(?:\w+:\/\/)?[^\s/]*\$\$\S*@[^\s@]+$/
+/** `loginWithDollarsPattern` backtracks, so it gets only the start of a long value. */
+const maxAddressLength = 2000
+
+const secretNamePattern = /pass|pwd|secret|token|key/i
+/** Matches the start of a password hash with escaped dollar signs, such as `$$2y$$` or `$$argon2id$$`. */
+const escapedHashPattern = /\$\$(?:\d\w?|apr1|argon2\w*)\$\$/
 
 /**
  * Checks whether a variable holds a plain password, or an address with a login. Elsewhere, such as in a
@@ -184,6 +177,9 @@ function checkProxyLogins({ values }: RuleContext): readonly RawFinding[] {
   return proxyVariables.filter((variable) => variable !== undefined).flatMap(checkProxyLogin)
 }
 
+/** Splits `http://bob:secret@proxy:3128` into `http://`, `bob:secret` and `proxy:3128`. */
+const proxyUrlPattern = /^(?<scheme>\w+:\/\/)?(?<login>.*)@(?<address>[^@]*)$/s
+
 function checkProxyLogin({ name, value, path }: EnvVariable): readonly RawFinding[] {
   const urlParts = proxyUrlPattern.exec(value ?? '')?.groups
   if (!urlParts) return []
@@ -199,6 +195,11 @@ function checkProxyLogin({ name, value, path }: EnvVariable): readonly RawFindin
     },
   ]
 }
+
+/**
+ * Matches what Go's `net/url` rejects in a login: a `%` without two hex digits, and characters such as `\`.
+ */
+const invalidLoginCharacterPattern = /%(?![\da-f]{2})|[^\w.~!$&'()*+,;=:@%-]/giu
 
 /**
  * Percent-encodes the invalid characters, except within references: `CORP\$(USER)` becomes `CORP%5C$(USER)`.

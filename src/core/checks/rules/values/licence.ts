@@ -21,12 +21,6 @@ const platformKeyPaths = ['platform', 'external.platform'].map((path) =>
 const firstMinorWithGatewayApi = 35
 const highlyAvailableEtcdReplicas = 3
 
-/**
- * The free alternative to these features is a command that stops or removes the control plane. Features are
- * identified by their English names.
- */
-const featuresReplacedByCommand = new Set(['Sleep', 'Scheduled deletion'])
-
 // Data for the examples of the rules.
 const embeddedEtcd = { backingStore: { etcd: { embedded: { enabled: true } } } }
 const ossImage = { image: { repository: 'loft-sh/vcluster-oss' } }
@@ -200,6 +194,12 @@ function describeLicenceNeed(context: RuleContext, feature: FeatureInUse): strin
   return hasFreeAlternative ? `${requirement} ${advice}` : requirement
 }
 
+/**
+ * For these features, the free alternative is a command that stops or removes the control plane. Features are
+ * identified by their English names.
+ */
+const featuresReplacedByCommand = new Set(['Sleep', 'Scheduled deletion'])
+
 /** Names an alternative that needs no licence and works for this installation; empty if there is none. */
 function describeFreeAlternative(context: RuleContext, feature: FeatureInUse): string {
   const isCustomResourceSync = feature.path.join('.') === 'sync.toHost.customResources'
@@ -213,8 +213,8 @@ function describeFreeAlternative(context: RuleContext, feature: FeatureInUse): s
 }
 
 /**
- * Adapts the advice to stop or remove the control plane to its installer. The result is empty if no such
- * command exists.
+ * Adapts an advice to the installer. The advice names a command that stops or removes the control plane.
+ * Returns an empty text if this installation has no such command.
  */
 function adaptCommandAdvice({ cluster, deploymentMode }: RuleContext, advice: string): string {
   // The vCluster CLI neither pauses nor deletes a Standalone machine.

@@ -11,8 +11,8 @@ import type { Path } from '../../../text/json.ts'
 /** Matches the start of an action such as `{{ .Release.Name }}`. */
 const releaseActionPattern = /\{\{-? *\.Release\./
 /**
- * Helm itself does not evaluate templates in values, but a chart can. Below any of these keys, at any depth,
- * this chart or another one may do so.
+ * Helm itself does not evaluate templates in values, but a chart can do so with `tpl`. A template below one
+ * of these keys, at any depth, may be evaluated by the vCluster chart or by another chart.
  */
 const templatedKeys = ['experimental', 'global', 'persistence', 'service']
 

@@ -36,6 +36,8 @@ export function buildHelperPod(
   const name = `${workload.name}-restore`
   const kindAndName = `pod/${name}`
   const image = chooseHelperImage(context)
+  // The name of the claim may contain a shell variable, which must be expanded inside the JSON. So the spec
+  // has `jsonVariableSlot` in its place, and this call puts `claimName` there.
   const podOverrides = toJsonWordWithVariables({ spec: buildPodSpec(workload, image, mountPath) }, claimName)
   const deleteCommand = kubectl(context, 'delete', kindAndName, ['--ignore-not-found'])
   const startCommands = [
@@ -55,10 +57,6 @@ function chooseHelperImage(context: RunbookContext): string {
   return findImageByContainerNames(backupCronJob, ['shell']) || 'busybox:stable'
 }
 
-/**
- * Builds the spec of the pod. The name of the claim may contain a shell variable, so the spec has a slot for
- * it, which the caller fills.
- */
 function buildPodSpec(workload: NamedWorkload, image: string, mountPath: string): JsonObject {
   return {
     automountServiceAccountToken: false,
