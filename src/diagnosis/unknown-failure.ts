@@ -19,7 +19,7 @@ import { findObjectOfLine } from './evidence/subject.ts'
 
 // Builds the diagnosis for pasted text in which no known symptom explains the failure, or which shows no
 // failure at all. It still tells the user which program wrote the error, which setting may be involved, and
-// which command to run next.
+// which command to run next. The `evidence` is the pasted text, parsed into lines and Kubernetes objects.
 
 /** A line that reports a fault, but matches no known symptom. */
 export interface UnknownFailure {
@@ -29,33 +29,11 @@ export interface UnknownFailure {
   readonly vclusterMessage: KnownMessage | null
 }
 
-const programNamesByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
-  'argo-cd': 'Argo CD',
-  cli: 'vCluster CLI',
-  coredns: 'CoreDNS',
-  etcd: 'etcd',
-  flux: 'Flux',
-  helm: 'Helm',
-  kubeadm: 'kubeadm',
-  kubectl: 'kubectl',
-  kubelet: 'kubelet',
-  platform: 'vCluster Platform',
-}
-
 /**
- * Velero's S3 plugin has the same messages as vCluster, but sends them through gRPC, which puts `desc = `
- * before them.
+ * The backup tool Velero has the same messages about S3 as vCluster. Only Velero puts `desc = ` before them,
+ * because it sends them through gRPC.
  */
 const veleroErrorPattern = /desc = error (?:get|put)ting object /
-/** Matches a line that starts with a letter, and has no characters of code, tables or JSON. */
-const sentencePattern = /^["'(]?\p{L}[^=|{}<>\t"]*$/u
-/** Matches a chain of errors (`a: b: c`), a file path, or a Go file. */
-const programOutputPattern = /: .*: |\S\/\S+\/|\.go\b/
-/**
- * Matches a question mark at the end of a line, or a personal pronoun or question word in English or German.
- */
-const personalWordingPattern =
-  /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i
 
 /**
  * Finds the failure to report: the message in the most relevant error line or, if the text has no such line,
@@ -74,7 +52,17 @@ export function readUnknownFailure(
   return { lineIndex: errorLineIndex, message, vclusterMessage }
 }
 
-/** Builds the diagnosis for a failure that matches no known symptom. */
+function readFirstUnreadyObject({ objects, faultCandidateLines }: ParsedOutput): UnknownFailure | null {
+  const unreadyObject = objects.find(({ isReady }) => isReady === false)
+  if (!unreadyObject) return null
+  const { lineIndex } = unreadyObject
+  return { lineIndex, message: (faultCandidateLines[lineIndex] ?? '').trim(), vclusterMessage: null }
+}
+
+/**
+ * Builds the diagnosis for a failure that matches no known symptom. `otherSymptoms` are known symptoms in the
+ * same text that do not explain the failure.
+ */
 export function describeUnknownFailure(
   failure: UnknownFailure,
   otherSymptoms: readonly SeenSymptom[],
@@ -85,10 +73,12 @@ export function describeUnknownFailure(
   const isUsersOwnDescription = !failure.vclusterMessage && isWrittenByPerson(evidence)
   if (isUsersOwnDescription) return buildInconclusiveDiagnosis(parsedInput)
   const faultyObject = findObjectOfLine(failure.lineIndex, evidence, knownClusters)
-  const nameInText = faultyObject.cluster?.name
-  const requestedName = input.release?.name
+  const faultyClusterName = faultyObject.cluster?.name
+  const requestedClusterName = input.release?.name
   const isOtherCluster =
-    nameInText !== undefined && requestedName !== undefined && requestedName !== nameInText
+    faultyClusterName !== undefined &&
+    requestedClusterName !== undefined &&
+    requestedClusterName !== faultyClusterName
   return {
     kind: 'unknown',
     recognizedMessage: null,
@@ -99,7 +89,7 @@ export function describeUnknownFailure(
     choices: suggestSymptomChoices(input, outputWithClusters),
     state: summariseClusterState(outputWithClusters),
     also: otherSymptoms,
-    conflict: isOtherCluster ? formatOtherClusterWarning(nameInText, input) : null,
+    conflict: isOtherCluster ? formatOtherClusterWarning(faultyClusterName, input) : null,
   }
 }
 
@@ -124,16 +114,22 @@ export function buildInconclusiveDiagnosis({
   }
 }
 
-function readFirstUnreadyObject({ objects, faultCandidateLines }: ParsedOutput): UnknownFailure | null {
-  const unreadyObject = objects.find(({ isReady }) => isReady === false)
-  if (!unreadyObject) return null
-  const { lineIndex } = unreadyObject
-  return { lineIndex, message: (faultCandidateLines[lineIndex] ?? '').trim(), vclusterMessage: null }
-}
-
 function quoteFailure(failure: UnknownFailure, evidence: ParsedOutput): UnknownMessage {
   const lineNumber = (evidence.originalLineIndexes[failure.lineIndex] ?? 0) + 1
   return { text: maskSecrets(failure.message), line: lineNumber, from: findProgramName(failure, evidence) }
+}
+
+const programNamesByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
+  'argo-cd': 'Argo CD',
+  cli: 'vCluster CLI',
+  coredns: 'CoreDNS',
+  etcd: 'etcd',
+  flux: 'Flux',
+  helm: 'Helm',
+  kubeadm: 'kubeadm',
+  kubectl: 'kubectl',
+  kubelet: 'kubelet',
+  platform: 'vCluster Platform',
 }
 
 /** Names the part of vCluster or the other program that wrote the failure; null if that is unknown. */
@@ -164,13 +160,16 @@ function findRelatedSetting(
     if (setting) return setting
   }
 
-  // 3. The message has an unknown path, or comes from a part of vCluster that has a setting.
-  const path = pathInMessage ?? failure.vclusterMessage?.settingPath?.split('.')
-  return path ? buildSettingAtFault(path, values, findSettingVersions) : null
+  // 3. The message has a path that no chart version knows.
+  if (pathInMessage) return buildSettingAtFault(pathInMessage, values, findSettingVersions)
+
+  // 4. The message comes from a part of vCluster that has a setting.
+  const pathOfPart = failure.vclusterMessage?.settingPath?.split('.')
+  return pathOfPart ? buildSettingAtFault(pathOfPart, values, findSettingVersions) : null
 }
 
 /**
- * If the text may be a person's own description, returns the entries from the list of symptoms that fit it.
+ * Returns the known symptoms that fit a description in words. For the output of a program, the list is empty.
  */
 function suggestSymptomChoices(
   { release }: DiagnosisInput,
@@ -179,6 +178,12 @@ function suggestSymptomChoices(
   if (!hasOnlySentences(evidence)) return []
   return findChoicesMatchingDescription(evidence.faultCandidateLines.join(' '), release, deploymentMode)
 }
+
+/**
+ * Matches a question mark at the end of a line, or a personal pronoun or question word in English or German.
+ */
+const personalWordingPattern =
+  /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i
 
 /** Checks whether somebody describes a problem or asks a question. */
 function isWrittenByPerson(evidence: ParsedOutput): boolean {
@@ -193,6 +198,11 @@ function hasOnlySentences({ faultCandidateLines, rowObjectsByLine, objects }: Pa
   if (rowObjectsByLine.size > 0 || objects.length > 0) return false
   return faultCandidateLines.every((line) => line.trim() === '' || isSentence(line))
 }
+
+/** Matches a line that starts with a letter, and has no characters of code, tables or JSON. */
+const sentencePattern = /^["'(]?\p{L}[^=|{}<>\t"]*$/u
+/** Matches a chain of errors (`a: b: c`), a file path, or a Go file. */
+const programOutputPattern = /: .*: |\S\/\S+\/|\.go\b/
 
 function isSentence(line: string): boolean {
   return sentencePattern.test(line) && !programOutputPattern.test(line)

@@ -92,7 +92,7 @@ export const withChartAndValues = (config: Config, { chart, values }: RunningRel
 
 /**
  * Returns the two configurations to compare. If the selected baseline no longer exists, the chart defaults
- * are used. Both sides have the current release and host, so only values and chart differ.
+ * are used.
  */
 export function buildComparisonSides(
   selection: ComparisonSelection,
@@ -138,6 +138,7 @@ export function buildComparisonSides(
   return {
     baseline: 'defaults',
     from: defaultsSide,
+    // The title of the defaults already names the chart version, which both sides share.
     to: isShowingLink ? to : { ...to, title: t`your values` },
   }
 }

@@ -74,9 +74,9 @@ function foldText(text: string, foldedBlocks: ReturnType<typeof findAutoFoldRang
 }
 
 /**
- * Converts a request to scroll to a line into a request to scroll to its row. Each new request object makes
- * the text scroll. So the result is kept until `lineRequest` changes, or unfolding a block would scroll the
- * text again.
+ * Converts a request to scroll to a line into a request to scroll to its row. The result stays the same
+ * object until `lineRequest` changes. Each new object makes the text scroll, and that must not happen when
+ * the user unfolds a block.
  */
 function useRowRequest(
   lineRequest: PlainTextProps['lineRequest'],

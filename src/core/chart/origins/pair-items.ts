@@ -2,15 +2,15 @@ import type { Json, JsonArray } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { read } from '../../text/values/tree.ts'
 
-// Finds out which item of a list became which item after a setting was changed, so that an inserted item does
-// not make all later ones look changed, and equal items are not mistaken for each other.
+// Finds out which item of a list became which item after a setting was changed. Without this, one inserted
+// item would make all later items look changed.
 
 export interface ItemPairing {
   /** For each item of the old list, its index in the new list; undefined if it has no partner. */
   readonly partnerIndexes: readonly (number | undefined)[]
   /**
-   * The indexes of equal old items of which some are gone, if it is unclear which. From `[a, a]` to `[a]`,
-   * both indexes are ambiguous.
+   * The indexes of the old items that may be the ones that were removed. For example, from `[a, a]` to `[a]`,
+   * either `a` may be gone, so both indexes are ambiguous.
    */
   readonly ambiguousIndexes: ReadonlySet<number>
 }
@@ -23,24 +23,44 @@ interface Item {
   partnerIndex?: number
 }
 
-/** Some or all items of the old list, with the items of the new list that could be their partners. */
+/** Items of the old list, with the items of the new list that could be their partners. */
 interface Candidates {
   readonly oldItems: readonly Item[]
   readonly newItems: readonly Item[]
 }
 
 /**
- * Pairs the items of two lists in five steps, from the most certain to the least. Each step pairs only what
- * is left.
+ * Pairs the items of two lists in five steps, from the most certain to the least. Each step pairs only the
+ * items that have no partner yet.
  */
 export function pairItems(oldList: JsonArray, newList: JsonArray): ItemPairing {
   const allItems: Candidates = { oldItems: toItems(oldList), newItems: toItems(newList) }
   const ambiguousIndexes = new Set<number>()
-  pairUnchangedItems(allItems)
-  pairWithinStretches(allItems, ambiguousIndexes)
+
+  // 1. Pair the items whose value occurs equally often in both lists.
+  for (const equalItems of groupUnpairedItems(allItems, getJsonText)) {
+    if (hasEqualCounts(equalItems)) pairInOrder(equalItems)
+  }
+
+  // 2. Pair equal items that follow the same neighbour. From `[a, x, a]` to `[x, a]`, step 1 has paired `x`.
+  //    So the `a` after `x` has stayed, and the first `a` is gone.
+  for (const stretch of listUnpairedStretches(allItems)) {
+    // If a stretch has kept its length, the position decides. From `[a, a]` to `[b, a]`, the second `a` has
+    // stayed.
+    if (hasEqualCounts(stretch)) pairUnchangedPositions(stretch)
+    pairEqualItems(stretch, ambiguousIndexes)
+  }
+
+  // 3. Pair equal items anywhere in the lists.
   pairEqualItems(allItems, ambiguousIndexes)
-  pairByKindAndName(allItems)
-  pairLeftovers(allItems)
+
+  // 4. Pair changed items that have the same kind and name.
+  for (const sameNamedItems of groupUnpairedItems(allItems, getKindAndName)) pairInOrder(sameNamedItems)
+
+  // 5. Pair the rest in order, but only if both lists have equally many items left.
+  const leftovers = { oldItems: listUnpaired(allItems.oldItems), newItems: listUnpaired(allItems.newItems) }
+  if (hasEqualCounts(leftovers)) pairInOrder(leftovers)
+
   return { partnerIndexes: allItems.oldItems.map(({ partnerIndex }) => partnerIndex), ambiguousIndexes }
 }
 
@@ -48,35 +68,28 @@ function toItems(list: JsonArray): readonly Item[] {
   return list.map((value, index) => ({ index, value, jsonText: JSON.stringify(value) }))
 }
 
-/** Pairs the items whose value occurs equally often in both lists. */
-function pairUnchangedItems(allItems: Candidates): void {
-  for (const equalItems of groupUnpairedItems(allItems, ({ jsonText }) => jsonText)) {
-    if (hasEqualCounts(equalItems)) pairInOrder(equalItems)
-  }
+function getJsonText({ jsonText }: Item): string {
+  return jsonText
 }
 
-/**
- * Pairs equal items within each "stretch", which is a run of unpaired items between paired neighbours. This
- * tells repeated items apart: from `[a, x, a]` to `[x, a]`, the first `a` is gone. In a stretch that kept its
- * length, the position tells them apart: from `[a, a]` to `[b, a]`, the first has changed.
- */
-function pairWithinStretches(allItems: Candidates, ambiguousIndexes: Set<number>): void {
-  for (const stretch of listUnpairedStretches(allItems)) {
-    if (hasEqualCounts(stretch)) pairEqualItemsAtSamePosition(stretch)
-    pairEqualItems(stretch, ambiguousIndexes)
-  }
+/** Returns an empty text for an item that has neither a kind nor a name. */
+function getKindAndName({ value }: Item): string {
+  const name = read.scalarAsString(value, ['name']) || read.scalarAsString(value, ['metadata', 'name'])
+  return read.string(value, ['kind']) + name
 }
 
-function pairEqualItemsAtSamePosition({ oldItems, newItems }: Candidates): void {
+function pairUnchangedPositions({ oldItems, newItems }: Candidates): void {
   for (const [position, oldItem] of oldItems.entries()) {
     const newItem = newItems[position]
     if (newItem?.jsonText === oldItem.jsonText) makePartners(oldItem, newItem)
   }
 }
 
-/** Pairs equal items in order. If the old list has more of them, all of these are recorded as ambiguous. */
+/**
+ * Pairs equal items in order. If a value has lost some copies, all its old copies are recorded as ambiguous.
+ */
 function pairEqualItems(candidates: Candidates, ambiguousIndexes: Set<number>): void {
-  for (const equalItems of groupUnpairedItems(candidates, ({ jsonText }) => jsonText)) {
+  for (const equalItems of groupUnpairedItems(candidates, getJsonText)) {
     const areSomeGone = equalItems.oldItems.length > equalItems.newItems.length
     if (areSomeGone) {
       for (const { index } of equalItems.oldItems) ambiguousIndexes.add(index)
@@ -85,24 +98,9 @@ function pairEqualItems(candidates: Candidates, ambiguousIndexes: Set<number>): 
   }
 }
 
-function pairByKindAndName(allItems: Candidates): void {
-  for (const sameNamedItems of groupUnpairedItems(allItems, getKindAndName)) {
-    pairInOrder(sameNamedItems)
-  }
-}
-
-function getKindAndName({ value }: Item): string {
-  const name = read.scalarAsString(value, ['name']) || read.scalarAsString(value, ['metadata', 'name'])
-  return read.string(value, ['kind']) + name
-}
-
-/** Pairs the remaining items in order, but only if both lists have equally many. */
-function pairLeftovers({ oldItems, newItems }: Candidates): void {
-  const leftovers: Candidates = { oldItems: listUnpaired(oldItems), newItems: listUnpaired(newItems) }
-  if (hasEqualCounts(leftovers)) pairInOrder(leftovers)
-}
-
-/** Returns one group for each key that unpaired items of both lists have. An empty key forms no group. */
+/**
+ * Groups the unpaired items by a key. A group is left out if its key is empty, or occurs in only one list.
+ */
 function groupUnpairedItems(candidates: Candidates, getKey: (item: Item) => string): readonly Candidates[] {
   const oldItemsByKey = groupItems(listUnpaired(candidates.oldItems), getKey)
   const newItemsByKey = groupItems(listUnpaired(candidates.newItems), getKey)
@@ -114,7 +112,11 @@ function groupUnpairedItems(candidates: Candidates, getKey: (item: Item) => stri
   return groups
 }
 
-/** Lists the stretches of unpaired items that begin both lists, or that follow the same pair in both. */
+/**
+ * A "stretch" is a run of items without a partner. This lists each stretch of the old list together with the
+ * stretch at the same place in the new list. That place is the start of the lists, or right after two
+ * partners.
+ */
 function listUnpairedStretches({ oldItems, newItems }: Candidates): readonly Candidates[] {
   const stretches: Candidates[] = [
     { oldItems: takeWhileUnpaired(oldItems, 0), newItems: takeWhileUnpaired(newItems, 0) },

@@ -92,18 +92,17 @@ export function listMachineFailures({
   machines,
   controlPlaneCount,
 }: MachinePlan): readonly MachineFailure[] {
-  const namesControlPlaneFirst = machines.map(({ name }) => name)
+  // The list of machines starts with those of the control plane.
+  const machineNames = machines.map(({ name }) => name)
   const firstTitle =
     deploymentMode === 'docker' ? t`The control-plane container` : t`One control-plane machine`
-  const failures: MachineFailure[] = [
-    { title: firstTitle, failedMachineNames: namesControlPlaneFirst.slice(0, 1) },
-  ]
+  const failures: MachineFailure[] = [{ title: firstTitle, failedMachineNames: machineNames.slice(0, 1) }]
   if (controlPlaneCount > 1)
     failures.push({
       title: t`Two control-plane machines`,
-      failedMachineNames: namesControlPlaneFirst.slice(0, 2),
+      failedMachineNames: machineNames.slice(0, 2),
     })
-  const [firstWorkerName] = namesControlPlaneFirst.slice(controlPlaneCount)
+  const [firstWorkerName] = machineNames.slice(controlPlaneCount)
   if (firstWorkerName !== undefined)
     failures.push({ title: t`One worker`, failedMachineNames: [firstWorkerName] })
   return failures

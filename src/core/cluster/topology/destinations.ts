@@ -30,7 +30,10 @@ const identityAgentPort = 80
 
 const httpsPort = 443
 
-/** The API server of the host cluster. No setting names its address, so the host and the path are empty. */
+/**
+ * The API server of the host cluster. No setting names its address, so its `host` and the `path` of its
+ * setting are empty.
+ */
 const hostApiServer: Destination = {
   ...createNetworkEndpoint('', httpsPort),
   kind: 'host-api',
@@ -60,6 +63,7 @@ export function listRequiredNoProxyEntries(
 ): readonly string[] {
   const generalEntries = listGeneralNoProxyEntries(values)
   const specificEntries: string[] = []
+  // The platform only adds an identity agent, whose address the general entries cover anyway.
   for (const { noProxyEntry } of listEgressDestinations(values, { release, platform: null })) {
     if (noProxyEntry !== null && !generalEntries.includes(noProxyEntry)) specificEntries.push(noProxyEntry)
   }
@@ -74,6 +78,7 @@ function listGeneralNoProxyEntries(values: JsonObject): readonly string[] {
 
 /** Lists the agent from which the control plane gets its cloud identity on GKE or EKS, if it uses one. */
 function listIdentityDestinations(values: JsonObject, platform: Platform | null): readonly Destination[] {
+  // `serviceAccount` is the account of the control plane, as opposed to `workloadServiceAccount`.
   const isControlPlaneBoundToGke = doesAccountHaveGkeIdentity(values, 'serviceAccount')
   if (isControlPlaneBoundToGke) return [buildGkeIdentityDestination()]
   const settingPath = platform === 'eks' ? findSettingNeedingPodIdentity(values) : null

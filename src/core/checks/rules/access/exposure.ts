@@ -11,13 +11,6 @@ import { editValue, editList, fix } from '../../engine/fixes.ts'
 // server. Client certificates work only with "TLS passthrough", where the Ingress controller forwards the
 // connection without decrypting it.
 
-/**
- * Matches the usual class names of controllers other than ingress-nginx. Any other class may belong to
- * ingress-nginx.
- */
-const otherControllerPattern =
-  /traefik|haproxy|cilium|contour|kong|istio|apisix|openshift|tailscale|cloudflare|azure|\b(?:alb|gce)\b/
-
 const ingressPath = splitDottedPath('controlPlane.ingress')
 const routePath = splitDottedPath('controlPlane.tlsRoute')
 const extraSansPath = splitDottedPath('controlPlane.proxy.extraSANs')
@@ -173,6 +166,7 @@ function findIngressClass(values: JsonObject): IngressClassSetting | null {
 function terminatesTlsOnPurpose({ values }: RuleContext): boolean {
   const usesToken = read.string(values, splitDottedPath('exportKubeConfig.serviceAccount.name')) !== ''
   if (usesToken) return true
+  // With passthrough, the controller does not use the certificate of the Ingress.
   if (isAnnotationTrue(getAtPath(values, nginxPassthroughPath))) return false
   return read
     .list(values, [...ingressPath, 'spec', 'tls'])
@@ -201,6 +195,10 @@ function buildGkeControllerFinding(context: RuleContext): RawFinding {
     fix: fix.toConfirm(t`Use ${nginxClass}`, editValue.set(classInSpecPath, nginxClass)),
   }
 }
+
+/** Matches the usual class names of controllers that are certainly not ingress-nginx. */
+const otherControllerPattern =
+  /traefik|haproxy|cilium|contour|kong|istio|apisix|openshift|tailscale|cloudflare|azure|\b(?:alb|gce)\b/
 
 /** Another controller ignores the annotations for ingress-nginx, and needs an annotation of its own. */
 function checkOtherControllerPassthrough(

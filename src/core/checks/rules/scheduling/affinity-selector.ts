@@ -69,7 +69,7 @@ function checkSelectors(context: RuleContext): readonly RawFinding[] {
         paths: [[...term.path, ...getSelectorPathInEntry(term)]],
         message: describeMismatch(term),
       }
-      // If other settings already keep the pods apart, the term may be meant to keep other pods away.
+      // If the workload survives a failed node anyway, the user may have selected the other pods on purpose.
       if (safelySpreadWorkloads.includes(term.workload)) finding = { ...finding, severity: 'info' }
       if (wouldLeavePodsPending(context, term)) return finding
       return { ...finding, fix: buildSelectOwnPodsFix(context, term) }

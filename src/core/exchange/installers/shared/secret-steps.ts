@@ -9,6 +9,7 @@ import type { SecretsInstruction, DownloadFormat, DownloadFile } from './target.
 // The install steps for secret values. Files that contain secrets are in a folder that Git ignores.
 
 interface Installation {
+  /** The format of the download, such as Helm or Flux. It may have its own instruction for secrets. */
   readonly target: Pick<DownloadFormat, 'adaptSecretsInstruction'>
   /** Whether there is one virtual cluster, several, or one for each pull request. */
   readonly kind: Fleet['kind']
@@ -17,8 +18,8 @@ interface Installation {
 }
 
 /**
- * Lists one step, which gets the secret files to the installer without a commit. Without secret files, the
- * list is empty.
+ * Lists one step, which tells the user where to store the secret files instead of committing them. Without
+ * secret files, the list is empty.
  */
 export function listStepsToStoreSecrets(installation: Installation): readonly InstallStep[] {
   const hasSecretFiles = installation.files.some(({ name }) => isInSecretsFolder(name))
