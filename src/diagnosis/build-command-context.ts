@@ -75,34 +75,29 @@ function findDockerCluster({ parsedOutput }: ProblemInvestigation): VirtualClust
 }
 
 /**
- * Returns the namespace for the commands: the one inside the virtual cluster if they run there, and otherwise
- * the one on the host cluster.
+ * Checks whether our commands must run on the host cluster, although the user ran the pasted command inside
+ * the virtual cluster.
+ *
+ * That depends on the symptom. If it shows the root cause, our commands are for the host cluster. If it is
+ * only the consequence of another fault, such as a crash loop, they run where the user saw it.
  */
+function mustSwitchToHostCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
+  return isOutputOfVirtualCluster(diagnosedCluster) && canShowRootCause(problemDetails.problem.symptom)
+}
+
+/** Returns the namespace for our commands, in the cluster in which they run. */
 function chooseNamespace(investigation: ProblemInvestigation): string | undefined {
   const { problemDetails, diagnosedCluster } = investigation
-  const shouldLookInsideVirtualCluster =
-    isOutputOfVirtualCluster(diagnosedCluster) && !needsCommandsOnHostCluster(investigation)
-  if (!shouldLookInsideVirtualCluster) return diagnosedCluster.namespace
-  return problemDetails.problem.subject.virtualNamespace ?? diagnosedCluster.namespace
+  const hostNamespace = diagnosedCluster.namespace
+  const runsInsideVirtualCluster =
+    isOutputOfVirtualCluster(diagnosedCluster) && !mustSwitchToHostCluster(investigation)
+  if (!runsInsideVirtualCluster) return hostNamespace
+  return problemDetails.problem.subject.virtualNamespace ?? hostNamespace
 }
 
-/**
- * Returns the kubectl context of the user's pasted command, unless that is a virtual cluster and our commands
- * must run on the host cluster.
- */
+/** Returns the kubectl context of the user's pasted command, unless our commands need another cluster. */
 function chooseKubeContext(investigation: ProblemInvestigation): string | undefined {
-  const { diagnosedCluster } = investigation
-  const isWrongCluster =
-    needsCommandsOnHostCluster(investigation) && isOutputOfVirtualCluster(diagnosedCluster)
-  return isWrongCluster ? undefined : diagnosedCluster.kubeContext
-}
-
-/**
- * The commands for a symptom that names a fault run on the host cluster. A mere consequence, such as a crash
- * loop, is examined in the cluster from which the text was pasted.
- */
-function needsCommandsOnHostCluster({ problemDetails }: ProblemInvestigation): boolean {
-  return canShowRootCause(problemDetails.problem.symptom)
+  return mustSwitchToHostCluster(investigation) ? undefined : investigation.diagnosedCluster.kubeContext
 }
 
 /**

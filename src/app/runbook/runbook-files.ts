@@ -56,7 +56,7 @@ export async function buildFleetRunbooks(clusterNames: readonly string[]): Promi
 }
 
 /**
- * Names the downloaded runbook after the virtual cluster that is shown. Of several, that is the first one
+ * Names the downloaded runbook after the virtual cluster that is shown. In a fleet, that is the first member
  * until the user selects another.
  */
 export function buildRunbookFileName(): string {

@@ -12,47 +12,6 @@ const templateFilePattern = /\.(?:j2|jinja2?|tmpl)$/i
 /** Matches the name of a program's source file, such as `index.ts` or `Tiltfile`. */
 const programFilePattern = /\.(?:jsonnet|libsonnet|cue|nix|ts|js|py|go|cs)$|(?:^|[/\\])Tiltfile$/
 
-/** Matches an assignment such as `chart: "vcluster"` or `chartName = "loft/vcluster"`. */
-const chartAssignmentPattern =
-  /\bchart\w{0,4}["']?\s*[:=]\s*(?:pulumi\.String\()?["'](?:[\w./:-]{1,200}\/)?vcluster(?:-(?:k8s|k0s|eks))?["']/i
-/** Matches an image such as `loft-sh/vcluster-pro:0.34.1`. */
-const imagePattern = /\b(?:loftsh|loft-sh)\/(?:vcluster(?:-pro|-oss)?|virtual-cluster):(?:v?\d|latest)/
-
-/**
- * Matches the line on which another tool's command names vCluster, such as `--helm-chart vcluster` or
- * `loft create vcluster`.
- */
-const vclusterArgumentPattern =
-  /(?:--infrastructure|-i|--helm-chart|--chart)[ =]["']?vcluster(?![\w/-])|\b(?:loft|devspace) create (?:vcluster|virtualcluster)\b|\bloft-sh\/create-vcluster@/
-/**
- * Matches the start of a command that creates something, such as `clusterctl generate cluster`,
- * `argocd app create` or `flux create helmrelease`.
- */
-const createCommandPattern =
-  /\b(?:generate cluster|app create|create (?:hr|helmrelease|vcluster|virtualcluster))\b|create-vcluster@/
-const commentOrEchoPattern = /^\s*(?:#|echo\b)/
-/** Matches `> clusters/team.yaml`. */
-const outputRedirectionPattern = /> *(?<outputPath>[\w./-]+\.ya?ml)/
-
-/**
- * A command may span lines. We look this many lines up for its start, and this many down for its output file.
- */
-const commandSearchRange = { linesAbove: 10, linesBelow: 5 }
-
-const workloadKindPattern = /^kind: (?:StatefulSet|Deployment)\b/m
-/** Since 0.20, the chart renders a Secret with the values, whose name starts with this. */
-const valuesSecretPrefix = 'vc-config-'
-/**
- * Matches kinds that can name the chart without being a release, such as the HelmRepository that fetches it.
- */
-const nonReleaseKindPattern = /^kind: (?:HelmChart|Kustomization|\w+Repository)\s/m
-
-/**
- * Matches a placeholder that a project generator replaces: a line `<ANNOTATIONS>` or `__NODES__`, or
- * `{TEAM_NAME}` at the start of a value.
- */
-const generatorPlaceholderPattern = /^(?:<[A-Z][A-Z\d_]*>|__[A-Z][A-Z\d_]*__)$|: \{[A-Z][A-Z\d_]*\}\S/
-
 /**
  * Returns the message and the line (from 1) for a template, program or command that installs vCluster.
  * Returns null for all other files.
@@ -68,11 +27,17 @@ export function findUnevaluatedInstaller(
     if (!isProgramAboutVcluster(text)) return null
     return { message: t`This program installs vCluster, and is not evaluated.`, line: 1 }
   }
-  if (!isScriptOrModuleFile(name, text) || !vclusterArgumentPattern.test(text)) return null
+  if (!isScriptOrModuleFile(name, text)) return null
   const line = findCreateCommandLine(text, hasFile)
   if (line === null) return null
   return { message: t`This command creates a virtual cluster, and is not evaluated.`, line }
 }
+
+/** Matches an assignment such as `chart: "vcluster"` or `chartName = "loft/vcluster"`. */
+const chartAssignmentPattern =
+  /\bchart\w{0,4}["']?\s*[:=]\s*(?:pulumi\.String\()?["'](?:[\w./:-]{1,200}\/)?vcluster(?:-(?:k8s|k0s|eks))?["']/i
+/** Matches an image such as `loft-sh/vcluster-pro:0.34.1`. */
+const imagePattern = /\b(?:loftsh|loft-sh)\/(?:vcluster(?:-pro|-oss)?|virtual-cluster):(?:v?\d|latest)/
 
 function isProgramAboutVcluster(code: string): boolean {
   if (chartAssignmentPattern.test(code) || imagePattern.test(code)) return true
@@ -82,23 +47,52 @@ function isProgramAboutVcluster(code: string): boolean {
   return /[([]["']vcluster["'],/.test(code) && /["']create["'],/.test(code)
 }
 
+/** Matches an argument that names vCluster, such as `--helm-chart vcluster` or `loft create vcluster`. */
+const vclusterArgumentPattern =
+  /(?:--infrastructure|-i|--helm-chart|--chart)[ =]["']?vcluster(?![\w/-])|\b(?:loft|devspace) create (?:vcluster|virtualcluster)\b|\bloft-sh\/create-vcluster@/
+/**
+ * Matches the start of a command that creates something, such as `clusterctl generate cluster`,
+ * `argocd app create` or `flux create helmrelease`.
+ */
+const createCommandPattern =
+  /\b(?:generate cluster|app create|create (?:hr|helmrelease|vcluster|virtualcluster))\b|create-vcluster@/
+const commentOrEchoPattern = /^\s*(?:#|echo\b)/
+/** Matches `> clusters/team.yaml`. */
+const outputRedirectionPattern = /> *(?<outputPath>[\w./-]+\.ya?ml)/
+const commandSearchRange = { linesAbove: 10, linesBelow: 5 }
+
 /**
  * Finds the line (from 1) on which a script creates a virtual cluster with another tool than Helm or the
- * vCluster CLI. A command whose output is a file of the repository does not count, because that file is
- * checked.
+ * vCluster CLI.
+ *
+ * It looks for a line with an argument that names vCluster. A command may span lines, so the lines above must
+ * then show that the command creates something, and the lines below show where its output goes.
  */
 function findCreateCommandLine(script: string, hasFile: (relativePath: string) => boolean): number | null {
+  if (!vclusterArgumentPattern.test(script)) return null
   const lines = script.split('\n')
   for (const [index, line] of lines.entries()) {
     if (!vclusterArgumentPattern.test(line) || commentOrEchoPattern.test(line)) continue
-    const textFromLine = lines.slice(index, index + commandSearchRange.linesBelow).join(' ')
-    const outputPath = outputRedirectionPattern.exec(textFromLine)?.groups?.['outputPath']
+    const commandEnd = lines.slice(index, index + commandSearchRange.linesBelow).join(' ')
+    const outputPath = outputRedirectionPattern.exec(commandEnd)?.groups?.['outputPath']
+    // If the command writes a file that is in the repository, we check that file instead.
     if (outputPath !== undefined && hasFile(outputPath)) continue
-    const textUpToLine = lines.slice(Math.max(0, index - commandSearchRange.linesAbove), index + 1).join(' ')
-    if (createCommandPattern.test(textUpToLine)) return index + 1
+    const commandStart = lines.slice(Math.max(0, index - commandSearchRange.linesAbove), index + 1).join(' ')
+    if (createCommandPattern.test(commandStart)) return index + 1
   }
   return null
 }
+
+const workloadKindPattern = /^kind: (?:StatefulSet|Deployment)\b/m
+/**
+ * Since 0.20, the chart renders a Secret with the values, whose name starts with this. Manifests that have
+ * this Secret can be imported.
+ */
+const valuesSecretPrefix = 'vc-config-'
+/**
+ * Matches kinds that can name the chart without being a release, such as the HelmRepository that fetches it.
+ */
+const nonReleaseKindPattern = /^kind: (?:HelmChart|Kustomization|\w+Repository)\s/m
 
 /**
  * Returns the message for a manifest that installs vCluster in a way that no importer knows, and otherwise
@@ -113,6 +107,12 @@ export function describeUnknownManifest({ name, text }: NamedFile): string | nul
     return t`The virtual cluster in this manifest is not evaluated.`
   return null
 }
+
+/**
+ * Matches a placeholder that a project generator replaces: a line `<ANNOTATIONS>` or `__NODES__`, or
+ * `{TEAM_NAME}` at the start of a value.
+ */
+const generatorPlaceholderPattern = /^(?:<[A-Z][A-Z\d_]*>|__[A-Z][A-Z\d_]*__)$|: \{[A-Z][A-Z\d_]*\}\S/
 
 /**
  * Returns the lines (from 1) with a placeholder of a project generator, or with a `{{ … }}` that vCluster

@@ -85,10 +85,6 @@ const kindSignatures: readonly KindSignature[] = [
 const maxOmittedLevels = 2
 const maxShownKindLength = 60
 const documentRootPath: Path = []
-/** Matches a line with a key, such as `  chart: vcluster` or `- name: a`. */
-const keyLinePattern = /^(?<indentation> *)(?:- +)?(?<key>[\w-]+):(?: |$)/
-/** Matches the keys that are typical of an object that installs a chart. */
-const releaseKeyPattern = /^(?:chart|repoURL|helm|helmRelease|values\w*|parameters|targetRevision)$/
 
 /**
  * Finds the release in an excerpt, or in an object of an unknown kind, which is usually a typo. Returns null
@@ -124,7 +120,7 @@ export function findReleaseInExcerpt(
 function rebuildObject(excerpt: Json): RebuiltObject | null {
   const kindInText = readNonEmptyText(excerpt, ['kind'])
   const possibleSignatures = kindSignatures.filter((signature) => isSignaturePossible(signature, kindInText))
-  // An object with a `kind` starts at its top level.
+  // `kind` is a top-level key. If the excerpt has it, no outer levels are missing.
   const levelLimit = kindInText === null ? maxOmittedLevels : 0
   for (let omittedLevelCount = 0; omittedLevelCount <= levelLimit; omittedLevelCount++) {
     for (const { kind, apiVersion, fields } of possibleSignatures) {
@@ -148,8 +144,8 @@ function hasIdentifyingField(excerpt: Json, fieldPath: Path, omittedLevelCount: 
   const pathInExcerpt = fieldPath.slice(omittedLevelCount)
   // A single key is too little to identify a kind.
   if (pathInExcerpt.length < 2) return false
-  // A HelmRelease has a second `spec` at `spec.chart.spec`. If an excerpt starts with `spec:`, that is taken
-  // for the outer one, so no level can be omitted above it.
+  // If an excerpt starts with `spec:`, we take that for the top-level `spec`, and not for a nested one such
+  // as `spec.chart.spec`.
   const startsAtNestedSpec = omittedLevelCount > 0 && pathInExcerpt[0] === 'spec'
   return !startsAtNestedSpec && hasContent(getAtPath(excerpt, pathInExcerpt))
 }
@@ -178,6 +174,11 @@ function createAssumedKindNote(excerpt: Json, rebuiltObject: JsonObject): Import
       : t`The kind "${kindInText.slice(0, maxShownKindLength)}" is not known. The text is read as ${assumedKind}.`
   return createCautionNote(message)
 }
+
+/** Matches a line with a key, such as `  chart: vcluster` or `- name: a`. */
+const keyLinePattern = /^(?<indentation> *)(?:- +)?(?<key>[\w-]+):(?: |$)/
+/** Matches the keys that are typical of an object that installs a chart. */
+const releaseKeyPattern = /^(?:chart|repoURL|helm|helmRelease|values\w*|parameters|targetRevision)$/
 
 /**
  * Explains why the indentation of an excerpt is invalid: its first line is further in than a later one.

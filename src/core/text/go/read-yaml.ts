@@ -41,7 +41,8 @@ function loadFirstDocument(text: string): Json {
     const [firstDocument = null] = constructFromEvents(orderedEvents, { ...helmYamlOptions, source })
     return firstDocument as Json
   } catch (error) {
-    // The line and column are omitted, because the user never sees the parsed text.
+    // The line and column are omitted. The text is usually the output of a template, which the user does not
+    // see.
     if (error instanceof YAMLException) throw new HelmError('manifest', error.reason)
     throw error
   }

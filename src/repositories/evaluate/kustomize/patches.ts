@@ -40,7 +40,8 @@ const yamlDialect = 'kustomize'
 interface PatchRun {
   readonly resourceList: ResourceList
   /**
-   * The maps and lists that JSON patches have cloned so far. Later JSON patches edit these clones in place.
+   * A JSON patch clones a map or list before it edits it. These are the clones so far, which later JSON
+   * patches can edit in place.
    */
   readonly editableNodes: EditableNodeCache
   /** Whether the build has objects that we could not evaluate. */
@@ -77,6 +78,8 @@ function applyPatch(patch: TracedValue, entry: TracedValue, run: PatchRun): void
     throw new BuildError(`${file}:${line}: a JSON patch needs a target`)
 
   const matches = run.resourceList.select(selector)
+  // Kustomize accepts a `target` that matches nothing. The patch may also be for an object that we do not
+  // know.
   const mayMatchNothing = target !== undefined || run.hasUnknownObjects
   if (matches.length === 0 && !mayMatchNothing) {
     const kind = getTracedString(patch, ['kind'])?.value

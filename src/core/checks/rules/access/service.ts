@@ -180,6 +180,7 @@ export const serviceRules: readonly Rule[] = [
     why: 'The control plane looks up this Service at startup, because it owns all synced objects. Without it, the control plane exits.',
     docs: ['loft-sh/vcluster pkg/util/servicecidr/servicecidr.go@v0.36.1'],
     check({ values }) {
+      // This matches both the boolean and the string "false".
       const isDisabled = read.switchAsString(values, serviceEnabledPath) === 'false'
       if (!isDisabled) return []
       return [

@@ -106,7 +106,7 @@ function reportDeprecatedSetting(path: Path, overrides: JsonObject): RawFinding 
   const finding = { paths: [path], message: t`${settingName} is deprecated: use ${replacement}.` }
   const replacementPath = splitDottedPath(replacement)
   const value = getAtPath(overrides, path)
-  // Only strings have the same format in both places.
+  // A map or list may need another structure in the new setting, so only a string can be moved as it is.
   const canMove = typeof value === 'string' && getAtPath(overrides, replacementPath) === undefined
   if (!canMove) return finding
   const moveEdits = [editValue.unset(path), editValue.set(replacementPath, value)]

@@ -135,8 +135,8 @@ function buildDeployedRestoreBlocks(context: RunbookContext): readonly RunbookBl
   if (!storage || !areAllPodsListed) return []
 
   const restoreScript = runWithWorkFolder(
-    // Nothing is stopped until the backup has passed both checks: unpacking proves that it is intact, but not
-    // that it has data.
+    // First, the snapshot is unpacked into a data folder for each pod, which proves that it is intact. The
+    // next command proves that it has data. Only then is anything stopped.
     buildLoopOverWords('member', pods, buildUnpackCommand(etcdWorkload)),
     requireNonEmptyBackup(backupToRestoreVariable),
     ...buildStopControlPlaneForRestore(context),
@@ -216,6 +216,7 @@ function buildCopyToVolumeCommands(
 ): readonly PrintedCommand[] {
   const claimName = concatShellWords(`${claimTemplateName}-`, podNameVariable)
   const helperPod = buildHelperPod(context, etcdWorkload, claimName, dataFolder)
+  // `$member` is the name of the pod, and `member` is etcd's subfolder.
   const unpackedFolder = toInputFileArgument(getWorkFilePath('$member/member'))
   const stagingFolder = `${dataFolder}/restored`
   const copyLoop = buildLoopOverWords(
