@@ -3,7 +3,7 @@ import { formatFullPath } from '../../wizard/search/path-text.ts'
 import type { SettingTreeFilter } from './tree.ts'
 
 // The filters of the settings tree. Each shows some of the settings, and expands the sections that lead to
-// them.
+// them. A filter tells for each item whether it is `hidden`, or is shown `collapsed` or `expanded`.
 
 /** `changed` shows the settings that differ from the chart defaults, and `pro` those that need a licence. */
 export type SettingsFilterId = 'all' | 'changed' | 'pro' | 'deprecated'
@@ -29,8 +29,8 @@ export function createTreeFilter(
 }
 
 /**
- * Shows the listed settings, everything below them, and their parents. The paths may have wildcards, so they
- * are compared with the path of an item's schema node.
+ * Shows the listed settings, everything below them, and their parents. A listed path may have wildcards, as
+ * in `env[].name`. So has the path of an item's `schemaNode`, which is therefore the one that is compared.
  */
 function createSchemaPathFilter(pathTexts: readonly string[]): SettingTreeFilter {
   const listedPaths = new Set(pathTexts)

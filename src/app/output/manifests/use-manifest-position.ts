@@ -29,7 +29,9 @@ interface LinePosition {
 
 export type ManifestPosition = ChangePosition | SettingPosition | LinePosition
 
-/** A position applies only to the objects for which it was set. */
+/**
+ * A position with the objects for which it was set. An edit renders new objects, which discards the position.
+ */
 interface StoredPosition {
   readonly objects: readonly DisplayedManifest[]
   readonly position: ManifestPosition
@@ -39,7 +41,8 @@ interface StoredPosition {
 export interface PositionLines {
   readonly highlightedLines: readonly number[]
   /**
-   * The line whose origin is explained. It is undefined for a setting without lines and for a removed object.
+   * The line whose origin is explained. It is undefined if the position has no line, for example after a
+   * whole object was removed.
    */
   readonly currentLine: number | undefined
 }
@@ -56,8 +59,8 @@ export function useManifestPosition(
   const setPosition = (position: ManifestPosition): void => setStoredPosition({ objects, position })
   const showSetting = useEffectEvent((settingPath: Path) => setPosition(buildSettingPosition(settingPath)))
   useEffect(() => {
-    // `readRequestedPosition` has used the requested setting, which must not apply again when the tab is next
-    // opened.
+    // The initial position may come from a click on "Show in the manifests". That request is cleared, so that
+    // it does not apply again when this tab is next opened.
     useRevealedSetting.setState({ path: null })
     return subscribeToUserFieldFocus((settingPath) => showSetting(settingPath))
   }, [])

@@ -53,8 +53,9 @@ export const volumeChecksByType: ChecksByKubernetesType = {
 }
 
 /**
- * The API server removes a `dataSource` that is neither a claim nor a snapshot, but only from a claim itself,
- * not from a template.
+ * Returns a PersistentVolumeClaim without its `dataSource`, if that is neither a claim nor a snapshot and
+ * there is no `dataSourceRef`. The API server does the same before it validates. Do not call this for a claim
+ * template, which keeps its `dataSource`.
  */
 export function dropUnsupportedDataSource(claim: UntypedStruct): UntypedStruct {
   const { dataSource, ...specWithoutSource } = claim['spec'] as ClaimSpec
@@ -153,8 +154,9 @@ function validateDataSources({ dataSource, dataSourceRef }: ClaimSpec, reporter:
   for (const [field, source] of Object.entries({ dataSource, dataSourceRef })) {
     if (source && !hasValidApiGroup(source)) reporter.reject(explainNotAllowedWith('apiGroup'), field)
   }
+  if (!dataSource || !dataSourceRef) return
   // The API server removes a reference to another namespace unless a feature gate is on.
-  if (!dataSource || !dataSourceRef || dataSourceRef.namespace) return
+  if (dataSourceRef.namespace) return
   const isSameSource =
     dataSource.apiGroup === dataSourceRef.apiGroup &&
     dataSource.kind === dataSourceRef.kind &&
@@ -165,6 +167,6 @@ function validateDataSources({ dataSource, dataSourceRef }: ClaimSpec, reporter:
 /** Only a source that is a claim can do without an API group. */
 function hasValidApiGroup({ apiGroup, kind }: DataSource): boolean {
   if (!apiGroup) return kind === 'PersistentVolumeClaim'
-  const formatFault = checkDnsSubdomain(apiGroup)
-  return formatFault === ''
+  const hasFormatFault = checkDnsSubdomain(apiGroup) !== ''
+  return !hasFormatFault
 }

@@ -75,7 +75,9 @@ export function listCompletions(
   return completeUndecidedLine(request, setting)
 }
 
-/** Completes the first line of a value, which may still become a key, a scalar or a list item. */
+/**
+ * Completes the first line below a key such as `sync:`. That line may become a key, a scalar or a list item.
+ */
 function completeUndecidedLine(request: CompletionRequest, setting: TypedSetting): readonly Completion[] {
   if (getSettingValueType(setting) !== 'array')
     return [...completeKeys(request, setting), ...completeValues(request, setting)]
@@ -119,6 +121,7 @@ function buildKeyCompletion(request: CompletionRequest, { key, setting }: Sugges
     range,
     detail: formatTypeAndDefault(chartData, setting),
     documentation: chartData.findHelpText(setting.path) ?? '',
+    // If the key has no colon or value yet, the user will want to choose its value next.
     shouldSuggestAgain: cursor.followedBy === 'nothing',
   }
   if (setting.chartSchemaNode.isDeprecated) completion = { ...completion, deprecated: true }

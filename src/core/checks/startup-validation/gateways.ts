@@ -103,9 +103,11 @@ function* checkMappings(mappings: readonly Mapping[]): Generator<StartupRejectio
   const repeatedIndexes = findDuplicateIndexes(mappings, ({ tenantSide }) => tenantSide)
   const wildcardMappings = indexWildcardMappings(mappings)
   for (const [index, mapping] of mappings.entries()) {
-    let message = describeInvalidMapping(mapping)
-    if (repeatedIndexes.has(index)) message ??= usedTwiceMessage(mapping.tenantSide)
-    message ??= describeWildcardOverlap(mapping, wildcardMappings)
+    const duplicateMessage = repeatedIndexes.has(index) ? usedTwiceMessage(mapping.tenantSide) : null
+    const message =
+      describeInvalidMapping(mapping) ??
+      duplicateMessage ??
+      describeWildcardOverlap(mapping, wildcardMappings)
     if (message !== null) yield { path: [...mappingsPath, mapping.hostSide], message }
   }
 }
@@ -209,6 +211,7 @@ function* checkAllowedHostnames(override: Json, path: Path): Generator<StartupRe
   const hostnames = read.list(override, ['allowedHostnames']).map(convertScalarToText)
   for (const [index, hostname] of hostnames.entries()) {
     const domain = hostname.toLowerCase().trim().replace(hostnameWildcardPattern, '')
+    // A domain has the same syntax as the name of a Kubernetes object.
     if (isValidObjectName(domain)) continue
     yield {
       path: [...path, 'allowedHostnames', String(index)],

@@ -24,6 +24,9 @@ import { formatPlanEdit } from './upgrades.ts'
 // Turns the upgrades of a plan into steps. Each upgrade leads from one release (a chart version with its
 // values) to the next. It gets steps for a licence, for new warnings and for a backup where these are needed,
 // and then the steps that make the change.
+//
+// Each version of the vCluster CLI has its own commands. To "switch the CLI" means to install the CLI in the
+// version of a given chart.
 
 /**
  * An upgrade with the function that builds its commands, which can take the chart version from a variable.
@@ -41,8 +44,8 @@ export interface MergeableStep extends PlanStep {
 }
 
 /**
- * The backup and the change steps of an upgrade. The drafts of all upgrades are needed before any is
- * completed, because together they decide whether the plan uses the vCluster CLI.
+ * The backup and the change steps of an upgrade, before it is known whether they must switch the CLI. That
+ * depends on the drafts of all upgrades together.
  */
 interface UpgradeDraft {
   readonly upgrade: PlannedUpgrade
@@ -53,17 +56,14 @@ interface UpgradeDraft {
   readonly changeSteps: readonly ChangeStep[]
 }
 
-/** Matches the start of the ID of an upgrade to an intermediate version, such as `to-0.31`. */
-const intermediateIdPrefixPattern = /^to-/
-
 /** Returns the steps of all upgrades in order. */
 export function buildUpgradeSteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly MergeableStep[] {
   const drafts = upgrades.map((upgrade, index) => draftUpgrade(input, upgrade, upgrades.slice(0, index)))
-  // If any command depends on the version of the vCluster CLI, each upgrade switches the CLI too. It then
-  // always matches the running chart, so all backups have the same commands.
+  // If any command in the plan depends on the version of the CLI, every upgrade switches the CLI to its new
+  // chart. Each backup is then made with the CLI of the chart that runs at that time.
   const isCliUsedInPlan = drafts.some(usesCli)
   return drafts.flatMap((draft) => {
     const steps = completeDraft(input, draft, { isCliUsedInPlan })
@@ -131,7 +131,8 @@ function buildBackupSteps(draft: UpgradeDraft): readonly MergeableStep[] {
 }
 
 /**
- * Only the first backup needs this switch. A later backup uses the CLI that the upgrade before it has left.
+ * Checks whether the CLI must be switched before the backup. Only the first backup can need that. Before a
+ * later backup, the previous upgrade has already switched the CLI.
  */
 function switchesCliBeforeBackup({ isFirst, backupBlocks }: UpgradeDraft): boolean {
   return isFirst && dependsOnCliVersion(backupBlocks ?? [])
@@ -146,6 +147,7 @@ function mayCliDifferFromNewChart(draft: UpgradeDraft): boolean {
   return changesChart || isCliVersionUnknown
 }
 
+/** Gives the change steps unique IDs, and adds the commands to the main step. */
 function completeChangeSteps(
   input: PlanInput,
   { upgrade, changeSteps }: UpgradeDraft,
@@ -162,23 +164,26 @@ function completeChangeSteps(
 }
 
 /**
- * A step can occur in several upgrades, so `warnings` becomes `warnings-0.31` for the upgrade `to-0.31`. The
- * steps of the last chart upgrade keep their IDs.
+ * Appends the upgrade to the ID of a step, because the same step can occur in several upgrades. For example,
+ * `warnings` becomes `warnings-0.31` in the upgrade `to-0.31`. The steps of the last chart upgrade keep their
+ * IDs.
  */
 function makeStepIdUnique(step: PlanStep, upgrade: PlannedUpgrade): PlanStep {
   if (upgrade.id === lastChartUpgradeId) return step
   return { ...step, id: `${step.id}-${getIdSuffix(upgrade)}` }
 }
 
-/** Returns a text such as `0.31` or `kubernetes-1.34`. */
-function getIdSuffix({ id, to }: PlannedUpgrade): string {
-  return id === lastChartUpgradeId ? to.catalog.minor : id.replace(intermediateIdPrefixPattern, '')
+/** Matches the start of the ID of an upgrade to an intermediate version, such as `to-0.31`. */
+const intermediateIdPrefixPattern = /^to-/
+
+/** Returns `0.31` for the upgrade `to-0.31`. An ID such as `kubernetes-1.34` stays as it is. */
+function getIdSuffix({ id }: PlannedUpgrade): string {
+  return id.replace(intermediateIdPrefixPattern, '')
 }
 
-/**
- * An effect of the upgrade may require a step `snapshot` or `snapshot-etcd`. The backup then gets that ID.
- */
 function getFirstBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
+  // A risky change lists the IDs of the steps that it requires. If one of them is a snapshot, the backup
+  // serves as that step.
   const requiredStepIds = listRequiredStepIds(upgrade)
   const requiredId = (['snapshot', 'snapshot-etcd'] as const).find((id) => requiredStepIds.has(id))
   const runsWithoutHost = Boolean(upgrade.from.deploymentMode)
@@ -188,8 +193,10 @@ function getFirstBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' 
 }
 
 function getLaterBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
+  const idSuffix = upgrade.id === lastChartUpgradeId ? upgrade.to.catalog.minor : getIdSuffix(upgrade)
+  // The label is empty if only values change.
   const upgradeLabel = upgrade.targetVersionLabel || t`this upgrade`
-  return { id: `snapshot-${getIdSuffix(upgrade)}`, title: t`Take a fresh backup before ${upgradeLabel}` }
+  return { id: `snapshot-${idSuffix}`, title: t`Take a fresh backup before ${upgradeLabel}` }
 }
 
 function prependCliSwitch(
@@ -205,13 +212,15 @@ function prependCliSwitch(
 function buildMainStep(
   input: PlanInput,
   appliedUpgrade: UpgradeWithCommands,
-  installerTitle: string,
+  fallbackTitle: string,
 ): MergeableStep {
   const { upgrade, buildCommands } = appliedUpgrade
+  // Without shell variables, the commands contain the real version and file name.
+  const noVariables = {}
   return {
     id: upgrade.id,
-    title: chooseMainStepTitle(input, upgrade, installerTitle),
-    blocks: [...buildMainStepIntroduction(input, upgrade), ...buildCommands({})],
+    title: chooseMainStepTitle(input, upgrade, fallbackTitle),
+    blocks: [...buildMainStepIntroduction(input, upgrade), ...buildCommands(noVariables)],
     appliedUpgrade,
   }
 }
@@ -246,18 +255,17 @@ function listLicensedFeatures(release: RenderedRelease): readonly string[] {
   return features.map(({ name }) => name)
 }
 
-/**
- * Returns the step with the warnings that first appear in this upgrade. An upgrade of Kubernetes alone lists
- * its findings of every severity, because only the errors of a chart upgrade have been corrected already.
- */
+/** Returns the step with the warnings that first appear in this upgrade, if there are any. */
 function buildWarningSteps(
   input: PlanInput,
   upgrade: PlannedUpgrade,
   earlierUpgrades: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
-  const hasNewVersion = upgrade.targetVersionLabel !== ''
-  if (!hasNewVersion) return []
+  const changesOnlyValues = upgrade.targetVersionLabel === ''
+  if (changesOnlyValues) return []
   const earlierReleases = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
+  // Other steps of the plan correct the errors that a new chart brings. No step does that for a new version
+  // of Kubernetes, so such an upgrade lists findings of every severity.
   const isKubernetesOnlyUpgrade = upgrade.kubernetesOnlyEdit !== undefined
   const findings = findFindingsOnlyInRelease(input, upgrade.to, ...earlierReleases).filter(
     ({ severity }) => severity === 'warning' || isKubernetesOnlyUpgrade,

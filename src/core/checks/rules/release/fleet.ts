@@ -82,6 +82,7 @@ export const fleetRules: readonly Rule[] = [
 ]
 
 function checkUnshareableSettings(context: RuleContext): readonly RawFinding[] {
+  // The fleet is null for a single or running virtual cluster, and if the installer cannot install a fleet.
   if (!getFleetIfSupported(context.cluster)) return []
   return [
     ...checkServiceSettings(context.values),
@@ -123,7 +124,8 @@ function isChosenByUser(value: Json | undefined): boolean {
 
 function checkFleetFitsNodes({ cluster, host, renderedChart, values }: RuleContext): readonly RawFinding[] {
   const fleet = getFleetIfSupported(cluster)
-  // The other kind of fleet has one cluster for each pull request, so its size is unknown.
+  // A fleet either lists its names, or has one virtual cluster for each pull request. Only a list has a known
+  // size.
   const hasListedNames = fleet?.kind === 'several'
   if (!hasListedNames || !renderedChart) return []
   if (!host?.nodes || hasAutomaticNodeProvisioning(host)) return []

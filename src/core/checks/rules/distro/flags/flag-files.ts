@@ -47,6 +47,7 @@ const officialRepositoryPattern = /(?:^|\/)vcluster(?:-pro|-oss)?(?:-fips)?$/
 /** A volume name may have 63 characters, and needs room for a suffix. */
 const maxVolumeBaseNameLength = 55
 
+/** Data for the examples of the rule. */
 const auditFlags = ['--audit-policy-file=/etc/audit/policy.yaml', '--audit-log-path=-']
 
 export const flagFileMissingRule: Rule = {
@@ -117,6 +118,7 @@ function checkComponentFiles(context: RuleContext, component: KubernetesComponen
  */
 function listFilePaths({ name, text }: ComponentFlag): readonly string[] {
   if (!isFileFlag(name)) return []
+  // `text` has the form `--name=value`, even if the name and the value are two items in the values.
   const value = text.slice(text.indexOf('=') + 1)
   const filePaths = name === 'tls-sni-cert-key' ? parseSniFilePaths(value) : [value]
   return filePaths.filter(
@@ -163,6 +165,7 @@ function describeMissingFile(dashedName: string, filePath: string, cause: Missin
 function hasCustomImageOrCommand({ values, catalog }: RuleContext): boolean {
   if (read.list(values, [...valuePaths.controlPlaneStatefulSet, 'command']).length > 0) return true
   const repositoryPath = [...valuePaths.controlPlaneStatefulSet, 'image', 'repository']
+  // If no repository is named anywhere, the image counts as official.
   const repository =
     read.string(values, repositoryPath) || read.string(catalog.defaults, repositoryPath) || 'vcluster'
   return !officialRepositoryPattern.test(repository)
