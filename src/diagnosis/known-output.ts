@@ -3,14 +3,13 @@ import type { ParsedOutput, OutputSection } from './evidence/evidence.ts'
 import { parsePastedCommand, type PastedCommand } from './evidence/pasted-command.ts'
 import { unknownNameWords } from './template-words.ts'
 
-// A diagnosis must not ask for output that the user has already pasted. This file compares a command that we
-// would suggest with the commands in the pasted text, and with the shape of output that was pasted without
-// its command. Both kinds of command are parsed into a `PastedCommand`.
-
-/** Matches a word in capitals, such as NAME, which a suggested command has in place of an unknown name. */
-const placeholderPattern = /^[A-Z_]+$/
-/** Matches the backslash and line break that continue a long command. */
-const lineContinuationPattern = / \\\n +/g
+// A diagnosis must not ask for output that the user has already pasted. This file checks whether a command
+// that we would suggest is answered already. That is so in three cases:
+// 1. The pasted text has a command that "covers" the suggested one: it prints at least as much.
+// 2. The pasted text says that the object of the suggested command does not exist.
+// 3. The pasted text has "bare output", which is output without its command, and it has the right shape.
+//
+// The suggested command is parsed like a pasted one, so both have the type `PastedCommand`.
 
 // These patterns match an option in the text of a command, in its long or short form.
 const selectorOptionPattern = / (?:--selector|-l)[= ]['"]?(?<value>[^\s'"]+)/
@@ -18,37 +17,11 @@ const outputOptionPattern = / (?:--output[= ]|-o[= ]?)['"]?(?<value>[^\s'"]+)/
 const fieldSelectorOptionPattern = / --field-selector[= ](?<value>\S+)/
 const allNamespacesOptionPattern = / (?:-A|--all-namespaces)\b/
 const previousOptionPattern = / (?:-p|--previous)\b/
-/** Matches the options that change what a command such as `helm list` or `kubectl config view` prints. */
-const contentOptionsPattern = / --(?:all|minify|raw)\b/g
 
-/** Matches the value in the label `release=a`, with its equals sign. */
-const labelValuePattern = /=.*/
-/** Matches the name in the argument `pod/a`, with its slash. */
-const nameAfterKindPattern = /\/.*/
-/**
- * Matches `(NotFound): ingresses.networking.k8s.io "a" not found`. The kind is captured without its API
- * group.
- */
-const notFoundPattern = /\(NotFound\): (?<kind>\w+)[\w.-]* "(?<name>[^"]+)" not found/
+/** Matches the backslash and line break that continue a long command. */
+const lineContinuationPattern = / \\\n +/g
 
-const eventTableHeadingPattern = /^(?:NAMESPACE\s+)?LAST SEEN\s/
-const tableHeadingPatternsByHelmVerb: ReadonlyMap<string, RegExp> = new Map([
-  ['history', /^REVISION\s+UPDATED\s+STATUS\s/],
-  ['list', /^NAME\s+NAMESPACE\s+REVISION\s/],
-])
-
-const objectReadingVerbs = ['get', 'describe', 'logs']
-const releaseLabelPrefix = 'release='
-/**
- * If a command asks for many kinds, output with this many of them is enough, because a cluster rarely has
- * objects of all kinds.
- */
-const sufficientKindCount = 2
-
-/**
- * Checks whether the pasted text has the output of a command: below that command or one that shows more, or
- * recognisable by its shape.
- */
+/** Checks whether the pasted text already shows what the suggested command would print. */
 export function containsCommandOutput(commandText: string, pastedOutput: ParsedOutput): boolean {
   const suggested = parseSuggestedCommand(commandText.replaceAll(lineContinuationPattern, ' '))
   if (!suggested) return false
@@ -59,22 +32,25 @@ export function containsCommandOutput(commandText: string, pastedOutput: ParsedO
   const commandToRecognise = unwrapInnerCommand(suggested)
   return (
     isObjectReportedMissing(commandToRecognise, pastedOutput) ||
-    hasOutputWithoutCommand(commandToRecognise, pastedOutput)
+    hasMatchingBareOutput(commandToRecognise, pastedOutput)
   )
 }
 
-/** The prompt makes the parser read the text as a command that the user typed. */
+/** Parses a command. The parser only accepts it as typed by the user if it follows a prompt. */
 function parseSuggestedCommand(commandText: string): PastedCommand | null {
   return parsePastedCommand(`$ ${commandText}`)
 }
 
 /**
- * Returns `kubectl get pod/a` for `vcluster connect dev -- kubectl get pod/a`. An inner command without the
- * name of an object is not unwrapped, because its output looks the same for the host cluster.
+ * Returns the inner command `kubectl get pod/a` of `vcluster connect dev -- kubectl get pod/a`, if it names
+ * an object. Otherwise returns the command unchanged: a table from `kubectl get pods` does not reveal whether
+ * it is from the virtual cluster or the host cluster.
  */
 function unwrapInnerCommand(command: PastedCommand): PastedCommand {
   const innerCommand = parseSuggestedCommand(command.commandAfterDashes)
-  return innerCommand?.namedObject.name === undefined ? command : innerCommand
+  if (!innerCommand) return command
+  const namesObject = innerCommand.namedObject.name !== undefined
+  return namesObject ? innerCommand : command
 }
 
 /** Checks whether the pasted command prints everything that the suggested one would. */
@@ -96,6 +72,9 @@ function coversNamespace(pasted: PastedCommand, suggested: PastedCommand): boole
   return pasted.namespace === suggested.namespace
 }
 
+/** Matches the options that change what a command such as `helm list` or `kubectl config view` prints. */
+const contentOptionsPattern = / --(?:all|minify|raw)\b/g
+
 function hasSameArguments(pasted: PastedCommand, suggested: PastedCommand): boolean {
   if (pasted.verb !== suggested.verb) return false
   const hasAllArguments = suggested.args.every(
@@ -110,25 +89,34 @@ function coversObjects(pasted: PastedCommand, suggested: PastedCommand): boolean
   const pastedName = pasted.namedObject.name
   const suggestedName = suggested.namedObject.name
   if (pastedName !== undefined) {
+    // If we do not know the name of the pod, we suggest the placeholder POD. Any pasted pod is then enough.
     const isAnyPodEnough = suggestedName === unknownNameWords.pod
     return pastedName === suggestedName || isAnyPodEnough
   }
-  const pastedLabels = readOption(pasted, selectorOptionPattern)?.split(',') ?? []
-  const suggestedLabels = readOption(suggested, selectorOptionPattern)?.split(',')
-  if (suggestedLabels) return pastedLabels.every((label) => isImpliedByLabels(label, suggestedLabels))
-  return pastedLabels.length === 0 || selectsReleaseOfObject(pastedLabels, suggestedName)
+  const pastedSelector = readOption(pasted, selectorOptionPattern)
+  const selectsAllObjects = pastedSelector === undefined
+  if (selectsAllObjects) return true
+
+  const pastedLabels = pastedSelector.split(',')
+  const suggestedSelector = readOption(suggested, selectorOptionPattern)
+  if (suggestedSelector === undefined) return selectsReleaseOfObject(pastedLabels, suggestedName)
+  const suggestedLabels = suggestedSelector.split(',')
+  return pastedLabels.every((label) => isImpliedByLabels(label, suggestedLabels))
 }
 
-/**
- * Checks whether a label of the pasted selector excludes none of the objects that have the suggested labels.
- */
+/** Matches the value in the label `release=a`, with its equals sign. */
+const labelValuePattern = /=.*/
+
+/** Checks whether every object with the suggested labels also has a label of the pasted selector. */
 function isImpliedByLabels(pastedLabel: string, suggestedLabels: readonly string[]): boolean {
   // Without a value, this label selects the objects of every release.
   if (pastedLabel === 'release') return true
-  // If we do not know the name of the virtual cluster, the suggested label has a placeholder as its value.
+  // If we do not know the name of the virtual cluster, we suggest `release=NAME`. Any pasted value fits that.
   const labelWithUnknownValue = pastedLabel.replace(labelValuePattern, `=${unknownNameWords.name}`)
   return suggestedLabels.includes(pastedLabel) || suggestedLabels.includes(labelWithUnknownValue)
 }
+
+const releaseLabelPrefix = 'release='
 
 /** The selector `release=a` is taken to cover every object whose name starts with `a-`. */
 function selectsReleaseOfObject(labels: readonly string[], objectName: string | undefined): boolean {
@@ -163,6 +151,12 @@ function isCoveredByDescribe(command: PastedCommand): boolean {
   return format === undefined || format === 'wide'
 }
 
+/**
+ * Matches `(NotFound): ingresses.networking.k8s.io "a" not found`. The kind is captured without its API
+ * group.
+ */
+const notFoundPattern = /\(NotFound\): (?<kind>\w+)[\w.-]* "(?<name>[^"]+)" not found/
+
 /** Checks whether the pasted text says that the object of a command does not exist. */
 function isObjectReportedMissing(suggested: PastedCommand, { allLines }: ParsedOutput): boolean {
   const [suggestedKind] = listKinds(suggested)
@@ -174,31 +168,42 @@ function isObjectReportedMissing(suggested: PastedCommand, { allLines }: ParsedO
   })
 }
 
-/** Checks whether output that was pasted without its command looks like that of the suggested command. */
-function hasOutputWithoutCommand(suggested: PastedCommand, pastedOutput: ParsedOutput): boolean {
+const eventTableHeadingPattern = /^(?:NAMESPACE\s+)?LAST SEEN\s/
+const tableHeadingPatternsByHelmVerb: ReadonlyMap<string, RegExp> = new Map([
+  ['history', /^REVISION\s+UPDATED\s+STATUS\s/],
+  ['list', /^NAME\s+NAMESPACE\s+REVISION\s/],
+])
+/**
+ * If a command asks for many kinds, output with this many of them is enough, because a cluster rarely has
+ * objects of all kinds.
+ */
+const sufficientKindCount = 2
+
+/** Checks whether the pasted text has bare output that looks like that of the suggested command. */
+function hasMatchingBareOutput(suggested: PastedCommand, pastedOutput: ParsedOutput): boolean {
   if (suggested.tool === 'helm') {
     const headingPattern = tableHeadingPatternsByHelmVerb.get(suggested.verb)
-    return headingPattern !== undefined && hasHeadingWithoutCommand(headingPattern, pastedOutput)
+    return headingPattern !== undefined && hasHeadingInBareOutput(headingPattern, pastedOutput)
   }
   if (!isKubectlObjectRead(suggested) || suggested.verb === 'logs') return false
   const suggestedKinds = listKinds(suggested)
-  if (suggestedKinds[0] === 'event') return hasHeadingWithoutCommand(eventTableHeadingPattern, pastedOutput)
-  const pastedKinds = findKindsWithoutCommand(suggested, pastedOutput)
+  if (suggestedKinds[0] === 'event') return hasHeadingInBareOutput(eventTableHeadingPattern, pastedOutput)
+  const pastedKinds = findKindsInBareOutput(suggested, pastedOutput)
   const sharedKinds = suggestedKinds.filter((kind) => pastedKinds.has(kind))
   return sharedKinds.length >= Math.min(suggestedKinds.length, sufficientKindCount)
 }
 
-function hasHeadingWithoutCommand(headingPattern: RegExp, { allLines, findSection }: ParsedOutput): boolean {
+function hasHeadingInBareOutput(headingPattern: RegExp, { allLines, findSection }: ParsedOutput): boolean {
   return allLines.some(
     (line, lineIndex) => headingPattern.test(line) && findSection(lineIndex).command === null,
   )
 }
 
 /**
- * Returns the kinds of the objects that were pasted without a command, in output that has as much detail as
- * the suggested command would show.
+ * Returns the kinds of the objects in bare output. Output counts only if it has as much detail as the
+ * suggested command would show.
  */
-function findKindsWithoutCommand(
+function findKindsInBareOutput(
   suggested: PastedCommand,
   { objects, findSection }: ParsedOutput,
 ): ReadonlySet<string> {
@@ -225,9 +230,14 @@ function showsEnoughDetail(section: OutputSection, cellsByColumn: object, sugges
   return hasFormat && hasLabels && hasNamespaces
 }
 
+const objectReadingVerbs = ['get', 'describe', 'logs']
+
 function isKubectlObjectRead({ tool, verb, text }: PastedCommand): boolean {
   return tool === 'kubectl' && objectReadingVerbs.includes(verb) && !text.includes(' --raw')
 }
+
+/** Matches the name in the argument `pod/a`, with its slash. */
+const nameAfterKindPattern = /\/.*/
 
 /**
  * Lists the kinds that a command asks for, in the singular, from an argument such as `pods,services` or
@@ -246,6 +256,9 @@ function readOption(command: PastedCommand, optionPattern: RegExp): string | und
 function showsLabels(command: PastedCommand): boolean {
   return command.text.includes('--show-labels')
 }
+
+/** Matches a word in capitals, such as NAME, which a suggested command has in place of an unknown name. */
+const placeholderPattern = /^[A-Z_]+$/
 
 function isMissingOrPlaceholder(name: string | undefined): boolean {
   return name === undefined || placeholderPattern.test(name)

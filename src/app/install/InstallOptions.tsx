@@ -20,8 +20,8 @@ import { InitiallyCollapsedSection } from '../summary/Summary.tsx'
 import styles from './Install.module.css'
 import { messages } from './messages.ts'
 
-// The collapsed section "Options and notes" of the Install step. It has notes and options for the selected
-// download format (also called the target), such as Helm, Flux or plain manifests, and further downloads.
+// The collapsed section "Options and notes" of the Install step. It has further downloads, and the notes and
+// options for the selected download format, such as Helm, Flux or plain manifests.
 
 interface InstallOptionsProps {
   readonly targetId: DownloadFormatId
@@ -82,8 +82,8 @@ function OciAddressField(): React.JSX.Element {
   const { field, fieldState } = useController({ control, name: 'ociChart' })
   const saveAddress = (text: string): void => {
     field.onChange(text)
-    // Save an invalid address too. That blocks the download, whose files would otherwise point to a different
-    // chart source.
+    // Save an invalid address too, which blocks the download. Otherwise the files would use the last valid
+    // address, which the field no longer shows.
     setExportOptions({ ociChart: text.trim() })
   }
   const input: TextInputState = {
@@ -109,7 +109,8 @@ function OciAddressField(): React.JSX.Element {
  */
 function parseOciAddress(text: string): Parsed<string> {
   const address = text.trim()
-  const result = buildDownloadFiles(getExportOptions().target, {
+  const selectedFormatId = getExportOptions().target
+  const result = buildDownloadFiles(selectedFormatId, {
     ...getWizardState(),
     secrets: null,
     options: { ociChart: address || null },

@@ -66,7 +66,7 @@ export function PasteField(props: PasteFieldProps): React.JSX.Element {
   )
 }
 
-/** The input type of such an event is `insertFromPaste` or `insertFromDrop`, for example. */
+/** Pasting and dropping fire events with the input types `insertFromPaste` and `insertFromDrop`. */
 function isPasteOrDrop(event: Event): boolean {
   return 'inputType' in event && String(event.inputType).startsWith('insertFrom')
 }

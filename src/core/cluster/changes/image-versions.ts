@@ -18,7 +18,7 @@ interface ImageTags {
   readonly after: string
 }
 
-/** Returns null if one of the releases has no such image, which an empty tag stands for. */
+/** Returns null if a tag is empty, which means that its release has no such image. */
 const pairTags = (before: string, after: string): ImageTags | null =>
   before === '' || after === '' ? null : { before, after }
 
@@ -29,8 +29,8 @@ const pairTags = (before: string, after: string): ImageTags | null =>
 function readKubernetesTags(runningRelease: RenderedRelease, newRelease: RenderedRelease): ImageTags | null {
   const before = readKubernetesTag(runningRelease)
   const after = readKubernetesTag(newRelease)
-  // For example, the tag may go from v1.30.2 to v1.30.4 for the guessed version 1.30, but stay the same for
-  // the real version.
+  // A guessed host version can suggest a patch change that does not happen. For example, the tag may go from
+  // v1.30.2 to v1.30.4 for the guessed version 1.30, but stay the same for the real version.
   const isSameMinor = parseMinorNumber(before) === parseMinorNumber(after)
   const isPatchChangeUnreliable = usesGuessedHostVersion(runningRelease) && isSameMinor
   if (isPatchChangeUnreliable) return null

@@ -38,6 +38,7 @@ export function findCrowdedNodeOrZone(
   currentPods: readonly Pod[],
 ): CrowdedNodeOrZone | null {
   for (const domainKind of ['node', 'zone'] as const) {
+    // Without pods as an argument, the check assumes the placement right after the installation.
     const couldSurviveAfterInstallation = canApiSurviveFailure(domainKind, installation)
     if (!couldSurviveAfterInstallation) continue
     const canSurviveNow = canApiSurviveFailure(domainKind, installation, currentPods)

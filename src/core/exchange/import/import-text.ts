@@ -23,8 +23,10 @@ import { explainUnrecognisedText } from './unrecognised.ts'
 import { detectValuesFormat } from './values-format.ts'
 import { type SubchartValues, findVclusterSubchartValues } from './subchart-values.ts'
 
-// The main function of the import. It repairs a pasted text, finds the vCluster release in it, and converts
-// its values to overrides in the format since chart 0.20.
+// The main function of the import. It works in three steps:
+// 1. Repair the pasted text, and find a release in it.
+// 2. Extract the values and the chart version of vCluster from that release.
+// 3. Convert the values to overrides, in the format that the chart has had since 0.20.
 
 /** A release of any chart, with the repaired text in which it was found. */
 interface RecognisedText {
@@ -98,7 +100,8 @@ function recogniseFile(
   const { text, problems: helmYamlProblems } = repairForHelmCached(cleanedPaste.text)
   const result = recogniseRelease(text, knownSettings, options)
   if (!result.ok) return result
-  // In `text`, the removed lines are only blank, so that line numbers stay valid. A saved file omits them.
+  // Cleaning a paste can remove whole lines. `text` keeps them as blank lines, so that line numbers stay
+  // valid. `textToSave` omits them.
   const input = {
     text,
     textToSave: cleanedPaste.textWithoutRemovedLines,
@@ -132,24 +135,23 @@ function isLineInValues({ valuesOrigin }: FoundRelease, lineNumber: number): boo
 
 /**
  * Works out vCluster's values and chart version. The found release may be that of a wrapper chart, which has
- * vCluster as a dependency.
+ * vCluster as a subchart. In the result, `outerRelease` has all values, and `release` only those of vCluster.
  */
 function extractVcluster(
   foundRelease: FoundRelease,
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): VclusterInText {
-  // A version such as `${VERSION:-0.33.1}` becomes its default.
-  const releaseWithoutPlaceholder = applyDefaultChartVersion(foundRelease)
-  const outerRelease = applyVersionFromChartYaml(releaseWithoutPlaceholder, options)
+  // A version such as `${VERSION:-0.33.1}` becomes its default, and a missing one comes from Chart.yaml.
+  const outerRelease = applyVersionFromChartYaml(applyDefaultChartVersion(foundRelease), options)
   const subchart = findVclusterSubchartValues(outerRelease.values, knownSettings, outerRelease.chart.name)
   const release = subchart ? narrowToSubchart(outerRelease, subchart) : outerRelease
   return { outerRelease, subchart, release, chartVersion: findChartVersionInText(release, subchart) }
 }
 
 /**
- * Gives a values file without a version the one from the `Chart.yaml` beside it, if the caller has passed
- * that.
+ * Gives a values file without a chart version the `dependencyVersion`, which the caller may have read from
+ * the `Chart.yaml` beside the file.
  */
 function applyVersionFromChartYaml(
   release: FoundRelease,
@@ -161,7 +163,8 @@ function applyVersionFromChartYaml(
 }
 
 /**
- * Replaces the values of a wrapper chart with those of vCluster in it, and makes all paths relative to them.
+ * Replaces the values of a wrapper chart with vCluster's part of them, and makes all paths relative to that
+ * part.
  */
 function narrowToSubchart(wrapperRelease: FoundRelease, subchart: SubchartValues): FoundRelease {
   const { valuesOrigin, valuesText, locateNonYamlValue } = wrapperRelease
@@ -174,6 +177,8 @@ function narrowToSubchart(wrapperRelease: FoundRelease, subchart: SubchartValues
       ...valuesOrigin,
       valuesPath: [...valuesOrigin.valuesPath, ...subchartPath],
     },
+    // Finds a value that is written in another language, such as Terraform's. `foundKeyCount` is the number
+    // of keys of the path that exist in the text, so the keys of the wrapper are subtracted.
     locateNonYamlValue(path) {
       const span = locateNonYamlValue?.([...subchartPath, ...path])
       if (!span) return null
@@ -217,7 +222,8 @@ async function convertToOverrides(
 }
 
 /**
- * Checks whether the text names a chart before 0.20, or the caller names the distribution of such a chart.
+ * Decides for values that are valid in both formats. They count as legacy if the text names a chart before
+ * 0.20. They also do if the caller passes `distro`, because that option selects among the charts before 0.20.
  */
 function isMeantForLegacyChart({ release, subchart }: VclusterInText, options: ImportOptions): boolean {
   // With a subchart, `release.chart` is the wrapper chart, whose version says nothing about vCluster.

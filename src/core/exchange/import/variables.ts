@@ -10,7 +10,8 @@ import {
 } from './shell-words.ts'
 
 // Tracks the variables of a script, Makefile, Dockerfile or pipeline without running it. Indentation stands
-// in for control flow: an assignment that is indented more than the previous one is taken to be in a branch.
+// in for control flow: an assignment that is indented more than the previous assignment of its variable is
+// taken to be in a branch. A "block" is a run of lines with at least the same indentation, such as a branch.
 
 interface RecordedAssignment {
   readonly lineIndex: number
@@ -36,15 +37,8 @@ interface VariableHistory {
  * characters.
  */
 const maxReturnedCharacters = 4 * inputLimits.textCharacters
-/** How many characters before and after the start of a line are searched for a test of its variable. */
-const emptinessTestSearchLength = 80
-
 /** Matches `-z $NAME` and `-z "${NAME}"`. */
 const emptinessTestPattern = /-z +"?\$\{?(?<name>\w+)/g
-/** Matches a value that is only a placeholder, such as `${1}`. */
-const solePlaceholderPattern = /^\$\{[^{}]*\}$/
-/** Matches a value that starts with an argument of the script: `${1}` or `${OPTARG}`. */
-const scriptArgumentPattern = /^\$\{(?:\d|OPTARG)/
 
 /**
  * Reads all assignments of a script, and returns a function that gives the lookup of variables for a line,
@@ -73,6 +67,7 @@ function createEmptyHistory(scriptText: string): VariableHistory {
   }
 }
 
+/** Returns the lookup of variables for one line. Each value that it returns uses up `remainingCharacters`. */
 function createLookup(history: VariableHistory, lineIndex: number): ShellVariableLookup {
   return (name) => {
     const value = findApplicableAssignment(history, name, lineIndex)?.value
@@ -81,68 +76,86 @@ function createLookup(history: VariableHistory, lineIndex: number): ShellVariabl
   }
 }
 
+/** Finds the assignment that gives a variable its value in a line. */
 function findApplicableAssignment(
   history: VariableHistory,
   name: string,
   lineIndex: number,
 ): RecordedAssignment | undefined {
   const assignments = history.assignmentsByName.get(name) ?? []
-  const nextIndex = countLeadingMatches(assignments, (assignment) => assignment.lineIndex <= lineIndex)
-  const previousAssignment = assignments[nextIndex - 1]
+  const earlierCount = countLeadingMatches(assignments, (assignment) => assignment.lineIndex <= lineIndex)
+  const previousAssignment = assignments[earlierCount - 1]
+  const nextAssignment = assignments[earlierCount]
+
+  // An assignment applies until its block ends. `lineIndexBelow` is the first line after the block.
   const isInBlockOfPrevious =
     previousAssignment !== undefined && lineIndex < previousAssignment.block.lineIndexBelow
   if (isInBlockOfPrevious) return previousAssignment
 
-  // In a pipeline, the variables of a step can follow its command.
-  const nextAssignment = assignments[nextIndex]
-  const isSetLaterInSameStep =
-    nextAssignment?.value?.isSetBeforeShellRuns && nextAssignment.block.lineIndexAbove <= lineIndex
-  if (isSetLaterInSameStep) return nextAssignment
+  // A variable that a tool sets before the shell runs applies from the start of its block. For example, the
+  // `env:` of a pipeline step may stand below its `run:`.
+  const isInBlockOfNext = nextAssignment !== undefined && nextAssignment.block.lineIndexAbove <= lineIndex
+  if (isInBlockOfNext && nextAssignment.value?.isSetBeforeShellRuns) return nextAssignment
 
   // Outside the blocks of its assignments, a variable is only known if it always has the same value.
   if (history.namesWithSeveralValues.has(name)) return undefined
   return previousAssignment ?? nextAssignment
 }
 
+/** Matches a value that starts with an argument of the script: `${1}` or `${OPTARG}`. */
+const scriptArgumentPattern = /^\$\{(?:\d|OPTARG)/
+
+/** Adds an assignment to the history, unless it has no effect that we could know. */
 function recordAssignment(history: VariableHistory, assignment: ParsedAssignment, line: ScriptLine): void {
   const { name, isAppended, followsCondition } = assignment
   const assignments = history.assignmentsByName.get(name) ?? []
   history.assignmentsByName.set(name, assignments)
+  const record = (value: ShellVariable | undefined, block: IndentedBlock): void => {
+    assignments.push({ lineIndex: line.index, value, block })
+  }
   const previousAssignment = assignments.at(-1)
   const knownValue = isOnlyKnownAtRunTime(history, assignment) ? undefined : assignment.value
   const isInBranch =
     previousAssignment !== undefined &&
     (followsCondition === true || line.block.indent > previousAssignment.block.indent)
 
-  // A branch such as `-n) NAME=$2` lets an argument of the script override the earlier value. We do not know
-  // the arguments, so the earlier value stays.
+  // Case 1: `-n) NAME=$2` lets an argument of the script override the earlier value. We do not know the
+  // arguments, so the earlier value stays.
   const isOverrideByArgument = isInBranch && !isAppended && scriptArgumentPattern.test(assignment.value.text)
   if (isOverrideByArgument) return
 
-  // A branch after `if [ -z "$NAME" ]` sets a default, which only applies if there is no value yet.
+  // Case 2: a branch after `if [ -z "$NAME" ]` sets a default if there is no value yet. The default outlasts
+  // the branch, so it gets the block of the previous assignment.
   if (isInBranch && isNearEmptinessTest(history.scriptText, line, name)) {
     const hasValueAlready = Boolean(previousAssignment.value?.text)
-    if (hasValueAlready) return
-    assignments.push({ lineIndex: line.index, value: knownValue, block: previousAssignment.block })
+    if (!hasValueAlready) record(knownValue, previousAssignment.block)
     return
   }
 
-  const changesValue = isAppended === true || previousAssignment?.value?.text !== knownValue?.text
-  if (previousAssignment && changesValue) history.namesWithSeveralValues.add(name)
+  // Case 3: `NAME+=b` extends the previous value, so the result applies in the block of that value.
   if (isAppended) {
+    if (previousAssignment) history.namesWithSeveralValues.add(name)
     const findVariable = createLookup(history, line.index)
     const oldValue = findVariable(name) ?? { text: createShellPlaceholder(name) }
-    const value = appendToVariable(oldValue, assignment.value, { isInBranch })
-    assignments.push({ lineIndex: line.index, value, block: previousAssignment?.block ?? line.block })
+    const extendedValue = appendToVariable(oldValue, assignment.value, { isInBranch })
+    record(extendedValue, previousAssignment?.block ?? line.block)
     return
   }
-  // After `test && NAME=b`, the variable can have the old or the new value.
+
+  // Case 4: `NAME=b` applies in its own block. But after `test && NAME=b`, the variable can have the old or
+  // the new value.
+  const changesValue = previousAssignment !== undefined && previousAssignment.value?.text !== knownValue?.text
+  if (changesValue) history.namesWithSeveralValues.add(name)
   const isUncertain = isInBranch && followsCondition
-  assignments.push({ lineIndex: line.index, value: isUncertain ? undefined : knownValue, block: line.block })
+  record(isUncertain ? undefined : knownValue, line.block)
 }
 
+/** Matches a value that is only a placeholder, such as `${1}`. */
+const solePlaceholderPattern = /^\$\{[^{}]*\}$/
+
 /**
- * Checks whether an assigned value says nothing, so that the variable's own name is the better placeholder.
+ * Checks whether only the running script knows the assigned value, as in `TEAM=$1`. A later `$TEAM` then
+ * stays the placeholder `${TEAM}`, which tells the user more than `${1}`.
  */
 function isOnlyKnownAtRunTime(history: VariableHistory, { name, value }: ParsedAssignment): boolean {
   const isArray = value.words !== undefined
@@ -153,6 +166,9 @@ function isOnlyKnownAtRunTime(history: VariableHistory, { name, value }: ParsedA
   if (value.text === scriptFolderPlaceholder) return false
   return solePlaceholderPattern.test(value.text)
 }
+
+/** How many characters before and after the start of a line are searched for a test of its variable. */
+const emptinessTestSearchLength = 80
 
 function isNearEmptinessTest(scriptText: string, line: ScriptLine, name: string): boolean {
   const searchStart = Math.max(0, line.contentOffset - emptinessTestSearchLength)

@@ -217,7 +217,8 @@ export function formatControlPlaneImage(context: TemplateContext): string {
 
 /**
  * Returns `registry/repository:tag` for the image settings at a path in the values (`vcluster.image`). The
- * default registry replaces the image's own, and duplicate slashes are kept.
+ * default registry replaces the image's own. As in the chart, a registry that ends in a slash gives two
+ * slashes.
  */
 export function formatChartImage(context: TemplateContext, imagePath: string, tag: Json | undefined): string {
   const defaultRegistry = context.getValue('controlPlane.advanced.defaultImageRegistry')

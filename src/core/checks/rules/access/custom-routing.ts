@@ -151,6 +151,7 @@ function selectsWorkload(context: RuleContext, selector: JsonObject, workloadNam
   })
 }
 
+/** If the user has stated no release name, `context.release.name` is only an assumption. */
 function isReleaseNameUnknown({ assumedInputs }: RuleContext): boolean {
   return assumedInputs?.includes('name') === true
 }
