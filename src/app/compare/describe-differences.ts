@@ -92,6 +92,7 @@ function describeObjectChange(change: ObjectChange): string {
     const rejectedPaths = change.rejectedFields.map(({ path }) => path.join('.'))
     return t`Kubernetes rejects changes to ${rejectedPaths.join(', ')}`
   }
+  // With another kind or name, Helm replaces the old object.
   if (change.replacementReason) return t`replaces ${formatObjectTitle(change.before)}`
   if (change.isChartLabelOnly) return t`chart label`
   const changedFieldCount = change.changes.length

@@ -99,7 +99,9 @@ function ConfigureActions(): React.JSX.Element {
 function copyShareLink(event: React.MouseEvent<HTMLButtonElement>): void {
   // In WebKit, the code editor would react to the click and cancel our write to the clipboard.
   stopClickPropagation(event)
+  // A change of the configuration may still wait for a download. The link must include that change.
   const pendingLoads = waitForPendingLoads()
+  // The promise is rejected if the link is too large, or has free text that the user must review first.
   const linkPromise = Promise.all([import('../share/make-link.ts'), pendingLoads]).then(
     ([{ buildShareUrlWithoutReview }]) => buildShareUrlWithoutReview(),
   )

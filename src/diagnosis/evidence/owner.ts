@@ -12,7 +12,7 @@ import type { ParsedOutput } from './evidence.ts'
 
 // Works out to which virtual cluster an object in pasted output belongs, and in which role, such as control
 // plane, etcd or workload. vCluster names its copy of a tenant's object NAME-x-NAMESPACE-x-VCLUSTER (a
-// "synced name").
+// "synced name"). If that is longer than 63 characters, vCluster shortens it and appends a hash.
 
 export interface ClusterMembership {
   /** `other` if the object does not belong to vCluster, and `unknown` if no role is evident. */
@@ -22,14 +22,6 @@ export interface ClusterMembership {
 
 /** Matches the `data-` of a volume claim such as `data-web-0`. */
 const claimPrefixPattern = /^data-(?=.*-\d+$)/
-/** Matches the label `app=vcluster` or `app=vcluster-etcd`. */
-const chartAppLabelPattern = /(?<![\w./-])app=(?<appName>vcluster(?:-etcd)?)(?![\w-])/
-/** Matches the start of a name such as `dev-backup-123`. */
-const backupNamePattern = /^(?<clusterName>.+)-backup-/
-/** Matches the label of a chart other than vCluster, such as `helm.sh/chart=redis-1.0.0`. */
-const otherChartLabelPattern = /helm\.sh\/chart=(?!vcluster)/
-/** Matches the hash with which a shortened name ends, such as `-1a2b3c4d5e`. */
-const trailingHashPattern = /-[0-9a-f]{10}$/
 
 /** Finds the virtual cluster and the role of an object, from its name, labels and images. */
 export function findClusterMembership(
@@ -82,6 +74,9 @@ function getSyncedObjectRole(name: string, tenantNamespace: string | undefined):
   return tenantNamespace === 'kube-system' && name.startsWith('coredns') ? 'coredns' : 'workload'
 }
 
+/** Matches the label `app=vcluster` or `app=vcluster-etcd`. */
+const chartAppLabelPattern = /(?<![\w./-])app=(?<appName>vcluster(?:-etcd)?)(?![\w-])/
+
 /** Recognises a control plane or its etcd by the chart's labels, such as `app=vcluster,release=dev`. */
 function matchChartLabels(labelsText: string, clusters: VirtualClusters): ClusterMembership | null {
   const appLabel = chartAppLabelPattern.exec(labelsText)?.groups?.['appName']
@@ -90,6 +85,9 @@ function matchChartLabels(labelsText: string, clusters: VirtualClusters): Cluste
   if (!cluster) return null
   return { role: appLabel === 'vcluster' ? 'control-plane' : 'etcd', cluster }
 }
+
+/** Matches the start of a name such as `dev-backup-123`. */
+const backupNamePattern = /^(?<clusterName>.+)-backup-/
 
 /** A pod of the backup job, such as `dev-backup-123`, belongs to its cluster, but has none of the roles. */
 function matchBackupName(
@@ -104,6 +102,9 @@ function matchBackupName(
   if (matchControlPlaneName(name, namespace, clusters)) return null
   return { role: 'unknown', cluster }
 }
+
+/** Matches the label of a chart other than vCluster, such as `helm.sh/chart=redis-1.0.0`. */
+const otherChartLabelPattern = /helm\.sh\/chart=(?!vcluster)/
 
 /** Recognises an object that has only images of CoreDNS or other software, or the label of another chart. */
 function matchCoreDnsOrOtherSoftware(
@@ -121,6 +122,9 @@ function matchCoreDnsOrOtherSoftware(
   const isFromOtherChart = otherChartLabelPattern.test(labelsText)
   return isFromOtherChart ? { role: 'other' } : null
 }
+
+/** Matches the hash with which a shortened name ends, such as `-1a2b3c4d5e`. */
+const trailingHashPattern = /-[0-9a-f]{10}$/
 
 /** With more clusters, a shortened name is assigned to none, because comparing it with each would be slow. */
 const maxComparedClusters = 200
@@ -191,6 +195,7 @@ function shouldAddRequestedCluster(
     const onlyRequestedCluster = new Map([[requestedCluster.name, requestedCluster]])
     return objects.some(({ name, namespace }) => matchControlPlaneName(name, namespace, onlyRequestedCluster))
   }
+  // The two clusters have the same name. They count as one, unless their namespaces are known to differ.
   const isAlreadyListed = mayBeInNamespace(requestedCluster, sameNameCluster.namespace)
   if (isAlreadyListed) return false
   // The user asks about `dev` in `team-a`, but the text has `dev` in `team-b`. The requested cluster wins

@@ -5,8 +5,7 @@ import type { Symptom } from './symptom.ts'
 // its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
 // cluster. The user fills in DIRECTORY and DUMP_FILE.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// `rankedAs` decides which symptom is shown first if several match.
 
 const backupJobIntegrityErrorPattern = combineAlternatives([
   /The snapshot is damaged\./,

@@ -19,7 +19,8 @@ import type { KeyedItem, SetUp } from './set-up.ts'
 // adapt generated ones.
 //
 // A set-up is a feature that takes several settings, such as a proxy. Set-ups and the user share some lists,
-// such as flags and manifests, which are therefore merged item by item.
+// which are therefore merged item by item. An item is, for example, one flag in a list of arguments, or the
+// YAML text of one host manifest. Its key identifies the item in all versions of the list.
 
 /** The three versions of whatever is merged: all values, a list, or one item. */
 interface Versions<Value> {
@@ -140,56 +141,61 @@ function mergeItem(
   const itemChange = { ...listChange, before: base, after: incoming }
   const incomingWinsConflict = valuesMerge.mayOverwrite(itemChange, itemKey)
   const incomingItem = incomingItems.find(hasKey)
+
+  // If the item is a manifest that has changed on both sides, its set-up may be able to keep both changes.
   const owningSetUp = incomingItem && findOwningSetUp(dottedPath, incomingItem, valuesMerge.incoming)
   const combinedManifest =
-    owningSetUp &&
-    combineManifestChanges(owningSetUp, { current, base, incoming }, { canOverwrite: incomingWinsConflict })
+    owningSetUp && combineManifestChanges(owningSetUp, { current, base, incoming }, { incomingWinsConflict })
   if (combinedManifest) {
     return replaceItems(currentItems, itemKey, splitSettingIntoItems(dottedPath, combinedManifest))
   }
 
+  // Otherwise, one side wins as a whole.
   const hasConflict = !isSameJson(current, base)
   if (hasConflict && !incomingWinsConflict) return currentItems
   if (!incomingItem) return currentItems.filter((item) => !hasKey(item))
-  return insertIncomingItem(currentItems, incomingItem, listMerge)
+  return writeIncomingItem(currentItems, incomingItem, listMerge)
 }
 
 /**
- * Replaces the current items that have the key of `incomingItem` by all incoming items with that key, of
- * which a repeated flag has several. If the key is new, its items are inserted before the items that follow
- * them in the incoming list, and before the items of later set-ups.
+ * Writes an incoming item into the current list. It replaces the current item with the same key. If there is
+ * none, it is inserted before the first item that must follow it.
  */
-function insertIncomingItem(
+function writeIncomingItem(
   currentItems: readonly KeyedItem[],
   incomingItem: KeyedItem,
   { valuesMerge, dottedPath, incomingItems }: ListMerge,
 ): readonly KeyedItem[] {
+  // An item must follow the new one if it does so in the incoming list.
   const keysFromItemOnwards = incomingItems.slice(incomingItems.indexOf(incomingItem)).map(({ key }) => key)
-  const belongsToLaterSetUp = (item: KeyedItem): boolean =>
+  // The items of different set-ups keep the order of `setUps`, so an item with a higher rank must follow too.
+  const hasHigherRank = (item: KeyedItem): boolean =>
     getListItemRank(dottedPath, item, valuesMerge.current) >
     getListItemRank(dottedPath, incomingItem, valuesMerge.incoming)
-  const mustFollow = (item: KeyedItem): boolean =>
-    keysFromItemOnwards.includes(item.key) || belongsToLaterSetUp(item)
-  const itemsWithKey = incomingItems.filter(({ key }) => key === incomingItem.key)
-  return replaceItems(currentItems, incomingItem.key, itemsWithKey, mustFollow)
+  const mustFollowNewItem = (item: KeyedItem): boolean =>
+    keysFromItemOnwards.includes(item.key) || hasHigherRank(item)
+  // A repeated flag has several items with the same key, which are written together.
+  const newItems = incomingItems.filter(({ key }) => key === incomingItem.key)
+  return replaceItems(currentItems, incomingItem.key, newItems, mustFollowNewItem)
 }
 
 /**
- * If the current version of a manifest differs from the base, lets its set-up carry the current changes, such
- * as a new backup schedule, over to the incoming manifest. Returns undefined if the item is not such a
- * manifest, or if some current changes would be lost.
+ * Returns the incoming manifest with the user's edits applied to it, such as a new backup schedule. The
+ * user's edits are the differences between `base` and `current`.
  *
- * If the incoming version wins conflicts anyway, the manifests are combined even if some changes are lost.
+ * Returns undefined if the item is not an edited manifest, or if its set-up cannot carry over all edits.
+ * Losing some edits is accepted if the incoming version would overwrite them anyway.
  */
 function combineManifestChanges(
   { mergeManifestChange }: SetUp,
   { current, base, incoming }: Versions<Json | undefined>,
-  { canOverwrite: incomingWinsConflict }: { readonly canOverwrite: boolean },
+  { incomingWinsConflict }: { readonly incomingWinsConflict: boolean },
 ): string | undefined {
   const areManifests = typeof current === 'string' && typeof base === 'string' && typeof incoming === 'string'
   if (!mergeManifestChange || !areManifests || current === base) return undefined
-  const applyCurrentChanges = (manifest: string): string => mergeManifestChange(manifest, base, current)
-  // The set-up understands all changes if applying them to the base gives exactly the current manifest.
-  const canCombine = incomingWinsConflict || applyCurrentChanges(base) === current
-  return canCombine ? applyCurrentChanges(incoming) : undefined
+  const applyUserEdits = (manifest: string): string =>
+    mergeManifestChange(manifest, /* beforeChange */ base, /* afterChange */ current)
+  // The set-up can carry over all edits if applying them to the base gives exactly the current manifest.
+  const canCombine = incomingWinsConflict || applyUserEdits(base) === current
+  return canCombine ? applyUserEdits(incoming) : undefined
 }

@@ -12,7 +12,7 @@ interface OutputSelection {
 
 const useOutputSelection = create<OutputSelection>()(() => ({ tab: 'values', chapter: null }))
 
-/** Tabs of earlier versions whose content is now on the Install step. */
+/** Tabs that earlier versions of the wizard had. Their content is now on the Install step. */
 const retiredTabs = ['install', 'export', 'upgrade']
 
 /**
@@ -59,8 +59,9 @@ function subscribeToWidth(listener: () => void): () => void {
 }
 
 /**
- * Whether the screen is narrow, updated when it changes. With `isEnabled: false` the result is always false,
- * which spares phones a second render while the caller does not need it.
+ * Whether the screen is narrow, updated when it changes. The first render assumes a wide screen, so a phone
+ * renders twice. A caller that does not need the result yet avoids this with `isEnabled: false`, which always
+ * gives false.
  */
 export function useIsNarrowScreen({ isEnabled = true } = {}): boolean {
   return useSyncExternalStore(

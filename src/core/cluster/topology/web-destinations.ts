@@ -18,6 +18,9 @@ import { findSnapshotSectionPath } from './snapshots.ts'
 
 // Lists the HTTP proxies of the control plane, and the web servers that it may reach through them: an OpenID
 // Connect issuer, and the buckets for snapshots and backups.
+//
+// Each of these servers is a `Destination`. Its `requiredEgressRule` is the rule that the network policy
+// needs, so that the control plane can connect to the server.
 
 /** The URL of a server, and the path of the setting that contains it. */
 interface ConfiguredUrl {
@@ -54,6 +57,7 @@ function listProxyDestinations(envVariables: readonly EnvVariable[]): Destinatio
         ...endpoint,
         kind: 'proxy',
         path: controlPlaneEnvPath,
+        // The connection to a proxy is always direct.
         proxyVariable: null,
         noProxyEntry: null,
       })

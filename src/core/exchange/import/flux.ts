@@ -129,6 +129,8 @@ function readChart(
     name: nameField?.value ?? null,
     version: versionField?.value ?? null,
     repository: readNonEmptyText(repository ?? null, ['spec', 'url']),
+    // This text tells the user where the version comes from. The path is inserted, so that it is not
+    // translated.
     versionSource: chartSource
       ? t`the version in ${readNonEmptyText(chartSource, ['kind']) ?? ''}`
       : t`${'spec.chart.spec.version'} of the HelmRelease`,

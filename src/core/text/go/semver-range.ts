@@ -85,7 +85,7 @@ function satisfiesComparison(version: SemanticVersion, comparison: Comparison): 
       return order >= 0
     case '<=':
     case '=<':
-      // `<=1.2` includes 1.2.9.
+      // `<=1.2` includes 1.2.9. Unlike for `>`, a lone `x` also counts here, as the series 0.0.x.
       if (precision !== 'patch' && isInTargetSeries(version, comparison)) return true
       return order <= 0
     case '^':

@@ -104,6 +104,10 @@ const syncsRealNodes = ({ effectiveValues }: DerivedView): boolean =>
 const areNodeImagesVisible = (view: DerivedView): boolean =>
   syncsRealNodes(view) && getDottedValue(view.effectiveValues, clearImageStatusPath) !== true
 
+/**
+ * Turning kubelet metrics off keeps information about shared nodes from the tenants. The images on those
+ * nodes should then be hidden too.
+ */
 const shouldHideNodeImages = ({ config, view }: FormState): boolean =>
   !hasKubeletProxy(config, view) && syncsRealNodes(view)
 
