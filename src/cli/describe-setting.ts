@@ -151,7 +151,10 @@ function formatChildSettings(parentPath: Path, index: SearchIndex): string {
   return formatTable('Settings', rows)
 }
 
-/** Lists the rules whose examples have findings about a setting, errors first. */
+/**
+ * Lists the rules that concern a setting, errors first. To find them, we look at the paths that each rule
+ * reports for its own examples.
+ */
 async function formatRelatedRules(path: Path): Promise<string> {
   const dottedPath = path.join('.')
   const summaries = await Promise.all(documentedRules.map(summariseRule))
@@ -163,7 +166,10 @@ async function formatRelatedRules(path: Path): Promise<string> {
   return formatFirstRules('Related rules', relatedRules) + omittedLine
 }
 
-/** A finding concerns its own setting and the sections above it. One about `a` also concerns `a.enabled`. */
+/**
+ * A finding concerns its own setting and the sections above it. A finding about a section also concerns the
+ * section's `enabled` key.
+ */
 function isRelatedPath(findingPath: string, settingPath: string): boolean {
   const isSameOrBelow = findingPath === settingPath || findingPath.startsWith(`${settingPath}.`)
   return isSameOrBelow || settingPath === `${findingPath}.enabled`

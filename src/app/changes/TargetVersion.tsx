@@ -49,6 +49,8 @@ export function TargetVersion({
   const uploadedChartOptions = isUploadedChart
     ? [{ value: selectedChartId, label: formatChartTitle(selectedChartId) }]
     : []
+  // `isPatched` means that the user wants to upgrade to the latest patch release of the running minor
+  // version.
   const isPatchUpgradeRequested = runningRelease.isPatched
   const isLatestPatchSelected = selectedChartId === runningRelease.chart && isPatchUpgradeRequested
   const recommendedMinor = recommendChartMinor(config)
@@ -104,7 +106,7 @@ function selectVersion(optionValue: string, runningRelease: RunningReleaseState)
       { type: 'edit', patch: latestPatchFlagChange },
       { type: 'answer', question: 'chart', answer: chartId },
     ],
-    // The side effects of both actions are recorded for this control.
+    // If the actions change other settings too, a note below the control with this ID lists them.
     { controlId: 'chart' },
   )
 }

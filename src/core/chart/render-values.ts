@@ -34,7 +34,9 @@ export interface RenderedValues {
 /** The first reason why Helm would refuse the values. The kinds and field names appear in JSON output. */
 export interface RejectedValues {
   readonly ok: false
-  /** The kind `values` means invalid YAML. The other kinds name the later step at which Helm fails. */
+  /**
+   * `values` means that the file is not valid YAML. With any other kind, the chart has rejected the values.
+   */
   readonly kind: 'values' | HelmRejection['kind']
   readonly message: string
   readonly path?: Path
@@ -65,6 +67,7 @@ export function renderValues(loadedChart: LoadedChart, input: RenderValuesInput)
   if (firstRejection) return toRejectedValues(firstRejection, otherRejections)
 
   const renderResult = chart.render({
+    // `chartVersion` is only shown in labels and image tags. `templatesVersion` selects the templates to run.
     chartVersion: input.chartVersion ?? getDefaultShownVersion(loadedChart),
     templatesVersion: catalog.chartVersion,
     values: effectiveValues,

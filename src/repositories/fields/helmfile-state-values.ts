@@ -14,8 +14,9 @@ import {
 import { serialiseValue } from './installer-object.ts'
 
 // The templates and `condition` fields of a Helmfile read its state values: the `values` and `secrets` of the
-// file and its environments. This file appends the state values that such a field may read to its text, so
-// that a comparison notices when they change.
+// file and its environments. A field can thus change its meaning although its text stays the same. To let a
+// comparison notice that, this file extends the text of each such field with the state values that it may
+// read.
 
 /** Reads the documents of a file that are maps. Returns none if there is no such file. */
 export type HelmfileReader = (filePath: string) => readonly TracedMap[]
@@ -36,8 +37,9 @@ const singleValueTemplatePattern = /^[^{]*\{\{[- ]*\.Values\.(?<path>[\w.]+)[- ]
 const wordPattern = /[\w-]+/g
 
 /**
- * Returns a function that appends state values to the templates and the `condition` of a section. For
- * example, `{{ .Values.shop.enabled }}` gets a second line, `shop.enabled="true"`.
+ * Returns a function that appends state values to the templates and the `condition` in one section of the
+ * Helmfile, such as a release. For example, `{{ .Values.shop.enabled }}` gets a second line,
+ * `shop.enabled="true"`.
  */
 export function createStateValueAppender(
   helmfile: TracedMap,
@@ -50,7 +52,9 @@ export function createStateValueAppender(
   return (section) => {
     const condition = getTracedValue(section, ['condition'])
     return mapScalarsAndKeys(section, (scalar) => {
-      const readsStateValues = scalar === condition || hasExternalPlaceholder(scalar.value)
+      const isCondition = scalar === condition
+      // A template such as `{{ … }}` counts as a placeholder.
+      const readsStateValues = isCondition || hasExternalPlaceholder(scalar.value)
       if (!readsStateValues) return scalar
       const expression = String(scalar.value)
       return { ...scalar, value: expression + getAppendedLines(expression) }

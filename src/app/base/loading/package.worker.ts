@@ -8,8 +8,9 @@ import { t } from '../../../i18n/index.ts'
 import { loadLanguageInWorker } from '../../../i18n/languages.ts'
 import type { OpenRequest, PackageReply, PackageRequest, RenderRequest } from './package-client.ts'
 
-// Opens and renders a chart package in a worker. A chart is a program, so it must be possible to terminate
-// it. `package-client.ts` sends the requests, and terminates the worker if a reply takes too long.
+// Opens and renders a chart package in a worker. The templates of a chart are programs that may never finish,
+// and only a worker can be terminated. `package-client.ts` sends the requests, and terminates the worker if a
+// reply takes too long.
 
 /** The maximum size of a chart's catalog as JSON, in characters. That of vCluster has 200,000. */
 const maxCatalogChars = 4_000_000

@@ -83,8 +83,10 @@ export function listDuplicateKeyNotes({ document, valuesText }: FoundRelease): r
     const message = t`This key appears twice; Helm uses the one in line ${lineInText}.`
     return { ...createCautionNote(message, path), line: lineInText }
   })
-  // Values that are literally in the document have been checked with it.
-  if (valuesText === null || document.text.includes(valuesText)) return notes
+  if (valuesText === null) return notes
+  // If the document contains the values text unchanged, it needs no second check. Embedded values usually
+  // differ from the document's text, because they are indented or quoted there.
+  if (document.text.includes(valuesText)) return notes
 
   for (const { path, line: lineInValues } of findDuplicateKeys(valuesText)) {
     // In the document, the same key has a longer path, such as `spec.values.a` for `a`.

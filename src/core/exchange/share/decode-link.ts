@@ -121,8 +121,8 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     overrides: parsed.values,
     text: valuesFileText,
     invalidText: null,
-    // A link has no confirmed checks, no starting point, and no saved earlier answers (`aside`).
     mutes,
+    // A link has no confirmed checks, no starting point, and no saved earlier answers (`aside`).
     confirmedChecks: [],
     start: emptyStartingPoint,
     aside: [],

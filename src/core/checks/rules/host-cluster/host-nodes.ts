@@ -14,7 +14,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 
 const maxListedNodes = 4
 
-// The examples of the rule share these settings.
+// The examples of the rule share these settings. Their nodes are arm64, unless an example says otherwise.
 const amd64Only = { scheduling: { nodeSelector: { 'kubernetes.io/arch': 'amd64' } } }
 const amd64WithToleration = {
   scheduling: { ...amd64Only.scheduling, tolerations: [{ key: 'dedicated', operator: 'Exists' }] },
@@ -155,8 +155,8 @@ function buildExampleNode(fields: Partial<HostNode> = {}): HostNode {
     name: 'worker-1',
     ready: true,
     schedulable: true,
-    runsControlPlane: true,
-    isControlPlane: false,
+    runsControlPlane: true, // The node can run the control plane of a virtual cluster.
+    isControlPlane: false, // The node is not part of the host cluster's own control plane.
     taints: [],
     os: 'linux',
     arch: 'arm64',

@@ -39,8 +39,9 @@ export function buildVerifyFluxPausedCommand({ name, namespace }: InstallerDetai
 }
 
 /**
- * Builds the command that asks Flux to reconcile the Kustomization whose name is in the shell variable
- * `$owner`, and waits until Flux has done so.
+ * Builds the command that asks Flux to reconcile the Kustomization, and waits until Flux has done so. The
+ * shell variable `$owner` must already hold the name of the Kustomization. The command stores its namespace
+ * in `$place`, and the time of the request in `$now`.
  */
 function buildReconcileCommand(readKustomizationNamespace: PrintedCommand): PrintedCommand {
   const kustomizationRef = wordWithShellVariables('kustomization.kustomize.toolkit.fluxcd.io/$owner')
