@@ -19,7 +19,7 @@ export interface GridRow {
 export interface GridCell {
   /** The number of pods. A machine that runs the component, or an external store, also counts as one. */
   readonly instanceCount: number
-  /** Pods are `crowded` if their node is a single point of failure. */
+  /** `crowded` means that so many pods share this node that it is a single point of failure. */
   readonly state?: 'crowded' | 'notWorking' | undefined
   /**
    * The size of the pod's volume, or what happens to it after a failure. Only a single pod shows its note.

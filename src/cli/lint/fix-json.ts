@@ -32,8 +32,9 @@ export interface FixJson {
   readonly redacted?: true
   /** With `redacted`: the changes alone, unless they contain a secret. */
   readonly edits?: readonly ValueEdit[]
-  /** Changes outside the values. */
+  /** The new name or namespace of the release, if the fix changes them. */
   readonly release?: Partial<Release>
+  /** The new chart version, if the fix changes it. */
   readonly chart?: string
 }
 
@@ -71,7 +72,8 @@ export function toFixJson(
   const fixedValues = applyPatch(config, fix.patch).overrides
   const redactedValues = redactValues(fixedValues, secrets)
   const valuesYaml = dumpValuesYaml(context.chart.catalog, redactedValues)
-  // The text is searched as well, because the search in the values skips numbers and plain keys.
+  // A secret may also be a number, or a key that has only letters. `redactValues` skips those, so we search
+  // the text too.
   const redactedYaml = secrets?.redactText(valuesYaml) ?? valuesYaml
   const hasNoSecrets = redactedYaml === valuesYaml && isSameJson(redactedValues, fixedValues)
   if (hasNoSecrets) return { ...summary, values: redactedYaml }

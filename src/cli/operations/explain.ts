@@ -19,7 +19,8 @@ const spaceOrDotPattern = /[\s.]/
  */
 export async function explainTopic(words: readonly string[], chart = defaultConfig.chart): Promise<string> {
   if (words.length === 0) throw new UsageError('no rule, setting or words given')
-  if (words.length > 1 && words.some(findRule)) throw new UsageError('one rule at a time')
+  const hasRuleIdAmongSeveralWords = words.length > 1 && words.some((word) => findRule(word) !== undefined)
+  if (hasRuleIdAmongSeveralWords) throw new UsageError('one rule at a time')
   const text = words.join(' ')
   const rule = findRule(text)
   if (rule) return explainRule(rule)
@@ -72,7 +73,7 @@ function formatSuggestionSuffix(unknownId: string): string {
   if (unknownId === '') return ''
   const query = unknownId.toLowerCase()
   const idsStartingWithQuery = ruleIds.filter((ruleId) => ruleId.startsWith(query))
-  const idsWithQueryInside = ruleIds.filter((ruleId) => ruleId.lastIndexOf(query) > 0)
-  const similarIds = [...idsStartingWithQuery, ...idsWithQueryInside].slice(0, maxSuggestions)
+  const idsWithQueryAfterStart = ruleIds.filter((ruleId) => ruleId.lastIndexOf(query) > 0)
+  const similarIds = [...idsStartingWithQuery, ...idsWithQueryAfterStart].slice(0, maxSuggestions)
   return similarIds.length > 0 ? `; similar: ${similarIds.join(', ')}` : ''
 }

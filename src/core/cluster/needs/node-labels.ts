@@ -82,7 +82,8 @@ function checkLabelValue(value: LabelValue, { operator, values }: LabelRequireme
 export function findContradictedLabel(requirements: readonly LabelRequirement[]): string | undefined {
   const requirementsByKey = groupItems(requirements, ({ key }) => key)
   for (const [key, keyRequirements] of requirementsByKey) {
-    // Only a value that the first `In` lists can meet all requirements.
+    // A value must be in the list of every `In` requirement, so it is enough to try the values of the first
+    // one.
     const firstInRequirement = keyRequirements.find(
       ({ operator, values }) => operator === 'In' && values.length > 0,
     )

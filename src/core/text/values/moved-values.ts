@@ -21,6 +21,8 @@ const kubeMinorPattern = /^v1\.\d+(?=\.)/
 /** Finds the values that moved between two trees. A value with several possible destinations is left out. */
 export function findMovedValues(oldValues: JsonObject, newValues: JsonObject): readonly MovedValue[] {
   const changes = diffValues(oldValues, newValues)
+  // A removal and an addition form a move if they have the same "move ID", which is their last key and their
+  // value.
   const addedPathsByMoveId = indexAddedPaths(changes)
   const moves: MovedValue[] = []
   for (const change of changes) {
@@ -47,7 +49,6 @@ function indexAddedPaths(changes: readonly PathChange[]): ReadonlyMap<string, re
   return addedPathsByMoveId
 }
 
-/** The removal and the addition of a move have the same ID: their last key and their value. */
 function getMoveId(change: PathChange): string {
   const key = change.path.at(-1)?.toLowerCase()
   const value = change.before ?? change.after
@@ -88,8 +89,8 @@ export function hasValueMovedBetweenSections(
   addedSection: Json | undefined,
 ): boolean {
   if (!isObject(removedSection) || !isObject(addedSection)) return false
-  // The sections are put below two unrelated keys. So all their values count as removed or added, and an
-  // `enabled` directly in both is no plausible move.
+  // Below two different keys, every value of one section counts as removed, and every value of the other as
+  // added. The keys are not similar, so a top-level `enabled` in both sections does not count as a move.
   const moves = findMovedValues({ removed: removedSection }, { added: addedSection })
   return moves.some(isPlausibleMove)
 }

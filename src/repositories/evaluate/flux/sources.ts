@@ -11,34 +11,32 @@ import { listGeneratedArtifacts, findFolderCopiedToArtifact, type FluxSourceFold
 import { type ClosestFolderObjectFinder, createClosestFolderObjectFinder } from './object-store.ts'
 
 // Answers questions about the sources of Flux, above all whether the folder that a Kustomization applies is
-// in this repository. A Kustomization only names a source, such as a GitRepository, and the files do not say
-// which source is the repository that we are reading.
+// in this repository. A Kustomization only names a source, such as a GitRepository. The files do not say
+// which source is the repository that we are reading, so we have to guess.
+//
+// A "bootstrap source" is a source from which Flux installs itself. We assume that it is this repository. The
+// "Git name" of a source is the last part of its URL, such as `fleet`. Sources with the same Git name count
+// as the same repository.
 
-/**
- * The facts that the Flux objects of a repository reveal about their sources. Sources are identified by name.
- */
+/** What the Flux objects of this repository reveal about their sources. Sources are identified by name. */
 interface SourceIndex {
   /**
-   * A Git name is the last part of a repository's URL, such as `fleet`. A source can have several, because
-   * host clusters may use one source name for different repositories.
+   * A source can have several Git names, because host clusters may use one source name for different URLs.
    */
   readonly gitNamesBySource: ReadonlyMap<string, ReadonlySet<string>>
-  /** The sources from which Flux is bootstrapped. We assume that they are this repository. */
   readonly bootstrapSources: ReadonlySet<string>
-  /** The names of the Git repositories behind `bootstrapSources`. */
   readonly bootstrapGitNames: ReadonlySet<string>
-  /** The sources from which some Kustomization takes a subfolder that also exists in this repository. */
+  /**
+   * A source is listed if some Kustomization applies a subfolder of it, and this repository has that path
+   * too.
+   */
   readonly sourcesWithLocalFolders: ReadonlySet<string>
-  /** Finds an artifact: a source that an ArtifactGenerator builds by copying folders from other sources. */
+  /**
+   * Finds an artifact, which is a source that an ArtifactGenerator builds by copying folders from other
+   * sources. If several have the same name, the one closest to the given file wins.
+   */
   readonly findArtifact: ClosestFolderObjectFinder
 }
-
-/** Matches the start of a Flux variable (`${`), a Go template (`{{`) or a ResourceSet template (`<<`). */
-const placeholderPattern = /\$\{|\{\{|<</
-/** Matches `flux` and `flux-system`, the usual names of the Kustomization that installs Flux itself. */
-const bootstrapNamePattern = /^flux(?:-system)?$/
-const yamlExtensionPattern = /\.ya?ml$/
-const disableDigestsFeatureGate = 'DisableChartDigestTracking=true'
 
 const getSourceIndex = memoizePerObject(indexSources)
 
@@ -46,7 +44,8 @@ export const isFluxInstance = (object: TracedMap): boolean =>
   isKind(object, 'fluxcd.controlplane.io', 'FluxInstance')
 
 /**
- * A FluxInstance counts too, because the Flux Operator creates the first Kustomization from its `spec.sync`.
+ * Checks for a Kustomization of Flux. A FluxInstance counts too, because the Flux Operator creates the first
+ * Kustomization from its `spec.sync`.
  */
 export function isFluxKustomization(object: TracedMap): boolean {
   if (isFluxInstance(object)) return getTracedString(object, ['spec', 'sync', 'path']) !== null
@@ -75,11 +74,10 @@ export function findAppliedFolder(kustomization: TracedMap, repository: Reposito
   const sourceName = getKustomizationSourceName(kustomization)
   const folder = getKustomizationPath(kustomization)
   const sourceKind = getStringOrEmpty(kustomization, ['spec', 'sourceRef', 'kind'])
-  const referenceWithoutNamespace = { kind: sourceKind, name: sourceName, namespace: '' }
-  const artifact = getSourceIndex(repository).findArtifact(
-    referenceWithoutNamespace,
-    kustomization.location.file,
-  )
+  // Artifacts are indexed without a namespace.
+  const sourceReference = { kind: sourceKind, name: sourceName, namespace: '' }
+  const artifact = getSourceIndex(repository).findArtifact(sourceReference, kustomization.location.file)
+  // If the source is an artifact, what counts is the source and folder from which it was copied.
   const origin = artifact ? findFolderCopiedToArtifact(artifact, folder) : { sourceName, folder }
   return origin && isInThisRepository(origin, kustomization, repository) ? origin.folder : null
 }
@@ -103,12 +101,14 @@ function isInThisRepository(
   const canCompareGitNames = gitNames !== undefined && bootstrapGitNames.size > 0
   if (canCompareGitNames) return [...gitNames].some((gitName) => bootstrapGitNames.has(gitName))
 
-  // A subfolder that exists here is evidence enough, but the root exists in every repository.
+  // This repository has the same subfolder, which is unlikely to be a coincidence.
   const isSubfolder = folder !== ''
-  if (isSubfolder || sourcesWithLocalFolders.has(sourceName)) return true
+  if (isSubfolder) return true
 
-  const isAnotherSourceLocal = sourcesWithLocalFolders.size > 0
-  if (isAnotherSourceLocal) return false
+  // The Kustomization applies the root, which every repository has. So we go by the subfolders that other
+  // Kustomizations apply. If those exist here only for another source, that source is this repository.
+  if (sourcesWithLocalFolders.size > 0) return sourcesWithLocalFolders.has(sourceName)
+
   // Applying the root of this repository with a `targetNamespace` would move all objects, including the
   // Kustomization itself, into that namespace. That is unlikely to be meant.
   return getTracedString(kustomization, ['spec', 'targetNamespace']) === null
@@ -136,11 +136,14 @@ function indexSources(repository: Repository): SourceIndex {
 /** Reads the valid YAML files that mention an API group of Flux, with the YAML rules of Kustomize. */
 function readObjectsOfFluxFiles(repository: Repository): readonly TracedMap[] {
   const isFluxFile = (filePath: string, text: string): boolean =>
-    yamlExtensionPattern.test(filePath) && text.includes('fluxcd.') && repository.isValidYaml(filePath)
+    /\.ya?ml$/.test(filePath) && text.includes('fluxcd.') && repository.isValidYaml(filePath)
   return [...repository.files]
     .filter(([filePath, text]) => isFluxFile(filePath, text))
     .flatMap(([filePath]) => readFileObjects(repository, filePath, 'kustomize'))
 }
+
+/** Matches `flux` and `flux-system`, the usual names of the Kustomization that installs Flux itself. */
+const bootstrapNamePattern = /^flux(?:-system)?$/
 
 function isBootstrapKustomization(kustomization: TracedMap): boolean {
   return (
@@ -154,6 +157,7 @@ function indexGitNames(objects: readonly TracedMap[]): SourceIndex['gitNamesBySo
   for (const object of objects) {
     const gitName = readGitName(object)
     if (gitName === null) continue
+    // The object is a GitRepository, or a FluxInstance, which is both a Kustomization and its source.
     const sourceName = isFluxKustomization(object)
       ? getKustomizationSourceName(object)
       : getStringOrEmpty(object, metadataNamePath)
@@ -162,6 +166,9 @@ function indexGitNames(objects: readonly TracedMap[]): SourceIndex['gitNamesBySo
   }
   return gitNamesBySource
 }
+
+/** Matches the start of a Flux variable (`${`), a Go template (`{{`) or a ResourceSet template (`<<`). */
+const placeholderPattern = /\$\{|\{\{|<</
 
 /**
  * Returns `fleet` for a GitRepository or FluxInstance with the URL `ssh://git@example.com/team/Fleet.git`.
@@ -174,6 +181,8 @@ function readGitName(object: TracedMap): string | null {
   const lastSegment = url.split('/').findLast((segment) => segment !== '') ?? ''
   return lastSegment.replace(/\.git$/, '').toLowerCase()
 }
+
+const disableDigestsFeatureGate = 'DisableChartDigestTracking=true'
 
 /**
  * Checks whether Flux's helm-controller adds the digest of an OCI source to chart versions. It does, unless

@@ -30,7 +30,7 @@ export const serviceAnnotationsPath = dottedAnnotationsPath.split('.')
 /** The ranges of RFC 1918, which keep a load balancer private where no annotation is known. */
 export const privateSourceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
 
-/** Older AWS documentation uses this value instead of "true". */
+/** Older AWS documentation sets `aws-load-balancer-internal` to this value instead of "true". */
 const legacyInternalValue = '0.0.0.0/0'
 
 /** Asks whether the load balancer is public or internal. Its React component has its own title and help. */
@@ -76,8 +76,9 @@ export function readLoadBalancerScheme(values: JsonObject, platform: Platform | 
   if (annotatedScheme) return annotatedScheme
   const cloud = findCloud(platform)
   if (!cloud) return null
-  const needsAnnotationsToBePublic = cloud.publicAnnotations !== undefined
-  return needsAnnotationsToBePublic ? null : 'public'
+  // A cloud has `publicAnnotations` only if some of its controllers default to internal.
+  const isAlwaysPublicByDefault = cloud.publicAnnotations === undefined
+  return isAlwaysPublicByDefault ? 'public' : null
 }
 
 /**
@@ -104,8 +105,8 @@ export function listLoadBalancerSchemeRemovals(values: JsonObject): readonly Edi
 }
 
 /**
- * Rewrites the load balancer annotations for a new platform. If that has no known annotation, source ranges
- * keep an internal load balancer private.
+ * Rewrites the load balancer annotations for a new platform. If we know no annotations for the new platform,
+ * source ranges keep an internal load balancer private.
  */
 export function moveLoadBalancerToPlatform(
   values: JsonObject,

@@ -22,6 +22,7 @@ export interface HostlessInstallInput {
 
 /** A step of such an installation, with commands for a POSIX shell. */
 export interface HostlessStep {
+  /** The step `nodes` adds worker nodes, and `see` shows that the installation worked. */
   readonly id: 'check' | 'install' | 'join' | 'nodes' | 'see' | 'connect'
   readonly title: string
   /** What the user should see after the commands, in a few words; empty if there is nothing to see. */
