@@ -23,7 +23,7 @@ interface QuestionStatus {
   /** Why other settings make the question unavailable; null if they do not. */
   readonly disabledReason: string | null
   readonly offeredAnswers: readonly AnswerOption[]
-  /** The answer that matches the values. It is "custom" if none does. */
+  /** The answer that matches the values, or `custom` if none does. Only the type of `read` allows null. */
   readonly appliedAnswer: string | null
   readonly hostRequirements: HostRequirements | null
   readonly chartDefaultAnswer: string | null
@@ -104,8 +104,7 @@ function AnswerControl({ id, kind, question, status }: AnswerControlProps): Reac
   const descriptionIds = ids.describedBy({ hasError: false })
   const selectedAnswer = useQueuedAnswer(question) ?? status.appliedAnswer
   const selectAnswer = (answer: string): void => dispatchAnswer(question, answer)
-  // No label gets the suffix "(default)", because the chart default is often the answer that causes a
-  // warning.
+  // The default answer is not labelled as such, because the chart default often causes a warning.
   const options = status.offeredAnswers.map(({ value, title }) => ({ value, label: title }))
   switch (kind) {
     case 'switch':

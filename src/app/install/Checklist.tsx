@@ -46,9 +46,8 @@ function RequirementRow({ row }: { readonly row: ChecklistRow }): React.JSX.Elem
 
 /** Pasted kubectl output can mark a requirement as missing. Only the user can mark it as confirmed. */
 function getRequirementStatus(row: ChecklistRow, { view, config }: WizardState): RequirementStatus {
-  // Several virtual clusters have different namespaces, so a requirement for each one has no single result.
-  const appliesToEachCluster = row.isPerCluster
-  if (appliesToEachCluster) return 'each'
+  // With several virtual clusters, such a requirement may be met in one namespace and not in another.
+  if (row.isPerCluster) return 'each'
   const isKnownToBeMissing = view.hostCheckResults.some(({ id, isMet }) => id === row.id && isMet === false)
   if (isKnownToBeMissing) return 'missing'
   return config.confirmedChecks.includes(row.id) ? 'confirmed' : 'open'

@@ -4,14 +4,14 @@ import type { Symptom } from './symptom.ts'
 // `meaning` that explains it to the user. They are ranked as harmless, so any real fault in the same text is
 // reported first.
 
-/** How many characters of other text may lie between the parts of a message that a pattern looks for. */
-const maxGapLength = 40
+/** A start usually takes up to 2 minutes. Retries that go on for this long count as a fault. */
+const maxHarmlessRetrySeconds = 300
 
 /** Matches `Failed writing /root/.kube` and `Failed to create /root/.kube`. */
 const rootKubeconfigFailurePattern = /Fail(ed|ed to) (writing|create) \/root\/\.kube/
 
-/** A start usually takes up to 2 minutes. Retries that go on for this long count as a fault. */
-const maxHarmlessRetrySeconds = 300
+/** How many characters may stand in the place of `…` in the next two patterns. */
+const maxGapLength = 40
 
 /** Matches `Failed to connect to proxy … x509: `, a certificate error in the tunnel of k3s. */
 const tunnelConnectFailurePattern = new RegExp(

@@ -15,7 +15,9 @@ import {
   type TracedScalar,
 } from './traced.ts'
 
-// Parses YAML into "traced" values, which carry the file and line where they are written.
+// Parses YAML into "traced" values, which carry the file and line where they are written. Each document is
+// parsed twice: into plain values, and into a syntax tree that knows the positions. Then both are walked side
+// by side.
 
 /** The reason why a text cannot be parsed. */
 export interface TracedParseFailure {
@@ -29,8 +31,9 @@ export type TracedParseResult =
   | TracedParseFailure
 
 /**
- * The tool whose YAML rules apply. Helm reads words such as `yes` and `off` as booleans, and Kustomize keeps
- * them as text.
+ * The tool whose YAML rules apply. Helm reads "boolean words" such as `yes` and `off` as booleans, and
+ * Kustomize keeps them as text. Our parser reads them like Helm, so for Kustomize they are turned back into
+ * text.
  */
 export type YamlDialect = 'helm' | 'kustomize'
 
@@ -50,12 +53,6 @@ export const parseEmbeddedYaml = (
 ): TracedParseResult =>
   // If the string's lines have no locations of their own, all of them get that of the string.
   parseTracedYaml(String(value ?? ''), locateLine ?? (() => location), dialect)
-
-/** Checks whether a text may contain words such as `yes`, which Helm and Kustomize read differently. */
-export const hasBooleanWords = (text: string): boolean =>
-  /(?:^|[\s:,[{-])(?:y|n|yes|no|on|off)\b/im.test(text)
-
-const isTrueOrFalse = (word: string): boolean => /^(?:true|false)$/i.test(word)
 
 /** Reads the values in a string, such as those in a ConfigMap. An empty text is an empty map. */
 export function parseEmbeddedValues(
@@ -84,89 +81,81 @@ export function parseTracedYaml(
 ): TracedParseResult {
   if (text.length > inputLimits.textCharacters)
     return { ok: false, message: limitMessages.textCharacters(text), location: locateLine(1) }
-  const parts = splitDocuments(text, inputLimits.documents)
-  if (parts.length > inputLimits.documents)
-    return { ok: false, message: limitMessages.documents(parts.length), location: locateLine(1) }
+  const documentTexts = splitDocuments(text, inputLimits.documents)
+  if (documentTexts.length > inputLimits.documents)
+    return { ok: false, message: limitMessages.documents(documentTexts.length), location: locateLine(1) }
   const documents: TracedValue[] = []
-  for (const part of parts) {
-    // A part can still contain an end marker (`...`), after which nothing counts.
-    const source = extractFirstDocument(part.text)
+  for (const { text: documentText, linesBefore } of documentTexts) {
+    // This cuts the text at an end marker (`...`), after which nothing counts.
+    const source = extractFirstDocument(documentText)
     const parsed = parseYaml(source)
     if (!parsed.ok)
       return {
         ok: false,
         message: getYamlErrorReason(parsed),
-        location: locateLine(part.linesBefore + parsed.line),
+        location: locateLine(linesBefore + parsed.line),
       }
     const [root] = parseYamlRoots(source)
     if (!root) continue
-    const locateInPart: LineLocator = (line, ...columns) => locateLine(part.linesBefore + line, ...columns)
-    documents.push(traceDocument(parsed.value, root, { source, locateLine: locateInPart, dialect }))
+    const context: TraceContext = {
+      source,
+      locateLine: (line, ...columns) => locateLine(linesBefore + line, ...columns),
+      lineStarts: indexTextPositions(source).lineStarts,
+      nodesByAnchor: source.includes('&') ? indexAnchors(root) : new Map(),
+      restoresBooleanWords: dialect === 'kustomize' && hasBooleanWords(source),
+    }
+    documents.push(traceValue(parsed.value, root, toLineNumber(root.start, context), context))
   }
   return { ok: true, documents }
 }
 
-interface DocumentSource {
+/** Checks whether a text may contain words such as `yes`, which Helm and Kustomize read differently. */
+export const hasBooleanWords = (text: string): boolean =>
+  /(?:^|[\s:,[{-])(?:y|n|yes|no|on|off)\b/im.test(text)
+
+/** What tracing needs to know about one YAML document. */
+interface TraceContext {
+  /** The text of the document. */
   readonly source: string
   readonly locateLine: LineLocator
-  readonly dialect: YamlDialect
-}
-
-/** A document's text, with the indexes that tracing needs. */
-interface IndexedSource extends DocumentSource {
   /** The offset at which each line starts. */
   readonly lineStarts: readonly number[]
   readonly nodesByAnchor: ReadonlyMap<string, YamlNode>
-  /** Whether words such as `yes`, which the parser has made booleans, become text again. */
+  /** Whether boolean words are turned back into text. */
   readonly restoresBooleanWords: boolean
 }
 
-/** Walks a parsed value together with its syntax tree, to give each part of it a location. */
-function traceDocument(
-  value: Json,
-  root: YamlNode,
-  { source, locateLine, dialect }: DocumentSource,
-): TracedValue {
-  const document: IndexedSource = {
-    source,
-    locateLine,
-    dialect,
-    lineStarts: indexTextPositions(source).lineStarts,
-    nodesByAnchor: source.includes('&') ? indexAnchors(root) : new Map(),
-    restoresBooleanWords: dialect === 'kustomize' && hasBooleanWords(source),
-  }
-  return traceValue(value, root, toLineNumber(root.start, document), document)
-}
-
 /**
- * Adds locations to a parsed value and to everything in it. `nodeOrAlias` is its node in the syntax tree.
- * @param keyLine the line of the key or dash, for values that have no text of their own
+ * Adds locations to a parsed value and to everything in it.
+ * @param nodeOrAlias the node of the value in the syntax tree, if it was found
+ * @param keyLine the line of the key or dash before the value. Maps, lists and empty values are located
+ *   there.
  */
 function traceValue(
   parsedValue: Json,
   nodeOrAlias: YamlNode | undefined,
   keyLine: number,
-  document: IndexedSource,
+  context: TraceContext,
 ): TracedValue {
-  const node = nodeOrAlias && resolveAlias(nodeOrAlias, document)
+  const node = nodeOrAlias && resolveAlias(nodeOrAlias, context)
   if (parsedValue === null || typeof parsedValue !== 'object')
-    return traceScalar(parsedValue, node, keyLine, document)
+    return traceScalar(parsedValue, node, keyLine, context)
 
-  const location = document.locateLine(keyLine)
-  const traceChild = (childJson: Json, child: YamlChild | undefined): TracedValue =>
-    traceValue(childJson, child?.value, child ? toLineNumber(child.start, document) : keyLine, document)
+  const location = context.locateLine(keyLine)
+  const traceChild = (childValue: Json, child: YamlChild | undefined): TracedValue => {
+    const childKeyLine = child ? toLineNumber(child.start, context) : keyLine
+    return traceValue(childValue, child?.value, childKeyLine, context)
+  }
   if (Array.isArray(parsedValue)) {
     const items = (parsedValue as readonly Json[]).map((item, index) =>
       traceChild(item, node?.children[index]),
     )
     return { kind: 'list', items, location }
   }
-  const entries = Object.entries(parsedValue).map(([parsedKey, childJson]) => {
-    const child = node && findEntry(node, parsedKey, document)
-    // For example, the key `on` was parsed as `true`.
-    const needsOriginalSpelling =
-      document.restoresBooleanWords && child && isTrueOrFalse(parsedKey) && !isTrueOrFalse(child.keyAsWritten)
-    return [needsOriginalSpelling ? child.keyAsWritten : parsedKey, traceChild(childJson, child)] as const
+  const entries = Object.entries(parsedValue).map(([parsedKey, childValue]) => {
+    const child = node && findEntry(node, parsedKey, context)
+    const key = context.restoresBooleanWords && child ? restoreBooleanWordInKey(parsedKey, child) : parsedKey
+    return [key, traceChild(childValue, child)] as const
   })
   return createTracedMap(location, entries)
 }
@@ -175,19 +164,19 @@ function traceScalar(
   parsedValue: TracedScalar['value'],
   node: YamlNode | undefined,
   keyLine: number,
-  document: IndexedSource,
+  context: TraceContext,
 ): TracedValue {
-  const { source, locateLine, lineStarts } = document
+  const { source, locateLine, lineStarts } = context
   if (!node) return { kind: 'scalar', value: parsedValue, location: locateLine(keyLine) }
 
   const valueOffset = node.startAfterAnchorAndTag
-  const line = node.kind === 'empty' ? keyLine : toLineNumber(valueOffset, document)
+  const line = node.kind === 'empty' ? keyLine : toLineNumber(valueOffset, context)
   const lineOffset = lineStarts[line - 1] ?? 0
   const startColumn = valueOffset - lineOffset
   const endColumn = node.end - lineOffset
   const scalar: TracedScalar = {
     kind: 'scalar',
-    value: document.restoresBooleanWords ? restoreBooleanWord(parsedValue, node, source) : parsedValue,
+    value: context.restoresBooleanWords ? restoreBooleanWordInValue(parsedValue, node, source) : parsedValue,
     location: locateLine(line, startColumn, endColumn),
     ...(node.quote && { isQuoted: true }),
   }
@@ -201,8 +190,16 @@ function traceScalar(
   return { ...scalar, locateLine: locateInBlock }
 }
 
+const isTrueOrFalse = (word: string): boolean => /^(?:true|false)$/i.test(word)
+
+/** Returns `on` for a key that is written as `on`, but was parsed as `true`. Other keys stay as they are. */
+function restoreBooleanWordInKey(parsedKey: string, entry: YamlChild): string {
+  if (!isTrueOrFalse(parsedKey)) return parsedKey
+  return isTrueOrFalse(entry.keyAsWritten) ? parsedKey : entry.keyAsWritten
+}
+
 /** Returns `yes` for a boolean that is written as `yes`. Other values stay as they are. */
-function restoreBooleanWord(
+function restoreBooleanWordInValue(
   parsedValue: TracedScalar['value'],
   node: YamlNode,
   source: string,
@@ -213,31 +210,31 @@ function restoreBooleanWord(
 }
 
 /** Finds the entry of a key in a map, including one that a merge key (`<<`) adds. The last merge key wins. */
-function findEntry(map: YamlNode, key: string, document: IndexedSource): YamlChild | undefined {
+function findEntry(map: YamlNode, key: string, context: TraceContext): YamlChild | undefined {
   const [directEntry] = findChildrenAlongPath(map, [key])
   if (directEntry) return directEntry
   const mergeEntriesLastFirst = map.children.filter(({ isMerge }) => isMerge).toReversed()
   for (const mergeEntry of mergeEntriesLastFirst) {
     // A merge key takes one map (`<<: *a`) or a list of maps (`<<: [*a, *b]`).
-    const mergeValue = resolveAlias(mergeEntry.value, document)
+    const mergeValue = resolveAlias(mergeEntry.value, context)
     const mergedMaps =
       mergeValue.kind === 'list'
-        ? mergeValue.children.map((item) => resolveAlias(item.value, document))
+        ? mergeValue.children.map((item) => resolveAlias(item.value, context))
         : [mergeValue]
     for (const mergedMap of mergedMaps) {
-      const entry = findEntry(mergedMap, key, document)
+      const entry = findEntry(mergedMap, key, context)
       if (entry) return entry
     }
   }
   return undefined
 }
 
-function resolveAlias(node: YamlNode, { nodesByAnchor }: IndexedSource): YamlNode {
+function resolveAlias(node: YamlNode, { nodesByAnchor }: TraceContext): YamlNode {
   if (node.kind !== 'alias') return node
   return nodesByAnchor.get(node.anchor ?? '') ?? node
 }
 
-function toLineNumber(offset: number, { lineStarts }: IndexedSource): number {
+function toLineNumber(offset: number, { lineStarts }: TraceContext): number {
   return findLineIndex(lineStarts, offset) + 1
 }
 

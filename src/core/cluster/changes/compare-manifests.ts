@@ -138,8 +138,8 @@ function toNameText(value: Json | undefined): string | null {
 }
 
 /**
- * Pairs old and new objects by one key after another, as long as the key is unambiguous. Objects without a
- * partner are added or removed.
+ * Pairs old and new objects in rounds, one round for each of the `pairingKeyGetters`. A key counts only if
+ * exactly one unpaired object on each side has it. Objects that find no partner are added or removed.
  */
 function pairObjects(
   oldObjects: readonly RenderedObject[],

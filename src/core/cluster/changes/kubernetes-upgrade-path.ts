@@ -13,7 +13,8 @@ import {
 import { findChartKubernetesImageTag } from '../../chart/catalog/kubernetes-image-tag.ts'
 
 // Kubernetes must be upgraded one minor version at a time. This file plans those upgrades for the Kubernetes
-// version inside a virtual cluster, and builds the edits of the values that set it.
+// version inside a virtual cluster, and builds the edits of the values that set it. A "minor number" is the
+// second part of a version: 32 for Kubernetes 1.32.
 
 /** An upgrade of Kubernetes by one minor version, without a change of the chart. */
 export interface KubernetesMinorUpgrade {
@@ -26,15 +27,17 @@ export interface KubernetesMinorUpgrade {
 const k8sSection = 'controlPlane.distro.k8s'
 
 /**
- * From chart 0.25 on, `image.tag` sets the Kubernetes version of the k8s distribution. Before, only the
- * setting `version` does, for several images at once.
+ * From chart 0.25 on, the k8s distribution has one Kubernetes image, and `image.tag` sets its version. Older
+ * charts have several images, and the setting `version` is the tag of all of them.
  */
 const firstChartMinorWithImageTag = 25
 
 /**
- * Plans the upgrades from the Kubernetes version of `runningRelease`, whose chart is already upgraded, to
- * that of `targetRelease`. From 1.30 to 1.32, they lead to 1.31 and 1.32. Returns none if no version would be
- * skipped, or if the chart has no image for one of them.
+ * Splits a Kubernetes upgrade that would skip minor versions into one upgrade for each. For example, from
+ * 1.30 to 1.32, it returns the upgrades to 1.31 and to 1.32. The list is empty if a single upgrade is enough,
+ * or if the chart has no image for a version on the way.
+ *
+ * The chart is upgraded first, so `runningRelease` already has the chart of `targetRelease`.
  */
 export function planKubernetesUpgrades(
   runningRelease: RenderedRelease,
@@ -45,8 +48,9 @@ export function planKubernetesUpgrades(
 }
 
 /**
- * If the values pin a Kubernetes version with which the chart was not tested, plans the upgrades from it to
- * the chart's default. `render` renders the same chart with other overrides.
+ * Plans the upgrades from a pinned Kubernetes version to the chart's default version. The list is empty if
+ * the chart was tested with the pinned version.
+ * @param render renders the same chart with other overrides
  */
 export function planUpgradesOfUntestedKubernetes(
   release: RenderedRelease,
@@ -60,9 +64,9 @@ export function planUpgradesOfUntestedKubernetes(
 }
 
 /**
- * An upgrade may have to pass through an intermediate chart on its way to the target. Returns the edit that
- * gives that intermediate release the right Kubernetes version. Returns null if it already has that version,
- * or if the version is unknown or cannot be set there.
+ * Returns the edit that sets the Kubernetes version of an intermediate release. For example, an upgrade from
+ * chart 0.30 to 0.32 passes through an intermediate release with chart 0.31. Returns null if that release
+ * already has the right version, or if the version is unknown or cannot be set.
  */
 export function buildIntermediateKubernetesEdit(
   runningRelease: RenderedRelease,
@@ -71,23 +75,29 @@ export function buildIntermediateKubernetesEdit(
 ): Edit | null {
   const usesK8sThroughout = [runningRelease, intermediateRelease, targetRelease].every(usesK8sDistro)
   if (!usesK8sThroughout || lacksImageTagSetting(intermediateRelease)) return null
+  // Some charts take the Kubernetes version of the host cluster, which we may only have guessed. A guessed
+  // version cannot be compared with a known one.
   if (doesOnlyOneUseGuessedHostVersion(runningRelease, intermediateRelease)) return null
 
   const runningMinorNumber = readKubeMinorNumber(runningRelease)
   const intermediateMinorNumber = readKubeMinorNumber(intermediateRelease)
   const targetMinorNumber = readKubeMinorNumber(targetRelease)
-  const defaultMinorNumber = readDefaultKubeMinorNumber(intermediateRelease.catalog)
-  if (!runningMinorNumber || !intermediateMinorNumber || !targetMinorNumber || !defaultMinorNumber)
+  const chartDefaultMinorNumber = readDefaultKubeMinorNumber(intermediateRelease.catalog)
+  if (!runningMinorNumber || !intermediateMinorNumber || !targetMinorNumber || !chartDefaultMinorNumber)
     return null
 
-  // Kubernetes advances by one minor version, but neither beyond the target nor beyond this chart's default.
-  const shouldAdvance = runningMinorNumber < targetMinorNumber && runningMinorNumber < defaultMinorNumber
-  const wantedMinorNumber = shouldAdvance ? runningMinorNumber + 1 : runningMinorNumber
-  if (intermediateMinorNumber === wantedMinorNumber) return null
-  const tag = shouldAdvance
-    ? findChartKubernetesImageTag(intermediateRelease.catalog, formatKubeMinor(wantedMinorNumber))
-    : getKubernetesTagToCarryOver(runningRelease, intermediateRelease)
-  return tag === null ? null : buildKubernetesVersionEdit(intermediateRelease, tag)
+  // Kubernetes may go neither beyond the target, nor beyond the default of the intermediate chart.
+  const mustKeepRunningVersion = runningMinorNumber >= Math.min(targetMinorNumber, chartDefaultMinorNumber)
+  if (mustKeepRunningVersion) {
+    if (intermediateMinorNumber === runningMinorNumber) return null
+    const runningTag = getKubernetesTagToCarryOver(runningRelease, intermediateRelease)
+    return buildKubernetesVersionEdit(intermediateRelease, runningTag)
+  }
+
+  const nextMinorNumber = runningMinorNumber + 1
+  if (intermediateMinorNumber === nextMinorNumber) return null
+  const nextTag = findChartKubernetesImageTag(intermediateRelease.catalog, formatKubeMinor(nextMinorNumber))
+  return nextTag === null ? null : buildKubernetesVersionEdit(intermediateRelease, nextTag)
 }
 
 export function buildKubernetesVersionEdit(release: RenderedRelease, tag: string): Edit {
@@ -95,8 +105,9 @@ export function buildKubernetesVersionEdit(release: RenderedRelease, tag: string
 }
 
 /**
- * Returns the tag to write into the values of `destination`, so that it gets the Kubernetes version of
- * `source`. Both have the same distribution. A digest is kept, unless one setting applies to several images.
+ * Returns the Kubernetes tag of `source`, in a form that can be written into the values of `destination`.
+ * Both releases have the same distribution. A digest identifies a single image, so it is dropped if either
+ * chart has several Kubernetes images.
  */
 export function getKubernetesTagToCarryOver(source: RenderedRelease, destination: RenderedRelease): string {
   const hasSeveralImages = lacksImageTagSetting(source) || lacksImageTagSetting(destination)
@@ -115,8 +126,8 @@ export function isKubernetesPinChanged(
 }
 
 /**
- * Lists one upgrade for each minor version up to that of the target. Returns none if the target chart has no
- * image for one of them.
+ * Lists one upgrade for each Kubernetes minor version up to that of the target. The list is empty if the
+ * target chart has no image for a version on the way.
  */
 function listMinorUpgrades(
   runningRelease: RenderedRelease,
@@ -126,8 +137,8 @@ function listMinorUpgrades(
   const runningMinorNumber = readKubeMinorNumber(runningRelease)
   const targetMinorNumber = readKubeMinorNumber(targetRelease)
   if (!runningMinorNumber || !targetMinorNumber) return []
-  // Every edit is applied to the values of the running release, so the target's tag must suit those values.
-  const targetTag = getKubernetesTagToCarryOver(/* source */ targetRelease, /* destination */ runningRelease)
+  // The last upgrade writes the tag of the target into the values of the running release.
+  const targetTag = getKubernetesTagToCarryOver(targetRelease, runningRelease)
   const upgrades: KubernetesMinorUpgrade[] = []
   for (let minorNumber = runningMinorNumber + 1; minorNumber <= targetMinorNumber; minorNumber++) {
     const kubeMinor = formatKubeMinor(minorNumber)

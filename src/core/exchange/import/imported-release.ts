@@ -26,29 +26,29 @@ import type { SubchartValues } from './subchart-values.ts'
 // The last step of importing a text. It assembles the result from what the earlier steps found, and collects
 // the notes for the user.
 
-/** A pasted text after its repair. */
+/** A pasted text after the traces of copy and paste, such as line numbers, were removed. */
 export interface RepairedInput {
-  /** The text in which the release was found. Each line has the same number as in the pasted text. */
-  readonly text: string
   /**
-   * The text without the lines that the repair has blanked. If there are `helmYamlProblems`, it still needs
-   * `repairYamlForSaving`.
+   * The text in which the release was found. A removed line is left blank, so that line numbers stay valid.
    */
+  readonly text: string
+  /** The same text without those blank lines. It still has the `helmYamlProblems`. */
   readonly textToSave: string
-  /** The traces of copy and paste that were removed, such as line numbers. */
+  /** The traces of copy and paste that were removed. */
   readonly pasteProblems: readonly PasteProblem[]
   /** Valid YAML that Helm would reject or misread, such as some tabs. */
   readonly helmYamlProblems: readonly PasteProblem[]
 }
 
+/**
+ * The release that a text installs. Its chart may be a "wrapper chart", which has vCluster as a dependency.
+ */
 export interface VclusterInText {
-  /**
-   * The release as it is in the text. It may be that of a wrapper chart, which has vCluster as a dependency.
-   */
+  /** The release as it is in the text, with all values of a wrapper chart. */
   readonly outerRelease: FoundRelease
-  /** vCluster's part of the values of such a wrapper chart; null if there is no wrapper. */
+  /** vCluster's part of the values of a wrapper chart; null if there is no wrapper. */
   readonly subchart: SubchartValues | null
-  /** The release with only vCluster's values. */
+  /** The same release with only vCluster's values. Without a wrapper, it is `outerRelease`. */
   readonly release: FoundRelease
   readonly chartVersion: ChartVersionInText
 }
@@ -56,15 +56,11 @@ export interface VclusterInText {
 interface ImportContext {
   readonly input: RepairedInput
   readonly vcluster: VclusterInText
+  /** vCluster's values without the chart defaults. Values for a chart before 0.20 were converted. */
   readonly overrides: ImportedOverrides
   readonly knownSettings: KnownSettingsTree
   readonly options: ImportOptions
 }
-
-/**
- * The kinds of input that a tool installs from directly. Their text is kept, so that it can be updated later.
- */
-const installerFileKinds: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd', 'terraform'])
 
 export async function buildImportedRelease(context: ImportContext): Promise<ImportedRelease> {
   return {
@@ -97,13 +93,14 @@ function buildKindAndTitle({ vcluster, overrides }: ImportContext): Pick<Importe
  */
 function buildValuesFileText({ input, vcluster, overrides }: ImportContext): string | null {
   const { release } = vcluster
-  const originalYaml = getOriginalYaml(release, input)
+  const isWholeInput = release.valuesText === input.text
+  const originalYaml = isWholeInput ? prepareInputForSaving(input) : release.valuesText
   if (originalYaml === null) return null
   // Helm prints `null` for a release without values, which is no basis for a file.
   if (originalYaml.trim() === 'null') return null
-  // The import passes the object with the values on as it is, unless it has converted or reduced the values.
-  const wereValuesReplaced = release.values !== overrides.values
-  const wereValuesRewritten = release.includesChartDefaults || wereValuesReplaced
+  // The YAML no longer fits if the import has converted the values or removed chart defaults from them. In
+  // both cases, `overrides.values` is a new object.
+  const wereValuesRewritten = release.includesChartDefaults || release.values !== overrides.values
   if (wereValuesRewritten) return null
 
   const patchedYaml = patchValuesText(originalYaml, overrides.values)
@@ -111,11 +108,7 @@ function buildValuesFileText({ input, vcluster, overrides }: ImportContext): str
   return parsedYaml.ok && isSameJson(parsedYaml.values, overrides.values) ? patchedYaml : null
 }
 
-/**
- * Returns the YAML of the values. If that is the whole input, it returns the version that is fit for saving.
- */
-function getOriginalYaml({ valuesText }: FoundRelease, input: RepairedInput): string | null {
-  if (valuesText !== input.text) return valuesText
+function prepareInputForSaving(input: RepairedInput): string | null {
   return input.helmYamlProblems.length > 0 ? repairYamlForSaving(input.textToSave) : input.textToSave
 }
 
@@ -134,11 +127,16 @@ function buildChartAndNameFields(
     targetMinor: overrides.targetMinor,
     compatibleMinors: listCompatibleMinors(overrides.values, knownSettings),
     release: nameAndNamespace,
-    // If the text installs a wrapper chart, `chart` is that wrapper, and this is not the version of vCluster.
+    // For a wrapper chart, this is the version of the wrapper.
     exactChartVersion: parseExactChartVersion(chart.version),
     ...(unsupportedRangeMinor !== null && { unsupportedMinor: unsupportedRangeMinor }),
   }
 }
+
+/**
+ * A tool installs directly from these kinds of input. Their text is kept, so that it can be updated later.
+ */
+const installerFileKinds: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd', 'terraform'])
 
 function buildInstallerFields(
   context: ImportContext,
@@ -154,10 +152,7 @@ function buildInstallerFields(
   }
 }
 
-/**
- * Checks whether Helm may get more than the imported values, from a program that is not one of the installers
- * that we know.
- */
+/** Checks whether an unknown program may pass more to Helm than the imported values. */
 function canOtherProgramChangeValues(release: FoundRelease): boolean {
   if (release.installer) return false
   const isFromHelmfileOrSimilarTool = release.kind === 'helm-chart'
@@ -171,10 +166,9 @@ function buildPositionFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'valuesOrigin' | 'locateValue' | 'findSpelling'> {
   const { release } = context.vcluster
+  // Values for a chart before 0.20 were converted, so the text does not contain them as they are now. Only
+  // the locator can deal with that, because it looks for settings by their old names.
   const usesLegacyNames = context.overrides.convertedFromDistro !== null
-  // Values that were converted from a chart before 0.20 are not written in the text, so they have no origin
-  // or spelling there. The locator still gets the original YAML, in which it finds settings by their old
-  // names.
   const originOfImportedValues = usesLegacyNames ? null : release.valuesOrigin
   return {
     valuesOrigin: originOfImportedValues,
@@ -204,12 +198,13 @@ async function collectNotes(context: ImportContext): Promise<readonly ImportNote
   const { input, vcluster, overrides, knownSettings } = context
   const { outerRelease, subchart, chartVersion } = vcluster
   const { values, targetMinor } = overrides
-  const conversionMinor = overrides.convertedFromDistro === null ? null : targetMinor
+  const wereValuesConverted = overrides.convertedFromDistro !== null
+  const convertedToMinor = wereValuesConverted ? targetMinor : null
   const templateNotes = outerRelease.isValuesFile ? [] : listUnevaluatedTagNotes(outerRelease.valuesOrigin)
   return [
     ...listRepairNotes(input),
     ...listSourceNotes(outerRelease, subchart),
-    ...listUnsupportedVersionNotes(chartVersion, conversionMinor),
+    ...listUnsupportedVersionNotes(chartVersion, convertedToMinor),
     ...listDuplicateKeyNotes(outerRelease),
     ...templateNotes,
     ...listUncertainStoreNotes([...outerRelease.notes, ...templateNotes], values),

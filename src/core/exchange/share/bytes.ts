@@ -52,6 +52,7 @@ export function fromBase64url(text: string): Uint8Array | null {
   for (const character of text) {
     const value = valueByCharacter.get(character)
     if (value === undefined) return null
+    // The mask only drops bits that were written long ago, so that the buffer does not overflow.
     bitBuffer = ((bitBuffer << bitsPerCharacter) | value) & lowest24BitsMask
     unwrittenBitCount += bitsPerCharacter
     if (unwrittenBitCount < bitsPerByte) continue

@@ -53,21 +53,21 @@ export const nodeFailuresQuestion: Question = {
     return isNoneWithSqlite ? noneWithSqliteAnswer : answer
   },
   isAnswerOutdated: isFailureToleranceMissed,
-  applyAnswer: ({ config, view }, answer, charts) => {
+  applyAnswer: ({ config, view }, answer, environment) => {
     const currentStore = deriveTopology(view.effectiveValues, config.chart).declaredStore
     const configWithStore = changeAnswer(
       config,
       backingStoreQuestion,
       chooseStore(currentStore, answer),
-      charts,
+      environment,
     )
     const toleratedFailures = toFailureCount(answer)
-    const scaledConfig = scaleToSurviveFailures(configWithStore, toleratedFailures, charts)
+    const scaledConfig = scaleToSurviveFailures(configWithStore, toleratedFailures, environment)
     if (toleratedFailures === 0)
       return applyPatch(scaledConfig, { overrides: withoutDisruptionBudgets(scaledConfig.overrides) })
 
     const configWithClaims = applyPatch(scaledConfig, { overrides: withClaimPerPod(scaledConfig.overrides) })
-    return turnOnBudgets(configWithClaims, charts)
+    return turnOnBudgets(configWithClaims, environment)
   },
 }
 
@@ -79,6 +79,7 @@ export function convertCardToFailuresAnswer(config: Config, card: string): strin
   if (card !== 'none') return card
   const store = readStoreId(config.overrides)
   if (store === 'sqlite') return noneWithSqliteAnswer
+  // The config remembers earlier answers. They tell which store was in use when no node was allowed to fail.
   const answersNewestFirst = listSavedAnswers(config, nodeFailuresQuestion.id).map(({ answer }) => answer)
   const lastNoneAnswer = answersNewestFirst.find(
     (answer) => answer === 'none' || answer === noneWithSqliteAnswer,
@@ -105,7 +106,8 @@ export function describeAvailability({ config, view }: ConfigWithView): string {
   // The pods cannot be modelled while the chart is not rendered.
   if (!installation) return describeReplicas(view, config)
   const { tone, toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
-  if (tone === 'error') return describeOutage(installation)
+  const isDownWithoutAnyFailure = tone === 'error'
+  if (isDownWithoutAnyFailure) return describeOutage(installation)
   const missedTolerance = findMissedFailureTolerance(installation)
   if (missedTolerance !== null) return describeMissedFailureTolerance(missedTolerance)
   const titlesByFailureCount = [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`]
@@ -144,8 +146,8 @@ function withClaimPerPod(values: JsonObject): JsonObject {
   return withDataClaimAllowed(valuesWithoutExistingVolume)
 }
 
-function turnOnBudgets(config: Config, charts: ActionEnvironment): Config {
-  const state = buildFormState(config, charts)
+function turnOnBudgets(config: Config, environment: ActionEnvironment): Config {
+  const state = buildFormState(config, environment)
   const budgetEdits = disruptionBudgetsSwitch.applyAnswer(state, 'on')
   return applyEditsToConfig(state, budgetEdits)
 }

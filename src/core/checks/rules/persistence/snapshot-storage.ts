@@ -27,23 +27,6 @@ interface VolumeMount {
   readonly directory: string
 }
 
-/** Source: vcluster-docs manage/backup-restore/backup.mdx. */
-const urlSchemeByStorageType = new Map([
-  ['s3', 's3://'],
-  ['oci', 'oci://'],
-  ['azure', 'https://'],
-])
-
-/** Matches text that starts with the name of a bucket or a host, and not with a slash or a space. */
-const leadingNamePattern = /^[^/\s]/
-/** Matches a path with no colon before its first slash, such as `ghcr.io/shop/backups`. */
-const pathWithoutSchemePattern = /^\w[^:]*\//
-/** Matches a single name, such as `backups`. */
-const bareNamePattern = /^[\w.-]+$/
-
-/** Unless the values say otherwise, these volumes of the chart are deleted with the pod. */
-const ephemeralChartVolumeNames = ['data', 'tmp', 'certs', 'binaries', 'helm-cache']
-
 /** Reports the first thing that keeps vCluster Platform from finding the storage. */
 export function checkSnapshotStorage(context: RuleContext, sectionPath: Path): readonly RawFinding[] {
   const typePath = [...sectionPath, 'storage', 'type']
@@ -119,6 +102,20 @@ function findEmptyRequiredPath(values: JsonObject, storage: SnapshotStorage): Pa
   return directorySettingPaths.find((path) => read.string(values, path) === '')
 }
 
+/** Source: vcluster-docs manage/backup-restore/backup.mdx. */
+const urlSchemeByStorageType = new Map([
+  ['s3', 's3://'],
+  ['oci', 'oci://'],
+  ['azure', 'https://'],
+])
+
+/** Matches text that starts with the name of a bucket or a host, and not with a slash or a space. */
+const leadingNamePattern = /^[^/\s]/
+/** Matches a path with no colon before its first slash, such as `ghcr.io/shop/backups`. */
+const pathWithoutSchemePattern = /^\w[^:]*\//
+/** Matches a single name, such as `backups`. */
+const bareNamePattern = /^[\w.-]+$/
+
 function checkLocationUrl(values: JsonObject, storage: SnapshotStorage): RawFinding | null {
   const scheme = urlSchemeByStorageType.get(storage.type)
   if (!scheme) return null
@@ -181,6 +178,7 @@ export function checkSnapshotDirectory(context: RuleContext, sectionPath: Path):
   const isContainerStorage = read.string(values, [...sectionPath, 'storage', 'type']) === 'container'
   if (!isContainerStorage || directory === '') return []
 
+  // The snapshot settings can name a volume of their own, and the directory at which it is mounted.
   const snapshotMount = {
     volumeName: read.string(values, [...containerPath, 'volume', 'name']),
     directory: read.string(values, [...containerPath, 'volume', 'path']),
@@ -225,6 +223,9 @@ function findDeepestMount(directory: string, mounts: readonly VolumeMount[]): Vo
 function addTrailingSlash(directory: string): string {
   return directory.endsWith('/') ? directory : `${directory}/`
 }
+
+/** Unless the values say otherwise, these volumes of the chart are deleted with the pod. */
+const ephemeralChartVolumeNames = ['data', 'tmp', 'certs', 'binaries', 'helm-cache']
 
 /**
  * Checks whether the files in a volume outlive the pod. An unknown name is assumed to be a volume claim that
