@@ -24,9 +24,6 @@ import { getTodayIsoDate } from '../base/text/dates.ts'
 // The page that lists the virtual clusters found in the user's files or on the host cluster. It shows what
 // blocks each upgrade, and the next safe step.
 
-const pathSeparatorPattern = /[/\\]/
-const unsafePathSegments = new Set(['', '.', '..'])
-
 export default function Clusters(): React.JSX.Element {
   const { files, readFileCount, assessment } = useClusters()
   const clustersInFiles = files.length > 0 ? assessment.clusters : null
@@ -165,6 +162,9 @@ function DownloadUpgradesButton({
   )
 }
 
+/**
+ * Downloads the changed files as a zip. Of the given clusters, it upgrades only those that need no decision.
+ */
 async function downloadUpgrades(clusters: readonly AssessedCluster[]): Promise<void> {
   const openedFiles = useClusters.getState().files
   const { files: changedFiles, leftOut: skippedNames } = await computeFilesForReadyUpgrades(
@@ -179,6 +179,9 @@ async function downloadUpgrades(clusters: readonly AssessedCluster[]): Promise<v
   if (skippedNames.length > 0)
     notify({ tone: 'info', text: messages.missingFromZip(skippedNames.join(', ')) })
 }
+
+const pathSeparatorPattern = /[/\\]/
+const unsafePathSegments = new Set(['', '.', '..'])
 
 /**
  * Removes empty, `.` and `..` segments. The path may come from a zip that the user opened, and must not

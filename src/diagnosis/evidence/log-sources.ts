@@ -114,7 +114,7 @@ const eventReporters: readonly SourcePattern[] = [
   { logSource: 'controller', pattern: /-controller/ },
 ]
 
-/** Well-known messages without a format of their own. They do not count in the log of a pod. */
+/** Well-known messages that reveal their program by their words, and not by their format. */
 const typicalMessages: readonly SourcePattern[] = [
   { logSource: 'scheduler', pattern: /nodes are available: / },
   {
@@ -123,10 +123,14 @@ const typicalMessages: readonly SourcePattern[] = [
   },
 ]
 
-/** Returns the program that wrote a line. The command above the line helps if its format does not tell. */
+/**
+ * Returns the program that wrote a line. If the line has no known format, the command that printed it may
+ * tell.
+ */
 export function identifyLogSource(line: string, { command }: Pick<OutputSection, 'command'>): LogSource {
   const sourceByFormat = identifyByFormat(line)
   if (sourceByFormat) return sourceByFormat
+  // The log of a pod comes from that pod, even if a line sounds like the kubelet or the scheduler.
   if (command?.verb === 'logs') return guessLogSourceFromPodName(command.namedObject.name ?? '')
   const sourceByMessage = findFirstSource(typicalMessages, line)
   if (sourceByMessage) return sourceByMessage

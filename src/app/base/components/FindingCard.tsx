@@ -160,8 +160,9 @@ function listFixes({ fix, alternatives = [] }: Finding): readonly Fix[] {
 }
 
 /**
- * Adds the buttons that resolve a finding without a fix. If a running cluster cannot simply take the change,
- * one leads to the upgrade steps or to the move to a new cluster. Another changes the purpose to development.
+ * Adds the buttons that resolve a finding in another way than by a fix. If a running cluster cannot simply
+ * take the change, a button leads to the upgrade steps or to the move to a new cluster. If the finding
+ * depends on the purpose, a button changes the purpose to development, unless there are upgrade steps.
  */
 function addOtherRemedies(
   fixActions: readonly FindingAction[],

@@ -100,6 +100,7 @@ function scanPart(lines: readonly string[], startIndex: number): ScannedPart {
 
 function scanIndentedJson(lines: readonly string[], startIndex: number): ScannedPart {
   const closingIndex = findLineIndex(lines, startIndex + 1, (line) => indentedJsonEndPattern.test(line))
+  // If the paste was cut off, there is no closing line.
   const jsonLines = [...lines.slice(startIndex, closingIndex), lines[closingIndex] ?? '']
   return { part: { kind: 'json', text: jsonLines.join('\n') }, endIndex: closingIndex + 1 }
 }
@@ -160,6 +161,7 @@ function endsWrappedTable(line: string): boolean {
 
 function startsOtherPart(line: string): boolean {
   const isCommand = startsWithPrompt(line) || listCommandPattern.test(line)
+  // The function returns null for any line that is no fence of a code block, such as three backticks.
   const isCodeFence = createClosingFenceTest(line) !== null
   return isKubectlTableHeading(line) || messagePattern.test(line) || isCommand || isCodeFence
 }

@@ -26,6 +26,7 @@ const kindsBySyncSection = { secrets: 'Secret', configMaps: 'ConfigMap', gateway
  * key that licenses sleep mode.
  */
 export function listReferencedHostObjectChecks(values: JsonObject, release: Release): readonly HostCheck[] {
+  // With private nodes, nothing is synced or replicated between the virtual cluster and the host cluster.
   if (hasPrivateNodes(values)) return []
   const syncedObjectChecks = Object.entries(kindsBySyncSection).flatMap(([key, kind]) => {
     const section = read.object(values, ['sync', 'fromHost', key])
@@ -85,7 +86,7 @@ function listPlatformKeyChecks(values: JsonObject, release: Release): readonly H
 }
 
 /**
- * Lists the checks that no Service of the host cluster has the name of a Service that is replicated there.
+ * Lists one check for each Service that is replicated to the host cluster: its name must still be free there.
  * vCluster does not replace a Service that exists, but may delete it.
  */
 export function listServiceNameConflictChecks(

@@ -31,15 +31,15 @@ const draftLimits: TreeLimits = {
 export const senderTextLimits = { note: 500, file: 131_072 } as const
 
 /**
- * The parts of a configuration that the URL in the address bar may leave out. Omitted settings of the chart
- * are listed separately, by their paths.
+ * The page keeps a link to its configuration in the browser's address bar. That link may be incomplete, and
+ * then names the parts that it leaves out.
  */
 export const omittablePartNames = [
   'unknown', // Settings that no chart version has.
   'running', // The values of the running release.
   'release', // The release, and the facts about the cluster.
   'unread', // The editor's text while it is not valid.
-  'mutes', // The accepted findings.
+  'mutes', // The muted rules.
   'comments', // The comments in the values file.
 ] as const
 
@@ -87,7 +87,7 @@ const installerSchema = z.strictObject({
   isRendered: z.optional(z.literal(true)),
   // The installer syncs or rolls back by itself.
   isAutomatic: z.optional(z.literal(true)),
-  // False if we do not know all files from which the installer deploys.
+  // It is stored only as false, which means that we do not know all files from which the installer deploys.
   areInputsKnown: z.optional(z.literal(false)),
   timeoutMinutes: z.optional(z.number()),
 })
@@ -144,10 +144,10 @@ const draftClusterSchema = z.extend(clusterSchema, {
 })
 
 /**
- * The user's reason for each accepted finding, by rule ID. IDs may come from any version of the wizard.
- * `__proto__` is rejected first, because `z.record` would silently skip it.
+ * The user's reason for each muted rule, by rule ID. IDs may come from any version of the wizard. `__proto__`
+ * is rejected first, because `z.record` would silently skip it.
  */
-const acceptedFindingsSchema = z.pipe(
+const muteReasonsSchema = z.pipe(
   z.custom<Record<string, unknown>>(
     (value) => typeof value === 'object' && value !== null && !Object.hasOwn(value, '__proto__'),
   ),
@@ -170,21 +170,26 @@ const startingPointSchema = z.strictObject({
   isGiven: z.optional(z.boolean()),
 })
 
-/** An answer that the user has changed, with the values that are needed to restore it. */
-const earlierAnswerSchema = z.strictObject({
+/**
+ * An answer to a question of the form that the user has switched away from. Switching back restores the
+ * user's settings. For example, the user has etcd with 5 members, switches to SQLite, and gets the 5 members
+ * back with etcd.
+ */
+const savedAnswerSchema = z.strictObject({
   // The ID of the question that `answer` belongs to.
   choice: z.string().check(z.maxLength(200)),
   answer: z.string().check(z.maxLength(200)),
-  // The values that the answer writes by itself.
+  // The values that anyone gets who chooses this answer.
   plain: draftValuesSchema,
-  // The values that the user had.
+  // The values that the user had for the same settings, such as the 5 members.
   wanted: draftValuesSchema,
-  // The facts about the host cluster that changing the answer has cleared.
+  // The facts about the host cluster that were cleared by the switch.
   facts: z.optional(z.pick(clusterSchema, { nodes: true, zones: true, tool: true })),
-  // The values must be restored exactly as they were saved.
+  // Restoring normally also updates the set-ups, such as a proxy. This flag skips that update.
   isVerbatim: z.optional(z.literal(true)),
 })
 
+/** The user's statement that a value which looks like a secret is none. */
 const notSecretMarkSchema = z.strictObject({
   path: pathSchema,
   value: z.union([draftTextSchema, z.number()]),
@@ -200,13 +205,14 @@ const draftSchema = z.strictObject({
   // `readConfig` validates the host facts separately, so that a draft still opens if they are damaged.
   host: z.optional(z.unknown()),
   overrides: draftValuesSchema,
+  // The values file as the user last wrote it.
   text: z.prefault(draftTextSchema, ''),
   // The editor's text while it is not valid.
   unread: z.prefault(z.nullable(draftTextSchema), null),
-  mutes: z.prefault(acceptedFindingsSchema, {}),
+  mutes: z.prefault(muteReasonsSchema, {}),
   ticks: z.prefault(confirmedCheckIdsSchema, []),
   start: z.prefault(startingPointSchema, { card: null, boxes: [], text: '' }),
-  aside: z.prefault(z.array(earlierAnswerSchema).check(z.maxLength(1000)), []),
+  aside: z.prefault(z.array(savedAnswerSchema).check(z.maxLength(1000)), []),
   notSecret: z.optional(z.array(notSecretMarkSchema).check(z.maxLength(1000))),
 })
 
@@ -220,6 +226,7 @@ const senderTextsSchema = z.strictObject({
   file: z.optional(z.string().check(z.maxLength(senderTextLimits.file))),
 })
 const omittedContentSchema = z.strictObject({
+  // The paths of the chart's settings that a link leaves out.
   settings: z.array(z.string().check(z.maxLength(200))).check(z.maxLength(2000)),
   parts: z.array(z.enum(omittablePartNames)).check(z.maxLength(omittablePartNames.length)),
 })
@@ -229,12 +236,12 @@ export const linkContentSchema = z.strictObject({
   c: chartSchema,
   r: z.optional(z.partial(releaseSchema)),
   k: z.optional(z.partial(clusterSchema)),
-  v: z.optional(linkValuesSchema),
-  m: z.optional(acceptedFindingsSchema),
-  s: z.optional(notSecretPathsSchema),
-  p: z.optional(placeToOpenSchema),
-  n: z.optional(senderTextsSchema),
-  x: z.optional(omittedContentSchema),
+  v: z.optional(linkValuesSchema), // The overrides.
+  m: z.optional(muteReasonsSchema),
+  s: z.optional(notSecretPathsSchema), // The settings that the user has marked "Not a secret".
+  p: z.optional(placeToOpenSchema), // The step and tab at which the link opens.
+  n: z.optional(senderTextsSchema), // The sender's message and values file.
+  x: z.optional(omittedContentSchema), // What the link leaves out.
 })
 
 /** Validates a stored config, which may come from anywhere; null if it is invalid. */

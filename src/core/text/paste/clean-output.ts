@@ -15,7 +15,10 @@ const pasteMarkRemovers: readonly PasteRepair[] = [
   removeOutputLineNumbers,
 ]
 
-/** In only one or two lines, a number at the start may well be content, such as a time, and is kept. */
+/**
+ * Line numbers are not removed from a shorter text, where a leading number may well be content, such as a
+ * time.
+ */
 const minLinesWithNumbers = 3
 
 /** Matches the marks with which mails and chats quote a line, such as `> > `. */
@@ -39,19 +42,6 @@ const charactersByHtmlEntity: Readonly<Record<string, string>> = {
 }
 
 /**
- * The second stage: removes the quote marks of a mail from a line, and restores the plain spaces, quotes and
- * characters that the program printed.
- */
-export const normalizeOutputLine = (line: string): string =>
-  line
-    .replace(quoteMarksPattern, '')
-    .replaceAll(specialSpacePattern, ' ')
-    .replaceAll(typographicDoubleQuotePattern, '"')
-    .replaceAll(typographicSingleQuotePattern, "'")
-    .replaceAll(htmlEntityPattern, (match, name: string) => charactersByHtmlEntity[name] ?? match)
-    .replaceAll(quoteEscapePattern, '')
-
-/**
  * The first stage: returns the lines of a text without colours, invisible characters, line numbers and code
  * fences. A removed line stays as an empty one, so each line keeps its index.
  */
@@ -66,8 +56,20 @@ export function splitLinesWithoutPasteMarks(text: string): readonly string[] {
 }
 
 /**
- * Returns the cleaned lines of an output, each at its original index. Unlike in `cleanPaste`, the text is not
- * YAML, so commands and indentation are kept.
+ * The second stage: removes the quote marks of a mail from a line, and restores the plain spaces, quotes and
+ * characters that the program printed.
+ */
+export const normalizeOutputLine = (line: string): string =>
+  line
+    .replace(quoteMarksPattern, '')
+    .replaceAll(specialSpacePattern, ' ')
+    .replaceAll(typographicDoubleQuotePattern, '"')
+    .replaceAll(typographicSingleQuotePattern, "'")
+    .replaceAll(htmlEntityPattern, (match, name: string) => charactersByHtmlEntity[name] ?? match)
+    .replaceAll(quoteEscapePattern, '')
+
+/**
+ * Returns the cleaned lines of an output, each at its original index. Commands and indentation are kept.
  */
 export const cleanPastedOutput = (text: string): readonly string[] =>
   // Empty lines are skipped only to save time.

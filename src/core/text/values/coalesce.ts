@@ -67,7 +67,7 @@ export function mergeValues(base: JsonObject, overlay: JsonObject): JsonObject {
 
 /**
  * Merges any number of sets of overrides in the same way; later ones win. Each map is copied only once,
- * because a text may have thousands of documents.
+ * because the sets may be the thousands of YAML documents of one file.
  */
 export function mergeValuesInOrder(overlays: readonly JsonObject[]): JsonObject {
   const merged: Record<string, Json> = {}

@@ -128,6 +128,7 @@ function checkOpenshiftIds({ values, cluster }: RuleContext): readonly RawFindin
     [...securityPath, 'podSecurityContext', 'runAsUser'],
     [...securityPath, 'podSecurityContext', 'fsGroup'],
   ]
+  // An ID that is not set reads as 0, like root. This rule reports neither.
   const nonRootIdPaths = idPaths.filter((path) => readId(path) > 0)
   const [firstPath] = nonRootIdPaths
   if (!firstPath) return []

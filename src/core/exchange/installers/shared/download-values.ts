@@ -60,9 +60,9 @@ export function nestValuesText(text: string, wrapperKeys: Path): string {
 }
 
 /**
- * Returns the values, or `{ sync: {} }`, which changes nothing, if there are none. A Helm upgrade with `{}`
- * as its values would keep the old values (helm/helm pkg/action/upgrade.go, `reuseValues`), and not every
- * tool can pass `--reset-values`.
+ * Replaces empty values by `{ sync: {} }`, which changes no setting. A Helm upgrade with `{}` as its values
+ * would keep the old values (helm/helm pkg/action/upgrade.go, `reuseValues`), and not every tool can pass
+ * `--reset-values`.
  */
 export const ensureNonEmptyValues = (values: JsonObject): JsonObject =>
   Object.keys(values).length > 0 ? values : { sync: {} }
@@ -71,6 +71,7 @@ function separateSecrets({ secrets, view }: DownloadInput): DownloadValues {
   const parsed = readValues(view.valuesYaml)
   // The text can be invalid only if the user wrote it. In that case, the values come from the view.
   const allValues = parsed.ok ? parsed.values : view.minimalOverrides
+  // `secrets` is null if all secrets are to stay in the values file.
   const secretPaths = secrets?.redactedSecrets.map(({ path }) => path) ?? []
   if (secretPaths.length === 0)
     return {
