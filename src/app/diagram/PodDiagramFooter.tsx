@@ -56,6 +56,7 @@ export function PodDiagramFooter({
 /** Returns a caption if the pods survive fewer failures than their number of replicas suggests. */
 function describePlacementRisk({ installation, verdict }: WorstPlacement): string | null {
   const isDownWithoutFailure = verdict.tone === 'error'
+  // This is the number of node failures that the pods are meant to survive, or null if they do survive them.
   const missedFailureTolerance = isDownWithoutFailure ? null : findMissedFailureTolerance(installation)
   if (missedFailureTolerance !== null)
     return messages.missedGoalCaption(describeMissedFailureTolerance(missedFailureTolerance))

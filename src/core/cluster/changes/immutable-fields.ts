@@ -62,7 +62,10 @@ export function findRejectedFieldChanges(update: ObjectUpdate): readonly PathCha
     .filter(({ before, after }) => !isSameJson(before, after))
 }
 
-/** Handles the kinds whose rules do not fit into `immutableFieldsByKind`. */
+/**
+ * Lists immutable paths for the kinds whose rules do not fit into `immutableFieldsByKind`. The list may
+ * include unchanged paths, which the caller drops.
+ */
 function listImmutablePathsOfSpecialKinds(update: ObjectUpdate): readonly Path[] {
   const { kind, before, after } = update
   switch (kind) {

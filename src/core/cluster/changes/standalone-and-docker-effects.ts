@@ -68,8 +68,7 @@ export function listEffectsWithoutHostCluster(
 
 /**
  * Returns an error if the new values turn Standalone on for a virtual cluster that runs as pods, because it
- * cannot move off its host cluster. The mode is detected from the values of both releases, and their field
- * `deploymentMode` is ignored.
+ * cannot move off its host cluster. This compares the modes that the old and the new values ask for.
  */
 export function listMoveToStandaloneEffects(
   from: RenderedRelease,

@@ -52,6 +52,7 @@ export function parseIpAddress(text: string, { isStrict = false }: ParseOptions 
 export function parseIpRange(text: string, { isStrict = false }: ParseOptions = {}): IpRange | null {
   const { addressText = '', prefixText = '' } = rangePattern.exec(text)?.groups ?? {}
   const address = parseIpAddress(addressText, { isStrict })
+  // The prefix counts the bits of the address as it is written: 128 even for an IPv4-mapped address.
   const addressBits = getAddressBits(addressText)
   const prefixLength = Number(prefixText)
   if (!address || prefixLength > addressBits) return null

@@ -26,8 +26,11 @@ import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 
 // The switch "Prometheus alerts". It adds two manifests to those that the chart deploys on the host cluster:
-// the alert rules, and the size monitor, a ServiceMonitor that collects the size of the API server's storage.
-// It also keeps the rules in step with the backup schedule.
+// - the "rules", which define the alerts
+// - the "monitor", a ServiceMonitor that collects the size of etcd from the API server
+//
+// One alert depends on the backup period, the time between two backups. This file keeps that period up to
+// date.
 
 /** This one setting holds the text of all host manifests, including those of other features. */
 const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
@@ -97,21 +100,26 @@ export const prometheusAlertsSetUp: SetUp = {
   question: alertSwitch,
   ...valuesOwnedByAlerts,
   updateAfterChange: (before, after) => updateAlertManifests(before.config.overrides, after.config.overrides),
-  // The wizard saves the rules when the switch is turned off, and restores them when it is turned on again.
-  // The restored rules get the current backup period.
-  mergeManifestChange: (savedManifest, _manifestBeforeChange, manifestAfterChange) => {
-    const currentSettings = parseAlertSettings(manifestAfterChange)
-    return currentSettings ? replaceBackupPeriod(savedManifest, currentSettings.backupPeriod) : savedManifest
-  },
+  mergeManifestChange: (manifest, _beforeChange, afterChange) => copyBackupPeriod(afterChange, manifest),
   listHostChecks: listAlertChecks,
+}
+
+/**
+ * Returns the target with the backup period of the source, if the source has alert rules. The wizard uses
+ * this to combine two versions of the rules, such as the current one and one that it saved earlier.
+ */
+function copyBackupPeriod(sourceManifest: string, targetManifest: string): string {
+  const sourceSettings = parseAlertSettings(sourceManifest)
+  return sourceSettings ? replaceBackupPeriod(targetManifest, sourceSettings.backupPeriod) : targetManifest
 }
 
 function isAlertManifest(manifest: string): boolean {
   return isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest)
 }
 
-/** An item of the host manifests has one element, which is the text of one manifest. */
-function isAlertItem({ elements: [manifest] }: KeyedItem): boolean {
+/** Set-ups treat the host manifests as a list. The only element of each item is the text of one manifest. */
+function isAlertItem({ elements }: KeyedItem): boolean {
+  const [manifest] = elements
   return typeof manifest === 'string' && isAlertManifest(manifest)
 }
 
@@ -133,21 +141,26 @@ function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[]
 }
 
 /**
- * Gives the rules the current backup period, and gives an unedited size monitor the labels of the rules. The
- * labels can differ after the wizard has restored rules that were saved without a monitor.
+ * Updates both manifests after the values have changed:
+ * - The rules get the current backup period.
+ * - The monitor gets the labels of the rules, unless the user has edited it. The labels can differ after the
+ *   wizard has restored rules that were saved without a monitor.
  */
 function updateAlertManifests(oldValues: JsonObject, newValues: JsonObject): JsonObject {
   const oldSettings = findAlertSettings(oldValues)
-  const ruleLabels = findAlertSettings(newValues)?.labels
-  const isUneditedMonitor = (manifest: string): boolean =>
-    oldSettings !== null && manifest === buildEtcdSizeServiceMonitor(oldSettings.labels)
+  const newLabels = findAlertSettings(newValues)?.labels
+  const updateManifest = (manifest: string): string => {
+    const areNewLabelsValid = newLabels !== undefined && areValidAlertLabels(newLabels)
+    // An unedited monitor is exactly what we generate for the old labels.
+    if (areNewLabelsValid && oldSettings !== null) {
+      const isUneditedMonitor = manifest === buildEtcdSizeServiceMonitor(oldSettings.labels)
+      if (isUneditedMonitor) return buildEtcdSizeServiceMonitor(newLabels)
+    }
+    // Only the rules contain a backup period, so this leaves an edited monitor as it is.
+    return replaceBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
+  }
 
   const manifestsText = getDottedValue(newValues, manifestsPath)
-  const updatedText = updateManifests(manifestsText, isAlertManifest, (manifest) => {
-    const hasValidRuleLabels = ruleLabels !== undefined && areValidAlertLabels(ruleLabels)
-    if (hasValidRuleLabels && isUneditedMonitor(manifest)) return buildEtcdSizeServiceMonitor(ruleLabels)
-    // Only the rules contain a backup period, so this leaves a size monitor as it is.
-    return replaceBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
-  })
+  const updatedText = updateManifests(manifestsText, isAlertManifest, updateManifest)
   return updatedText === manifestsText ? newValues : withDottedValue(newValues, manifestsPath, updatedText)
 }

@@ -41,6 +41,7 @@ export const corednsReplicaRules: readonly Rule[] = [
       const hasPodsInHostCluster = getDnsLocation(context.values) === 'pods'
       if (!coredns || !hasPodsInHostCluster) return []
       if (survivesNodeFailure(context, coredns)) return []
+      // This is `{ title }` if a more exact title applies than that of the rule, and otherwise empty.
       const titleField = chooseSharedNodeTitleField(coredns)
       return [
         {

@@ -140,7 +140,10 @@ function buildOneReplicaFix(workload: WorkloadWithPaths): Fix {
   return fix.safe(formatFixTitle(workload, 1), editValue.set(workload.replicasPath, 1))
 }
 
-/** Adds a second CoreDNS pod, which several control-plane replicas need, if there is a node for it. */
+/**
+ * Adds a second CoreDNS pod, if there is a node for it. With several control-plane replicas, a single CoreDNS
+ * pod would be the weak point.
+ */
 function buildSecondDnsPodEdits(context: RuleContext): readonly Edit[] {
   const coredns = listWorkloadsWithPaths(context).find(({ name }) => name === 'CoreDNS')
   if (coredns?.replicas !== 1) return []

@@ -107,24 +107,26 @@ export interface InstallStage {
 /**
  * Returns the stages of an installation: usually one, but two for several members of embedded etcd, where the
  * others join once the first is ready.
- * @param followsGit whether the tool may install what is committed, so that the commit must wait for the last
- *   stage
+ * @param followsGit whether the tool may install files from Git. Committing the file too early would then
+ *   start all members at once.
  */
 export function buildInstallStages(
-  installer: InstallCommands,
+  toolCommands: InstallCommands,
   context: InstallContext,
   followsGit = false,
 ): readonly InstallStage[] {
   const etcdMembers = findNewEtcdMembers(context.manifests, context.config.release)
   if (!etcdMembers)
-    return [{ commands: installer.install(context).join('\n'), note: installer.describeExpectedResult() }]
+    return [
+      { commands: toolCommands.install(context).join('\n'), note: toolCommands.describeExpectedResult() },
+    ]
   const { statefulSetRef, count: memberCount } = etcdMembers
 
   const firstStage = {
-    commands: listFirstMemberCommands(installer, context, statefulSetRef).join('\n'),
+    commands: listFirstMemberCommands(toolCommands, context, statefulSetRef).join('\n'),
     note: t`Starts one etcd member. Several that start at the same time may form separate clusters.`,
   }
-  const joinCommands = listJoinCommands(installer, context, statefulSetRef, memberCount)
+  const joinCommands = listJoinCommands(toolCommands, context, statefulSetRef, memberCount)
   const joinNotes = [t`The other members join: ${memberCount} pods are ready.`]
   if (followsGit) joinNotes.push(t`If you commit the file, do so only after this step.`)
   return [firstStage, { commands: joinCommands.join('\n'), note: joinNotes.join(' ') }]
@@ -132,13 +134,13 @@ export function buildInstallStages(
 
 /** Lists the commands that install one etcd member, and wait until it is ready. */
 function listFirstMemberCommands(
-  installer: InstallCommands,
+  toolCommands: InstallCommands,
   context: InstallContext,
   statefulSetRef: string,
 ): readonly string[] {
   const { namespace } = context.config.release
-  const commands = [...installer.installFirstEtcdMember(context)]
-  if (installer.createsObjectsLater) {
+  const commands = [...toolCommands.installFirstEtcdMember(context)]
+  if (toolCommands.createsObjectsLater) {
     commands.push(
       formatCommandText(
         'kubectl wait',
@@ -150,13 +152,14 @@ function listFirstMemberCommands(
     )
   }
   // A tool that connects has already waited for the pods.
-  if (!installer.connectsAfterInstall) commands.push(formatWaitForReadyReplicas(statefulSetRef, 1, namespace))
+  if (!toolCommands.connectsAfterInstall)
+    commands.push(formatWaitForReadyReplicas(statefulSetRef, 1, namespace))
   return commands
 }
 
 /** Lists the commands that add the other etcd members, and wait until all are ready. */
 function listJoinCommands(
-  installer: InstallCommands,
+  toolCommands: InstallCommands,
   context: InstallContext,
   statefulSetRef: string,
   memberCount: number,
@@ -167,14 +170,14 @@ function listJoinCommands(
     config: { ...config, release: { ...config.release, isUpgrade: true } },
   }
   const scaleCommands =
-    installer.installAllEtcdMembers?.(context, memberCount) ?? installer.install(upgradeContext)
+    toolCommands.installAllEtcdMembers?.(context, memberCount) ?? toolCommands.install(upgradeContext)
   // The first stage has pointed kubectl to the virtual cluster, but these commands are for the host cluster.
-  if (installer.connectsAfterInstall) return [formatCommandText('vcluster disconnect'), ...scaleCommands]
+  if (toolCommands.connectsAfterInstall) return [formatCommandText('vcluster disconnect'), ...scaleCommands]
   return [...scaleCommands, formatWaitForReadyReplicas(statefulSetRef, memberCount, config.release.namespace)]
 }
 
 /** Joins the commands of all stages. */
-export const formatInstallScript = (installer: InstallCommands, context: InstallContext): string =>
-  buildInstallStages(installer, context)
+export const formatInstallScript = (toolCommands: InstallCommands, context: InstallContext): string =>
+  buildInstallStages(toolCommands, context)
     .map(({ commands }) => commands)
     .join('\n')

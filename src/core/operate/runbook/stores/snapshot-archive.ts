@@ -70,8 +70,8 @@ export function buildArchiveCheckBlocks(expectedContent: ExpectedContent): reado
 }
 
 /**
- * Asks for the address and the downloaded file in one block, so that the file of an earlier attempt is not
- * checked in place of this snapshot.
+ * Asks for the address of the snapshot and for its downloaded file. Both are set in one block. Otherwise,
+ * `$ARCHIVE` could still name the file of an earlier attempt, and the wrong snapshot would be checked.
  */
 export const buildSnapshotAddressPrompt = (): RunbookBlock =>
   runbookBlock.command(

@@ -86,6 +86,7 @@ export function buildSnapshotExistsCheck(cli: SnapshotCli): PrintedCommand {
  * `s3://bucket/key?region=eu-west-1`, the URL is `s3://bucket/key:NAME-TIME?region=eu-west-1`.
  */
 function buildSetUrlCommands(releaseName: string): readonly PrintedCommand[] {
+  // `$base` is `$SNAPSHOTS` up to the first `?`, and the query is the rest of `$SNAPSHOTS`.
   const addressWithoutQuery = { shellText: '${SNAPSHOTS%%[?]*}' }
   const urlPrefix = concatShellWords(wordWithShellVariables('$base'), `:${releaseName}-`)
   const urlQuery = { shellText: '${SNAPSHOTS#"$base"}' }
