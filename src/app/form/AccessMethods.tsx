@@ -97,6 +97,8 @@ interface MethodFieldsProps {
 /** Shows the findings and fields of the selected access method. */
 function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
   const hasResourceQuota = useWizard(({ config, view }) => hasQuota(config, view))
+  // Follow-up entries are the fields that apply to some answers only. Those without a text field of their own
+  // below are rendered like any other field of the form.
   const genericEntries = useMemo(() => {
     const followUpEntries = (group.rows ?? []).flatMap((row) => row.followUpEntries ?? [])
     return followUpEntries.filter((entry) => 'path' in entry && !customFieldPathPattern.test(entry.path))
@@ -167,7 +169,7 @@ function TextField({ id, definition, getHelp, contentBelow }: TextFieldProps): R
       anchors={[dottedPath]}
       path={dottedPath.split('.')}
       help={getHelp(savedValue)}
-      // These fields show neither the value of the running release nor the consequences of the setting.
+      // These fields show neither the value of the running release nor what they need from the host cluster.
       runningValue={null}
       hostRequirements={null}
       error={error}

@@ -27,7 +27,10 @@ interface TextAreaProps {
 
 const BasicCodeEditor = lazy(() => loadEditor(() => import('../../editor/CodePane.tsx')))
 
-/** The rules may fail to load, so the editor waits no longer than this for them. */
+/**
+ * The editor loads after the rules that check the values. The rules may fail to load, so it waits no longer
+ * than this.
+ */
 const maxRulesWaitMs = 5000
 const maxIdleWaitMs = 2000
 /** A browser that has no idle callbacks waits this long instead. */
@@ -50,11 +53,15 @@ export function TextPane({
   ) : (
     readOnlyView
   )
-  const initialView = isNarrowScreen() ? viewWithoutEditor : readOnlyView
-  if (!shouldLoadEditor) return <div className={styles['pane']}>{initialView}</div>
+  const viewUntilEditorLoads = isNarrowScreen() ? viewWithoutEditor : readOnlyView
+  if (!shouldLoadEditor) return <div className={styles['pane']}>{viewUntilEditorLoads}</div>
   return (
     <div className={styles['pane']}>
-      <LazyPart shouldHideInlineError loadingFallback={initialView} errorFallback={viewWithoutEditor}>
+      <LazyPart
+        shouldHideInlineError
+        loadingFallback={viewUntilEditorLoads}
+        errorFallback={viewWithoutEditor}
+      >
         <CodeEditor {...paneProps} theme={theme} />
       </LazyPart>
     </div>
@@ -67,13 +74,13 @@ export function TextPane({
  */
 function useShouldLoadEditor(): boolean {
   const [shouldLoad, setShouldLoad] = useState(false)
-  const areOutputsReady = useWizard((state) => state.areOutputsReady)
+  const areRulesLoaded = useWizard((state) => state.areOutputsReady)
   useEffect(() => {
     if (isNarrowScreen()) return undefined
     const loadWhenIdle = (): void => runWhenIdle(() => setShouldLoad(true))
-    const timer = setTimeout(loadWhenIdle, areOutputsReady ? 0 : maxRulesWaitMs)
+    const timer = setTimeout(loadWhenIdle, areRulesLoaded ? 0 : maxRulesWaitMs)
     return () => clearTimeout(timer)
-  }, [areOutputsReady])
+  }, [areRulesLoaded])
   return shouldLoad
 }
 

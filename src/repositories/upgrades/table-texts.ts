@@ -16,10 +16,6 @@ import { isEmptyLoopNote } from './installer-files.ts'
 // Provides the texts for the upgrade table, which lists the virtual clusters of a repository on the page and
 // in the terminal.
 
-/** Matches a name with a template, such as `name: {{ .team }}`, and a Composition of Crossplane. */
-const computedNamePattern = /^[ \t-]*(?:name|releaseName|release_name):.*\{\{|^kind: Composition\b/m
-const chartYamlPathPattern = /(?:^|\/)Chart\.yaml$/
-
 interface NextStepTexts {
   /** The version to upgrade to, or what to do instead. */
   readonly headline: string
@@ -54,6 +50,7 @@ export function formatNextStep({ nextUpgrade, upgradeState }: AssessedCluster): 
   if (!nextUpgrade)
     return { headline: upgradeState === 'latest' ? t`No upgrade yet` : t`Not known`, details: '' }
   const { kind, version, fixCount, laterUpgradeCount } = nextUpgrade
+  // Here, the next step replaces k3s with k8s, and keeps the running version.
   if (kind === 'convert') return { headline: t`Convert to k8s`, details: t`on ${version}` }
   const details: string[] = []
   if (kind === 'patch') details.push(t`patch release`)
@@ -88,8 +85,6 @@ export function describeUncertainInstallation({
   importedRelease,
   file,
 }: AssessedCluster): string | null {
-  // The installer is unknown if a part of the repository that may install the cluster cannot be evaluated.
-  const isInstallerUnknown = isInstallerFound === null
   const isInstallerAbsent = isInstallerFound === false
   if (isInstallerAbsent) {
     // This note says that Terraform's `count` is 0 or its `for_each` is empty.
@@ -103,11 +98,15 @@ export function describeUncertainInstallation({
     importedRelease.kind === 'argo-cd' && importedRelease.title.includes('ApplicationSet')
   if (isFromSingleFile && isApplicationSet)
     return t`It is the template of an ApplicationSet, and may stand for several virtual clusters.`
+  // The installer is unknown if a part of the repository that may install the cluster cannot be evaluated.
+  const isInstallerUnknown = isInstallerFound === null
   if (isInstallerUnknown) return t`It is unknown whether the repository installs it, and with which changes.`
   return tracedCluster
     ? describeUncertainTracedName(tracedCluster)
     : describeUncertainImportedName(importedRelease, file)
 }
+
+const chartYamlPathPattern = /(?:^|\/)Chart\.yaml$/
 
 function describeUncertainTracedName({ name, getFile }: TracedClusterWithFiles): string | null {
   const { file: filePath } = name.location
@@ -115,6 +114,9 @@ function describeUncertainTracedName({ name, getFile }: TracedClusterWithFiles):
     return t`It is called after its chart, because the name of the release is not known.`
   return hasExternalPlaceholder(name.value) ? describeComputedName(getFile(filePath)) : null
 }
+
+/** Matches a name with a template, such as `name: {{ .team }}`, and a Composition of Crossplane. */
+const computedNamePattern = /^[ \t-]*(?:name|releaseName|release_name):.*\{\{|^kind: Composition\b/m
 
 function describeUncertainImportedName(
   { release, installer }: AssessedCluster['importedRelease'],

@@ -20,8 +20,8 @@ interface ReplicaCount {
 }
 
 /**
- * Matches `1Gi` to `999Gi`. The summary may show other sizes differently from how they are written, such as
- * `20480Mi`.
+ * Matches `1Gi` to `999Gi`, which the summary shows exactly as they are written. It may reformat any other
+ * size, such as `20480Mi`.
  */
 const plainSizePattern = /^[1-9]\d{0,2}Gi$/
 

@@ -10,8 +10,8 @@ import { chart as newerChart } from './v0.37.ts'
 
 const newerParts = newerChart.versionSpecific
 
-// Chart 0.36 supports neither volume snapshots, storage from KubeVirt nor load balancers of Kube-OVN, so
-// `null` removes their entries from the three RBAC tables.
+// Chart 0.36 does not support volume snapshots, storage from KubeVirt or load balancers of Kube-OVN. In the
+// next three tables, `null` removes the entry that chart 0.37 has for such a feature.
 const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
   // Chart 0.37 always grants this.
   leases: grantRulesWhen(

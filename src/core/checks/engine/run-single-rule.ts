@@ -9,8 +9,16 @@ import { maxFixesPerRule } from './fixes.ts'
 import type { Finding, RawFinding, Rule, RuleContext } from './rule.ts'
 
 // Runs one rule, and turns each raw finding that it returns into a complete finding, with the rule's ID,
-// texts and severity. The severity can depend on the purpose of the virtual cluster (development, staging or
-// production), which is stored as `cluster.intent`.
+// texts and severity.
+//
+// The severity can depend on the purpose of the virtual cluster (development, staging or production), which
+// is stored as `cluster.intent`. For example, a rule may warn about a single replica, but not for
+// development. To find that out, the rule runs a second time as if the purpose were development. The result
+// is used in two cases:
+// - The user has not stated a purpose, so it was only assumed. The finding then gets the severity that it has
+//   for development, because a file must not fail for something that the user never stated.
+// - The user can change the purpose in the web page. A warning that development would remove is then flagged
+//   with `dependsOnPurpose`.
 
 type SeverityFields = Pick<Finding, 'severity' | 'dependsOnPurpose'>
 type RuleFields = Pick<Finding, 'rule' | 'title' | 'why' | 'docs' | 'skipIfAmbiguous' | 'teamName'>
@@ -19,7 +27,10 @@ type RuleFields = Pick<Finding, 'rule' | 'title' | 'why' | 'docs' | 'skipIfAmbig
 interface SeverityBasis {
   readonly ruleSeverity: Severity
   readonly isPurposeAssumed: boolean
-  /** The severities that the findings would have for development. It is only set if the purpose matters. */
+  /**
+   * The severity that each finding has for development. The key is the finding's `paths` as JSON. The map is
+   * only set in the two cases above.
+   */
   readonly developmentSeveritiesByPaths?: ReadonlyMap<string, Severity>
 }
 
@@ -54,6 +65,7 @@ export function omitFixes<T extends RawFinding>(finding: T): Omit<T, 'fix' | 'al
 /** Copies the fields that all findings of a rule share, and translates its texts. */
 function copyRuleFields({ id, title, why, docs, hiddenIfSeveralEnabled, teamName }: Rule): RuleFields {
   let fields: RuleFields = { rule: id, title: translate(title), why: translate(why), docs }
+  // A finding has this field of the rule under another name.
   if (hiddenIfSeveralEnabled) fields = { ...fields, skipIfAmbiguous: hiddenIfSeveralEnabled }
   if (teamName !== undefined) fields = { ...fields, teamName }
   return fields
@@ -62,9 +74,9 @@ function copyRuleFields({ id, title, why, docs, hiddenIfSeveralEnabled, teamName
 function buildSeverityBasis(rule: Rule, context: RuleContext): SeverityBasis {
   const ruleSeverity = resolveSeverity(rule, context)
   const isPurposeAssumed = context.assumedInputs?.includes('purpose') === true
-  const mayDependOnPurpose =
+  const needsDevelopmentSeverities =
     ruleSeverity === 'warning' && (isPurposeAssumed || canSwitchToDevelopment(rule, context))
-  if (!mayDependOnPurpose) return { ruleSeverity, isPurposeAssumed }
+  if (!needsDevelopmentSeverities) return { ruleSeverity, isPurposeAssumed }
   return {
     ruleSeverity,
     isPurposeAssumed,
@@ -72,13 +84,7 @@ function buildSeverityBasis(rule: Rule, context: RuleContext): SeverityBasis {
   }
 }
 
-/**
- * Chooses the severity of a finding. A rule may warn only because the cluster is not for development, which
- * matters in two cases:
- * - If we merely assumed the purpose, the finding gets the severity that it has for development. A file must
- *   not fail because of something that the user never stated.
- * - If the user can change the purpose in the web page, the finding is flagged with `dependsOnPurpose`.
- */
+/** Returns the severity of a finding, and flags a warning that choosing development would remove. */
 function chooseSeverity(
   finding: RawFinding,
   { ruleSeverity, isPurposeAssumed, developmentSeveritiesByPaths }: SeverityBasis,
@@ -93,8 +99,8 @@ function chooseSeverity(
 }
 
 /**
- * Checks whether choosing development is offered as a way out of a rule's warnings. That is never so for a
- * team's own rules.
+ * Checks whether the web page may suggest the purpose development to remove a rule's warnings. It never does
+ * so for the rules of a team.
  */
 function canSwitchToDevelopment(rule: Rule, context: RuleContext): boolean {
   const purpose = context.cluster.intent

@@ -32,12 +32,6 @@ export interface RedactedText {
   readonly reason: SecretReason
 }
 
-/**
- * The search for known secrets looks them up by this many first characters. Shorter secrets are not searched
- * for, because they also occur in unrelated words.
- */
-const secretPrefixLength = 6
-
 export function createUrlPasswordSpan(start: number, end: number): SecretSpan {
   return { start, end, reason: 'password in an address' }
 }
@@ -87,7 +81,8 @@ export function findSecretsInJoinedParts(
 
   const originalOffsets = listCharacterOffsets(parts)
   return spans.map((span) => {
-    // The end follows from the last character, because the next character may belong to another part.
+    // The end follows from the last character, because the next character may belong to another part. An
+    // offset outside the joined text becomes 0.
     const lastCharacterOffset = originalOffsets[span.end - 1]
     const end = lastCharacterOffset === undefined ? 0 : lastCharacterOffset + 1
     return { ...span, start: originalOffsets[span.start] ?? 0, end }
@@ -102,6 +97,12 @@ function listCharacterOffsets(parts: readonly OffsetRange[]): readonly number[] 
   }
   return offsets
 }
+
+/**
+ * The search below looks secrets up by this many first characters. Shorter secrets are not searched for,
+ * because they also occur in unrelated words.
+ */
+const secretPrefixLength = 6
 
 /** Returns a function that finds all occurrences of the given secrets in one pass over a text. */
 export function createKnownSecretSearch(knownSecrets: Iterable<string>): (text: string) => SecretSpan[] {

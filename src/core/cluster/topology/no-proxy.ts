@@ -14,13 +14,6 @@ interface NoProxyEntry {
 /** Matches `example.com:443` and `[::1]:443`. An IPv6 address has a port only if it is in brackets. */
 const entryWithPortPattern = /^(?:\[(?<ipv6Address>[^\]]+)\]|(?<nameOrIpv4>[^:]+)):(?<port>[^:]*)$/
 
-/**
- * New GKE clusters take their Service addresses from 34.118.224.0/20 (terraform-google-kubernetes-engine,
- * issue 1949).
- */
-const gkeApiAddress = '34.118.224.1'
-const linkLocalRange = '169.254.0.0/16'
-
 /** Checks whether a connection bypasses the proxy. `hostname` can also be an IP address. */
 export function isExemptFromProxy(entries: readonly string[], hostname: string, port: number): boolean {
   if (isLoopback(hostname)) return true
@@ -33,6 +26,13 @@ export function isLoopback(hostname: string): boolean {
     hostname === 'localhost' || containsIpRange('127.0.0.0/8', hostname) || containsIpRange('::1', hostname)
   )
 }
+
+/**
+ * New GKE clusters take their Service addresses from 34.118.224.0/20 (terraform-google-kubernetes-engine,
+ * issue 1949).
+ */
+const gkeApiAddress = '34.118.224.1'
+const linkLocalRange = '169.254.0.0/16'
 
 /**
  * Checks whether an entry could match the API server of the host cluster, whose IP address is not in the

@@ -27,8 +27,12 @@ import { buildStartingPointInput, generateStartingPointValues } from './write.ts
 import { buildAccessMethodEdits } from '../access/access-question.ts'
 
 // Switches the config to another preset, to a team's values, or to other options of the preset, and decides
-// which of the user's edits survive the switch. A preset, also called a starting point, is a ready-made
-// configuration such as "Highly available". It is stored in `config.start`.
+// which of the user's edits survive the switch. A preset is a ready-made configuration such as "Highly
+// available". It is stored in `config.start`.
+//
+// The "baseline" is the values that were last generated for the preset. Wherever the overrides differ from
+// the baseline, the user has made an edit. To "regenerate" is to generate the values of a preset again, and
+// to keep the user's edits on top of them.
 
 /**
  * The sections of the values that tell presets apart. If a preset does not write one of these sections, it
@@ -45,29 +49,22 @@ const definingSections = [
   'privateNodes',
 ].map((dottedPath) => dottedPath.split('.'))
 
-/** Below `backingStore`, two keys name a store, as in `etcd.deploy`. */
-const storeKeyCount = 2
-
-/** No access method has this ID, so switching to it turns all of them off. */
-const noExternalAccessId = ''
-
-/** Regenerates a preset without changing the name, chart or platform. */
+/** The preset is regenerated without any other change to the config, such as a new name or platform. */
 const emptyPatch = {}
 
 /**
- * Switches to a preset that the user has chosen, which wins over the user's settings. The options, features
- * such as a proxy, and the size and class of the volume stay.
+ * Switches to a preset that the user has chosen. The preset wins over the user's edits. The selected options,
+ * set-ups such as a proxy, and the size and class of the volume stay.
  */
 export function withPreset(config: Config, presetId: string): Config {
-  // The default preset of a first visit has the mark `isGiven`. The user has now chosen, so the mark is
+  // `isGiven` marks the default preset of a first visit. The user has now chosen a preset, so the mark is
   // dropped.
   const { isGiven: _wasDefaultPreset, ...start } = config.start
   const presetValues = generateStartingPointValues({ presetId, presetOptions: [] }, config)
   const preparedConfig = revertConflictingEdits({ ...config, start }, presetValues)
   const newConfig = patchAndRegeneratePreset(preparedConfig, emptyPatch, { ...start, presetId })
-  // Regenerating keeps the user's remaining edits, even where they displace a value of the preset. This merge
-  // adds the preset's values that are missing. In lists that also hold the user's items, the preset's items
-  // win.
+  // Values of the preset can still be missing, because regenerating keeps the user's edits. This merge adds
+  // them. It overwrites a value only in a list that is shared with set-ups, such as a list of flags.
   const overrides = mergeValuesThreeWay({
     current: newConfig.overrides,
     base: {},
@@ -100,7 +97,8 @@ export function withTeamValues(
   const teamFileText = `# ${title.replaceAll(/\s+/g, ' ')}\n${dumpYamlFragment(teamValues)}\n`
   const text = updateGeneratedComments(config, teamFileText)
   const preparedConfig = revertConflictingEdits(config, teamValues)
-  // Compared with empty values, each of the user's settings is one change, which can be kept or dropped.
+  // Each of the user's remaining settings becomes one change, so that it can be kept or dropped. The edits to
+  // the volume claim were not reverted above. They are dropped here if the team's values decide them.
   const userSettings = diffValues({}, extractUserValues(preparedConfig))
   const keptSettings = userSettings.filter(
     ({ path }) => isListSharedWithSetUps(path) || !isDecidedByPreset(teamValues, path),
@@ -122,7 +120,8 @@ export function withPresetOption(config: Config, optionId: string, isSelected: b
     .filter((id) => (id === optionId ? isSelected : oldOptionIds.includes(id)))
   const newConfig = patchAndRegeneratePreset(config, emptyPatch, { presetId, presetOptions: newOptionIds })
   // If the user and the option set the same setting, regenerating keeps the user's value. This merge then
-  // writes the value of a selected option over it.
+  // writes the value of a selected option over it. `newConfig.start.text` is the file that was just
+  // generated.
   const overrides = mergeValuesThreeWay({
     current: newConfig.overrides,
     base: getPresetBaseline(config),
@@ -137,13 +136,13 @@ function hasEditedDefiningSettings(config: Config): boolean {
   const presetStore = readStoreId(generateStartingPointValues(config.start, config))
   if (presetStore !== readStoreId(config.overrides)) return true
   const userChanges = diffValues(getPresetBaseline(config), config.overrides)
-  // The size and class of the volume claim move with the data to any store, so they tell no presets apart.
+  // The size and class of the volume claim do not count, because they carry over to any backing store.
   return userChanges.some(({ path }) => findDefiningSection(path) !== undefined && !isDataClaimSetting(path))
 }
 
 /**
- * Reverts the user's edits to the settings that the new preset decides. Edits to the volume claim stay, and
- * so do lists that are later merged item by item.
+ * Reverts the user's edits to the settings that the new preset decides. Edits to the volume claim stay. Lists
+ * that are shared with set-ups stay too, because they are later merged item by item.
  */
 function revertConflictingEdits(config: Config, presetValues: JsonObject): Config {
   const preparedConfig = adoptStoreAndAccess(config, presetValues)
@@ -156,6 +155,9 @@ function revertConflictingEdits(config: Config, presetValues: JsonObject): Confi
     .map(toSetOrUnsetEdit)
   return applyPatch(preparedConfig, { edits })
 }
+
+/** No access method has this ID, so switching to it turns all of them off. */
+const noExternalAccessId = ''
 
 /**
  * Switches to the preset's backing store. If the preset exposes the API in another way than the config does,
@@ -185,8 +187,10 @@ function isDecidedByPreset(presetValues: JsonObject, path: Path): boolean {
   if (isWrittenByPreset) return true
   const section = findDefiningSection(path)
   if (!section) return false
-  // Each backing store counts as a section of its own.
+  // Each backing store counts as a section of its own. Two more keys name the store, as in
+  // `backingStore.etcd.deploy`.
   const isStoreSetting = section.at(-1) === 'backingStore'
+  const storeKeyCount = 2
   const sectionPath = path.slice(0, isStoreSetting ? section.length + storeKeyCount : section.length)
   const isSectionLeftOut = getAtPath(presetValues, sectionPath) === undefined
   return isSectionLeftOut
