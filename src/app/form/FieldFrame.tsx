@@ -17,8 +17,11 @@ import { scrollAnchoringHandlers } from '../base/components/hold-place.ts'
 import { HideLicenceTagsContext, LicenceTag, describeTier } from './LicenceTag.tsx'
 import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
 
-// The frame around every form control: its label, help, licence tag, error and findings. It is either a row
-// of the form or a cell of a table.
+// The frame around every form control: its label, help, licence tag and feedback. The feedback is the
+// control's error, its findings and its requirements for the host cluster.
+//
+// A field either has a row of the form to itself (`RowLayout`), or shares a row with other fields
+// (`CellLayout`). A shared row is part of a table, or is "inline", which means outside a table.
 
 /** A valid text that is offered in place of an invalid one, such as `50Gi` for `50 GB`. */
 export interface SuggestedFix {
@@ -73,6 +76,7 @@ export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
   const findings = useFieldFindings(field.anchors)
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(field.path, catalog.minor)?.tier)
   const [isFocusInside, setFocusInside] = useState(false)
+  // The first anchor identifies the field.
   const isLastFocusedField = useLastFocusedField(({ rowAnchor }) => rowAnchor === field.anchors[0])
   // A button that is removed while it has the focus causes no blur event, so `isFocusInside` can stay true.
   // `isLastFocusedField` corrects that as soon as another field gets the focus.
@@ -172,29 +176,35 @@ function buildRowHelp(
 }
 
 interface CellLayoutProps extends LayoutProps {
-  /** A cell of a table or, if it is inline, a place beside other fields. */
   readonly cell: FieldCell
 }
 
 /**
- * A cell has little room, so the error and the findings go into a full-width element below its row. So does a
- * whole text area.
+ * Lays out a field that shares its row. A cell has little room, so portals move some parts elsewhere:
+ * - The feedback goes into `findingsContainer`, a full-width element below the row.
+ * - In a table, the help of the focused field goes into `helpLine`, below the table.
+ * - In a table, a text area goes into `findingsContainer` as a whole. Its cell only says "see below".
  */
 function CellLayout(props: CellLayoutProps): React.JSX.Element {
-  const { findingsContainer: elementBelowRow, isInline } = props.cell
-  const shouldMoveBelowRow = Boolean(props.field.isTextArea) && !isInline
-  if (!shouldMoveBelowRow) return <CellContent {...props} isBelowRow={false} />
+  const { findingsContainer, isInline } = props.cell
+  const isTextAreaInTable = Boolean(props.field.isTextArea) && !isInline
+  if (!isTextAreaInTable) return <CellContent {...props} isBelowRow={false} />
   return (
     <>
       <small>{t`see below`}</small>
-      {elementBelowRow && createPortal(<CellContent {...props} isBelowRow />, elementBelowRow)}
+      {findingsContainer && createPortal(<CellContent {...props} isBelowRow />, findingsContainer)}
     </>
   )
 }
 
-function CellContent(props: CellLayoutProps & { readonly isBelowRow: boolean }): React.JSX.Element {
+interface CellContentProps extends CellLayoutProps {
+  /** True if the whole field is shown below the row. Its feedback then needs no portal. */
+  readonly isBelowRow: boolean
+}
+
+function CellContent(props: CellContentProps): React.JSX.Element {
   const { field, containerProps, findings, licenceTier, hasFocus, cell, isBelowRow } = props
-  const { findingsContainer: elementBelowRow, helpLine: elementBelowTable, isInline } = cell
+  const { findingsContainer, helpLine, isInline } = cell
   const ids = buildFieldIds(field.id)
   const feedback = <FieldFeedback field={field} findings={findings} />
   const helpWithButtons = (
@@ -203,20 +213,21 @@ function CellContent(props: CellLayoutProps & { readonly isBelowRow: boolean }):
       <ActionButtons>{field.actionButtons}</ActionButtons>
     </>
   )
-  // The help of the focused cell goes below the table. The feedback goes below the row, where a text area
-  // already is.
+  // Only an inline field shows its help in the cell. In a table, the hidden help still describes the control
+  // to screen readers.
+  const isHelpHidden = !isInline || field.help === ''
   return (
     <div {...containerProps} className={styles['cell']}>
       <CellLabel field={field} rowTitle={cell.rowTitle} isVisible={isInline || isBelowRow} />
       {field.children}
       {licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
       {field.runningValue && <small>{t`was ${field.runningValue}`}</small>}
-      <span id={ids.help} hidden={!isInline || field.help === ''} className={styles['label']}>
+      <span id={ids.help} hidden={isHelpHidden} className={styles['label']}>
         {field.help}
       </span>
-      {hasFocus && elementBelowTable && createPortal(helpWithButtons, elementBelowTable)}
+      {hasFocus && helpLine && createPortal(helpWithButtons, helpLine)}
       {isBelowRow && <div className={styles['messages']}>{feedback}</div>}
-      {!isBelowRow && elementBelowRow && createPortal(feedback, elementBelowRow)}
+      {!isBelowRow && findingsContainer && createPortal(feedback, findingsContainer)}
     </div>
   )
 }

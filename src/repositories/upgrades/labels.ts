@@ -11,7 +11,8 @@ export interface LabelParts {
   /** The file that defines it, such as that of its HelmRelease. */
   readonly filePath: string
   /**
-   * Tells apart clusters that have the same `filePath`, by the file that refers to it, such as an overlay.
+   * Tells apart clusters that have the same `filePath`. For example, two Kustomize overlays may use one
+   * HelmRelease file, and the key then names the overlay.
    */
   readonly comparisonKey?: string | undefined
 }

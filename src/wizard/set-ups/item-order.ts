@@ -34,6 +34,7 @@ export function sortNewHostManifests(oldValues: JsonObject, newValues: JsonObjec
   const oldText = getDottedValue(oldValues, hostManifestsPath)
   const newText = getDottedValue(newValues, hostManifestsPath)
   if (oldText === newText) return newValues
+  // The `elements` of a manifest hold just its text.
   const oldManifestTexts = new Set(
     splitSettingIntoItems(hostManifestsPath, oldText).flatMap(({ elements }) => elements),
   )

@@ -14,14 +14,18 @@ import { namespacesLensName } from '../../../wizard/steps/isolation/namespace-ru
 // Maps a finding to the steps and fields of the form in which the user can fix it. A finding names the values
 // that it is about in `paths`, or another part of the config, such as the chart version, in `configField`.
 
+const startStepId = 'start'
+/** The step "Distro" has the field for the chart version. */
+const chartVersionStepId = 'distro'
+const installStepId = 'install'
+
 /**
- * Returns the ID of the step where a finding can be fixed, usually the step with its field. A finding without
- * paths belongs to `distro` if it is about the chart version, otherwise to `start`. The fallback is
- * `install`.
+ * Returns the ID of the step where a finding can be fixed, usually the step with its field. A finding that
+ * fits no step of the form is shown on the step "Install".
  */
 export function findStepForFinding(finding: Finding, state: FormState): string {
   const paths = listFormPaths(finding)
-  if (paths.length === 0) return finding.configField === 'chart' ? 'distro' : 'start'
+  if (paths.length === 0) return finding.configField === 'chart' ? chartVersionStepId : startStepId
   for (const path of paths) {
     const locations = findFormLocations(path)
     // If an active switch has written the value, its step is preferred. For example, the switch "FIPS images"
@@ -30,7 +34,7 @@ export function findStepForFinding(finding: Finding, state: FormState): string {
     const bestLocation = switchLocation ?? locations[0]
     if (bestLocation) return bestLocation.stepId
   }
-  return findStepByParentSection(finding) ?? 'install'
+  return findStepByParentSection(finding) ?? installStepId
 }
 
 /**
@@ -73,10 +77,12 @@ function hasFindingOfRule({ view }: FormState, ruleId: string): boolean {
 
 /**
  * Returns the paths that locate a finding in the form. A finding about the default backing store has no
- * paths, so it gets the path that enables SQLite.
+ * paths, because the user has set nothing. It gets the path that enables SQLite, the default store.
  */
-function listFormPaths({ paths, configField, skipIfAmbiguous: decidingChoice }: Finding): readonly Path[] {
-  const dependsOnBackingStore = decidingChoice === 'store'
+function listFormPaths({ paths, configField, skipIfAmbiguous }: Finding): readonly Path[] {
+  // `skipIfAmbiguous` names the choice that the finding's rule depends on: the backing store or the
+  // distribution.
+  const dependsOnBackingStore = skipIfAmbiguous === 'store'
   const isAboutDefaultStore = dependsOnBackingStore && paths.length === 0 && !configField
   return isAboutDefaultStore ? [storeEnabledPaths.sqlite] : paths
 }
@@ -111,18 +117,19 @@ function findStepByParentSection({ severity, paths }: Finding): string | null {
 }
 
 /**
- * Finds the fields for a path. A lens, which is a field for only part of a value (such as one key of a map),
- * comes before the field for the whole value.
+ * Finds the fields that edit the value at a path. Lens fields, which edit only a part of a setting, come
+ * before the field for the whole setting.
  */
 function findLensAndFieldLocations(path: Path): readonly FormLocation[] {
-  // The lens for the key `team` of `statefulSet.labels` would have the ID `statefulSet.labels/team`.
-  const parentPath = path.slice(0, -1)
-  const lastKeyLensId = `${parentPath.join('.')}/${path.at(-1)}`
-  // A list of network policy rules has a field that edits only the namespaces which the rules admit.
+  // The ID of a lens field is the dotted path of its setting, a slash, and the name of the part. Two such IDs
+  // can fit the path:
+  // - The path is one key of a map: `statefulSet.labels/team` for the path `statefulSet.labels.team`.
+  // - The path is a list of network policy rules, and the lens edits the namespaces that those rules admit.
+  const mapKeyLensId = `${path.slice(0, -1).join('.')}/${path.at(-1)}`
   const namespacesLensId = `${path.join('.')}/${namespacesLensName}`
-  const lensIds = [lastKeyLensId, namespacesLensId].filter((id) => lensFieldsByElementId.has(id))
-  // `findFormLocations` joins the keys of a path with dots, and looks the result up. A lens ID already has
-  // that form, so it is passed as a path with one key.
-  const lensLocations = lensIds.flatMap((id) => findFormLocations([id]))
+  const existingLensIds = [mapKeyLensId, namespacesLensId].filter((id) => lensFieldsByElementId.has(id))
+  // `findFormLocations` takes a path, and joins its keys to an ID. A finished ID is passed as a path with one
+  // key.
+  const lensLocations = existingLensIds.flatMap((id) => findFormLocations([id]))
   return [...lensLocations, ...findFormLocations(path)]
 }

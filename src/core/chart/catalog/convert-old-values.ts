@@ -12,22 +12,14 @@ const secondsPerHour = 3600
 const digitsPattern = /^\d+$/
 
 /**
- * The Kubernetes image tags of chart 0.25. They are used for later charts too, because an upgrade through
- * 0.25 would keep them.
+ * The Kubernetes image tags of chart 0.25. A virtual cluster that is upgraded to 0.25 first would keep its
+ * tag in later upgrades. So a direct conversion to a later chart uses the same tags.
  */
 const chart25TagsByKubeMinor: Readonly<Record<number, string>> = {
   30: 'v1.30.2',
   31: 'v1.31.1',
   32: 'v1.32.8',
 }
-
-/**
- * Matches `ghcr.io/org/app:1.2`, where the registry and the tag are optional. A host counts as the registry
- * only if another slash follows, so the repository of `a.io/alpine` is `a.io/alpine`. Otherwise vCluster
- * would insert `library/` before `alpine`.
- */
-const imageReferencePattern =
-  /^(?:(?<registry>[\w-]+[.:][\w.:-]+|localhost)\/(?=.*\/))?(?<repository>(?:[\w.:-]+\/)*[\w.@-]+)(?::(?<tag>[\w.@:-]+))?$/
 
 const nodePoolTypes = ['static', 'dynamic']
 
@@ -51,6 +43,16 @@ export function convertApiServerTag(oldTag: Json, catalog: Catalog): Json | unde
   const tagOfChart25 = kubeMinor === null ? undefined : chart25TagsByKubeMinor[kubeMinor]
   return tagOfChart25 ?? findChartKubernetesImageTag(catalog, oldTag) ?? undefined
 }
+
+/**
+ * Matches `ghcr.io/org/app:1.2`, where the registry and the tag are optional.
+ *
+ * A host counts as the registry only if two or more segments follow it. So `a.io/alpine` has no registry, and
+ * the whole text is the repository. With just `alpine` as the repository, vCluster would insert `library/`
+ * before it.
+ */
+const imageReferencePattern =
+  /^(?:(?<registry>[\w-]+[.:][\w.:-]+|localhost)\/(?=.*\/))?(?<repository>(?:[\w.:-]+\/)*[\w.@-]+)(?::(?<tag>[\w.@:-]+))?$/
 
 /**
  * Splits an image reference into registry, repository and tag. It sets all three, because their chart

@@ -69,24 +69,25 @@ export const readArgoCdRelease: ReleaseReader = (objectInDocument, allObjects) =
 
 function readRelease(chartSource: ChartSource, allObjects: readonly JsonObject[]): DescribedRelease {
   const { object, kind, applicationPath, sourcePath, source } = chartSource
-  const argoSource: ArgoSource = {
+  const fieldReaders: ArgoSource = {
     application: createJsonFieldReader(getAtPath(object, applicationPath) ?? null),
     source: createJsonFieldReader(source),
+    // Another tool may fill in placeholders such as `${TEAM}` before Argo CD reads them.
     shouldKeepPlaceholders: true,
   }
-  const releaseFields = readArgoReleaseName(argoSource)
-  const valuesFiles = mergeArgoValuesFiles(argoSource, sourcePath, allObjects)
+  const releaseFields = readArgoReleaseName(fieldReaders)
+  const valuesFiles = mergeArgoValuesFiles(fieldReaders, sourcePath, allObjects)
   return {
     // Parameters override the inline values, which override the values files.
     layers: {
       baseValues: valuesFiles.values,
       mainValuesSource: { path: findInlineValuesPath(chartSource) },
-      setOptions: [...readArgoParameters(argoSource), ...readFileParameters(argoSource)],
+      setOptions: [...readArgoParameters(fieldReaders), ...readFileParameters(fieldReaders)],
     },
     kind: 'argo-cd',
     title: `Argo CD ${kind} ${readNonEmptyText(object, ['metadata', 'name']) ?? ''}`.trim(),
     chart: readChart(chartSource),
-    installer: readArgoInstaller(object, applicationPath, argoSource),
+    installer: readArgoInstaller(object, applicationPath, fieldReaders),
     release: toNameAndNamespace(releaseFields.name?.value ?? null, releaseFields.namespace?.value ?? null),
     valuesSourceObjects: valuesFiles.usedObjects,
     notes: [
@@ -220,6 +221,7 @@ function listMisplacedValuesNotes({
   const specPath = [...applicationPath, 'spec']
   const helmPath = [...sourcePath, 'helm']
   const helmValuesFields = ['values', 'valuesObject', 'valueFiles', 'parameters']
+  // `validFields` lists only the fields that may hold values. `spec` itself has none.
   const allowedFieldsByMap = [
     { mapPath: specPath, validFields: [] },
     { mapPath: sourcePath, validFields: ['helm'] },

@@ -15,10 +15,21 @@ import { markStepOptional, type MergeableStep, type UpgradeWithCommands } from '
 import { formatPlanEdit } from './upgrades.ts'
 
 // A plan across many chart versions repeats the same commands for each upgrade. For display, this file merges
-// such steps into a table with one row for each upgrade, followed by the commands with shell variables such
-// as $VERSION.
+// such steps into a table with one row for each upgrade. The commands follow once, with shell variables:
+//
+// ```text
+// Version | Before         | Variables
+// 0.31    |                | VERSION=0.31.0
+// 0.32    | Repeat step 2. | VERSION=0.32.0
+//
+// helm upgrade … --version $VERSION
+// ```
+//
+// 1. `chooseVariablesByKind` decides which kinds of upgrades get a table, and which variables they need.
+// 2. `groupIntoTables` replaces the steps of those upgrades with tables.
+// 3. `buildTableStep` turns each table into one step of the plan.
 
-/** What the upgrades in a table change. */
+/** What the upgrades in a table change: the minor version of the chart, or only the Kubernetes version. */
 type TableKind = 'chart' | 'kubernetes'
 
 interface TableRow {
@@ -38,7 +49,7 @@ interface Table {
   readonly blocks: readonly RunbookBlock[]
 }
 
-/** A numbered step of the displayed plan. */
+/** An entry of the displayed plan. Entries are numbered from 1, and the user sees each as a step. */
 type StepOrTable = MergeableStep | Table
 
 /** Has an entry for each kind of upgrade that is shown as a table. */
@@ -73,23 +84,24 @@ function isTable(entry: StepOrTable): entry is Table {
 }
 
 /**
- * Returns null for an upgrade that keeps the minor version of the chart, such as one to a patch release. It
- * stays a step of its own.
+ * Returns the kind of table that an upgrade belongs in. Returns null for an upgrade to a patch release of the
+ * chart, which stays a step of its own.
  */
 function getTableKind({ kubernetesOnlyEdit, from, to }: PlannedUpgrade): TableKind | null {
+  // An upgrade that keeps the chart and only raises the Kubernetes version has that edit in
+  // `kubernetesOnlyEdit`.
   if (kubernetesOnlyEdit) return 'kubernetes'
   return from.catalog.minor === to.catalog.minor ? null : 'chart'
 }
 
 function chooseVariablesByKind(steps: readonly MergeableStep[]): VariablesByKind {
-  const upgrades = steps
-    .map(({ appliedUpgrade }) => appliedUpgrade)
-    .filter((upgrade) => upgrade !== undefined)
+  // Only the main step of each upgrade has `appliedUpgrade`, which holds the upgrade and builds its commands.
+  const appliedUpgrades = steps.flatMap((step) => step.appliedUpgrade ?? [])
   const variablesByKind = new Map<TableKind, CommandVariables>()
   for (const kind of ['chart', 'kubernetes'] as const) {
-    const upgradesOfKind = upgrades.filter(({ upgrade }) => getTableKind(upgrade) === kind)
-    if (upgradesOfKind.length >= minTableRowCount)
-      variablesByKind.set(kind, chooseVariables(kind, upgradesOfKind))
+    const appliedUpgradesOfKind = appliedUpgrades.filter(({ upgrade }) => getTableKind(upgrade) === kind)
+    if (appliedUpgradesOfKind.length >= minTableRowCount)
+      variablesByKind.set(kind, chooseVariables(kind, appliedUpgradesOfKind))
   }
   return variablesByKind
 }
@@ -98,28 +110,30 @@ function chooseVariablesByKind(steps: readonly MergeableStep[]): VariablesByKind
  * Returns the shell variables that the upgrades need to share one set of commands. Upgrades of Kubernetes
  * always need KUBERNETES. VERSION and FILE are needed if their values differ and the commands use them.
  */
-function chooseVariables(kind: TableKind, upgrades: readonly UpgradeWithCommands[]): CommandVariables {
-  const chartVersions = new Set(upgrades.map(({ upgrade }) => upgrade.to.catalog.chartVersion))
-  const fileNames = new Set(upgrades.map(({ upgrade }) => upgrade.file))
+function chooseVariables(kind: TableKind, appliedUpgrades: readonly UpgradeWithCommands[]): CommandVariables {
+  const chartVersions = new Set(appliedUpgrades.map(({ upgrade }) => upgrade.to.catalog.chartVersion))
+  const fileNames = new Set(appliedUpgrades.map(({ upgrade }) => upgrade.file))
   const version = requiredShellVariable('VERSION')
   const file = requiredShellVariable('FILE')
   let variables: CommandVariables = {}
   if (kind === 'kubernetes') variables = { kubernetesTag: requiredShellVariable('KUBERNETES') }
-  if (chartVersions.size > 1 && isUsedByCommands(upgrades, { chartVersionVariable: version }))
+  if (chartVersions.size > 1 && isUsedByCommands(appliedUpgrades, { chartVersionVariable: version }))
     variables = { ...variables, chartVersionVariable: version }
-  if (fileNames.size > 1 && isUsedByCommands(upgrades, { valuesFile: file }))
+  if (fileNames.size > 1 && isUsedByCommands(appliedUpgrades, { valuesFile: file }))
     variables = { ...variables, valuesFile: file }
   return variables
 }
 
-/** The commands use a variable if those of the last upgrade differ with and without it. */
-function isUsedByCommands(upgrades: readonly UpgradeWithCommands[], variable: CommandVariables): boolean {
-  const lastUpgrade = upgrades.at(-1)
-  if (!lastUpgrade) return false
-  return (
-    serializeCommands(lastUpgrade.buildCommands(variable)) !==
-    serializeCommands(lastUpgrade.buildCommands({}))
-  )
+/** Checks whether a variable would appear in the commands. The last upgrade serves as a sample. */
+function isUsedByCommands(
+  appliedUpgrades: readonly UpgradeWithCommands[],
+  variable: CommandVariables,
+): boolean {
+  const sample = appliedUpgrades.at(-1)
+  if (!sample) return false
+  const commandsWithVariable = serializeCommands(sample.buildCommands(variable))
+  const commandsWithoutVariable = serializeCommands(sample.buildCommands({}))
+  return commandsWithVariable !== commandsWithoutVariable
 }
 
 /** Returns the commands of the blocks as one string, so that they can be compared. */
@@ -127,25 +141,23 @@ function serializeCommands(blocks: readonly RunbookBlock[]): string {
   return JSON.stringify(blocks.filter((block) => block.kind === 'command').map(({ text }) => text))
 }
 
-/**
- * Turns the steps that apply upgrades into rows of tables. A repeated backup right before a row is dropped,
- * and the row refers to the earlier backup step instead.
- */
+/** Turns the main steps of upgrades into rows of tables, and keeps the other steps. */
 function groupIntoTables(
   steps: readonly MergeableStep[],
   variablesByKind: VariablesByKind,
 ): readonly StepOrTable[] {
   const entries: StepOrTable[] = []
-  for (const [index, step] of steps.entries()) {
+  for (const step of steps) {
     const rowData = findTableRowData(step, variablesByKind)
     if (!rowData) {
       entries.push(step)
       continue
     }
     const { kind, variables, upgrade, buildCommands } = rowData
-    const backupStepNumber = findRepeatedBackupNumber(entries, steps[index - 1])
-    const followsRepeatedBackup = backupStepNumber !== null
-    if (followsRepeatedBackup) entries.pop()
+    // If the step before this upgrade only repeats an earlier backup, that step is dropped. The row says
+    // "Repeat step 2." instead.
+    const backupStepNumber = findBackupRepeatedByLastEntry(entries)
+    if (backupStepNumber !== null) entries.pop()
     const rows = [{ upgrade, backupStepNumber }]
     appendOrMergeTable(entries, { firstStep: step, kind, variables, rows, blocks: buildCommands(variables) })
   }
@@ -154,10 +166,10 @@ function groupIntoTables(
 
 /** Returns what is needed to make a step a row of a table; null if it stays a step. */
 function findTableRowData(
-  step: MergeableStep | undefined,
+  step: MergeableStep,
   variablesByKind: VariablesByKind,
 ): (UpgradeWithCommands & Pick<Table, 'kind' | 'variables'>) | null {
-  if (!step?.appliedUpgrade) return null
+  if (!step.appliedUpgrade) return null
   const kind = getTableKind(step.appliedUpgrade.upgrade)
   if (kind === null) return null
   const variables = variablesByKind.get(kind)
@@ -180,17 +192,15 @@ function appendOrMergeTable(entries: StepOrTable[], table: Table): void {
 }
 
 /**
- * If the last entry is `previousStep`, and is a backup with the commands of an earlier entry, returns the
- * number of that earlier entry. Otherwise, returns null.
+ * Returns the number of the earlier backup step that the last entry repeats. Returns null if the last entry
+ * is no backup, or is the first backup with its commands.
  */
-function findRepeatedBackupNumber(
-  entries: readonly StepOrTable[],
-  previousStep: MergeableStep | undefined,
-): number | null {
-  if (!previousStep?.isBackup || entries.at(-1) !== previousStep) return null
+function findBackupRepeatedByLastEntry(entries: readonly StepOrTable[]): number | null {
+  const lastEntry = entries.at(-1)
+  if (!lastEntry || isTable(lastEntry) || !lastEntry.isBackup) return null
   // A backup without commands would match any other step without commands.
-  if (listProgramCalls(previousStep.blocks).length === 0) return null
-  return findIdenticalStepNumber(entries.slice(0, -1), previousStep.blocks)
+  if (listProgramCalls(lastEntry.blocks).length === 0) return null
+  return findIdenticalStepNumber(entries.slice(0, -1), lastEntry.blocks)
 }
 
 /**

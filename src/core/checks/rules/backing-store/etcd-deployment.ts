@@ -218,6 +218,7 @@ function checkQuotaFitsVolume(context: RuleContext): readonly RawFinding[] {
   if (topology.store !== 'deployed-etcd') return []
   const volumeBytes = readVolumeBytes(values)
   if (volumeBytes === null || volumeBytes <= 0) return []
+  // This is Infinity if a flag turns the quota off.
   const quotaBytes = readEtcdQuotaBytes(values)
   if (fitsVolume(quotaBytes, volumeBytes)) return []
 
@@ -297,6 +298,7 @@ function checkDisruptionBudgetExists(context: RuleContext): readonly RawFinding[
   if (hasDisruptionBudgetForApp(values, etcdAppLabel)) return []
   const message = t`The ${memberCount} etcd members have no disruption budget, so etcd may lose its quorum during maintenance.`
   const finding = { paths: [valuePaths.etcdReplicas], message }
+  // There is at most one edit. There is none if another budget already has the name.
   const [budgetEdit] = buildEtcdDisruptionBudgetEdits(context)
   if (!budgetEdit) return [finding]
   return [{ ...finding, fix: fix.safe(t`Add a disruption budget for etcd`, budgetEdit) }]

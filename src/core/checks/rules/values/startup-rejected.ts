@@ -110,6 +110,7 @@ function isAboutConvertedK3sReplicas(
   { convertedFromDistro, topology }: RuleContext,
 ): boolean {
   if (!convertedFromDistro) return false
+  // `declaredStore` is what `backingStore` says, and `store` is what the virtual cluster really uses.
   const isStoreSetOutsideBackingStore = topology.declaredStore === 'sqlite' && topology.store !== 'sqlite'
   const [mainPath] = finding.paths
   return isStoreSetOutsideBackingStore && mainPath?.at(-1) === 'replicas'
