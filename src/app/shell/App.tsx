@@ -126,20 +126,29 @@ function OpenOrTroubleshootView({ viewId }: ViewProps): React.JSX.Element {
 }
 
 /**
- * Puts the steps on the left, the form in the middle and the output on the right. Phones show only one of
- * them.
+ * Puts the steps on the left, the form in the middle and the output (the generated files) on the right.
+ *
+ * The output hides the form in two cases:
+ * - A narrow screen shows only one column. It shows the output if the view `output` is selected.
+ * - On a wide screen, the user can maximise the output.
  */
 function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewProps): React.JSX.Element {
   const viewId = useAvailableViewId(requestedViewId)
   const outputLayout = useOutputPaneLayout()
   useGlobalShortcuts()
   const isOutputViewSelected = viewId === 'output'
-  // The view "What if" takes the place of the output, so the output cannot be maximised there.
+  // The view "What if" widens the form column and hides the output, so the output cannot be maximised there.
   const isOutputMaximised = outputLayout.mode === 'maximised' && viewId !== 'what-if'
-  // Watching the screen width costs phones a second render, so it is watched only if the form may be hidden.
-  const doesWidthMatter = isOutputViewSelected || isOutputMaximised
-  const isNarrowScreen = useIsNarrowScreen({ isEnabled: doesWidthMatter })
-  const isOnlyOutputVisible = isNarrowScreen ? isOutputViewSelected : isOutputMaximised
+  // Watching the screen width costs phones a second render. If neither case can apply, the width is
+  // irrelevant, and the disabled hook returns false.
+  const mayHideForm = isOutputViewSelected || isOutputMaximised
+  const isNarrowScreen = useIsNarrowScreen({ isEnabled: mayHideForm })
+  const isFormHidden = isNarrowScreen ? isOutputViewSelected : isOutputMaximised
+
+  // The view `output` has no form of its own, so the form column keeps the last step.
+  const formViewId = isOutputViewSelected ? lastStepId : viewId
+  // The skip link leads to the ID `main`. If the form is hidden, the output gets that ID.
+  const formElementId = isFormHidden ? undefined : 'main'
   return (
     <OnExportContext value={warnIfExportOmitsInputs}>
       <div
@@ -149,12 +158,12 @@ function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewP
         data-wide={isOutputMaximised}
       >
         <StepList currentViewId={viewId} />
-        <main className={styles['form']} id={isOnlyOutputVisible ? undefined : 'main'} tabIndex={-1}>
+        <main className={styles['form']} id={formElementId} tabIndex={-1}>
           <LazyPart key={viewId} loadingFallback={viewId === 'settings' && busyPlaceholder}>
-            <FormColumn viewId={isOutputViewSelected ? lastStepId : viewId} lastStepId={lastStepId} />
+            <FormColumn viewId={formViewId} lastStepId={lastStepId} />
           </LazyPart>
         </main>
-        <OutputColumn layout={outputLayout} isMainRegion={isOnlyOutputVisible} />
+        <OutputColumn layout={outputLayout} isMainRegion={isFormHidden} />
       </div>
       <PhoneBar viewId={viewId} lastStepId={lastStepId} />
       <StatusAnnouncer />

@@ -27,6 +27,7 @@ export function findSymptomMatches(
   values: JsonObject | null,
   deploymentMode: DeploymentMode | null,
 ): readonly SymptomMatch[] {
+  // These are all lines of the text. A line that cannot report a current fault, such as a spec, is empty.
   const lines = output.faultCandidateLines
   const collector = new MatchCollector(output)
   searchSingleLines(lines, values, collector)
@@ -36,9 +37,10 @@ export function findSymptomMatches(
   const matches = collector.matches.filter(
     ({ symptom }) => fitsDeploymentMode(symptom, deploymentMode) && hasRequiredContext(symptom, lines),
   )
-  // A message that repeats for long enough escalates, which adds the fault that it then shows. After that,
-  // matches are dropped as irrelevant if they are resolved, too rare, or explained by other symptoms.
-  return keepRelevantMatches(addEscalatedSymptoms(matches, lines), output)
+  // Some messages reveal a worse symptom if they repeat for long enough. That symptom is added.
+  const matchesWithEscalations = addEscalatedSymptoms(matches, lines)
+  // A match is irrelevant if it is resolved, too rare, or explained by other symptoms.
+  return keepRelevantMatches(matchesWithEscalations, output)
 }
 
 function searchSingleLines(
@@ -64,9 +66,9 @@ function searchSingleLines(
 function searchWrappedLines(lines: readonly string[], collector: MatchCollector): void {
   const hasSpecificFault = collector.matches.some(({ symptom }) => isSpecificFault(symptom))
   const shouldTry = ({ symptom, pattern, isPlainText }: PatternAlternative): boolean => {
-    // A symptom that is already found needs no second search. One that depends on the values is skipped,
-    // because only the search of single lines checks them.
-    if (collector.hasSymptom(symptom) || symptom.countsOnlyIfValuesFit) return false
+    if (collector.hasSymptom(symptom)) return false
+    // This search does not look at the user's values, so it skips the symptoms that depend on them.
+    if (symptom.countsOnlyIfValuesFit) return false
     // In the joined text, `^` no longer matches the start of each line.
     const needsStartOfLine = pattern.source.startsWith('^')
     return !needsStartOfLine && (isPlainText || !hasSpecificFault)
@@ -113,8 +115,8 @@ function searchJoinedText(
 }
 
 /**
- * The group 'effect-of-another-fault' and all groups after it name no fault of their own: they say, for
- * example, that something waits.
+ * Checks whether a symptom names a fault of its own. Symptoms are ranked in groups. From the group
+ * 'effect-of-another-fault' on, they only describe consequences, such as that something waits.
  */
 function isSpecificFault({ rankedAs }: Symptom): boolean {
   return isRankedBefore(rankedAs, 'effect-of-another-fault')

@@ -33,8 +33,8 @@ export const buildCatalogTree = memoizePerObject((catalog: Catalog): TreeNode =>
   for (const { path } of listChartSettings(catalog)) {
     addSetting(root, path, { canNewParentsHoldValues: false })
   }
-  // The tree now has every path of the schema. So any node that a form field still adds is inside a free-form
-  // map, where parents accept values too: `limits` in `resources.limits.memory`.
+  // Some form fields edit a path that the schema does not list, because it is inside a free-form map. There,
+  // a parent accepts a value too, such as `limits` in `resources.limits.memory`.
   for (const path of listFormFieldPaths(catalog)) {
     addSetting(root, path, { canNewParentsHoldValues: true })
   }

@@ -102,6 +102,7 @@ function validateItemAmounts(item: LimitRangeItem, reporter: FaultReporter): voi
   }
   const resourceNames = new Set(amountFields.flatMap((field) => Object.keys(itemWithDefaults[field] ?? {})))
   for (const resourceName of resourceNames) {
+    // Derived defaults add amounts to compare, but no names or ratios. So those are checked as written.
     validateResourceName(item, resourceName, reporter)
     validateOvercommit(itemWithDefaults, resourceName, reporter)
     validateAmountOrder(itemWithDefaults, resourceName, reporter)

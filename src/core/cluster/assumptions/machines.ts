@@ -56,10 +56,13 @@ export function planMachines(config: Pick<Config, 'cluster' | 'release' | 'overr
   const { overrides, release } = config
   const statedMachineCount = config.cluster.nodes
   const store = readBackingStore(overrides)
+  // A control-plane machine also joins as a worker node, unless that is turned off.
   const controlPlaneRunsWorkloads = getAtPath(overrides, joinNodeEnabledPath) !== false
+
   const mayHaveQuorum = statedMachineCount === null || statedMachineCount >= minMachinesForQuorum
   const isHighlyAvailable = deploymentMode === 'standalone' && store !== 'sqlite' && mayHaveQuorum
   const controlPlaneCount = isHighlyAvailable ? minMachinesForQuorum : 1
+
   // Unless the user has stated a number, we assume the fewest machines that can run workloads.
   const assumedMachineCount = controlPlaneRunsWorkloads ? controlPlaneCount : controlPlaneCount + 1
   const machineNames =

@@ -276,8 +276,8 @@ const kindsByGroup = {
     'kubernetes-skips': warning(() => t`Kubernetes skips a minor version.`, 'keep-kubernetes'),
     'kubernetes-minor': info(() => t`Kubernetes is upgraded by one minor version.`),
     downgrade: warning(() => t`vCluster does not support downgrades. Take a snapshot first.`, 'snapshot'),
-    // This text does not promise that the API stays available, because that also depends on etcd. Only the
-    // summary of the whole change, in `headline.ts`, knows both.
+    // This text does not promise that the API stays available, because that also depends on etcd. The
+    // headline of the whole change (`headline.ts`) considers both the control plane and etcd.
     rolling: info(
       () =>
         t`The control-plane pods restart one at a time. New workload pods wait until there is a new leader.`,

@@ -19,13 +19,16 @@ type SyncDirection = 'toHost' | 'fromHost'
 /** Settings that cannot be changed after the installation. */
 interface InstallTimeSection {
   readonly effectName: EffectId
-  /** The first chart version that has these settings. */
+  /** The first chart that has these settings: 26 stands for 0.26. */
   readonly sinceChartMinor: number
   readonly section: string
   readonly keys: readonly string[]
 }
 
-/** Only `vcluster create --upgrade` rejects changes to these: pkg/cli/create_helm.go of loft-sh/vcluster. */
+/**
+ * Only `vcluster create --upgrade` rejects changes to these settings. Source: pkg/cli/create_helm.go of
+ * loft-sh/vcluster.
+ */
 const installTimeSections: readonly InstallTimeSection[] = [
   {
     effectName: 'namespaces-fixed',
@@ -41,14 +44,7 @@ const installTimeSections: readonly InstallTimeSection[] = [
   },
 ]
 
-const clusterDomainPath = 'networking.advanced.clusterDomain'
 const gatewayApiPath = splitDottedPath('sync.toHost.gatewayApi')
-const gatewayKinds = ['gateways', 'httpRoutes', 'tlsRoutes', 'backendTLSPolicies']
-/** `gatewayApi.enabled` turns these on. Source: pkg/util/gatewayapi/enabled.go of loft-sh/vcluster. */
-const basicGatewayKinds = ['gateways', 'httpRoutes']
-
-/** Matches the end of the key of a custom resource, such as `/v1` in `teams.example.com/v1`. */
-const apiVersionSuffixPattern = /\/.*$/
 
 export function listSettingEffects(
   runningRelease: RenderedRelease,
@@ -65,11 +61,14 @@ export function listSettingEffects(
     ...listNetworkEffects(runningRelease, newRelease),
     ...listManifestAndChartRemovalEffects(runningRelease, newRelease),
   )
-  if (!hasPrivateNodes(newRelease))
+  // With private nodes, the workloads do not run on the host cluster. So it does not matter what is synced,
+  // or which resources of the host cluster the tenants may use.
+  if (!hasPrivateNodes(newRelease)) {
     effects.push(
       ...listSyncEffects(runningRelease, newRelease),
       ...listTenantEffects(runningRelease, newRelease),
     )
+  }
   return effects
 }
 
@@ -90,6 +89,8 @@ function listInstallTimeEffects(
   return changedPaths.length > 0 ? [createEffect(effectName, changedPaths.map(splitDottedPath))] : []
 }
 
+const clusterDomainPath = 'networking.advanced.clusterDomain'
+
 /**
  * Warns about a changed cluster domain or Service range. The domain is part of the issuer of all tokens
  * (pkg/k8s/k8s.go), and the certificate contains the first address of the Service range (pkg/certs). Both are
@@ -103,6 +104,7 @@ function listNetworkEffects(
   if (isSettingChanged(runningRelease, newRelease, clusterDomainPath)) {
     effects.push(createEffect('domain-changed', [splitDottedPath(clusterDomainPath)]))
   }
+  // A change between a missing range and an empty one does not count.
   const isSetInEitherRelease = (path: string): boolean =>
     [runningRelease, newRelease].some((release) => Boolean(readReleaseValue(release, path)))
   const changedRangePaths = ['serviceCIDR', 'networking.serviceCIDR'].filter(
@@ -125,6 +127,8 @@ function listSyncEffects(
   const effects: ChangeEffect[] = []
   const pathsLeftOnHost = listNoLongerSyncedPaths(runningRelease, newRelease, 'toHost')
   if (pathsLeftOnHost.length > 0) {
+    // The user may have turned off a Gateway API kind with `gatewayApi.enabled`, and not with the kind's own
+    // setting. `fallbackSectionPath` then tells the user to revert the whole section.
     const includesGatewayKinds = pathsLeftOnHost.some((path) => isPathPrefix(gatewayApiPath, path))
     const details = includesGatewayKinds ? { fallbackSectionPath: gatewayApiPath } : {}
     effects.push(createEffect('copies-left-on-host', toEnabledPaths(pathsLeftOnHost), details))
@@ -160,6 +164,9 @@ function listNoLongerSyncedPaths(
   )
 }
 
+/** Matches the end of the key of a custom resource, such as `/v1` in `teams.example.com/v1`. */
+const apiVersionSuffixPattern = /\/.*$/
+
 /**
  * Identifies a synced resource type without its API version, so that a new version alone is no change. The
  * keys are joined with line breaks, because they may contain dots.
@@ -180,6 +187,7 @@ function listSyncedPaths({ effectiveValues }: RenderedRelease, direction: SyncDi
     ...listChildPaths(directionPath),
     ...listChildPaths([...directionPath, 'customResources']),
   ]
+  // `gatewayApi` is not one resource type, but a section with several. They are listed separately below.
   const syncedPaths = resourcePaths.filter(
     (path) =>
       !isPathPrefix(gatewayApiPath, path) && isTrueOrAuto(getAtPath(effectiveValues, [...path, 'enabled'])),
@@ -190,6 +198,10 @@ function listSyncedPaths({ effectiveValues }: RenderedRelease, direction: SyncDi
 function isTrueOrAuto(value: unknown): boolean {
   return value === true || value === 'true' || value === 'auto'
 }
+
+const gatewayKinds = ['gateways', 'httpRoutes', 'tlsRoutes', 'backendTLSPolicies']
+/** `gatewayApi.enabled` turns these on. Source: pkg/util/gatewayapi/enabled.go of loft-sh/vcluster. */
+const basicGatewayKinds = ['gateways', 'httpRoutes']
 
 function listSyncedGatewayPaths(values: JsonObject): readonly Path[] {
   const isGatewayApiEnabled = read.isTrue(values, [...gatewayApiPath, 'enabled'])

@@ -26,8 +26,8 @@ export const versionDefectRule: Rule = {
   severity: 'warning',
   title: 'Known defect of this version',
   why: 'This release of vCluster has a bug that affects these settings or this host cluster. A later release fixes it.',
-  // The links cover only the defects that this rule reports, which are those with a `warning`. A defect has
-  // none if the values do not reveal it, or if it has a rule of its own.
+  // This rule reports only the defects that have a `warning`. The other defects cannot be seen in the values,
+  // or have a rule of their own.
   docs: Object.values(defects).flatMap((defect) =>
     'warning' in defect ? [`loft-sh/vcluster ${defect.source}`] : [],
   ),
@@ -57,8 +57,8 @@ export const versionDefectRule: Rule = {
 const renewalDefect = defects['certificates-not-renewed']
 
 /**
- * This is a separate rule because upgrade plans report `version-defect` even for intermediate versions that
- * run only for minutes.
+ * This defect is not part of `version-defect`, because upgrade plans run that rule for every intermediate
+ * version. Such a version runs only for minutes, so its certificates do not expire.
  */
 export const certificatesNotRenewedRule: Rule = {
   id: 'certificates-not-renewed',

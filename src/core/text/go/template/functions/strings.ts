@@ -140,6 +140,9 @@ const toTitle = (text: string): string =>
 /** Matches the first character after white space or at the start of the text, with that white space. */
 const startAfterSpacePattern = /(^|\s)(\S)/gu
 
+/** Lowercases the first letter of each word. Here, only white space separates words. */
+const untitle = (text: string): string => text.replace(startAfterSpacePattern, (start) => toLower(start))
+
 function getLength(argument: GoValue): number {
   const value = unwrapGoObject(argument)
   if (typeof value === 'string') return encodeUtf8(value).length
@@ -173,9 +176,7 @@ export const stringFunctions: GoFunctionTable = {
   upper: defineGoFunction(['string'], ([text]) => toUpper(text)),
   lower: defineGoFunction(['string'], ([text]) => toLower(text)),
   title: defineGoFunction(['string'], ([text]) => toTitle(text)),
-  untitle: defineGoFunction(['string'], ([text]) =>
-    text.replace(startAfterSpacePattern, (start) => toLower(start)),
-  ),
+  untitle: defineGoFunction(['string'], ([text]) => untitle(text)),
   trim: defineGoFunction(['string'], ([text]) => trimSpace(text)),
   trimAll: trimAllFunction,
   trimall: trimAllFunction,
