@@ -29,8 +29,16 @@ import { isMerelyResultOfFault, explainPolicyTimeouts } from './notes.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 
 // The main flow of a diagnosis: it parses the output that a user has pasted, and explains the most important
-// fault in it. A symptom is an error message or state that we know, and a problem is a symptom of one object.
-// An unknown failure is a line that reports a fault but matches no symptom.
+// fault in it.
+//
+// - The `evidence` is the pasted text after parsing.
+// - A symptom is an error message or state that we know.
+// - A problem is a symptom of one object.
+// - An unknown failure is a line that reports a fault, but matches no symptom.
+//
+// Each symptom has a rank (`rankedAs`). The ranks roughly follow the start of a virtual cluster: from
+// rejected input, over the start of the control plane and its backing store, to the features of a running
+// cluster. The symptom with the earliest rank is taken for the cause of the others.
 
 /** A log of this length is read within seconds. */
 const maxCharacters = 20 * 1024 * 1024
@@ -47,11 +55,10 @@ export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisRef
     }
   }
   const diagnosis = explainMainFault({ input, parsedOutput: parseOutputWithClusters(input), referenceData })
-  const isInconclusive = diagnosis.kind === 'unknown'
-  const describesClusterState = diagnosis.kind === 'cause' || isInconclusive
-  if (!describesClusterState) return diagnosis
-  const stateSentences = [...diagnosis.state, ...explainPolicyTimeouts(input)]
-  return { ...diagnosis, state: stateSentences }
+  // Only these two kinds of diagnosis have `state`, a list of sentences about the state of the cluster.
+  if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
+  // If the text has a timeout, more sentences say what the user's network policy blocks.
+  return { ...diagnosis, state: [...diagnosis.state, ...explainPolicyTimeouts(input)] }
 }
 
 /**
@@ -73,8 +80,11 @@ function parseOutputWithClusters(input: DiagnosisInput): OutputWithClusters {
 }
 
 /**
- * Explains the most important problem, or else the unknown failure, or else what a text without any failure
- * shows.
+ * Explains the first of these that exists:
+ * 1. The most important problem.
+ * 2. The unknown failure.
+ * 3. The symptom that the user has chosen from the list.
+ * 4. What the text shows without any failure.
  */
 function explainMainFault(parsedInput: ParsedDiagnosisInput): Diagnosis {
   const { input, parsedOutput } = parsedInput
@@ -115,15 +125,15 @@ function findSymptomsWithOcrRepair(
 function rankProblems(
   symptomMatches: readonly SymptomMatch[],
   unknownFailure: UnknownFailure | null,
-  parsedOutput: OutputWithClusters,
+  outputWithClusters: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  const stateProblems = [...findStateProblems(symptomMatches, parsedOutput)]
-  const missingPodProblem = findMissingControlPlane(parsedOutput)
-  if (missingPodProblem && !mayExplainMissingPod(unknownFailure, missingPodProblem, parsedOutput)) {
+  const stateProblems = [...findStateProblems(symptomMatches, outputWithClusters)]
+  const missingPodProblem = findMissingControlPlane(outputWithClusters)
+  if (missingPodProblem && !mayExplainMissingPod(unknownFailure, missingPodProblem, outputWithClusters)) {
     stateProblems.push(missingPodProblem)
   }
-  const problems = findProblems(symptomMatches, stateProblems, parsedOutput)
-  return prependRejectedConfig(problems, unknownFailure, parsedOutput)
+  const problems = findProblems(symptomMatches, stateProblems, outputWithClusters)
+  return prependRejectedConfig(problems, unknownFailure, outputWithClusters)
 }
 
 /**
@@ -145,30 +155,33 @@ function mayExplainMissingPod(
 
 /**
  * Adds a problem at the front if the control plane has rejected its settings. The control plane checks its
- * settings before it connects to its backing store, so no problem from that point on can be the cause.
+ * settings before it connects to its backing store. So only a problem that ranks before the failures of the
+ * store can matter more.
  */
 function prependRejectedConfig(
   problems: readonly ObservedProblem[],
   unknownFailure: UnknownFailure | null,
-  parsedOutput: OutputWithClusters,
+  outputWithClusters: OutputWithClusters,
 ): readonly ObservedProblem[] {
+  // `start-check` means that the message comes from the check of the settings at startup.
   const isConfigRejected = unknownFailure?.vclusterMessage?.origin === 'start-check'
   if (!isConfigRejected) return problems
   const [firstProblem] = problems
   const failsBeforeSettingsCheck =
     firstProblem !== undefined && isRankedBefore(firstProblem.symptom.rankedAs, 'store-or-dependency-failure')
   if (failsBeforeSettingsCheck) return problems
-  return [createProblemAtLine('config-refused', unknownFailure.lineIndex, parsedOutput), ...problems]
+  return [createProblemAtLine('config-refused', unknownFailure.lineIndex, outputWithClusters), ...problems]
 }
 
 /**
- * An unknown fatal error that follows a problem matters more than the problem, unless the problem keeps the
- * cluster from reaching normal operation.
+ * Checks whether an unknown fatal error follows a problem, and matters more. It never matters more than a
+ * problem that keeps the cluster from running at all. Such problems rank before the failures of single
+ * features.
  */
 function isOutweighedByFatalLine(problem: ObservedProblem, fatalLineIndex: number | null): boolean {
   const isFollowedByFatalLine = fatalLineIndex !== null && fatalLineIndex > problem.lastLineIndex
-  const isBeforeNormalOperation = isRankedBefore(problem.symptom.rankedAs, 'feature-failure')
-  return isFollowedByFatalLine && !isBeforeNormalOperation
+  const keepsClusterFromRunning = isRankedBefore(problem.symptom.rankedAs, 'feature-failure')
+  return isFollowedByFatalLine && !keepsClusterFromRunning
 }
 
 /**
@@ -210,6 +223,7 @@ function diagnoseProblem(
   return {
     kind: 'unknown',
     recognizedMessage,
+    // The empty fields are only filled in if the text has no message that we know.
     message: null,
     setting: null,
     reason: null,

@@ -19,11 +19,6 @@ const hostVersionSchema = z.object({
 })
 
 /**
- * The user is asked only whether the first install was before 0.33. This version stands for any such install.
- */
-const minorBefore033 = '0.32'
-
-/**
  * Asks for the Kubernetes version of the host cluster, which the virtual cluster follows during part of the
  * upgrade.
  */
@@ -53,6 +48,9 @@ export function HostVersionQuestion(): React.JSX.Element {
   )
 }
 
+/** The answer "yes" gives no exact version. This version stands for any install before 0.33. */
+const minorBefore033 = '0.32'
+
 /**
  * Asks whether the virtual cluster was first installed with a chart before 0.33. Such a cluster refuses to
  * start with a different backing store, whereas a cluster that was installed later starts without its data.
@@ -64,6 +62,7 @@ export function InstallVersionQuestion({
 }): React.JSX.Element {
   const labelId = useId()
   function saveAnswer(answer: string): void {
+    // "No" gives no exact version either, so the running version stands for the first install.
     const firstInstallMinor = answer === 'yes' ? minorBefore033 : runningRelease.chart
     dispatchEdit({ cluster: { previous: { ...runningRelease, created: firstInstallMinor } } })
   }

@@ -20,7 +20,8 @@ import { downloadWithoutAsking } from './save.ts'
 import styles from './SaveDialog.module.css'
 
 // The dialog that may appear before a download. Its controls for secrets, and the checkbox for the share
-// link, are also used on the Install step.
+// link, are also used on the Install step. A `Delivery` is the generated files of one download, with the
+// secrets that were found in them.
 
 /** A longer list would push the options out of view. */
 const maxListedItems = 4
@@ -50,7 +51,8 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
   }, [wereInputsCorrected])
 
   const isDiscouraged = errorConsequence !== null || invalidInputs.length > 0
-  // The zip with everything is not announced, because it also gets runbooks that are not listed here.
+  // Several files are saved as a zip, and the dialog lists them. For the kind `everything`, that list would
+  // be incomplete, because the zip also gets runbooks.
   const shouldAnnounceZip = delivery.files.length > 1 && deliveryKind !== 'everything'
   const saveLabel = shouldAnnounceZip ? messages.saveAsZip() : messages.save()
   const saveAndClose = (): void => {
@@ -94,7 +96,8 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
 
 /** Says what the errors in the values mean for the user. Returns null if there are none. */
 function describeErrorConsequence(readiness: Readiness, config: Config): string | null {
-  if (readiness.state === 'refused') return messages.helmWillReject()
+  const isRejectedByHelm = readiness.state === 'refused'
+  if (isRejectedByHelm) return messages.helmWillReject()
   const hasRuleError = readiness.state === 'broken'
   if (!hasRuleError) return null
   const runningRelease = config.cluster.previous

@@ -177,9 +177,11 @@ function countErrorsByRule(findings: readonly Finding[]): ReadonlyMap<string, nu
 }
 
 /**
- * Checks whether a rule that had no finding at all now warns about a setting that the step fixed, or about
- * one below it. Settings that had an error do not count, because an error hides the warnings that were there
- * before.
+ * Checks whether the step has caused a warning at a setting that it fixed, or at a setting below that one.
+ * Only rules that had no finding at all before the step count.
+ *
+ * A setting whose error was fixed is skipped. The error has hidden the warnings at that setting, so they only
+ * look new.
  */
 function hasNewWarningAtFixedSetting(
   step: FixStep,

@@ -6,8 +6,7 @@ import type { Cause, Symptom } from './symptom.ts'
 // control plane, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
 // namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// `rankedAs` decides which symptom is shown first if several match.
 
 /**
  * Match the line with which a component exits, in plain text and as vCluster passes it on. An exceeded
@@ -182,7 +181,7 @@ export const componentSymptoms: readonly Symptom[] = [
       /failed with ?: context deadline exceeded/,
       /the server was unable to return a response in the time allotted/,
     ],
-    harmlessBelowShareOfLines: 1 / 100,
+    harmlessBelowShareOfLines: 1 / 100, // In a long log, a few such lines are normal.
     meaning: 'Requests to the API server of the virtual cluster take too long.',
     causes: [
       {
@@ -214,8 +213,7 @@ export const componentSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Symptoms about etcd or a flag are in earlier precedence groups, so they rank above this one. Source:
-  // pkg/k8s/k8s.go.
+  // Symptoms about etcd or a flag rank above this one. Source: pkg/k8s/k8s.go.
   {
     id: 'apiserver-not-up',
     rankedAs: 'client-request-failure',

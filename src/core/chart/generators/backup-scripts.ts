@@ -13,7 +13,8 @@ export const snapshotScript = joinLines(
   // The image of etcd only has to provide etcdctl. An earlier container put BusyBox into `/scratch/bin`.
   'PATH=/scratch/bin:$PATH',
   'etcdctl version >&2',
-  // `ask` runs etcdctl against the current member of the loop, which ends at the first member with a quorum.
+  // `ask` runs etcdctl against `$member`. The loop tries one member after the other, until a healthy one has
+  // given a snapshot.
   'ask() { etcdctl --cacert=/pki/ca.crt --cert=/pki/client.crt --key=/pki/client.key --endpoints="https://$member:2379" "$@"; }',
   'for member in $MEMBERS; do',
   '  ask endpoint health && ask snapshot save /scratch/snapshot --command-timeout=10m && break',
@@ -68,7 +69,7 @@ const saveInS3Script = joinLines(
   // Download the backup again to verify it. Without the right to read, `rclone cat` prints nothing but
   // succeeds.
   'if ! rclone cat "$folder/$new" > copy || test ! -s copy; then',
-  // Then only the listed size can be compared, and the script ends without deleting old backups.
+  // Without a copy, only the listed size can be compared, and the script ends without deleting old backups.
   `  rclone lsf "$folder/" --format=ps | grep -qx "$new;$(stat -c %s snapshot)" || { ${reportMismatch}; exit 1; }`,
   '  warn "could not be read back"; echo "Backup: $new"; exit',
   'fi',

@@ -35,6 +35,7 @@ const forbiddenHostCharacterPattern = /[^A-Za-z0-9\-_.~!$&'()*+,;=:[\]<>"%\u0080
 export function canControlPlaneParseUrl(url: string, chartMinor: number): boolean {
   const { before: urlWithoutFragment, after: fragment } = splitAtFirst(url, '#')
   if (controlCharacterPattern.test(urlWithoutFragment) || brokenEscapePattern.test(fragment)) return false
+  // Go accepts a lone `*`, as in the HTTP request `OPTIONS *`.
   if (urlWithoutFragment === '*') return true
 
   // Go does not check the query any further.

@@ -19,7 +19,9 @@ const firstMinorWithPrivateNodes = 26
 const privateNodesEnabledPath = splitDottedPath('privateNodes.enabled')
 const initContainerResourcesDottedPath = 'sync.toHost.pods.rewriteHosts.initContainer.resources'
 
-/** Checks the ranges of Service addresses, which the certificates of a new virtual cluster need. */
+/**
+ * Checks the ranges of Service addresses. A new virtual cluster parses them when it creates its certificates.
+ */
 export function* checkServiceRange(input: StartupInput): Generator<StartupRejection> {
   const dottedPath = getServiceRangePath(input)
   const rangesText = readScalarAtDottedPath(input.values, dottedPath)

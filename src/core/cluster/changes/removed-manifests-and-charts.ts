@@ -84,8 +84,9 @@ function readObjectId(document: string): string | null {
 }
 
 /**
- * Identifies a document of a template. `{{ .Values.a }}` is replaced by `Valuesa` so that the YAML can be
- * parsed. If that still fails, the whole text is the ID, because any change to it may remove an object.
+ * Identifies a document of a template. So that the YAML can be parsed, each action loses its punctuation and
+ * spaces: `{{ .Values.name }}` becomes `Valuesname`. If parsing still fails, the whole text is the ID,
+ * because any change to it may remove an object.
  */
 function readTemplatedObjectId(document: string): string | null {
   const plainDocument = document.replaceAll(templateActionPattern, (action) =>

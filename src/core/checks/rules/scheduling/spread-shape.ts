@@ -93,7 +93,8 @@ function checkConstraint(context: RuleContext, constraint: SpreadConstraint): re
       : guessWhenUnsatisfiable(whenUnsatisfiable),
     topologyKey: hasTopologyKey ? topologyKey : 'kubernetes.io/hostname',
   }
-  // These two fields decide where pods may run, so a fix that guesses either needs confirmation.
+  // `whenUnsatisfiable` and `topologyKey` decide where pods may run, so a fix that guesses either needs
+  // confirmation.
   const createFix = hasValidWhenUnsatisfiable && hasTopologyKey ? fix.safe : fix.toConfirm
   return [
     {
