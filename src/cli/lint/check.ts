@@ -22,10 +22,10 @@ import { printRemarks } from '../print-remarks.ts'
 import type { FixInputs } from './compute-safe-fixes.ts'
 import type { CheckedConfiguration } from './report-findings.ts'
 
-// Loads and checks one configuration (the values of one release) for `lint`. The user either named its file,
-// or we found it in a folder as a `LintTarget`.
+// Loads and checks one "configuration" (the values of one release) for `lint`. Either the user has named its
+// file, or we have found it in a folder as a `LintTarget`.
 
-/** The options of `lint` for one configuration, with what its folder tells about it. */
+/** The options of `lint` for one configuration, plus what we have found out about it in its folder. */
 export interface LintRequest
   extends
     LintInput,
@@ -33,9 +33,9 @@ export interface LintRequest
       ReleaseInput,
       'release' | 'valuesSources' | 'releaseFromRepository' | 'releaseFromFolder' | 'alreadyReadFile'
     > {
-  /** The files of a repository that contain its values. */
+  /** The files of a repository that contain the values of the configuration. */
   readonly repositoryValuesFiles?: readonly NamedFile[] | undefined
-  /** All files of the folder in which it was found. */
+  /** All files of the folder in which the configuration was found. */
   readonly folderFiles?: readonly NamedFile[] | undefined
   /** Whether files that are not evaluated may add values. */
   readonly mayHaveUnreadValues?: boolean
@@ -58,6 +58,7 @@ export async function checkTarget(
 ): Promise<LintedRelease> {
   const targetRequest: LintRequest = {
     ...request,
+    // These two fields stand for the options `--file` and `--release`.
     file: [target.filePath],
     release: target.releaseIdInFile,
     releaseFromRepository: target.releaseFromRepository,
@@ -68,16 +69,18 @@ export async function checkTarget(
     mayHaveUnreadValues: mayBeMergedWithOtherFiles(target),
   }
   const result = await checkConfiguration(targetRequest, io)
-  const virtualCluster = target.cluster
-  return { ...result, cluster: virtualCluster }
+  return { ...result, cluster: target.cluster }
 }
 
-/** A part of the repository that was not evaluated may install a plain values file together with others. */
+/**
+ * Checks whether a values file may be only one of several. That is possible if its installer may be in a part
+ * of the repository that we could not evaluate.
+ */
 function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
-  // `isInstallerFound` is null, and not false, if the search skipped a part that may contain the installer.
-  const isInstallerSearchIncomplete = target.cluster?.isInstallerFound === null
   const isPlainValuesFile = target.releaseFromFolder?.installer === null
-  return isInstallerSearchIncomplete && isPlainValuesFile
+  // Null means that the search for the installer has skipped a part of the repository.
+  const isInstallerUnknown = target.cluster?.isInstallerFound === null
+  return isPlainValuesFile && isInstallerUnknown
 }
 
 /** Reads one configuration, and finds its problems with the rules and defaults of its team. */
@@ -87,18 +90,20 @@ export async function checkConfiguration(request: LintRequest, io: ReadingIo): P
   const loadedRelease = await loadRelease(io, options, defaultConfig.release)
   printInformationalRemarks(io, loadedRelease, options)
 
+  // The option `--cluster` names files with host facts.
   const { cluster: hostFactFiles, file: valuesFiles, failOn } = options
   const hostFacts = await options.loadHostFacts(hostFactFiles, valuesFiles)
   const configWithoutValues = confirmNameIfGiven(
     buildConfigWithoutValues(options, loadedRelease, hostFacts),
     loadedRelease,
   )
-  // If the user gave no namespace, we assume the default, and findings show a placeholder for it. With host
-  // facts, findings show the assumed namespace itself, because the facts are looked up there.
-  const assumedNames = hostFacts ? null : getAssumedNames(loadedRelease)
+  const namesToHide = chooseNamesToHide(loadedRelease, { hasHostFacts: Boolean(hostFacts) })
   const teamAndFiles = collectTeamAndFiles(request, loadedRelease, teamFile)
   const { importResult, chart } = loadedRelease
-  const verdict = checkValues(importResult, configWithoutValues, chart, { ...teamAndFiles, assumedNames })
+  const verdict = checkValues(importResult, configWithoutValues, chart, {
+    ...teamAndFiles,
+    assumedNames: namesToHide,
+  })
 
   const resultWithoutFixInputs: LintedRelease = {
     loadedRelease,
@@ -118,7 +123,7 @@ export async function checkConfiguration(request: LintRequest, io: ReadingIo): P
       ...teamAndFiles,
       importResult,
       chart,
-      assumedNames,
+      assumedNames: namesToHide,
       failOn,
       verdict: { ...verdict, config },
     },
@@ -147,7 +152,10 @@ function getMainFileName({ inputFiles }: LoadedRelease): string {
   return mainFile.name
 }
 
-/** Prints what the import has to say on standard error, except for the problems, which become findings. */
+/**
+ * Prints the remarks about a file that are only for information. The other remarks, such as an ignored key,
+ * become findings.
+ */
 function printInformationalRemarks(
   io: ReadingIo,
   { inputFiles, importResult }: LoadedRelease,
@@ -173,8 +181,8 @@ function dropConversionDetails(importedRelease: ImportedRelease): ImportedReleas
 }
 
 /**
- * The rules treat the default release name as a mere example, unless it is listed in `cluster.confirmed`.
- * This adds it to that list if an option or a file really gives that name.
+ * Marks the release name as confirmed if an option or a file gives it, and it happens to equal the default
+ * name. Without that mark, the rules would treat the default name as a mere example.
  */
 function confirmNameIfGiven(
   config: ConfigWithoutValues,
@@ -188,10 +196,16 @@ function confirmNameIfGiven(
 }
 
 /**
- * Tells which of the release's names neither an option nor a file gives. Returns null if the namespace is
- * given.
+ * Chooses the names that findings replace by a placeholder, or null for none. If the user gives no namespace,
+ * we assume the default one. A printed command with that namespace could reach another virtual cluster. The
+ * release name is hidden along with the namespace if it is only assumed too.
  */
-function getAssumedNames({ defaultedFields }: LoadedRelease): AssumedReleaseNames {
+function chooseNamesToHide(
+  { defaultedFields }: LoadedRelease,
+  { hasHostFacts }: { readonly hasHostFacts: boolean },
+): AssumedReleaseNames {
+  // Host facts are looked up in the assumed namespace, so the findings must show that namespace.
+  if (hasHostFacts) return null
   if (!defaultedFields.includes('namespace')) return null
   return defaultedFields.includes('name') ? 'name-and-namespace' : 'namespace'
 }

@@ -20,19 +20,6 @@ const recoverySeconds = 600
 /** If there are no events to tell, this many restarts suggest that the container is still restarting. */
 const minRestartsOfCrashLoop = 3
 
-/** The fields of a container that say what is happening to it now. */
-const containerStateFieldNames = new Set(['State', 'Reason', 'Message', 'Exit Code'])
-
-/** These fields can show a fault. So can those whose name matches `stateWordPattern`. */
-const reportingFieldNames = new Set(['Name', 'Events', 'Taints', 'Unschedulable', 'Warning'])
-const stateWordPattern = /Status|State|Phase|Reason|Message|Error/
-
-/** These names are typical of `kubectl describe`. A line that starts with one is no error message. */
-const wellKnownFieldNames = new Set(['Namespace', 'Kind', 'Labels', 'Image', 'Node', 'Replicas'])
-
-/** Matches a field with at least two spaces after its colon, such as `Priority:  0`. */
-const paddedFieldPattern = /^[^:]*:\s\s/
-
 /** Matches a row of the Conditions table, such as `  Ready  True`. */
 const conditionRowPattern = /^\s+(?<type>[A-Za-z][\w./-]*)\s+(?<status>True|False|Unknown)\b/
 
@@ -64,6 +51,9 @@ function isRecentRestartEvent(line: string): boolean {
   if (!event) return false
   return (event.reason === 'Started' || event.reason === 'BackOff') && event.ageSeconds < recoverySeconds
 }
+
+/** The fields of a container that say what is happening to it now. */
+const containerStateFieldNames = new Set(['State', 'Reason', 'Message', 'Exit Code'])
 
 /**
  * Returns the title of a Containers field, and the fields of each container that do not show its state. Lines
@@ -105,6 +95,10 @@ function findHealthyConditions({ start, lines }: DescribedField): readonly LineB
   return healthyRows
 }
 
+/** These fields can show a fault. So can those whose name matches `stateWordPattern`. */
+const reportingFieldNames = new Set(['Name', 'Events', 'Taints', 'Unschedulable', 'Warning'])
+const stateWordPattern = /Status|State|Phase|Reason|Message|Error/
+
 function canReportFault(name: string, field: DescribedField, object: PastedObject): boolean {
   // A custom resource nests its whole status below this field. If it is ready, nothing there is a fault.
   const isNestedStatus = name === 'Status' && field.value === ''
@@ -115,8 +109,15 @@ function canReportFault(name: string, field: DescribedField, object: PastedObjec
   return isStateField || reportingFieldNames.has(name) || isMessageOfOtherProgram(name, field)
 }
 
+/** These names are typical of `kubectl describe`. A line that starts with one is no error message. */
+const wellKnownFieldNames = new Set(['Namespace', 'Kind', 'Labels', 'Image', 'Node', 'Replicas'])
+
+/** Matches a field with at least two spaces after its colon, such as `Priority:  0`. */
+const paddedFieldPattern = /^[^:]*:\s\s/
+
 /**
- * A pasted message such as `Failed: no space` looks like a field, but lacks the padding that kubectl adds.
+ * Checks whether a field is really a message that was pasted after the description, such as
+ * `Failed: no space`. Such a message lacks the padding that kubectl adds.
  */
 function isMessageOfOtherProgram(name: string, field: DescribedField): boolean {
   const isPadded = paddedFieldPattern.test(field.lines[0] ?? '')

@@ -10,9 +10,9 @@ import type { ImportedCluster } from './imported-cluster.ts'
 import { describeUnknownManifest } from './unevaluated-installers.ts'
 
 // Imports the virtual clusters of a single file. Most releases are found by "evaluating" the repository,
-// which means following its Flux objects, Argo CD Applications, scripts and modules. This file is the
-// fallback for releases that the evaluation did not reach. What cannot be imported is reported as a failure,
-// or as a gap (a part that we do not check).
+// which means following its Flux objects, Argo CD Applications, scripts and modules. This module is the
+// fallback for releases that the evaluation did not reach. What cannot be imported is reported as a problem:
+// either a failure (the file is broken) or a gap (a part that we do not check).
 
 /** An imported virtual cluster before it gets its unique label, which depends on all the others. */
 export type ClusterWithoutLabel = Omit<ImportedCluster, 'uniqueLabel'>
@@ -27,23 +27,6 @@ interface ImportContext {
   /** The objects of all files, such as ConfigMaps, from which a release may take values. */
   readonly objectsFromOtherFiles: readonly JsonObject[]
 }
-
-/**
- * The evaluation finds every release of these kinds that is installed. So one that it missed is not
- * installed.
- */
-const fullyEvaluatedReleaseKinds = new Set<ImportedRelease['kind']>(['flux', 'argo-cd', 'config-text'])
-
-const yamlFilePattern = /\.ya?ml$/
-/**
- * Matches values for a vCluster dependency: an indented key `vcluster:`, or a parameter such as
- * `name: vcluster.sync`.
- */
-const vclusterValuesPattern = /^[ \t]+vcluster:|name: ["']?vcluster\./m
-/** Matches the folder that an Application installs, as in `path: charts/team`. */
-const sourceFolderPattern = /\bpath: ["']?(?<sourceFolder>[\w./-]+)/
-/** Matches `chart:` outside a comment, with which an Application names a chart of a Helm repository. */
-const repositoryChartKeyPattern = /^[^#\n]*\bchart:/m
 
 const nothingImported: ClustersAndProblems = { clusters: [], problems: [] }
 const toClusterResult = (cluster: ClusterWithoutLabel): ClustersAndProblems => ({
@@ -61,10 +44,11 @@ export async function importWholeFile(file: NamedFile, context: ImportContext): 
   const result = await importText(file, file.text, context)
   if (!result) return reportUnknownManifest(file, repository)
   if (isApplicationOfOtherChart(result, file, repository)) return nothingImported
-  if (result.ok)
-    return toClusterResult(
-      createCluster({ file, importedRelease: result, releaseIdInFile: null }, repository),
-    )
+  if (result.ok) {
+    // The only release of a file needs no ID.
+    const cluster = createCluster({ file, importedRelease: result, releaseIdInFile: null }, repository)
+    return toClusterResult(cluster)
+  }
   if (result.reason === 'several') {
     const releaseIds = result.options
     return importSeveralReleases(file, releaseIds, context)
@@ -93,6 +77,7 @@ export async function importRemainingReleases(
     return importSeveralReleases(file, releaseIds, context)
   }
   // Only a part of the file was imported, so the failure does not prove that the file is broken.
+  // `isUnevaluatedPart` turns the failure into a gap.
   const gap: ImportProblem = { ...createFailureProblem(file, result), isUnevaluatedPart: true }
   return toProblemResult(gap)
 }
@@ -105,12 +90,13 @@ function reportUnknownManifest(file: NamedFile, repository: RepositoryWithFiles)
   return message === null ? nothingImported : toProblemResult(createGapProblem(file, message))
 }
 
-/** Imports the only remaining release again from the whole file, so that it can be edited there. */
+/** Imports a release again, this time from the whole file, so that it can be edited in that file. */
 async function reimportFromWholeFile(
   file: NamedFile,
   { title, release: { name, namespace } }: ImportedRelease,
   context: ImportContext,
 ): Promise<ClustersAndProblems> {
+  // The import accepts either `namespace/name` or the title as the ID of a release.
   const releaseIdInFile = name === undefined || namespace === undefined ? title : `${namespace}/${name}`
   const result = await importReleaseById(file, releaseIdInFile, context)
   const isSameRelease = result.ok && result.title === title
@@ -195,6 +181,14 @@ function createCluster(
 }
 
 /**
+ * If a release of these kinds is installed, the evaluation always finds it. `config-text` is the
+ * configuration of a virtual cluster in base64.
+ */
+const fullyEvaluatedReleaseKinds = new Set<ImportedRelease['kind']>(['flux', 'argo-cd', 'config-text'])
+
+const yamlFilePattern = /\.ya?ml$/
+
+/**
  * Guesses whether anything installs a release that the evaluation has not reached. Returns null if that is
  * unknown.
  */
@@ -205,21 +199,35 @@ function guessHasInstaller(
 ): boolean | null {
   // In a set of unrelated files, each file counts as installed.
   if (!repository.definesWhatIsInstalled) return true
-  // A part that we could not evaluate uses this file, and may install it.
+  // A gap uses this file, and may install it.
   if (repository.isFileInRelevantGap(filePath)) return null
   // A file in another format, such as a script or Terraform, is taken to be an installer itself.
   const isYamlFile = yamlFilePattern.test(filePath)
   if (!isYamlFile) return true
   if (fullyEvaluatedReleaseKinds.has(kind)) return false
-  // For example, `teams/b/values.yaml` is unused if the evaluation has only reached `teams/a/values.yaml`.
-  const isUnusedValuesFile = installer === null && repository.isLocatedLikeContributingFile(filePath)
-  return !isUnusedValuesFile
+  const isPlainValuesFile = installer === null
+  if (!isPlainValuesFile) return true
+  // A values file is unused if the evaluation has reached similar files, but not this one. For example, it
+  // has reached `teams/a/values.yaml`, but not `teams/b/values.yaml`.
+  return !repository.isLocatedLikeContributingFile(filePath)
 }
 
 /**
- * Recognises an Argo CD Application that we could not evaluate, and whose values are not those of a virtual
- * cluster. For example, it installs the local chart `charts/team`, which has dependencies, and its values
- * have no key `vcluster`.
+ * Matches values for a vCluster dependency: an indented key `vcluster:`, or a parameter such as
+ * `name: vcluster.sync`.
+ */
+const vclusterValuesPattern = /^[ \t]+vcluster:|name: ["']?vcluster\./m
+/** Matches the folder that an Application installs, as in `path: charts/team`. */
+const sourceFolderPattern = /\bpath: ["']?(?<sourceFolder>[\w./-]+)/
+/** Matches `chart:` outside a comment, with which an Application names a chart of a Helm repository. */
+const repositoryChartKeyPattern = /^[^#\n]*\bchart:/m
+
+/**
+ * Checks whether the import has mistaken the values of another chart for those of vCluster. This is assumed
+ * if all of the following holds:
+ * - The file is an Argo CD Application that we could not evaluate.
+ * - Its values have no key `vcluster`.
+ * - It installs a local chart that has dependencies, such as `charts/team`.
  */
 function isApplicationOfOtherChart(
   result: ImportResult,

@@ -10,11 +10,12 @@ import {
 import { getDottedValue, withDottedValue } from '../form/conditions.ts'
 import type { KeyedItem, OwnedValues } from './set-up.ts'
 
-// Edits settings that hold several items: lists of flags, variables or volumes, and texts with several
-// manifests. Each item has a key, such as the name of the flag, so that a set-up (a feature that takes
-// several settings) can change its own items and leave the user's alone.
-// An item consists of elements, which are entries of the list or texts of manifests. Most items have one, but
-// a flag may have two: `--v` and `4`.
+// Edits settings that hold several "items": lists of flags, variables or volumes, and texts with several
+// manifests. Each item has a key, such as the name of the flag. The keys let a set-up change its own items
+// and leave the user's items alone.
+//
+// An item consists of "elements", which are entries of the list or texts of manifests. Most items have one
+// element, but a flag may have two: `--v` and `4`.
 
 const isManifestsPath = (path: string): boolean => /\.manifests(?:Template)?$/.test(path)
 
@@ -31,14 +32,15 @@ function getElementKey(element: Json): string {
 
 /** Splits the value of the setting at a dotted path into its items. */
 export function splitSettingIntoItems(path: string, value: Json | undefined): readonly KeyedItem[] {
-  if (path.endsWith('.extraArgs'))
-    return parseFlagList(asList(value)).map(({ name, items }) => ({ key: name, elements: items }))
-  if (!isManifestsPath(path))
-    return asList(value).map((element) => ({ key: getElementKey(element), elements: [element] }))
-  return splitManifestTexts(typeof value === 'string' ? value : '').map((text) => ({
-    key: getManifestKey(text),
-    elements: [text],
-  }))
+  if (path.endsWith('.extraArgs')) {
+    const flags = parseFlagList(asList(value))
+    return flags.map((flag) => ({ key: flag.name, elements: flag.items }))
+  }
+  if (isManifestsPath(path)) {
+    const manifestTexts = splitManifestTexts(typeof value === 'string' ? value : '')
+    return manifestTexts.map((text) => ({ key: getManifestKey(text), elements: [text] }))
+  }
+  return asList(value).map((element) => ({ key: getElementKey(element), elements: [element] }))
 }
 
 /** Joins items into the value of a setting again. Returns undefined if there are no items. */
@@ -49,8 +51,10 @@ export function joinItems(path: string, items: readonly KeyedItem[]): Json | und
 }
 
 /**
- * Replaces all items that have `key` by `newItems`, at the position of the last one. If no item has the key,
- * they go before the first item that must follow them, or else at the end.
+ * Removes all items that have `key`, and inserts `newItems` at the first of these positions that exists:
+ * 1. where the last item with `key` was
+ * 2. before the first item for which `mustFollowNewItems` is true
+ * 3. at the end
  */
 export function replaceItems(
   items: readonly KeyedItem[],
@@ -61,17 +65,15 @@ export function replaceItems(
   let insertIndex = items.findLastIndex((item) => item.key === key)
   if (insertIndex === -1) insertIndex = items.findIndex(mustFollowNewItems)
   if (insertIndex === -1) insertIndex = items.length
-  // An old item with this key is removed, unless it is itself one of the new items.
-  const shouldKeep = (item: KeyedItem): boolean => item.key !== key || newItems.includes(item)
-  const itemsBefore = items.slice(0, insertIndex).filter(shouldKeep)
-  const itemsAfter = items.slice(insertIndex).filter(shouldKeep)
+  const hasOtherKey = (item: KeyedItem): boolean => item.key !== key
+  const itemsBefore = items.slice(0, insertIndex).filter(hasOtherKey)
+  const itemsAfter = items.slice(insertIndex).filter(hasOtherKey)
   return [...itemsBefore, ...newItems, ...itemsAfter]
 }
 
 /**
  * Adds or replaces an item in the list at `path`. To remove an item, pass its key without elements.
- * @param keyOrder keys in the order that their items must have. An item with an unlisted key is added before
- *   all of these.
+ * @param keyOrder the order in which the items with these keys must stand
  */
 export function withKeyedItem(
   values: JsonObject,
@@ -79,6 +81,7 @@ export function withKeyedItem(
   item: KeyedItem,
   keyOrder: readonly string[] = [],
 ): JsonObject {
+  // A key that is not in `keyOrder` has the index -1, so its item comes before all listed ones.
   const mustFollowItem = (other: KeyedItem): boolean =>
     keyOrder.indexOf(other.key) > keyOrder.indexOf(item.key)
   const oldItems = splitSettingIntoItems(path, getDottedValue(values, path))
@@ -99,7 +102,7 @@ export function withoutOwnedValues(
   for (const path of ownedPaths) values = withDottedValue(values, path, undefined)
   for (const [path, isOwned] of Object.entries(ownsItemByListPath)) {
     const allItems = splitSettingIntoItems(path, getDottedValue(values, path))
-    // Ownership is judged by the original values, because it may depend on settings that are removed by now.
+    // Whether an item is owned may depend on a setting that was just removed, so the original values decide.
     const remainingItems = allItems.filter((item) => !isOwned(item, originalValues))
     if (remainingItems.length < allItems.length)
       values = withDottedValue(values, path, joinItems(path, remainingItems))

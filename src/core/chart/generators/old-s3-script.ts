@@ -1,9 +1,9 @@
 import { s3FolderScript } from './backup-scripts.ts'
 
-// Recognises and repairs one faulty line in the script of old backup jobs, which computes the S3 folder for
-// the upload. In versions 1.1.0 to 1.4.0 of the wizard, it used `${…}`, which Flux's postBuild and
-// Terraform's templatefile take for their own variables and substitute. Such jobs are still in users' files
-// and clusters.
+// Recognises and repairs one faulty line in the script of old backup jobs. The line computes the S3 folder
+// for the upload. Versions 1.1.0 to 1.4.0 of the wizard wrote it with `${…}`. Flux's postBuild and
+// Terraform's templatefile take `${…}` for their own variables, and substitute it. Such jobs are still in
+// users' files and clusters.
 
 const namespaceSuffix = '/{{ .Release.Namespace }}'
 
@@ -63,8 +63,8 @@ export function undoFluxSubstitutionInS3Script(manifest: string): string {
 }
 
 /**
- * Converts a current job to the text that versions 1.2.0 to 1.4.0 wrote, so that a saved job can be compared
- * with it. The job of 1.1.0 differs in more than this line.
+ * Converts a current job to the text that versions 1.2.0 to 1.4.0 wrote. The result serves to recognise an
+ * old job in the user's file. The job of 1.1.0 differs in more than this line.
  */
 export function revertToFaultyS3Script(manifest: string): string {
   const [indent = ''] = folderIndentPattern.exec(manifest) ?? []

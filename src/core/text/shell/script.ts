@@ -24,28 +24,6 @@ interface CommandsWithInput {
   readonly laterCommands?: string
 }
 
-const posixContinuation = ' \\\n'
-const powershellContinuation = ' `\n'
-/** A POSIX shell writes a single quote within single quotes like this. */
-const posixEscapedQuote = String.raw`'\''`
-
-/**
- * Matches the two things that PowerShell writes differently: a word in single quotes, such as `'it'\''s'`,
- * and a line continuation. One pattern finds both, so that a continuation within quotes stays part of the
- * word.
- */
-const quotedWordOrContinuationPattern = /'(?:[^']|'\\'')*'| \\\n/g
-/** Matches pipes, redirections, substitutions and assignments, which only a POSIX shell understands. */
-const posixOnlySyntaxPattern = /[|<>(){}&]|^\w+=/m
-/** Matches the quotation marks that PowerShell treats as single quotes (`about_Quoting_Rules`). */
-const powershellQuotePattern = /['‘’‚‛]/g
-/** Matches `'@` at the start of a line, which ends a here-string of PowerShell. */
-const hereStringEndPattern = /^['‘’‚‛]@/m
-/** Matches a control character other than the line feed. */
-const controlCharacterPattern = /(?!\n)\p{Cc}/u
-// oxlint-disable-next-line no-control-regex
-const onlyAsciiPattern = /^[\0-\x7f]*$/
-
 export const joinScriptParts = (script: Script): string =>
   script.textBeforeInput + script.input + script.textAfterInput
 
@@ -78,6 +56,9 @@ function buildHereDocumentScript({ readingCommand, input, laterCommands = '' }: 
     textAfterInput: joinNonEmptyLines(delimiter, laterCommands),
   }
 }
+
+// oxlint-disable-next-line no-control-regex
+const onlyAsciiPattern = /^[\0-\x7f]*$/
 
 /**
  * Builds the PowerShell form: `@'`, the input, and `'@ | COMMAND`. Returns null if PowerShell cannot run the
@@ -116,6 +97,18 @@ function joinNonEmptyLines(...lines: readonly string[]): string {
   return lines.filter((line) => line !== '').join('\n')
 }
 
+const posixContinuation = ' \\\n'
+const powershellContinuation = ' `\n'
+
+/**
+ * Matches the two things that PowerShell writes differently: a word in single quotes, such as `'it'\''s'`,
+ * and a line continuation. One pattern finds both, so that a continuation within quotes stays part of the
+ * word.
+ */
+const quotedWordOrContinuationPattern = /'(?:[^']|'\\'')*'| \\\n/g
+/** Matches pipes, redirections, substitutions and assignments, which only a POSIX shell understands. */
+const posixOnlySyntaxPattern = /[|<>(){}&]|^\w+=/m
+
 /** Returns the same commands for PowerShell, or null if it cannot run them. */
 export function convertToPowershell(posixCommands: string): string | null {
   const textOutsideQuotes = posixCommands.replaceAll(quotedWordOrContinuationPattern, '')
@@ -129,11 +122,21 @@ export function convertToPowershell(posixCommands: string): string | null {
   )
 }
 
+/** A POSIX shell writes a single quote within single quotes like this. */
+const posixEscapedQuote = String.raw`'\''`
+/** Matches the quotation marks that PowerShell treats as single quotes (`about_Quoting_Rules`). */
+const powershellQuotePattern = /['‘’‚‛]/g
+
 /** PowerShell doubles a quote within a string, so `'it'\''s'` becomes `'it''s'`. */
 function convertQuotedWord(posixWord: string): string {
   const content = posixWord.slice(1, -1).replaceAll(posixEscapedQuote, "'")
   return `'${content.replaceAll(powershellQuotePattern, (quote) => quote + quote)}'`
 }
+
+/** Matches `'@` at the start of a line, which ends a here-string of PowerShell. */
+const hereStringEndPattern = /^['‘’‚‛]@/m
+/** Matches a control character other than the line feed. */
+const controlCharacterPattern = /(?!\n)\p{Cc}/u
 
 /**
  * Checks whether a text reaches a program unchanged when it is pasted. Terminals act on control characters,

@@ -18,7 +18,8 @@ interface EmbeddedManifest {
   readonly kind: string
   readonly name: string
   /**
-   * Actions stay in its strings, and lines with only actions are skipped. Null if the rest is not a YAML map.
+   * The parsed manifest, or null if it is not a YAML map. An action within a string is kept. A line that has
+   * only actions is skipped.
    */
   readonly object: JsonObject | null
   /** The paths of keys that appear twice, as in the branches of a condition. */
@@ -94,7 +95,7 @@ export function isManifestValueComputed(text: string, path: Path): boolean {
   const overlapsRepeatedKey = manifest.repeatedKeyPaths.some((keyPath) => doPathsOverlap(keyPath, path))
   if (overlapsRepeatedKey) return true
   const value = getAtPath(manifest.object, path)
-  // A null may stand for lines of actions below the key.
+  // Lines with only actions were skipped, so a key that has only such lines below it has the value null.
   return value === null || JSON.stringify(value ?? '').includes('{{')
 }
 

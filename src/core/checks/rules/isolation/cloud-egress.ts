@@ -59,7 +59,7 @@ export const cloudEgressRules: readonly Rule[] = [
         recentChartExample('aks', { policy: { controlPlane: egressToNamespace } }),
         // The control plane reaches the resolver, but the workloads do not.
         recentChartExample('gke', { policy: { controlPlane: egressToNodeDns, ...blockedLinkLocal } }),
-        // The workloads are blocked only from 0.31 on.
+        // Chart 0.30 blocks only the control plane. From 0.31 on, the workloads are blocked too.
         { ...platformExample('eks'), chart: '0.30' },
         { ...platformExample('eks'), chart: '0.31' },
         recentChartExample('gke', { policy: { controlPlane: egressToPublicDns } }),

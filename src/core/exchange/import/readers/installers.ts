@@ -43,8 +43,8 @@ export const readInstallInstructions: ImportReader = (input) => {
 }
 
 /**
- * Reads the release in a text that only resembles a values file, because another tool uses a key of the
- * chart, such as `deploy` in GitLab.
+ * Reads the release in a text that was mistaken for a values file. For example, a GitLab pipeline can have
+ * the key `deploy`, which the chart has too.
  */
 export const readInstructionsResemblingValues: ImportReader = (input) => {
   const { selectedPlainValuesRelease, firstFailure } = input.getParsedYaml()
@@ -97,8 +97,8 @@ function readUnknownToolDocument(
   const results = findReleasesInDocument(document, objectsInFile)
   const hasOnlyBareReferences = results.every(isBareChartReference)
   if (!hasOnlyBareReferences) return results
-  // No values stand next to the chart. The document may be an excerpt of a known object, such as the `spec`
-  // of a HelmRelease, which has them elsewhere.
+  // No values stand next to the chart. The document may be an excerpt of a known object that keeps its values
+  // in another field, such as the `spec` of a HelmRelease.
   const releaseInExcerpt = findReleaseInExcerpt(document, allObjects)
   return releaseInExcerpt ? [releaseInExcerpt] : results
 }
