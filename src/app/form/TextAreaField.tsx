@@ -11,9 +11,6 @@ import { createTextCodec } from './text-codec.ts'
 import { useSettingInput } from './use-setting.ts'
 import { SettingFrame } from './SettingFrame.tsx'
 
-/** Without a format, the codec does not trim the text. */
-const noTextFormat = undefined
-
 // The form controls that edit a chart setting in a text area.
 
 interface TextAreaFieldProps extends ControlProps {
@@ -28,6 +25,7 @@ interface TextAreaFieldProps extends ControlProps {
 export function TextAreaField({ setting, entry, ids, codec }: TextAreaFieldProps): React.JSX.Element {
   const { content: text, error, onChange, onFocus, onBlur, onReset } = useSettingInput(setting, codec, entry)
   const hasError = error !== null
+  // `formatDefaultValue` returns the same message for every kind of empty default.
   const isDefaultEmpty = formatDefaultValue(setting.default) === controlMessages.emptyDefault()
   const defaultText = isDefaultEmpty ? '' : codec.toContent(setting.default)
   const placeholder = defaultText
@@ -63,6 +61,9 @@ export function TextAreaField({ setting, entry, ids, codec }: TextAreaFieldProps
     </SettingFrame>
   )
 }
+
+/** Without a text format, the codec does not trim the text. */
+const noTextFormat = undefined
 
 /** Edits a string of several lines, and stores it exactly as it is typed. */
 export function MultilineField({ setting, entry, ids }: ControlProps): React.JSX.Element {

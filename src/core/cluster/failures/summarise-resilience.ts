@@ -12,6 +12,9 @@ import {
 } from './survival.ts'
 import { describeOutageLength } from './outage-duration.ts'
 
+// The API needs the control plane and etcd, but not CoreDNS. Its survival is `always` if placement rules
+// ensure it, and `as placed` if it is only likely, because it depends on where the pods happen to run.
+
 /**
  * Says in one sentence whether the API of a virtual cluster survives the failure of a node or zone, and how
  * certain that is.
@@ -28,8 +31,7 @@ function describeSurvival(installation: InstallationModel): string {
   if (schedulingProblem !== null) return schedulingProblem
   const nodeSurvival = judgeApiSurvival('node', installation)
   if (nodeSurvival === 'always') return describeCertainSurvival(installation)
-  const isSurvivalLeftToChance = nodeSurvival === 'as placed'
-  if (isSurvivalLeftToChance) return describeLikelySurvival(installation)
+  if (nodeSurvival === 'as placed') return describeLikelySurvival(installation)
   return describeFirstOutage(installation)
 }
 
@@ -39,8 +41,7 @@ function describeCertainSurvival(installation: InstallationModel): string {
   if (zones.length < 2) return t`Survives the failure of any node`
   const zoneSurvival = judgeApiSurvival('zone', installation)
   if (zoneSurvival === 'always') return t`Survives the failure of any node or zone`
-  const isZoneSurvivalLikely = zoneSurvival === 'as placed'
-  if (isZoneSurvivalLikely) {
+  if (zoneSurvival === 'as placed') {
     return canSurviveAfterNodeUpgrade('zone', installation)
       ? t`Survives the failure of any node, and probably of a zone`
       : t`Survives the failure of any node, and of a zone at least until nodes are upgraded`

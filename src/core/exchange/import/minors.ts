@@ -28,13 +28,6 @@ const rejectedSettings: readonly RejectedSetting[] = [
   { dottedPath: 'rbac.enableVolumeSnapshotRules', firstMinor: '0.36', lastMinor: '0.36' },
 ]
 
-/**
- * Matches the versions and ranges that lie within one minor version, such as `v0.30.1-rc.2`, `0.30.x` or
- * `~0.30`.
- */
-const singleMinorVersionPattern =
-  /^[~^=v\s]*(?<major>0|[1-9]\d{0,3})\.(?<minor>0|[1-9]\d{0,3})(?:\.(?:[xX*]|\d+(?:[-+].*)?))?$/
-
 /** The result is cached, because it is needed for every key of every file. */
 const listMinorsWithoutSetting = memoizePerObject((setting: KnownSettingsTree) =>
   chartMinorsNewestStableFirst.filter((minor) => !existsInMinor(setting, minor)),
@@ -137,6 +130,13 @@ export function findKnownSettingNode(
   }
   return node
 }
+
+/**
+ * Matches the versions and ranges that lie within one minor version, such as `v0.30.1-rc.2`, `0.30.x` or
+ * `~0.30`.
+ */
+const singleMinorVersionPattern =
+  /^[~^=v\s]*(?<major>0|[1-9]\d{0,3})\.(?<minor>0|[1-9]\d{0,3})(?:\.(?:[xX*]|\d+(?:[-+].*)?))?$/
 
 /**
  * Returns the minor version of a chart version or of a range of patch releases: `0.30.1`, `v0.30.1-rc.2`,

@@ -4,9 +4,13 @@ import { isLegacySettingPath } from './legacy/legacy-format.ts'
 import { isVclusterChart } from './vcluster-chart-name.ts'
 import { detectValuesFormat } from './values-format.ts'
 
-// A chart that has vCluster as a dependency keeps vCluster's values below a key such as `vcluster`. This file
-// finds those values. The legacy charts, before 0.20, had a section `vcluster` of their own, which must not
-// be mistaken for them.
+// A wrapper chart has vCluster as a dependency (a subchart), and keeps vCluster's values below a key such as
+// `vcluster`. This file finds those values.
+//
+// The key alone proves nothing, because the legacy vCluster charts, before 0.20, had a section `vcluster`
+// too:
+// - `{ vcluster: { syncer: … } }` is for a wrapper around a legacy chart.
+// - `{ vcluster: { image: … } }` is for the legacy chart itself.
 
 export interface SubchartValues {
   readonly values: JsonObject
@@ -18,13 +22,11 @@ export interface SubchartValues {
 /** Matches `vcluster` and `vcluster-k8s`. */
 const subchartKeyPattern = /^vcluster(?:-|$)/
 
-/**
- * Values with one of these top-level keys are for a legacy vCluster chart itself, not for a chart around it.
- */
+/** Values with one of these top-level keys are for a legacy vCluster chart itself, and not for a wrapper. */
 const legacyChartSections = ['syncer', 'sync', 'isolation', 'mapServices']
 
 /**
- * Returns vCluster's part of the values of another chart, or null if there is none. In
+ * Returns vCluster's part of the values of a wrapper chart, or null if there is none. In
  * `{ vcluster: { sync: … }, redis: … }`, that part is `{ sync: … }`.
  * @param chartName the chart that the outer values are for, if it is known
  */
@@ -33,18 +35,21 @@ export function findVclusterSubchartValues(
   knownSettings: KnownSettingsTree,
   chartName: string | null = null,
 ): SubchartValues | null {
-  const isForVclusterChart = chartName !== null && isVclusterChart(chartName)
+  const isNamedVclusterChart = chartName !== null && isVclusterChart(chartName)
   const hasLegacySection = legacyChartSections.some((key) => Object.hasOwn(outerValues, key))
-  const canWrapLegacyChart = !isForVclusterChart && !hasLegacySection
-  const isSubchart = (innerValues: JsonObject): boolean => {
+  const areOuterValuesForVcluster = isNamedVclusterChart || hasLegacySection
+
+  const areSubchartValues = (innerValues: JsonObject): boolean => {
     const innerKeys = Object.keys(innerValues)
     const isCurrentFormat = detectValuesFormat(innerValues, knownSettings) === 'current'
+    // Values in the current format cannot be the legacy section `vcluster`, so one known key is enough.
     if (isCurrentFormat) return innerKeys.some((key) => knownSettings.children.has(key))
-    return canWrapLegacyChart && areLegacyTopLevelKeys(innerKeys)
+    if (areOuterValuesForVcluster) return false
+    return areKeysOfWholeLegacyChart(innerKeys)
   }
 
   for (const [key, innerValues] of Object.entries(outerValues)) {
-    if (!subchartKeyPattern.test(key) || !isObject(innerValues) || !isSubchart(innerValues)) continue
+    if (!subchartKeyPattern.test(key) || !isObject(innerValues) || !areSubchartValues(innerValues)) continue
     const siblingKeys = Object.keys(outerValues).filter((outerKey) => outerKey !== key)
     return { values: innerValues, siblingKeys, path: [key] }
   }
@@ -52,11 +57,10 @@ export function findVclusterSubchartValues(
 }
 
 /**
- * The values below `vcluster` may be those of a whole legacy subchart, or only the legacy chart's own section
- * `vcluster`. Returns true for a whole chart: some key is valid only at the top level, and none is valid only
- * in that section.
+ * Checks whether keys are the top-level keys of a legacy chart, and not the keys of that chart's section
+ * `vcluster`. A key that is valid in both places decides nothing.
  */
-function areLegacyTopLevelKeys(keys: readonly string[]): boolean {
+function areKeysOfWholeLegacyChart(keys: readonly string[]): boolean {
   const hasTopLevelOnlyKey = keys.some((key) => isValidAtTopLevel(key) && !isValidInVclusterSection(key))
   const hasSectionOnlyKey = keys.some((key) => isValidInVclusterSection(key) && !isValidAtTopLevel(key))
   return hasTopLevelOnlyKey && !hasSectionOnlyKey

@@ -85,8 +85,8 @@ function listBlockDefinitions(text: string, header: RegExpExecArray): readonly N
  * Collects all definitions that a value refers to, directly or through other definitions, and maps each name
  * to the JSON text of its definition. The first entry is the value itself, under an empty name.
  *
- * For `'${module.a}'`, the names are `''`, `module.a`, `loop.module.a`, and all that these two definitions
- * refer to.
+ * For example, if the value is `'${module.a}'`, the map has the names `''`, `module.a` and `loop.module.a`.
+ * It also has every name that the definitions of `module.a` and `loop.module.a` refer to.
  */
 export function collectDependencyJsonByName(
   rootValue: Json,
@@ -102,7 +102,10 @@ export function collectDependencyJsonByName(
   return jsonTextsByName
 }
 
-/** Lists the names that a text refers to. A reference to a whole block also counts as one to its loop. */
+/**
+ * Lists the names that a text refers to. `module.a` also refers to the block's `for_each` or `count`, which
+ * has the name `loop.module.a`.
+ */
 function listReferencedNames(text: string): readonly string[] {
   const names: string[] = []
   for (const reference of text.matchAll(referencePattern)) {

@@ -6,7 +6,7 @@ import { type SourceDocument, splitDocuments } from './documents.ts'
 import { readValues } from './yaml.ts'
 
 // Edits a values file with several YAML documents, which Helm merges. Each change goes to the document that
-// has the setting, and a moved value stays in the document that had it.
+// has the setting. If a value moves to another path, as when a setting is renamed, it stays in its document.
 
 interface LocatedDocument {
   /** The offset of the document in the whole text. */
@@ -16,8 +16,6 @@ interface LocatedDocument {
 }
 
 const lineBreakPattern = /\r\n?|\n/g
-/** The rank of a document that cannot take a path; any other document is better. */
-const lowestRank = -1
 
 /**
  * Returns the text with the new values. Markers, comments and unchanged documents are kept. Returns null if
@@ -81,6 +79,9 @@ function chooseDocumentIndex(valuesByDocument: readonly JsonObject[], path: Path
   const ranks = valuesByDocument.map((values) => rankDocument(values, path))
   return ranks.lastIndexOf(Math.max(...ranks))
 }
+
+/** The rank of a document that cannot take a path; any other document is better. */
+const lowestRank = -1
 
 /**
  * Counts how many leading keys of a path a document has: for the path `a.b.c`, the document `a: {b: {}}` has

@@ -33,7 +33,7 @@ import { hasDnsPods } from './step.ts'
 import { computeAddedContainerLimits } from '../isolation/policies.ts'
 
 // Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail. A component with
-// several replicas also gets the settings of the starting point "Highly available" (the preset).
+// several replicas also gets the settings of "the preset", which here is always "Highly available".
 
 interface ComponentSize {
   readonly component: PodComponentId
@@ -54,12 +54,14 @@ const preferredSpreadAnswer = 'if-possible'
 export function scaleToSurviveFailures(
   oldConfig: Config,
   toleratedFailures: number,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config {
   let config = oldConfig
-  for (const size of listComponentSizes(buildFormState(oldConfig, charts), toleratedFailures)) {
+  for (const size of listComponentSizes(buildFormState(oldConfig, environment), toleratedFailures)) {
     config =
-      size.replicaCount > 1 ? scaleToSeveralPods(config, size, charts) : scaleToOnePod(config, size, charts)
+      size.replicaCount > 1
+        ? scaleToSeveralPods(config, size, environment)
+        : scaleToOnePod(config, size, environment)
   }
   return config
 }
@@ -82,9 +84,13 @@ function countEtcdMembers(toleratedFailures: number): number {
 }
 
 /**
- * Without embedded etcd, the control plane needs one pod more than may fail. The preset's 3 replicas are one
- * too many for a single failure. They are used only if etcd or CoreDNS has pods on the host cluster, because
- * these pods then keep the virtual cluster from tolerating more failures than the user chose.
+ * Returns the number of control-plane pods:
+ * - With embedded etcd, each pod is a member of etcd, so a majority must remain.
+ * - Otherwise, one pod more than may fail is enough.
+ *
+ * For one failure, we prefer the preset's 3 replicas to the 2 that are enough. But the result must not
+ * tolerate more failures than the user chose. So we use 3 only if the pods of etcd or CoreDNS on the host
+ * cluster still limit the virtual cluster to one failure. For two failures, 3 is the right number anyway.
  */
 function countControlPlaneReplicas({ config, view }: FormState, toleratedFailures: number): number {
   if (readStoreId(view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
@@ -95,28 +101,32 @@ function countControlPlaneReplicas({ config, view }: FormState, toleratedFailure
   return toleratedFailures > 0 && hasOtherPodsOnHost ? presetControlPlaneReplicas : toleratedFailures + 1
 }
 
-function scaleToOnePod(config: Config, size: ComponentSize, charts: ActionEnvironment): Config {
+function scaleToOnePod(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
   const overrides = withoutPresetSpreadRules(config, size.component)
-  return setReplicaCount(applyPatch(config, { overrides }), size, charts)
+  return setReplicaCount(applyPatch(config, { overrides }), size, environment)
 }
 
-function scaleToSeveralPods(config: Config, size: ComponentSize, charts: ActionEnvironment): Config {
-  const overrides = mergeOverridesWithPreset(config, size.component, charts)
-  const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, charts)
-  return requireDifferentNodes(scaledConfig, size.component, charts)
+function scaleToSeveralPods(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
+  const overrides = mergeOverridesWithPreset(config, size.component, environment)
+  const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, environment)
+  return requireDifferentNodes(scaledConfig, size.component, environment)
 }
 
 function setReplicaCount(
   config: Config,
   { component, replicaCount }: ComponentSize,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config {
   const edit = buildSetOrUnsetEdit(getReplicasPath(component), replicaCount)
-  return applyEditsToConfig(buildFormState(config, charts), [edit])
+  return applyEditsToConfig(buildFormState(config, environment), [edit])
 }
 
-function requireDifferentNodes(config: Config, component: PodComponentId, charts: ActionEnvironment): Config {
-  const state = buildFormState(config, charts)
+function requireDifferentNodes(
+  config: Config,
+  component: PodComponentId,
+  environment: ActionEnvironment,
+): Config {
+  const state = buildFormState(config, environment)
   const spreadQuestion = nodeSpreadQuestions[component]
   if (spreadQuestion.read(state) === requiredSpreadAnswer) return config
   return applyEditsToConfig(state, spreadQuestion.applyAnswer(state, requiredSpreadAnswer))
@@ -129,21 +139,26 @@ function requireDifferentNodes(config: Config, component: PodComponentId, charts
 function mergeOverridesWithPreset(
   config: Config,
   component: PodComponentId,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): JsonObject {
-  const state = buildFormState(config, charts)
+  const state = buildFormState(config, environment)
   const hasSeveralPods = countComponentReplicas(state.view.effectiveValues, component) > 1
-  const spreadAnswer = hasSeveralPods && nodeSpreadQuestions[component].read(state)
-  const requiresDifferentNodes = spreadAnswer === requiredSpreadAnswer
-  if (requiresDifferentNodes) return config.overrides
+  const spreadAnswer = hasSeveralPods ? nodeSpreadQuestions[component].read(state) : null
+  if (spreadAnswer === requiredSpreadAnswer) return config.overrides
 
-  // A preferred spread is made a required one first, or the preset would add a required one beside it.
+  // If the pods only prefer different nodes, turn that rule into a requirement first. Otherwise, the preset
+  // would add its required rule beside the preferred one.
   const prefersDifferentNodes = spreadAnswer === preferredSpreadAnswer
-  const { overrides } = prefersDifferentNodes ? requireDifferentNodes(config, component, charts) : config
-  // The preset wins over the container limits that the wizard has added, but not over the user's own values.
+  const { overrides } = prefersDifferentNodes ? requireDifferentNodes(config, component, environment) : config
+
+  // The overrides may contain container limits that the wizard has added because of a LimitRange. The preset
+  // may replace those limits, but not the values that the user has set.
   const userValues = withoutSettings(overrides, computeAddedContainerLimits(state))
-  // Later layers win. The overrides are also the first layer, so that the existing keys keep their order.
-  return mergeValuesInOrder([overrides, buildPresetValues(component, config), userValues])
+  return mergeValuesInOrder([
+    overrides, // These come first, so that the existing keys keep their order.
+    buildPresetValues(component, config),
+    userValues, // These come last, so that they win over the preset.
+  ])
 }
 
 /** Removes from `values` every setting that `settingsToRemove` has. */

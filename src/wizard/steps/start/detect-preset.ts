@@ -14,8 +14,8 @@ import {
 } from './write.ts'
 
 // Finds out from which preset an opened file or link began, so that the wizard can tell the user's edits from
-// generated values. A starting point is a preset with a selection of its options, such as "Highly available"
-// with "No internet access".
+// generated values. A preset, or starting point, is a ready-made configuration such as "Highly available". A
+// "selection" is a preset with some of its options, such as "No internet access".
 
 interface PresetDistance {
   /** The number of settings that differ, plus `otherStorePenalty` if the backing store differs. */
@@ -41,6 +41,7 @@ const otherStorePenalty = 0.5
  */
 export function withDetectedPreset(config: Config): Config {
   const header = readFileHeader(config.text)
+  // `header.origin` lists the IDs of the preset and its options.
   const selection = header ? parseSelection(header.origin) : guessSelection(config)
   if (!selection) return config
   const presetText = buildPresetText(config, selection)

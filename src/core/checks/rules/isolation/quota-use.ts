@@ -28,7 +28,7 @@ const twoReplicas = {
 export const quotaTooSmallRule: Rule = {
   id: 'quota-too-small',
   severity: 'error',
-  hiddenIfSeveralEnabled: 'store',
+  hiddenIfSeveralEnabled: 'store', // Several backing stores are an error of their own.
   title: 'Quota is too small for the virtual cluster',
   why: 'Its own pods, Secrets, Services and other objects count against the quota of the namespace, in addition to the workloads. Kubernetes rejects objects that exceed it.',
   docs: ['loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'],
@@ -128,8 +128,10 @@ function checkOverheadFits(context: RuleContext, key: string, quantity: Json): r
 function checkTenantPodFits(context: RuleContext, key: string, quantity: Json): readonly RawFinding[] {
   // A pod can run without a Service.
   if (normaliseQuotaKey(key) === 'count/services') return []
-  // The count is null if it is unknown, and negative if `quota-too-small` reports the key already.
-  const isFilledByOverhead = countFittingTenantPods(context, key) === 0
+  // This is null if it is unknown. It is negative if the overhead exceeds the quota, which `quota-too-small`
+  // reports.
+  const fittingPodCount = countFittingTenantPods(context, key)
+  const isFilledByOverhead = fittingPodCount === 0
   if (!isFilledByOverhead) return []
 
   const overhead = computeQuotaOverhead(context, key) ?? 0
