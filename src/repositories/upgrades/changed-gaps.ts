@@ -81,8 +81,8 @@ function findChangedFilePaths(before: RepositorySnapshot, after: RepositorySnaps
 }
 
 /**
- * An old file that could not be opened has no text to compare, so it counts as changed. If only the new file
- * cannot be opened, the two `unreadReason`s differ anyway.
+ * Compares two versions of a file. If the old version could not be opened, its text is unknown, so the file
+ * counts as changed.
  */
 function isSameFile(oldFile: NamedFile | undefined, newFile: NamedFile | undefined): boolean {
   const cannotBeOpened = oldFile?.unreadReason === 'forbidden' || oldFile?.unreadReason === 'damaged'

@@ -28,7 +28,8 @@ const globSyntaxPattern = /[[\]{}\\]/g
  */
 const sourceRefPrefixPattern = /^(?:[\w+-]+:\/\/)?\$(?!ARGOCD_)[\w-]+\//
 /**
- * Matches `$ARGOCD_APP_NAME`, and `$?ARGOCD_APP_NAME?`, which is what `toGlob` makes of `${ARGOCD_APP_NAME}`.
+ * Matches a variable such as `$ARGOCD_APP_NAME` in a glob. Our globs have `?` in place of braces, so
+ * `${ARGOCD_APP_NAME}` appears as `$?ARGOCD_APP_NAME?`.
  */
 const argoVariableInGlobPattern = /\$\??ARGOCD_\w+\??/g
 /** Matches the `[0].path` at the end of a field such as `git.files[0].path`. */
@@ -107,7 +108,8 @@ function guessValuesFiles(source: TracedMap, repository: Repository): readonly s
     if (isRelative && chartFolder === undefined) return []
     const fullPath = isRelative ? `${chartFolder}/${filePath}` : filePath
     const glob = toGlob(fullPath).replaceAll(argoVariableInGlobPattern, '*')
-    // In a search for files, wildcards also match slashes, which a parameter can contain.
+    // A parameter may stand for several folders. One `*` covers that, because it also matches slashes in a
+    // search for files.
     return isSpecificGlob(glob) ? listMatchingFilesOrFolders(repository, toNormalizedPath(glob), 'files') : []
   })
 }

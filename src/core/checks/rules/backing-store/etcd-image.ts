@@ -8,7 +8,8 @@ import type { RuleContext, RawFinding, RuleExample, Rule } from '../../engine/ru
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check the image of the etcd StatefulSet that the chart can install next to the control plane:
-// its tag must exist, and its version must support the probes of the chart.
+// its tag must exist, and its version must support the probes of the chart. Both rules are hidden if several
+// backing stores are enabled.
 
 /** A version of etcd 3. */
 interface EtcdVersion {

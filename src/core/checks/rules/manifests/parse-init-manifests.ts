@@ -33,10 +33,13 @@ const placeholderMask = 'FILLED_LATER'
 /** Matches a line that starts with a placeholder, which may stand for any number of lines. */
 const maskedLinePattern = new RegExp(`^[ \\t]*${placeholderMask}.*$`, 'gm')
 
-/** Matches a YAML alias such as ` *name`, but not a wildcard such as ` * ` or the start of a cron step. */
+/** Matches a YAML alias such as ` *name`. It does not match the stars of a cron schedule. */
 const aliasPattern = /[\s[,:{]\*[^\s/]/
 
-/** Aliases can make a short document expensive, so only this many documents with aliases are read. */
+/**
+ * Aliases can make a short document expensive to parse. After this many documents with aliases, further
+ * documents with aliases are skipped.
+ */
 const maxDocumentsWithAliases = 20
 
 /**
@@ -62,7 +65,8 @@ export interface InitManifest {
   readonly errorMessage: string | null
   readonly hasPlaceholders: boolean
   /**
-   * True if whole lines are filled in later, or if the limit for aliases may have skipped later documents.
+   * True if the text may create objects that we do not see. That happens if whole lines of this document are
+   * filled in later, or if documents after this one may have been skipped because of their aliases.
    */
   readonly mayHaveUnreadObjects: boolean
 }
@@ -74,7 +78,10 @@ export interface InitObject extends Pick<InitManifest, 'path' | 'line' | 'hasPla
   readonly kind: string
   readonly name: string
   readonly namespace: string
-  /** Whether a template may leave the object out or change its structure. */
+  /**
+   * True if we could not read all of the setting's text. An `{{ if }}` in the unread part may leave the
+   * object out or change it.
+   */
   readonly mayBeChangedByTemplate: boolean
 }
 
@@ -92,22 +99,26 @@ export const listInitManifests = memoizePerObject((values: JsonObject): readonly
 export function listInitObjects(values: JsonObject): readonly InitObject[] {
   const manifests = listInitManifests(values)
   const validManifests = manifests.filter(({ errorMessage }) => errorMessage === null)
-  // A template's `{{ if }}` can span several documents. So if one document has parts that we could not read,
-  // a template may change every object of the same setting.
-  const incompleteSettings = new Set(
+  // An `{{ if }}` can span several documents, so one unread part affects all objects of the same setting.
+  const partlyReadSettings = new Set(
     manifests.filter(({ mayHaveUnreadObjects }) => mayHaveUnreadObjects).map(({ path }) => path.join('.')),
   )
   return validManifests.flatMap((manifest) => {
-    const mayBeChangedByTemplate = incompleteSettings.has(manifest.path.join('.'))
-    return listManifestObjects(manifest, mayBeChangedByTemplate)
+    const isSettingPartlyRead = partlyReadSettings.has(manifest.path.join('.'))
+    return listManifestObjects(manifest).map((initObject) => ({
+      ...initObject,
+      mayBeChangedByTemplate: isSettingPartlyRead,
+    }))
   })
 }
 
-function listManifestObjects(
-  { path, line, objects, hasPlaceholders }: InitManifest,
-  mayBeChangedByTemplate: boolean,
-): readonly InitObject[] {
-  const initObjects: InitObject[] = []
+function listManifestObjects({
+  path,
+  line,
+  objects,
+  hasPlaceholders,
+}: InitManifest): readonly Omit<InitObject, 'mayBeChangedByTemplate'>[] {
+  const initObjects = []
   for (const object of objects) {
     const apiVersion = read.string(object, ['apiVersion'])
     const kind = read.string(object, ['kind'])
@@ -117,17 +128,7 @@ function listManifestObjects(
     if (!isTypeKnown || isList) continue
     const name = read.string(object, ['metadata', 'name'])
     const namespace = read.string(object, ['metadata', 'namespace'])
-    initObjects.push({
-      path,
-      line,
-      hasPlaceholders,
-      object,
-      apiVersion,
-      kind,
-      name,
-      namespace,
-      mayBeChangedByTemplate,
-    })
+    initObjects.push({ path, line, hasPlaceholders, object, apiVersion, kind, name, namespace })
   }
   return initObjects
 }
@@ -139,34 +140,37 @@ function listManifestObjects(
 export function parseManifestsText(text: string, path: Path): readonly InitManifest[] {
   const manifests: InitManifest[] = []
   let nextLine = 1
-  let remainingAliasDocuments = maxDocumentsWithAliases
+  let aliasDocumentCount = 0
   for (const document of text.split('\n---')) {
     const firstLine = nextLine
     nextLine += document.split('\n').length
     if (document.trim() === '') continue
 
     const hasAliases = document.includes('&') && aliasPattern.test(document)
-    if (hasAliases) {
-      if (remainingAliasDocuments === 0) continue
-      remainingAliasDocuments -= 1
-    }
+    if (hasAliases) aliasDocumentCount += 1
+    if (hasAliases && aliasDocumentCount > maxDocumentsWithAliases) continue
 
     const manifest = parseDocument(document, firstLine, path)
-    const maySkipLaterDocuments = remainingAliasDocuments === 0
-    manifests.push(maySkipLaterDocuments ? { ...manifest, mayHaveUnreadObjects: true } : manifest)
+    // A skipped document leaves no trace in the result. So once the limit is reached, each parsed document
+    // carries the warning that objects may be missing.
+    const isAliasLimitReached = aliasDocumentCount >= maxDocumentsWithAliases
+    manifests.push(isAliasLimitReached ? { ...manifest, mayHaveUnreadObjects: true } : manifest)
   }
   return manifests
 }
 
-/** @param firstLine the line of the whole text on which the document, or its `---`, starts */
+/**
+ * Parses the text between two `---` separators. `firstLine` is the line at which the document starts in the
+ * setting's text.
+ */
 function parseDocument(document: string, firstLine: number, path: Path): InitManifest {
+  // A document after a separator starts with the line break of the `---` line. Its content is one line lower.
   const contentLine = document.startsWith('\n') ? firstLine + 1 : firstLine
-  const { value = null, errorLine } = parseYamlWithPlaceholders(document)
-  const precedingLineCount = firstLine - 1
+  const { value = null, errorLine: errorLineInDocument } = parseYamlWithPlaceholders(document)
   const errorMessage =
-    errorLine === undefined
+    errorLineInDocument === undefined
       ? describeInvalidManifest(document, value, contentLine)
-      : t`Line ${precedingLineCount + errorLine} of this text is not valid YAML.`
+      : t`Line ${firstLine + errorLineInDocument - 1} of this text is not valid YAML.`
   const maskedDocument = maskPlaceholders(document)
   // The mask misses some template actions, such as those that span several lines.
   const hasUnmaskedAction = maskedDocument.includes('{{')

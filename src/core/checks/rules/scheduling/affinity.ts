@@ -31,8 +31,12 @@ import {
 import { isSelectingOwnPods } from './affinity-selector.ts'
 
 // Required pod anti-affinity gives each pod of a workload (the control plane, etcd or CoreDNS) a node or a
-// zone of its own. These rules report it if the host cluster has too few nodes or zones for that, or none to
+// zone of its own. These rules report a host cluster that has too few nodes or zones for that, or none to
 // spare.
+//
+// We learn about nodes in two ways. `context.cluster.nodes` is the number that the user has stated.
+// `context.host` has the real nodes, if they were read with kubectl. A node "fits" if it can run the
+// workload.
 
 const hostnameKey = 'kubernetes.io/hostname'
 const zoneKey = 'topology.kubernetes.io/zone'
@@ -53,6 +57,7 @@ export const antiAffinityNodeCountRules: readonly Rule[] = [
     examples: {
       bad: [
         { ...podPerNodeExample({ replicas: 3 }), cluster: { nodes: 2 } },
+        // Without a number of nodes, only one node is certain.
         podPerNodeExample({ replicas: 3 }),
         { ...etcdMemberPerNodeExample({ replicas: 3 }), cluster: { nodes: 1 } },
         podPerNodeExample({ replicas: 2 }),
@@ -144,13 +149,14 @@ function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawF
     paths: [term.path, workload.replicasPath],
     message: describeNodeShortage(context, workload, nodeCount),
   }
+  // With `missingFact`, the user is asked for the number of nodes before the finding is shown.
   if (isCountUnknown) return [{ ...finding, missingFact: 'nodes' }]
 
-  // A merely preferred term causes another warning, so that fix is the last choice.
   const makePreferredFix = buildMakePreferredFix(context, term)
-  const guaranteedSpreadFix = buildGuaranteedSpreadFix(context, term, nodeCount)
-  if (!guaranteedSpreadFix) return [{ ...finding, fix: makePreferredFix }]
-  return [{ ...finding, fix: guaranteedSpreadFix, alternatives: [makePreferredFix] }]
+  const stayRequiredFix = buildEvenSpreadOrMoreNodesFix(context, term, nodeCount)
+  if (!stayRequiredFix) return [{ ...finding, fix: makePreferredFix }]
+  // Another rule warns about preferred anti-affinity, so making the term preferred is only the alternative.
+  return [{ ...finding, fix: stayRequiredFix, alternatives: [makePreferredFix] }]
 }
 
 function describeNodeShortage(
@@ -171,30 +177,34 @@ function describeNodeShortage(
 }
 
 /**
- * Builds a fix for too few nodes that still guarantees a spread: it replaces the term with an even spread, or
- * raises the number of nodes that the user has stated. Returns null if neither applies.
+ * Builds one of two fixes for too few nodes. If an even spread lets the workload survive a node failure, the
+ * fix replaces the term with that spread. Otherwise the fix raises the stated number of nodes. Returns null
+ * if neither would help.
  */
-function buildGuaranteedSpreadFix(
+function buildEvenSpreadOrMoreNodesFix(
   context: RuleContext,
   term: AffinityTerm,
   fittingNodeCount: number,
 ): Fix | null {
-  // `buildKeepApartFix` relies on the number of nodes that the user has stated, so all of those nodes must
-  // fit.
-  const statedNodeCount = context.cluster.nodes
-  if (fittingNodeCount !== statedNodeCount) return null
-  // With too few nodes, this fix either edits the values to require an even spread, or also changes the
-  // stated facts of the host cluster to plan for more nodes. Only one of the two parts is used here.
-  const { title, patch } = buildKeepApartFix(context, term.workload)
-  const { cluster: factsWithMoreNodes, edits: spreadEdits = [] } = patch
+  // Both fixes are computed from the stated number of nodes, so that must be the number of fitting nodes.
+  if (fittingNodeCount !== context.cluster.nodes) return null
 
-  if (factsWithMoreNodes) {
-    // Another stated number does not help if the real nodes were read from the host cluster.
-    if (context.host?.nodes) return null
-    // The term already keeps the pods apart, so the values need no edits.
-    return { kind: 'confirm', title, patch: { cluster: factsWithMoreNodes } }
+  // `buildKeepApartFix` chooses between the two fixes. Its patch has `cluster` only if it chose more nodes.
+  const { title, patch } = buildKeepApartFix(context, term.workload)
+
+  if (!patch.cluster) {
+    const evenSpreadEdits = patch.edits ?? []
+    return {
+      kind: 'confirm',
+      title,
+      patch: { edits: [buildRemoveTermEdit(context, term), ...evenSpreadEdits] },
+    }
   }
-  return { kind: 'confirm', title, patch: { edits: [buildRemoveTermEdit(context, term), ...spreadEdits] } }
+  // Stating more nodes does not help if the real nodes are known.
+  if (context.host?.nodes) return null
+  // The edits of the patch would add anti-affinity. They are left out, because the workload already has the
+  // term.
+  return { kind: 'confirm', title, patch: { cluster: patch.cluster } }
 }
 
 function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm): readonly RawFinding[] {
@@ -240,7 +250,7 @@ function checkSpareNodes(context: RuleContext): readonly RawFinding[] {
 
 function hasExactlyOneNodePerReplica(context: RuleContext, workload: WorkloadWithPaths): boolean {
   if (workload.replicas <= 1) return false
-  // Unlike `countFittingNodes`, this count is not lowered for pods that are pinned to one node.
+  // This counts all fitting nodes, even if the pods are pinned to one of them.
   const nodeCount = computeHostNodeFit(context, workload)?.fitting.length ?? context.cluster.nodes
   return workload.replicas === nodeCount
 }
