@@ -109,6 +109,8 @@ function HighlightedText({ text, words }: HighlightedTextProps): React.JSX.Eleme
 
 /** If a question of the wizard sets this value, returns the title of its current answer. */
 function findAnswerTitle(result: SearchEntry, state: WizardState): string | undefined {
+  // `editedPath` is the result's path, or the path of its `enabled` switch if the result is a section with
+  // one.
   const question = findQuestionByPath(result.editedPath.join('.'))
   if (!question) return undefined
   const currentAnswer = question.read(state)

@@ -26,7 +26,8 @@ import { resolveInstaller } from '../../core/cluster/assumptions/assume.ts'
 import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
 import { memoize } from '../evaluate/memoize.ts'
 
-// Finds the next safe upgrade of one virtual cluster, for the upgrade table.
+// Finds the next safe upgrade of one virtual cluster, for the upgrade table. It renders the running release,
+// chooses the chart to upgrade to, migrates the values to that chart, and lists what blocks the upgrade.
 
 /**
  * A reason why changing the chart version is not enough: either the values must change too, which we can
@@ -39,15 +40,13 @@ export interface Blocker {
   readonly text: string
   /** A person has to decide: the fix loses something or cannot be undone, or there is no fix. */
   readonly needsDecision: boolean
-  /**
-   * The file refers to values that we cannot read, such as those in a Secret, so any setting may be there.
-   */
+  /** Marks the blocker that a caller adds if some values cannot be read, such as those in a Secret. */
   readonly hasUnreadableValues?: true
 }
 
 /** The next upgrade that is safe. */
 export interface NextUpgrade {
-  /** `convert`: k3s becomes k8s, with the running version. */
+  /** `convert` switches the distribution from k3s to k8s, and keeps the chart version. */
   readonly kind: 'minor' | 'patch' | 'convert'
   /** The exact chart version, `0.36.1`. */
   readonly version: string
@@ -55,7 +54,7 @@ export interface NextUpgrade {
   readonly values: JsonObject
   /** The number of changes to the values. */
   readonly fixCount: number
-  /** The number of further upgrades until the latest version. */
+  /** The number of upgrades by one minor version that remain after this upgrade. */
   readonly laterUpgradeCount: number
   readonly from: RenderedRelease
   readonly to: RenderedRelease
@@ -74,10 +73,16 @@ export interface UpgradeOutlook {
 }
 
 interface ReleaseToUpgrade {
+  /** The values and the exact chart version that were read from the repository. */
   readonly importedRelease: ImportedRelease
+  /** The minor version that runs now. */
   readonly chartMinor: string
-  /** Replaces fields of the assumed installer, so that the commands of the plan name the user's own files. */
+  /**
+   * Facts about the installer that replace our assumptions, so that printed commands name the user's own
+   * files.
+   */
   readonly installerOverrides?: Partial<InstallerDetails>
+  /** The name and namespace of the release. */
   readonly release: Config['release']
 }
 
@@ -95,12 +100,13 @@ const stripFinalPeriod = (text: string): string => text.replace(/\.$/, '')
 /** The release to upgrade, with its chart loaded and its running state rendered. */
 interface UpgradeContext extends ReleaseToUpgrade {
   /**
-   * The chart that we ship for the running minor version. Its patch version may differ from the running one.
+   * The chart of the running minor version, in the patch release that ships with the wizard. The virtual
+   * cluster may run another patch release.
    */
   readonly bundledChart: LoadedChart
   /** The encoders that rendering the chart needs. */
   readonly codec: ChartRenderEncoders | undefined
-  readonly rendered: RenderedRelease
+  readonly runningRelease: RenderedRelease
 }
 
 interface ChosenUpgrade {
@@ -127,9 +133,9 @@ export async function findUpgradeOutlook(
   const { importedRelease, chartMinor, release } = releaseToUpgrade
   const bundledChart = await loadChart(chartMinor)
   if (!bundledChart) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: [] }
-  const runningChart = selectPatchVersion(bundledChart, importedRelease.exactChartVersion ?? undefined)
-  const rendered = renderRelease({ release, codec }, runningChart, importedRelease.values)
-  const [rejection] = rendered.helmRejections
+  const runningPatchChart = selectPatchVersion(bundledChart, importedRelease.exactChartVersion ?? undefined)
+  const runningRelease = renderRelease({ release, codec }, runningPatchChart, importedRelease.values)
+  const [rejection] = runningRelease.helmRejections
   if (rejection) {
     const blocker = {
       title: t`Rejected by chart ${chartMinor}`,
@@ -139,21 +145,20 @@ export async function findUpgradeOutlook(
     return { blockers: [blocker], nextUpgrade: null, laterUpgradeNotes: [] }
   }
 
-  const context: UpgradeContext = { ...releaseToUpgrade, bundledChart, codec, rendered }
-  // The newest minor comes first, so the next one is the last.
-  const newerMinors = chartMinorsNewestFirst.filter(
+  const context: UpgradeContext = { ...releaseToUpgrade, bundledChart, codec, runningRelease }
+  const newerMinorsNewestFirst = chartMinorsNewestFirst.filter(
     (minor) => compareMinors(minor, chartMinor) > 0 && compareMinors(minor, latestMinor) <= 0,
   )
-  const { kind, chart, laterUpgradeCount } = await chooseUpgrade(context, runningChart, newerMinors)
-  const laterNotes = await listLaterUpgradeNotes(context, kind, newerMinors)
-  const outlookWithoutUpgrade = { blockers: [], nextUpgrade: null, laterUpgradeNotes: laterNotes }
-  const isNextChartUnavailable = chart === null
-  if (isNextChartUnavailable) return outlookWithoutUpgrade
-  const isUpToDate = kind === 'patch' && !hasNewerChartVersion(chart, rendered)
-  if (isUpToDate) return outlookWithoutUpgrade
-  return { ...planUpgrade(context, { kind, chart, laterUpgradeCount }), laterUpgradeNotes: laterNotes }
+  const upgrade = await chooseUpgrade(context, runningPatchChart, newerMinorsNewestFirst)
+  const laterUpgradeNotes = await listLaterUpgradeNotes(context, upgrade, newerMinorsNewestFirst)
+  if (!upgrade) return { blockers: [], nextUpgrade: null, laterUpgradeNotes }
+  return { ...planUpgrade(context, upgrade), laterUpgradeNotes }
 }
 
+/**
+ * Returns the chart in a patch release such as `0.36.1`. Without a version, it is the newest one that we
+ * ship.
+ */
 function selectPatchVersion(chart: LoadedChart, version: string | undefined): LoadedChart {
   return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, version) }
 }
@@ -170,62 +175,73 @@ function renderRelease(
 const usesK3s = ({ effectiveValues }: RenderedRelease): boolean =>
   getAtPath(effectiveValues, k3sEnabledPath) === true
 
-/** Chooses the kind of the next upgrade and its chart, which is null if it cannot be loaded. */
+/** Chooses the next upgrade. Returns null if there is no newer version, or if its chart cannot be loaded. */
 async function chooseUpgrade(
   context: UpgradeContext,
-  runningChart: LoadedChart,
-  newerMinors: readonly string[],
-): Promise<Omit<ChosenUpgrade, 'chart'> & { readonly chart: LoadedChart | null }> {
-  const { chartMinor, bundledChart, rendered } = context
-  const laterUpgradeCount = newerMinors.length
-  const latestPatchChart = selectPatchVersion(bundledChart, getLatestPatchVersion(bundledChart.catalog))
-  const patchUpgrade: ChosenUpgrade = { kind: 'patch', chart: latestPatchChart, laterUpgradeCount }
-  const nextMinor = newerMinors.at(-1)
-  if (nextMinor === undefined) return patchUpgrade
+  runningPatchChart: LoadedChart,
+  newerMinorsNewestFirst: readonly string[],
+): Promise<ChosenUpgrade | null> {
+  const newerMinorCount = newerMinorsNewestFirst.length
+  const nextMinor = newerMinorsNewestFirst.at(-1)
+  if (nextMinor === undefined) return findPatchUpgrade(context, newerMinorCount)
 
   const nextChart = await loadChart(nextMinor)
   const nextMinorRemovesK3s =
-    !isMinorAtLeast(chartMinor, firstMinorWithoutK3s) && isMinorAtLeast(nextMinor, firstMinorWithoutK3s)
-  if (nextMinorRemovesK3s && usesK3s(rendered)) {
-    return { kind: 'convert', chart: runningChart, laterUpgradeCount }
+    !isMinorAtLeast(context.chartMinor, firstMinorWithoutK3s) &&
+    isMinorAtLeast(nextMinor, firstMinorWithoutK3s)
+  if (nextMinorRemovesK3s && usesK3s(context.runningRelease)) {
+    return { kind: 'convert', chart: runningPatchChart, laterUpgradeCount: newerMinorCount }
   }
-  if (nextChart && needsPatchFirst(context, nextChart)) return patchUpgrade
-  return { kind: 'minor', chart: nextChart, laterUpgradeCount: laterUpgradeCount - 1 }
+  if (!nextChart) return null
+  if (needsPatchFirst(context, nextChart)) return findPatchUpgrade(context, newerMinorCount)
+  // Only this kind of upgrade uses up one of the newer minor versions.
+  return { kind: 'minor', chart: nextChart, laterUpgradeCount: newerMinorCount - 1 }
 }
 
 /**
- * Checks whether a patch release must come first: the running etcd is too old for the next chart, and the
- * chart that we ship for the running minor version is a newer patch release than the running one.
+ * Returns the upgrade to the latest patch release of the running minor version, or null if that is not newer.
  */
-function needsPatchFirst(context: UpgradeContext, nextChart: LoadedChart): boolean {
-  const hasNewerPatch = hasNewerChartVersion(context.bundledChart, context.rendered)
-  if (!hasNewerPatch) return false
-  const { values } = migrateToChart(context.importedRelease.values, nextChart)
-  return isEtcdTooOld(context.rendered, renderRelease(context, nextChart, values))
+function findPatchUpgrade(
+  { bundledChart, runningRelease }: UpgradeContext,
+  laterUpgradeCount: number,
+): ChosenUpgrade | null {
+  const chart = selectPatchVersion(bundledChart, getLatestPatchVersion(bundledChart.catalog))
+  return hasNewerChartVersion(chart, runningRelease) ? { kind: 'patch', chart, laterUpgradeCount } : null
 }
 
-/** Lists the notes about the way to the latest version, which is the first of `newerMinors`. */
+/**
+ * Checks whether the running etcd is too old for the next chart, and we ship a newer patch release that can
+ * be installed first.
+ */
+function needsPatchFirst(context: UpgradeContext, nextChart: LoadedChart): boolean {
+  const { bundledChart, runningRelease, importedRelease } = context
+  if (!hasNewerChartVersion(bundledChart, runningRelease)) return false
+  const { values } = migrateToChart(importedRelease.values, nextChart)
+  return isEtcdTooOld(runningRelease, renderRelease(context, nextChart, values))
+}
+
+/** Lists what the user will have to do after the next upgrade, on the way to the latest version. */
 async function listLaterUpgradeNotes(
-  { chartMinor, bundledChart, rendered }: UpgradeContext,
-  kind: NextUpgrade['kind'],
-  newerMinors: readonly string[],
+  { chartMinor, bundledChart, runningRelease }: UpgradeContext,
+  upgrade: ChosenUpgrade | null,
+  newerMinorsNewestFirst: readonly string[],
 ): Promise<readonly string[]> {
   const notes: string[] = []
-  const keepsK3s = usesK3s(rendered) && kind !== 'convert'
-  if (keepsK3s && newerMinors.some((minor) => isMinorAtLeast(minor, firstMinorWithoutK3s))) {
+  const keepsK3s = usesK3s(runningRelease) && upgrade?.kind !== 'convert'
+  if (keepsK3s && newerMinorsNewestFirst.some((minor) => isMinorAtLeast(minor, firstMinorWithoutK3s))) {
     notes.push(describeLaterK3sConversion())
   }
-  const usesK0s = getAtPath(rendered.effectiveValues, k0sEnabledPath) === true
+  const usesK0s = getAtPath(runningRelease.effectiveValues, k0sEnabledPath) === true
   if (usesK0s && !isMinorAtLeast(chartMinor, firstMinorWithoutK0s)) notes.push(describeK0sRemoval())
-  const latestChart = (await loadChart(newerMinors[0] ?? chartMinor)) ?? bundledChart
-  return [...notes, ...listPinnedKubernetesNotes(rendered, latestChart)]
+  const latestChart = (await loadChart(newerMinorsNewestFirst[0] ?? chartMinor)) ?? bundledChart
+  return [...notes, ...listPinnedKubernetesNotes(runningRelease, latestChart)]
 }
 
 function planUpgrade(
   context: UpgradeContext,
   chosenUpgrade: ChosenUpgrade,
 ): Pick<UpgradeOutlook, 'blockers' | 'nextUpgrade'> {
-  const { importedRelease, rendered: from } = context
+  const { importedRelease, runningRelease } = context
   const { kind, chart } = chosenUpgrade
   const migration =
     kind === 'convert'
@@ -233,23 +249,23 @@ function planUpgrade(
       : migrateToChart(importedRelease.values, chart)
   const plan = buildUpgradePlan(context, chosenUpgrade, migration.values)
 
-  // If some values are in sources that we cannot read, the rendered cluster is not the one that runs. The
-  // plan's corrections and effects are then ignored.
-  const hasUnreadableValues = importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
-  const stepsWithEdits = hasUnreadableValues ? [] : plan.steps.filter(({ edits }) => edits)
-  const to = hasUnreadableValues ? renderRelease(context, chart, migration.values) : plan.to
-  const valueChangeBlockers = [...migration.blockers, ...stepsWithEdits.map(createCorrectionBlocker)]
-  const errorBlockers = hasUnreadableValues ? [] : listPlanErrorBlockers(from, plan)
+  // The plan corrects values and predicts errors. Both need all values, so both are ignored if some values
+  // are in a place that we cannot read, such as a Secret.
+  const canTrustPlan = !importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
+  const newRelease = canTrustPlan ? plan.to : renderRelease(context, chart, migration.values)
+  const correctionSteps = canTrustPlan ? plan.steps.filter(({ edits }) => edits) : []
+  const valueChangeBlockers = [...migration.blockers, ...correctionSteps.map(createCorrectionBlocker)]
+  const errorBlockers = canTrustPlan ? listPlanErrorBlockers(runningRelease, plan) : []
   return {
     blockers: [...valueChangeBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
     nextUpgrade: {
       kind,
       version: chart.catalog.chartVersion,
-      values: to.overrides,
+      values: newRelease.overrides,
       fixCount: valueChangeBlockers.length,
       laterUpgradeCount: chosenUpgrade.laterUpgradeCount,
-      from,
-      to,
+      from: runningRelease,
+      to: newRelease,
       plan,
     },
   }
@@ -267,7 +283,8 @@ function buildUpgradePlan(
   { kind, chart }: ChosenUpgrade,
   newValues: JsonObject,
 ): Plan {
-  const { importedRelease, chartMinor, release, installerOverrides, bundledChart, codec, rendered } = context
+  const { importedRelease, chartMinor, release, installerOverrides, bundledChart, codec, runningRelease } =
+    context
   const assumedInstaller = resolveInstaller({
     release,
     cluster: {
@@ -278,15 +295,19 @@ function buildUpgradePlan(
   })
   return buildPlan({
     config: { ...defaultConfig, release, chart: chart.catalog.minor },
-    runningRelease: rendered,
+    runningRelease,
     newRelease: renderRelease(context, chart, newValues),
+    // A plan across two minor versions needs the chart of the old minor version too.
     chart: kind === 'minor' ? { ...chart, runningChart: bundledChart } : chart,
     codec,
     installer: { ...assumedInstaller, ...installerOverrides },
   })
 }
 
-/** Lists a blocker for each correction of the values that is needed on the way to the plan's target. */
+/**
+ * A plan may pass through intermediate chart versions. Lists a blocker for each correction of the values that
+ * those versions need.
+ */
 function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
   return plan.intermediateUpgrades
     .flatMap(({ valueCorrections }) => valueCorrections)
@@ -297,11 +318,10 @@ function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
  * Lists a blocker for each error that the upgrade would cause, and for each error of the running cluster that
  * must be fixed first.
  */
-function listPlanErrorBlockers(from: RenderedRelease, plan: Plan): readonly Blocker[] {
+function listPlanErrorBlockers(runningRelease: RenderedRelease, plan: Plan): readonly Blocker[] {
   const areNewValuesRejected = plan.to.helmRejections.length > 0
-  // If Helm rejects the new values, `plan.effects` only says what makes the change impossible, so the two
-  // releases are compared directly.
-  const effects = areNewValuesRejected ? listChangeEffects(from, plan.to) : plan.effects
+  // If Helm rejects the new values, `plan.effects` is incomplete. The effects are then computed here.
+  const effects = areNewValuesRejected ? listChangeEffects(runningRelease, plan.to) : plan.effects
   return [
     ...effects.filter(({ severity }) => severity === 'error').map(createEffectBlocker),
     ...plan.steps.filter(({ id }) => id === 'fix-running').flatMap(listRunningErrorBlockers),
@@ -309,8 +329,8 @@ function listPlanErrorBlockers(from: RenderedRelease, plan: Plan): readonly Bloc
 }
 
 /**
- * Converts a plan step that corrects the values into a blocker. The first block of the step gives the reason,
- * if that block is a text.
+ * Converts a plan step that corrects the values into a blocker. A step consists of blocks, such as texts and
+ * lists. If the first block is a text, it gives the reason for the correction.
  */
 function createCorrectionBlocker({ title, blocks }: PlanStep): Blocker {
   const [firstBlock] = blocks
@@ -318,7 +338,7 @@ function createCorrectionBlocker({ title, blocks }: PlanStep): Blocker {
   return { title: stripFinalPeriod(reasonText), text: `${title}. ${reasonText}`, needsDecision: false }
 }
 
-/** Returns a blocker for each error that the plan step `fix-running` lists. */
+/** The plan step `fix-running` lists the errors of the running cluster. Returns a blocker for each error. */
 function listRunningErrorBlockers({ title, blocks }: PlanStep): readonly Blocker[] {
   const errorTexts = blocks.filter((block) => block.kind === 'list').flatMap(({ items }) => items)
   return errorTexts.map((text) => ({ title, text, needsDecision: true }))
@@ -349,16 +369,25 @@ const describeK0sRemoval = (): string =>
  * Returns a note if the values pin a Kubernetes version that is older than the default of the given chart,
  * because upgrading the chart will not change it.
  */
-function listPinnedKubernetesNotes(from: RenderedRelease, { catalog }: LoadedChart): readonly string[] {
-  // The edit tells which setting holds the Kubernetes version of this release. The edit is never applied.
-  const unusedVersion = ''
-  const { path: imageTagPath } = buildKubernetesVersionEdit(from, unusedVersion)
-  const pinnedKubeMinor = readKubeMinor(from.overrides, imageTagPath)
+function listPinnedKubernetesNotes(
+  runningRelease: RenderedRelease,
+  { catalog }: LoadedChart,
+): readonly string[] {
+  const pinnedKubeMinor = readKubeMinor(runningRelease.overrides, getKubernetesTagPath(runningRelease))
   const defaultKubeMinor = readKubeMinor(catalog.defaults, k8sTagPath)
   if (!pinnedKubeMinor || !defaultKubeMinor || pinnedKubeMinor >= defaultKubeMinor) return []
   return [
     t`The values keep Kubernetes at 1.${pinnedKubeMinor}, but chart ${catalog.minor} comes with 1.${defaultKubeMinor}. Upgrade it one minor version at a time.`,
   ]
+}
+
+/**
+ * Returns the setting that holds the Kubernetes version. It is the path that an edit of the version would
+ * write.
+ */
+function getKubernetesTagPath(release: RenderedRelease): Path {
+  const anyTag = ''
+  return buildKubernetesVersionEdit(release, anyTag).path
 }
 
 /** Returns 33 for the image tag `v1.33.4`. */

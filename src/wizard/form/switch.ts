@@ -18,6 +18,10 @@ import type { AnswerOption, QuestionEntry, FormState, ConfigCondition } from './
 /** Values by dotted path. The value undefined removes a setting. */
 type ValuesByPath = Readonly<Record<string, Json | undefined>>
 
+/**
+ * Returns one edit for each dotted path. The edit sets the value, or unsets the path if the value is
+ * undefined.
+ */
 export const buildSetOrUnsetEdits = (values: ValuesByPath): readonly Edit[] =>
   Object.entries(values).map(([path, value]) => buildSetOrUnsetEdit(path, value))
 

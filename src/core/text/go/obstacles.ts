@@ -109,6 +109,7 @@ function findInvalidAnchors(text: string, events: readonly Event[]): readonly Ob
   for (const { start, end, name } of anchors) {
     const validName = name.replaceAll(invalidAnchorCharacterPattern, '-')
     if (validName === name) continue
+    // The suffix is only used if the valid name is taken: `a.b` then becomes `a-b-0`.
     const suffix = `-${newNamesByOldName.size}`
     const newName = newNamesByOldName.get(name) ?? appendUntilUnused(validName, suffix, usedNames)
     usedNames.add(newName)

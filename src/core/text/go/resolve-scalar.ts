@@ -64,6 +64,7 @@ function buildReservedWordTable(): ReadonlyMap<string, ResolvedScalar> {
   return scalarsByWord
 }
 
+/** Reads an integer or a float. The caller has already removed all underscores, as go-yaml does. */
 function resolveNumber(digits: string): ResolvedScalar {
   const integer = parseGoInt(digits, /* allowsUnderscores */ false)
   const is64BitInteger = integer !== null && integer >= minInt64 && integer <= maxUint64
