@@ -40,8 +40,8 @@ function normaliseSpelling(text: string): string {
 }
 
 /**
- * Summarises a map by its first scalar properties, as in `name: web, port: 80`, and any other value by its
- * JSON.
+ * Summarises a map by its first scalar properties, as in `name: web, port: 80`. A map that has keys but no
+ * such property is summarised by the word "set". Any other value is summarised by its JSON.
  */
 function summariseListItem(item: Json | undefined): string {
   if (item === undefined || item === null) return t`empty`

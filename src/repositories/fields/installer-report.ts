@@ -17,7 +17,10 @@ interface FieldLocation extends FileLine {
   readonly object: string
 }
 
-/** A field that changes. An unchanged field counts too if it alters what the change of the release does. */
+/**
+ * An entry of the report, usually for a field that changes. A field that stays the same gets an entry if it
+ * affects the upgrade, as Flux's `preserveValues` does. `before` and `after` are then equal.
+ */
 export interface InstallerChange extends FieldLocation {
   /** The old and the new value, as short texts that are never secret. */
   readonly before: string
@@ -74,8 +77,9 @@ export function locateField(
   { getFileName }: InstallerDefinition,
 ): FieldLocation {
   const { object, path, isOptionOrFinalizer, location } = installerField
-  // The path of an option, such as `Replace=true`, or of a finalizer ends with its key, which is shown with
-  // the value instead.
+  // An Argo CD sync option such as `Replace=true` counts as a field, with the path
+  // `spec.syncPolicy.syncOptions.Replace`. A finalizer, too, has its name at the end of its path. The report
+  // leaves out that last key, and shows it as part of the value.
   const shownPath = isOptionOrFinalizer ? path.slice(0, -1) : path
   return {
     field: formatPath(shownPath).slice(0, maxNameLength),
@@ -134,13 +138,13 @@ export function addInstallerEffects(
   valueEffects: readonly ChangeEffect[],
   report: InstallerReport,
 ): readonly ChangeEffect[] {
-  const certainEffects = hasUnknownOrHarmfulChange(report)
+  const remainingValueEffects = hasUnknownOrHarmfulChange(report)
     ? valueEffects.filter(({ name }) => name !== 'no-restart')
     : valueEffects
-  return [...listInstallerFieldEffects(report), ...certainEffects]
+  return [...listInstallerFieldEffects(report), ...remainingValueEffects]
 }
 
-const effectTitles: Partial<Record<EffectId, () => string>> = {
+const headlinesByEffect: Partial<Record<EffectId, () => string>> = {
   'release-uninstalled': () => t`Helmfile uninstalls the release`,
   'owner-changed': () => t`Flux may uninstall the release`,
   'chart-renamed': () => t`Flux uninstalls the release`,
@@ -151,9 +155,8 @@ const effectTitles: Partial<Record<EffectId, () => string>> = {
 }
 
 /**
- * Returns the headline for a change if a field of the installer is its most important part. Returns null if
- * the headline should be about the values: because they matter more, or because no field has anything to
- * report.
+ * Returns a headline about the worst change among the installer's fields. Returns null if the headline should
+ * be about the values instead: if only the values are harmful, or if there is no headline for that change.
  */
 export function findInstallerHeadline(
   { changes }: InstallerReport,
@@ -164,8 +167,8 @@ export function findInstallerHeadline(
   const doValuesMatterMore = areValuesHarmful && !isHarmful(worstChange)
   if (doValuesMatterMore) return null
   if (worstChange.effect) {
-    const getTitle = effectTitles[worstChange.effect.name]
-    return getTitle ? getTitle() : null
+    const getHeadline = headlinesByEffect[worstChange.effect.name]
+    return getHeadline ? getHeadline() : null
   }
   const unknownCount = changes.filter(({ isUnknown }) => isUnknown).length
   if (unknownCount === 0) return null

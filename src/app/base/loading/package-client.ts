@@ -107,22 +107,48 @@ export async function openPackageInWorker(
 }
 
 /**
- * Creates a client that starts its worker on demand. If the worker is not running, as after a timeout, `send`
- * takes these steps:
- * 1. It starts the worker and asks it to open the chart. The request itself waits.
- * 2. The worker replies `started` when it has loaded its script. The time limit for opening begins.
- * 3. The worker replies `opened`. The waiting request is posted, with a new time limit.
- * 4. The next reply is the result of `send`.
- *
- * `open` has no request that waits, so the reply of step 3 is its result.
+ * Creates a client that starts its worker on demand. A worker first replies `started`, when it has loaded its
+ * script, and then `opened`, when it has opened the chart. Only then can it take a request.
  */
 function createChartClient(connectWorker: PackageWorkerConnector, source: PackageSource): ChartClient {
   const worker = new WorkerClient<PackageRequest, PackageReply, PackageReply>(connectWorker, { onReply })
   const now = Date.now()
   let requestToSendAfterOpening: RenderRequest | null = null
 
-  function startWorkerAndOpenChart(nextRequest: RenderRequest | null): void {
-    requestToSendAfterOpening = nextRequest
+  // `sendAndAwaitResult` runs its callback at once. It returns a promise that `onReply` resolves with the
+  // final reply.
+  function open(): Promise<PackageReply | null> {
+    return worker.sendAndAwaitResult(() => {
+      requestToSendAfterOpening = null
+      startWorkerAndOpenChart()
+    })
+  }
+  function send(request: RenderRequest): Promise<PackageReply | null> {
+    return worker.sendAndAwaitResult(() => {
+      if (worker.isRunning) {
+        postWithTimeLimit(request)
+      } else {
+        // The worker was never started, or was stopped after a failure or timeout.
+        requestToSendAfterOpening = request
+        startWorkerAndOpenChart()
+      }
+    })
+  }
+  function onReply(reply: PackageReply): void {
+    if (reply.kind === 'started') {
+      // The time limit for opening the chart begins now, so that loading the script does not count.
+      worker.startFailureTimer(timeoutMs)
+      return
+    }
+    worker.stopFailureTimer()
+    if (reply.kind === 'opened' && requestToSendAfterOpening) {
+      postWithTimeLimit(requestToSendAfterOpening)
+      return
+    }
+    // This is the final reply, which `open` or `send` returns.
+    worker.resolvePendingRequests(reply)
+  }
+  function startWorkerAndOpenChart(): void {
     worker.start()
     worker.post({ kind: 'open', source, now, language: getLanguageId() })
   }
@@ -130,21 +156,8 @@ function createChartClient(connectWorker: PackageWorkerConnector, source: Packag
     worker.startFailureTimer(timeoutMs)
     worker.post(request)
   }
-  function onReply(reply: PackageReply): void {
-    if (reply.kind === 'started') return worker.startFailureTimer(timeoutMs)
-    worker.stopFailureTimer()
-    if (reply.kind === 'opened' && requestToSendAfterOpening) postWithTimeLimit(requestToSendAfterOpening)
-    else worker.resolvePendingRequests(reply)
-  }
 
-  return {
-    open: () => worker.sendAndAwaitResult(() => startWorkerAndOpenChart(null)),
-    send: (request) =>
-      worker.sendAndAwaitResult(() => {
-        if (worker.isRunning) postWithTimeLimit(request)
-        else startWorkerAndOpenChart(request)
-      }),
-  }
+  return { open, send }
 }
 
 function createRemoteTracer(client: ChartClient): Tracer {
@@ -174,10 +187,13 @@ function createRemoteTracer(client: ChartClient): Tracer {
 function createRemoteChart(catalog: Catalog, client: ChartClient, onRendered: () => void): Chart {
   const cache = new RenderingCache()
   const requestRendering = createRenderQueue(client, cache, onRendered)
-  // Effective values are identified by the overrides that they were merged from, which are much shorter.
+  // `validate` and `render` receive effective values, which are long. Cache keys and requests use the much
+  // shorter overrides instead, so `mergeWithDefaults` remembers them. Values that were merged elsewhere are
+  // used whole.
   const overridesByValues = new WeakMap<JsonObject, JsonObject>()
   const findOverrides = (values: JsonObject): JsonObject => overridesByValues.get(values) ?? values
-  // A cache key consists of this prefix, the release and the Kubernetes version.
+  // A cache key is the JSON of the overrides, a space, and the JSON of the release and the Kubernetes
+  // version. The prefix ends after the space.
   const buildKeyPrefix = (values: JsonObject): string => `${JSON.stringify(findOverrides(values))} `
   return {
     mergeWithDefaults(overrides) {
@@ -197,7 +213,8 @@ function createRemoteChart(catalog: Catalog, client: ChartClient, onRendered: ()
         requestRendering({ kind: 'render', key, overrides: findOverrides(values), release, kubeVersion })
       return rendering?.result ?? cache.lastSuccessfulResult
     },
-    // The templates run in the worker, so there is nothing to prepare on the main thread.
+    // Other charts run their templates once in advance, to be faster later. These templates run in the
+    // worker, so there are no such steps.
     warmUpInSteps: () => [],
   }
 }

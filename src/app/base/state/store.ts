@@ -14,6 +14,7 @@ import {
 // are two stores. `wizardStore` changes at every keystroke. `settledStore` follows a frame later, once the
 // findings and manifests have been derived for the new config. Calling a store with a selector is a React
 // hook, which subscribes the component to the selected value.
+
 export {
   getWizardState,
   getLoadedChart,
@@ -40,7 +41,10 @@ function resolveState(storedState: WizardState | null): WizardState {
   return storedState ?? hydrationState ?? getWizardState()
 }
 
-/** The text of the values file. While the editor's text is invalid, it is returned as typed. */
+/**
+ * The text of the values file. While the editor's text is invalid, it is returned as typed. `areOutputsReady`
+ * is false until the rules and templates are loaded.
+ */
 export function selectValuesText({ config, view, areOutputsReady }: WizardState): string {
   return config.invalidText ?? (areOutputsReady ? view.valuesYaml : getValuesFileWhileLoading(config))
 }

@@ -9,7 +9,10 @@ export interface MaskedTemplate {
   readonly actions: readonly string[]
 }
 
-/** Follows each `#` or space that we add to get valid YAML, so that we can remove that character again. */
+/**
+ * To get valid YAML, masking also inserts a `#` or a space in some lines. This marker is written after each
+ * inserted character, so that restoring can find and remove the character.
+ */
 const addedCharacterMarker = '__MASK_'
 const addedCharacterPattern = /[ #]?__MASK_/g
 const maskPattern = /__MASK(?<actionIndex>\d+)_/g

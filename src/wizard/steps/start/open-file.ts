@@ -35,10 +35,10 @@ const identifyingLineCount = 4
 const unknownRelease = { name: '', namespace: '' }
 
 /**
- * Clears what belonged to the previous file and may contain its passwords: the values saved for earlier
- * answers (`aside`), and the list of what the user has marked as not secret.
+ * Clears what may contain passwords of the replaced text: the values saved for earlier answers (`aside`), and
+ * the list of what the user has marked as not secret.
  */
-const forgetPreviousFilePatch = { aside: [], notSecret: [] } as const
+const forgetPasswordsPatch = { aside: [], notSecret: [] } as const
 
 /**
  * The facts about a virtual cluster that the comments of a download record. An unknown name or namespace is
@@ -57,27 +57,33 @@ interface TextChange {
 }
 
 /**
- * Returns the patch for a change of the editor's text from `shownText` to `newText`. Pasted text may count as
- * opening another file.
+ * Returns the patch for a change of the editor's text to `newText`. Pasted text may count as opening another
+ * file.
+ * @param lastValidText the values file of the config, which the editor shows unless it holds invalid YAML
  */
-export function buildEditorChangePatch(config: Config, newText: string, shownText: string): ConfigPatch {
-  // If the user has left invalid YAML in the editor, that is the text that they have changed.
-  const oldText = config.invalidText ?? shownText
+export function buildEditorChangePatch(config: Config, newText: string, lastValidText: string): ConfigPatch {
+  const oldText = config.invalidText ?? lastValidText
   const { isPasted, isMostlyNew, hasNewFirstLines } = classifyTextChange(oldText, newText)
-  if (!isPasted) return buildTypedTextPatch(config, newText, shownText)
+  if (!isPasted) return buildTypedTextPatch(config, newText, lastValidText)
 
   const isDownload = parseDownloadComments(newText) !== null
   const isAnotherFile = isMostlyNew || (isDownload && hasNewFirstLines)
-  if (!isAnotherFile)
-    return { ...buildTypedTextPatch(config, newText, shownText), ...forgetPreviousFilePatch }
+  if (isAnotherFile) return buildPastedFilePatch(config, newText, lastValidText)
 
-  // Text that replaces invalid text is normally merged with the current values. Another file must not be.
+  // A smaller paste is treated like typing, except that every paste forgets the passwords.
+  return { ...buildTypedTextPatch(config, newText, lastValidText), ...forgetPasswordsPatch }
+}
+
+/** Returns the patch for pasted text that counts as another file. */
+function buildPastedFilePatch(config: Config, pastedText: string, lastValidText: string): ConfigPatch {
+  // Text that replaces invalid text is normally merged with the current values. Another file must not be
+  // merged.
   const configWithoutInvalidText = { ...config, invalidText: null }
-  const filePatch = buildTypedTextPatch(configWithoutInvalidText, newText, shownText)
+  const filePatch = buildTypedTextPatch(configWithoutInvalidText, pastedText, lastValidText)
   // An installed virtual cluster keeps its chart version and name, whatever the comments of the file say.
   const isInstalled = Boolean(config.cluster.previous)
   if (isInstalled) return completeOpenFilePatch(config, filePatch)
-  return completeOpenFilePatch(config, { ...filePatch, ...buildVersionAndNamePatch(newText) })
+  return completeOpenFilePatch(config, { ...filePatch, ...buildVersionAndNamePatch(pastedText) })
 }
 
 /**
@@ -88,7 +94,7 @@ export function completeOpenFilePatch(config: Config, filePatch: ConfigPatch): C
   const facts = parseDownloadComments(filePatch.text ?? '')
   const recordedCluster = facts ? { platform: facts.platform, zones: facts.zones } : {}
   const cluster = { ...filePatch.cluster, ...recordedCluster }
-  const patch = { ...filePatch, ...forgetPreviousFilePatch, cluster, start: emptyStartingPoint }
+  const patch = { ...filePatch, ...forgetPasswordsPatch, cluster, start: emptyStartingPoint }
   const openedConfig = applyPatch(config, patch)
   const isInstalled = Boolean(openedConfig.cluster.previous)
   const isInvalidYaml = openedConfig.invalidText !== null
@@ -157,8 +163,8 @@ function buildVersionAndNamePatch(text: string): ConfigPatch {
   if (isNamespaceKnown) return { ...versionPatch, release: { name, namespace } }
   const isNameKnown = name !== unknownRelease.name
   if (!isNameKnown) return versionPatch
-  // An old download has no namespace, and its name only in the label selectors. Renaming the default release
-  // after the selectors also gives the default namespace for that name.
+  // A download of wizard 1.2.0 has a name, which is in its label selectors, but no namespace. The next call
+  // reads the name again, and adds the default namespace for it, `vcluster-NAME`.
   const release = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), defaultConfig.release)
   return { ...versionPatch, release }
 }

@@ -67,9 +67,9 @@ function reportEffect(context: RuleContext, changes: ChangeAnalysis, effect: Cha
 }
 
 /**
- * Returns the paths that a finding points to: those of `undoPaths`, which undoing the effect would edit, that
- * lie within the effect's settings. If there are none, returns all of the effect's settings that the chart
- * supports.
+ * Returns the paths that a finding points to. `undoPaths` are the paths that undoing the effect would edit.
+ * They are preferred if they lie within the effect's settings, because they are more precise. Otherwise, the
+ * result is all of the effect's settings that the chart supports.
  */
 function chooseFindingPaths(
   { catalog }: RuleContext,
