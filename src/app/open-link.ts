@@ -49,13 +49,13 @@ export async function openLink(fragment: string): Promise<void> {
     notify({ tone: 'error', text: link.message })
     return
   }
-  const { senderNote: senderMessage = '', missingContent: omittedContent, place: destination } = link
+  const { senderNote = '', missingContent } = link
   const configWithPreset = withDetectedPreset(link.config)
   // A link that was copied from the address bar may omit a part of the configuration.
-  const linkConfig = omittedContent
-    ? recordOmittedContent(configWithPreset, omittedContent)
-    : configWithPreset
-  const { config, notice } = await ensureChartAvailable(linkConfig, link.warnings)
+  const { config, notice } = await ensureChartAvailable(
+    missingContent ? recordOmittedContent(configWithPreset, missingContent) : configWithPreset,
+    link.warnings,
+  )
 
   const { undoStack } = getWizardState()
   const userConfig = findUserConfig()
@@ -65,15 +65,15 @@ export async function openLink(fragment: string): Promise<void> {
     fragment,
     config,
     userDraftOfSameRelease,
-    senderMessage,
+    senderMessage: senderNote,
     notice,
-    isIncomplete: omittedContent !== undefined,
+    isIncomplete: missingContent !== undefined,
   })
   await initialiseState(config, {
     undoStack: userConfig ? [...undoStack, userConfig] : undoStack,
     redoStack: [],
   })
-  showLinkedView(fragment, destination, senderMessage)
+  showLinkedView(fragment, link.place, senderNote)
 }
 
 /** Removes the fragment from the URL, which leads to the first step. */
@@ -130,17 +130,17 @@ function findUserDraftOfSameRelease(linkConfig: Config, userConfig: Config | nul
  * Opens the view and the output tab that the link names. After a reload, it opens the view and tab that the
  * user last had open instead.
  */
-function showLinkedView(fragment: string, destination: LinkDestination, senderMessage: string): void {
+function showLinkedView(fragment: string, destination: LinkDestination, senderNote: string): void {
   const route = readOwnHistoryEntry() ?? {
-    view: chooseFirstView(destination, senderMessage),
+    view: chooseFirstView(destination, senderNote),
     tab: destination.tab ?? 'values',
   }
   openOutputTab(route.tab)
   replaceUrlFragment(fragment, route)
 }
 
-function chooseFirstView(destination: LinkDestination, senderMessage: string): string {
-  // The sender's message is in the summary, and is to be read first.
-  if (senderMessage !== '') return linkSummaryView
+function chooseFirstView(destination: LinkDestination, senderNote: string): string {
+  // The sender's note is in the summary, and is to be read first.
+  if (senderNote !== '') return linkSummaryView
   return resolveLinkView(destination) ?? linkSummaryView
 }

@@ -39,18 +39,17 @@ export function writeOverridesIntoText(
     minimiseOverrides(chartDefaults, overrides),
   )
   if (hasSameEffect) return text
-  return patchValuesText(text, chooseSectionContent(document.values, overrides, chartDefaults))
+  return patchValuesText(text, reviseMap(document.values, overrides, chartDefaults))
 }
 
 /**
- * Returns the values that a section of the text should contain. For example, if the text has `{a: 1, b: 2}`,
- * the overrides are `{c: 3}` and the defaults are `{a: 1, b: 0}`, the result is `{a: 1, c: 3}`.
+ * Returns the new content for a map of the text, which is the whole file or a nested map.
+ *
+ * For example, the text has `{a: 1, b: 2}`, the overrides are `{c: 3}` and the defaults are `{a: 1, b: 0}`.
+ * The result is `{a: 1, c: 3}`: `a` stays because it repeats its default, `b` is no longer overridden, and
+ * `c` is new.
  */
-function chooseSectionContent(
-  valuesInText: JsonObject,
-  overrides: JsonObject,
-  defaults: JsonObject,
-): JsonObject {
+function reviseMap(valuesInText: JsonObject, overrides: JsonObject, defaults: JsonObject): JsonObject {
   const content: Record<string, Json> = {}
   for (const [key, inText] of Object.entries(valuesInText)) {
     const value = chooseKeyValue({
@@ -69,40 +68,30 @@ function chooseSectionContent(
 
 /** Returns the new value for a key that the text has, or undefined if the key is to be removed. */
 function chooseKeyValue({ inText, inOverrides, inDefaults }: KeyValues): Json | undefined {
-  // Without a default, the text needs exactly what the overrides have.
-  if (inDefaults === undefined) return inOverrides
+  // Helm merges only two maps. A missing override counts as an empty map.
+  const isMergedWithDefault = isObject(inDefaults) && (inOverrides === undefined || isObject(inOverrides))
+  if (isMergedWithDefault && isObject(inText)) {
+    const revisedMap = reviseMap(inText, inOverrides ?? {}, inDefaults)
+    const hasLostAllKeys = isEmpty(revisedMap) && !isEmpty(inText)
+    return hasLostAllKeys ? undefined : revisedMap
+  }
 
   if (inOverrides === undefined) {
-    // The key is not overridden, so the text keeps only what repeats the defaults.
-    if (isObject(inDefaults) && isObject(inText)) return reviseSection(inText, {}, inDefaults)
-    // In Helm, a null deletes the default, so it never merely repeats it.
-    const repeatsDefault = inText !== null && isSameJson(inText, inDefaults)
+    // A key that is not overridden stays only if it repeats the default. A null never does, because Helm
+    // deletes the default for it.
+    const repeatsDefault = inDefaults !== undefined && inText !== null && isSameJson(inText, inDefaults)
     return repeatsDefault ? inText : undefined
   }
 
-  // Helm merges only two maps. Any other override replaces the default, and is written as it is.
-  const isMergedWithDefault = isObject(inDefaults) && isObject(inOverrides)
-  if (!isMergedWithDefault) return inOverrides
-  if (isObject(inText)) return reviseSection(inText, inOverrides, inDefaults)
+  if (isObject(inDefaults) && isObject(inOverrides)) {
+    // The override is a map, but the text has another value, such as null. The new map gets only what differs
+    // from the defaults.
+    const newMap = minimiseOverrides(inDefaults, inOverrides)
+    return isEmpty(newMap) ? undefined : newMap
+  }
 
-  // The text has no section here, but a value such as null. The new section has only what differs from the
-  // defaults.
-  const newSection = minimiseOverrides(inDefaults, inOverrides)
-  return isEmpty(newSection) ? undefined : newSection
-}
-
-/**
- * Returns the new content of a section of the text, or undefined if it loses all its keys and is to be
- * removed.
- */
-function reviseSection(
-  valuesInText: JsonObject,
-  overrides: JsonObject,
-  defaults: JsonObject,
-): JsonObject | undefined {
-  const content = chooseSectionContent(valuesInText, overrides, defaults)
-  const hasLostAllKeys = isEmpty(content) && !isEmpty(valuesInText)
-  return hasLostAllKeys ? undefined : content
+  // Any other override replaces the default, and is written as it is.
+  return inOverrides
 }
 
 function isEmpty(map: JsonObject): boolean {
@@ -110,13 +99,19 @@ function isEmpty(map: JsonObject): boolean {
 }
 
 /**
- * Builds the change of the config after the user has typed `typedText` over `shownText` in the editor.
- * Invalid text is stored next to the last valid text. When it is valid again, it is merged with the edits
- * made in the form in the meantime, and the typed text wins conflicts.
+ * Builds the change of the config after the user has typed in the editor.
+ *
+ * While the typed text is invalid YAML, `config.invalidText` holds it, and `config.text` keeps the last valid
+ * text. The user can still edit the form during that time. Once the typed text is valid again, it is merged
+ * with those edits, and the typed text wins conflicts.
+ * @param textBeforeTyping what the editor showed before the user typed
  */
-export function buildTypedTextPatch(config: Config, typedText: string, shownText: string): ConfigPatch {
-  // The cached parser saves time, because the same text is parsed again when the overrides are written into
-  // it.
+export function buildTypedTextPatch(
+  config: Config,
+  typedText: string,
+  textBeforeTyping: string,
+): ConfigPatch {
+  // The cache saves time, because `writeOverridesIntoText` parses the same text again.
   const typedDocument = parseValuesDocumentCached(typedText)
   const wasInvalid = config.invalidText !== null
   if (typedDocument) {
@@ -124,9 +119,9 @@ export function buildTypedTextPatch(config: Config, typedText: string, shownText
     return { text: typedText, invalidText: null, overrides }
   }
   if (wasInvalid) return { invalidText: typedText }
-  // The last valid text is the one that was shown: unlike `config.text`, it includes the edits made in the
-  // form.
-  return { text: shownText, invalidText: typedText }
+  // The text has just become invalid, so the text before it is saved as the last valid one. `config.text` may
+  // be older than that, because edits in the form change only the overrides.
+  return { text: textBeforeTyping, invalidText: typedText }
 }
 
 /** Applies to the overrides the changes that were made to the text since it was last valid. */

@@ -27,10 +27,7 @@ const patchExtensionPattern = /\.patch$/
 /** Downloads a ZIP archive with a values file for each version whose values change. */
 export async function downloadUpgradeValues(plan: Plan): Promise<void> {
   const files = await Promise.all(
-    plan.files.map(async ({ name, state: renderedRelease }) => ({
-      name,
-      text: await buildValuesFile(renderedRelease),
-    })),
+    plan.files.map(async (file) => ({ name: file.name, text: await buildValuesFile(file.state) })),
   )
   await downloadZip(`${buildDownloadBaseName()}-upgrade.zip`, files)
   // Invalid text in a form field is missing from the download, so the user is warned.
@@ -96,7 +93,7 @@ export async function buildPullRequestText(
 function listPublishableFiles({ files, clusterPlans }: FileChangePlan) {
   const publicFiles = files.filter(({ name }) => !isInSecretsFolder(name))
   const isSecretInvolved = clusterPlans.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
-  // `hasValuesFromSecret` can only be true or undefined, never false.
+  // The Markdown formatter takes this mark as true or undefined, but not as false.
   return publicFiles.map((file) => ({ ...file, hasValuesFromSecret: isSecretInvolved || undefined }))
 }
 
@@ -113,7 +110,8 @@ async function buildValuesFile({ catalog, overrides }: RenderedRelease): Promise
   const { config } = getWizardState()
   const { createUpgradedFile } = await import('../../repositories/upgrades/step-file.ts')
   // If a wrapper chart installs vCluster as a subchart, the values must be nested below a key such as
-  // `vcluster`. Only a newly generated file gets that key, so the user's text is not reused.
+  // `vcluster`. `createUpgradedFile` adds that key only when it gets no text to start from, so the user's
+  // text is not reused then.
   const wrapperChartKey = config.cluster.previous?.installer?.wrapper
   const canReuseUserText = wrapperChartKey === undefined && config.text !== ''
   const file = await createUpgradedFile(canReuseUserText ? config.text : null, {

@@ -43,7 +43,8 @@ export function findEndlessConflict(
   if (!conflictMatch) return null
   const seriesByObject = new Map<string, ConflictSeries>()
   for (const lineIndex of conflictMatch.lineIndices.toSorted((a, b) => a - b)) {
-    const conflict = parseConflict(evidence.faultCandidateLines[lineIndex] ?? '')
+    const line = evidence.faultCandidateLines[lineIndex] ?? ''
+    const conflict = parseConflict(line)
     if (conflict === null) continue
     const series = extendOrStartSeries(seriesByObject.get(conflict.objectKey), conflict)
     const isEndless = series.endMilliseconds - series.startMilliseconds >= endlessSeriesMilliseconds

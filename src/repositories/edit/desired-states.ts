@@ -45,21 +45,23 @@ export async function listDesiredStates(
 }
 
 /**
- * Returns all values that the files must have after one upgrade of a plan, which results in
- * `upgradedRelease`.
+ * Returns all values that the files must have after one upgrade of a plan. A plan may take several upgrades
+ * to reach the new release that the form describes.
+ * @param upgradedRelease the release after this one upgrade
  */
 export function computeValuesToWrite(
   valuesInFiles: JsonObject,
-  { config, newRelease: finalRelease }: PlanInput,
+  planInput: PlanInput,
   upgradedRelease: RenderedRelease,
 ): JsonObject {
-  const reachesFinalRelease =
-    upgradedRelease.catalog.minor === finalRelease.catalog.minor &&
-    isSameJson(upgradedRelease.overrides, finalRelease.overrides)
-  if (!reachesFinalRelease) return mergeKeepingWrittenDefaults(valuesInFiles, upgradedRelease)
-  // The releases of a plan omit settings that equal a chart default, but the form keeps them. If the user has
-  // changed `replicas` from 3 to the default 1, the file must get `replicas: 1` instead of losing that line.
-  const overridesInForm = config.overrides
+  const isIntermediateRelease =
+    upgradedRelease.catalog.minor !== planInput.newRelease.catalog.minor ||
+    !isSameJson(upgradedRelease.overrides, planInput.newRelease.overrides)
+  if (isIntermediateRelease) return mergeKeepingWrittenDefaults(valuesInFiles, upgradedRelease)
+  // The upgrade reaches what the form describes, so the overrides of the form are written. Unlike the
+  // overrides of a release, they include settings that equal a chart default. For example, if the user has
+  // changed `replicas` from 3 to the default 1, the file gets `replicas: 1` instead of losing that line.
+  const overridesInForm = planInput.config.overrides
   return mergeKeepingWrittenDefaults(valuesInFiles, { ...upgradedRelease, overrides: overridesInForm })
 }
 
@@ -68,10 +70,10 @@ function findVersionToWrite(
   { cluster, planInput }: ClusterUpgradePlan,
   upgradedVersion: string,
 ): string | undefined {
-  const isInstalledFromValuesFiles = Boolean(planInput.installer.valuesFiles)
-  const isVersionOnlyInHelmCommand =
-    isInstalledFromValuesFiles && cluster.importedRelease.declaredChart === null
-  if (isVersionOnlyInHelmCommand) return undefined
+  // Plain values files have no place for a chart version. The user passes it to `helm upgrade` instead.
+  const usesValuesFiles = Boolean(planInput.installer.valuesFiles)
+  const filesDeclareChartVersion = cluster.importedRelease.declaredChart !== null
+  if (usesValuesFiles && !filesDeclareChartVersion) return undefined
   const runningVersion = planInput.runningRelease.catalog.chartVersion
   return upgradedVersion === runningVersion ? undefined : upgradedVersion
 }

@@ -43,8 +43,10 @@ function parseIgnoreRule(ruleText: string): IgnoreRule {
   const isOnlyForFolders = ruleText.endsWith('/')
   const withoutNegation = isNegated ? ruleText.slice(1) : ruleText
   const glob = isOnlyForFolders ? withoutNegation.slice(0, -1) : withoutNegation
-  const matchesGlob = compileGlob(glob.startsWith('/') ? glob.slice(1) : glob)
+  // A glob with a slash, such as `/docs` or `docs/*.md`, is compared with the whole path from the chart's
+  // folder. Any other glob is compared with the base name.
   const isGlobForWholePath = glob.includes('/')
+  const matchesGlob = compileGlob(glob.startsWith('/') ? glob.slice(1) : glob)
   return {
     isNegated,
     isOnlyForFolders,

@@ -39,23 +39,24 @@ export function predictHealthAfterNodeFailure(
 }
 
 function predictClusterHealth(
-  { kind, replicas, etcd, pods }: RunningVirtualCluster,
+  { kind, replicas, etcd: deployedEtcd, pods }: RunningVirtualCluster,
   failedNodes: ReadonlySet<string>,
 ): Health {
+  // A prediction needs both the pods and the desired number of replicas.
   if (replicas === null || !pods) return { state: 'unknown', text: t`Its pods were not read` }
   const countReadyPods = (role: RunningPod['role']): number =>
     pods.filter((pod) => pod.role === role && pod.ready && !failedNodes.has(pod.node ?? '')).length
   const readyReplicas = countReadyPods('control-plane')
   if (readyReplicas === 0) return { state: 'down', text: t`Down: no control-plane pod is left` }
-  if (etcd) {
-    const etcdProblem = findEtcdProblem(countReadyPods('etcd'), etcd.replicas)
+  if (deployedEtcd) {
+    const etcdProblem = findEtcdProblem(countReadyPods('etcd'), deployedEtcd.replicas)
     if (etcdProblem) return etcdProblem
   }
   if (readyReplicas >= replicas) return { state: 'works', text: t`Works` }
   // With embedded etcd, each replica is an etcd member. A cluster that has deployed etcd, or runs as a
   // Deployment, has no embedded etcd. For any other cluster, only its values would tell, and they are not
   // known here.
-  const canHaveEmbeddedEtcd = etcd === null && kind !== 'Deployment'
+  const canHaveEmbeddedEtcd = deployedEtcd === null && kind !== 'Deployment'
   const hasQuorum = readyReplicas >= computeQuorum(replicas)
   if (canHaveEmbeddedEtcd && !hasQuorum) {
     return {

@@ -70,7 +70,8 @@ export function evaluateHelmRelease(
   const folder = toNormalizedPath(chart.name.value)
   const isLocalChart =
     readSourceKind(chart.chartSpec) !== 'HelmRepository' && isChartFolder(repository, folder)
-  // Gaps in the values do not matter for a third-party chart, so they are held back until that is ruled out.
+  // Merging the values can report gaps, such as values that are not valid. The gaps are collected first, and
+  // reported only if the chart is not a third-party chart.
   const [mergedValues, valuesGaps] = repository.captureGaps(() =>
     mergeHelmReleaseValues(release, store, repository),
   )
@@ -116,6 +117,7 @@ function readSourceKind(chartSpec: TracedMap): string {
   return getStringOrEmpty(chartSpec, ['sourceRef', 'kind'])
 }
 
+/** Describes the virtual cluster that the HelmRelease installs if its chart is vCluster's. */
 function createCluster(
   release: TracedMap,
   chart: RequestedChart,
@@ -161,12 +163,17 @@ function evaluateOfficialChart(
 ): InstalledContent {
   reportUnknownValuesFiles(chart, repository)
   const isFromOciRepository = getStringOrEmpty(release, ['spec', 'chartRef', 'kind']) === 'OCIRepository'
+  // `installerObject` describes the HelmRelease itself. With digest tracking, Flux adds the digest of the
+  // OCIRepository to the chart version.
   const installerObject = { ...cluster.installerObject }
   if (isFromOciRepository && isDigestTrackingEnabled(repository)) installerObject.tracksDigest = true
   return { clusters: [{ ...cluster, installerObject }], objects: [] }
 }
 
-/** The `valuesFiles` are inside the official chart, of whose files we only know values.yaml. */
+/**
+ * Reports a gap for each of the `valuesFiles` other than values.yaml. They are files inside the official
+ * chart, and we only know the content of its values.yaml.
+ */
 function reportUnknownValuesFiles({ chartSpec }: RequestedChart, repository: Repository): void {
   for (const { value: filePath, location } of getTracedStringList(chartSpec, ['valuesFiles'])) {
     if (defaultValuesFilePattern.test(filePath)) continue
@@ -188,17 +195,17 @@ function evaluateLocalChart(
   if (valuesFilePaths.length === 0) return evaluateRepositoryChart(repository, folder, cluster)
   if (!isTracedTrue(chartSpec, ['ignoreMissingValuesFiles'])) requireValuesFiles(valuesFilePaths, repository)
 
-  // The folder may hold a copy of vCluster's chart or any other chart. Only `evaluateRepositoryChart` finds
-  // out which, so it gets the values for both cases.
-  const clusterForVclusterCopy = addOverrideFiles(cluster, folder, valuesFilePaths, repository)
-  // Any other chart is rendered with exactly the listed files, which replace its values.yaml.
-  const otherChart = { folder, values: mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values) }
-  return evaluateRepositoryChart(repository, folder, clusterForVclusterCopy, otherChart)
+  // `evaluateRepositoryChart` finds out which chart the folder holds, and then uses one of two sets of
+  // values. For a copy of vCluster's chart, it uses the values of this cluster:
+  const clusterWithFileValues = addOverrideFiles(cluster, folder, valuesFilePaths, repository)
+  // For any other chart, it uses these values, in which the listed files replace the chart's values.yaml:
+  const values = mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values)
+  return evaluateRepositoryChart(repository, folder, clusterWithFileValues, { folder, values })
 }
 
 /**
- * Puts the values files below the values of a cluster. The chart's own values.yaml is left out, because it
- * has the chart defaults, and no overrides.
+ * Merges values files into the values of a cluster, whose own values win. The chart's values.yaml is left
+ * out, because it holds the chart defaults rather than overrides.
  */
 function addOverrideFiles(
   cluster: TracedCluster,
