@@ -50,8 +50,8 @@ export function isTableHeading(line: string): boolean {
 }
 
 /**
- * In the tables of `vcluster list`, replaces the bars between the columns with tabs: "dev | vcluster-dev |
- * Running". Bars in other lines stay.
+ * In the tables of `vcluster list`, replaces the bars between the columns with tabs: `dev | Running` becomes
+ * `dev\tRunning`. Bars in other lines stay.
  */
 export function convertColumnBarsToTabs(lines: readonly string[]): readonly string[] {
   const convertedLines: string[] = []

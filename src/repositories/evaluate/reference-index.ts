@@ -22,11 +22,9 @@ export interface RepositoryReferenceIndex extends ReferenceGraph {
    * The files whose text installs the vCluster chart or has its values, whether or not they were evaluated.
    */
   readonly filesWithVclusterChartOrValues: ReadonlySet<string>
-  /** The `contributingFiles`, and everything that refers to them in any number of steps. */
+  /** The `filesOfEvaluatedClusters`, and everything that refers to them in any number of steps. */
   readonly pathsLeadingToEvaluatedCluster: ReadonlySet<string>
-  /**
-   * The `contributingFiles` and `vclusterFiles`, and everything that refers to them in any number of steps.
-   */
+  /** The files of both sets above, and everything that refers to them in any number of steps. */
   readonly pathsLeadingToAnyVcluster: ReadonlySet<string>
   /** Checks whether a field such as `repoURL: https://…` names this repository. */
   readonly isOwnRepoUrlField: (field: string) => boolean
@@ -53,10 +51,10 @@ const documentBreakPattern = /\n(?=---\s)/
 
 export function indexRepositoryReferences(
   repository: Repository,
-  contributingFiles: ReadonlySet<string>,
+  filesOfEvaluatedClusters: ReadonlySet<string>,
 ): RepositoryReferenceIndex {
   const graph = buildReferenceGraph(repository)
-  const vclusterFiles = new Set(
+  const filesWithVclusterChartOrValues = new Set(
     [...repository.files.keys()].filter((file) =>
       textDefinesVcluster(readTextUnlessMarkdown(repository, file)),
     ),
@@ -65,11 +63,11 @@ export function indexRepositoryReferences(
   return {
     ...graph,
     repository,
-    filesOfEvaluatedClusters: contributingFiles,
-    filesWithVclusterChartOrValues: vclusterFiles,
-    pathsLeadingToEvaluatedCluster: findReachablePaths(contributingFiles, graph.listReferrers),
+    filesOfEvaluatedClusters,
+    filesWithVclusterChartOrValues,
+    pathsLeadingToEvaluatedCluster: findReachablePaths(filesOfEvaluatedClusters, graph.listReferrers),
     pathsLeadingToAnyVcluster: findReachablePaths(
-      [...vclusterFiles, ...contributingFiles],
+      [...filesWithVclusterChartOrValues, ...filesOfEvaluatedClusters],
       graph.listReferrers,
     ),
     isOwnRepoUrlField: (field) => ownRepoUrlFields.has(normalizeRepoUrlField(field)),
@@ -85,7 +83,8 @@ export function readTextUnlessMarkdown({ files }: Repository, file: string): str
 function buildReferenceGraph(repository: Repository): ReferenceGraph {
   const referencesByPath = new Map<string, readonly string[]>()
   const referrersByPath = new Map<string, string[]>()
-  const paths = new Set([...repository.files.keys(), ...repository.gaps.map(({ file }) => file)])
+  const filesWithGaps = repository.gaps.map(({ file }) => file)
+  const paths = new Set([...repository.files.keys(), ...filesWithGaps])
   // The loop also visits the paths that it adds, such as folders.
   for (const path of paths) {
     const references = listReferencedPaths(repository, path)
@@ -104,8 +103,8 @@ function buildReferenceGraph(repository: Repository): ReferenceGraph {
 }
 
 /**
- * If a file installs a folder of this repository and has only one `repoURL`, that must be the URL of this
- * repository.
+ * Returns the `repoURL` fields that name this repository. If a file installs a folder of this repository and
+ * has only one `repoURL`, that must be the URL of this repository.
  */
 function inferOwnRepoUrlFields(
   { files }: Repository,

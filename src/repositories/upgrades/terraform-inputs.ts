@@ -32,7 +32,7 @@ const outsideInputPatterns = [
   /\b(?:tofu|terragrunt)\b/,
 ]
 
-/** Both maps have the names by which code refers to the variables, such as `var.size`. */
+/** The values of a module's variables. The keys are the names as the code writes them, such as `var.size`. */
 interface ModuleVariables {
   /** The values that need no `-var-file`. */
   readonly defaults: ReadonlyMap<string, Json>
@@ -113,8 +113,8 @@ function listExplicitVarFiles(moduleFolder: string, files: readonly NamedFile[])
 }
 
 /**
- * Checks whether we know what to pass as `-var-file`: nothing, or the only such file, if we have read it and
- * it overrides no default.
+ * Checks whether we know what to pass as `-var-file`. Without such files, nothing is passed. A single file is
+ * passed if we have read its values, and it overrides no default. Among several files, we cannot choose.
  */
 function isVarFileCertain(
   explicitVarFiles: readonly NamedFile[],

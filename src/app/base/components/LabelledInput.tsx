@@ -38,7 +38,7 @@ export interface TextInputState {
   readonly onBlur?: () => void
 }
 
-/** Converts the result of `useTextField` to the props of an input element. */
+/** Converts the state of a text input to the props of an input element. */
 export const buildInputProps = (id: string, input: TextInputState) => {
   const hasError = input.error !== null
   return {

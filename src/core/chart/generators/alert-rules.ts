@@ -10,7 +10,10 @@ import { type AlertDefinition, alertDefinitions } from './alert-definitions.ts'
 // Generates a PrometheusRule with the alerts for one virtual cluster, and reads and edits its settings. The
 // manifest is a Helm template, so that it adapts to the release name, the backing store and the replicas.
 
-/** What the PrometheusRule cannot read from the values. */
+/**
+ * The settings that are written into the PrometheusRule, because its template cannot derive them from the
+ * values.
+ */
 export interface AlertSettings {
   /** The labels by which Prometheus selects rules: `prometheus=k8s,role=alert-rules`. */
   readonly labels: string
@@ -29,21 +32,8 @@ const labelsPath = ['metadata', 'labels']
  */
 const periodPattern = /(?<assignment>\{\{-?\s*\$backupPeriod\s*:=\s*)(?<seconds>\d+)/
 
-/** The steps of a Helm pipeline that finds etcd's size limit in its environment variables and flags. */
-const sizeLimitPipeline = [
-  // With deployed etcd, `or` gives `true`, and so leaves out the flags of embedded etcd.
-  'list $pods.env $pods.extraArgs (or $deployed $store.etcd.embedded.extraArgs)',
-  'toJson',
-  'lower',
-  // Take the text up to the last `--quota-backend-bytes` or `ETCD_QUOTA_BACKEND_BYTES`, then its number.
-  'regexFind ".*quota.backend.bytes[^0-9]{1,11}[0-9]+"',
-  'regexFind "[1-9][0-9]*$"',
-  // The default of etcd is 2 GiB.
-  'default "2147483648"',
-]
-
-/** The lines of the Helm template that define the variables which the alerts use. */
-const variableLines = [
+/** The lines of the Helm template that describe the release and its backing store. */
+const storeVariableLines = [
   '{{- $name := .Release.Name }}',
   '{{- $ns := .Release.Namespace }}',
   '{{- $cp := .Values.controlPlane }}',
@@ -55,15 +45,42 @@ const variableLines = [
   '{{- $hasEtcd := or (and $deployed $pods.enabled) $store.etcd.embedded.enabled }}',
   '{{- $members := int $pods.highAvailability.replicas }}',
   '{{- $quorum := add1 (div $members 2) }}',
-  `{{- $sizeLimit := ${sizeLimitPipeline.join(' | ')} }}`,
-  // `$claims` is a pattern for the names of the volume claims with the data, such as `data-team-a-etcd-0`.
+]
+
+/** The steps of a Helm pipeline that finds etcd's size limit in its environment variables and flags. */
+const sizeLimitPipeline = [
+  // The third item is the flags of embedded etcd. With deployed etcd, it is just `true`, which matches
+  // nothing.
+  'list $pods.env $pods.extraArgs (or $deployed $store.etcd.embedded.extraArgs)',
+  'toJson',
+  'lower',
+  // Take the text up to the last `--quota-backend-bytes` or `ETCD_QUOTA_BACKEND_BYTES`, then its number.
+  'regexFind ".*quota.backend.bytes[^0-9]{1,11}[0-9]+"',
+  'regexFind "[1-9][0-9]*$"',
+  // The default of etcd is 2 GiB.
+  'default "2147483648"',
+]
+
+/**
+ * The lines that define `$claims`, a pattern for the names of the volume claims that hold the data. It is
+ * empty if there are no such claims. Later lines override earlier ones.
+ */
+const claimVariableLines = [
+  // The chart's own claims have names such as `data-team-a-etcd-0`.
   '{{- $claims := print "data-" $name "(-etcd)?-[0-9]+" }}',
-  // It is empty if persistence is off.
+  // If persistence is off, there are no claims.
   '{{- if and (eq (toString $pods.persistence.volumeClaim.enabled) "false") (not $pods.persistence.volumeClaimTemplates) }}{{ $claims = "" }}{{ end }}',
-  // A data volume of the user brings its own claim, or none.
+  // If the user provides a data volume, its claim counts. Not every kind of volume has a claim.
   '{{- range $pods.persistence.dataVolume }}{{ $claims = (.persistentVolumeClaim).claimName }}{{ end }}',
   // An external backing store has no claim.
   '{{- if or $store.database.external.enabled ($store.etcd.external).enabled }}{{ $claims = "" }}{{ end }}',
+]
+
+/** The lines of the Helm template that define all variables which the alerts use. */
+const variableLines = [
+  ...storeVariableLines,
+  `{{- $sizeLimit := ${sizeLimitPipeline.join(' | ')} }}`,
+  ...claimVariableLines,
   // In these cases, CoreDNS does not run as the usual pods in the host namespace.
   '{{- $dnsElsewhere := or $cp.coredns.embedded $cp.coredns.overwriteManifests (.Values.privateNodes).enabled (.Values.sync.toHost.namespaces).enabled (.Values.experimental.multiNamespaceMode).enabled }}',
 ]

@@ -4,10 +4,17 @@ import { findConnectionStringSecrets } from './parameters.ts'
 import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds passwords in the URLs and connection strings within a text, such as `postgres://app:hunter2@db/app`,
-// so that they can be redacted. It is often unclear where a URL begins and ends, so each possibility is
-// searched, and all results count. The upper limits in the patterns, such as `{1,200}`, only keep the search
-// fast on long texts.
+// so that they can be redacted. It is often unclear where a URL begins and ends, so the text is cut into
+// candidates in four ways, and all results count:
+// 1. Each line is searched as a whole value.
+// 2. Each quoted text is searched as a whole value.
+// 3. Each word is searched from the place at which a URL, login or connection string starts in it.
+// 4. Each URL whose password contains spaces is searched.
+//
+// A "login" is the `app:hunter2@` of a URL. A "connection string" is `Server=db;Pwd=abc`. The upper limits in
+// the patterns, such as `{1,200}`, only keep the search fast on long texts.
 
+/** Returns the positions of the secrets in the text that it is given. */
 type SecretFinder = (text: string) => readonly SecretSpan[]
 
 /** Every supported format has one of these separators, so a text without them can be skipped. */
@@ -23,55 +30,6 @@ const wordPattern = /(?:(?!\\["n])[^\s"`]){4,9000}/g
 const urlWithSpacesPattern =
   /(?<![a-z\d+"'`])[a-z][a-z\d+]{0,30}:\/\/[\w.%-]{0,100}:(?!\d+\b)(?:(?!:\/\/)[^\n@]){1,200}@[^\s"'`]{1,300}/gi
 
-/** These patterns find where a URL, a login, a value or a connection string starts within a word. */
-const startPatterns = {
-  /** Matches `https://` in `(https://a)`. */
-  scheme: /(?<![a-z\d+])[a-z][a-z\d+]{0,30}:\/\//i,
-  /** Matches `app:` in `DB=app:hunter2@db`, or the colon in `DB=:hunter2@db`, which has no user. */
-  user: /(?<![\w.@%/:\\-])\w[\w.@%\\-]{0,100}:|(?<==):/,
-  /**
-   * Matches the empty position after `DB=` in `DB=user/pw@db`, or at the start of a word without such a
-   * prefix. The lookahead rules out a position at which another `NAME=` begins.
-   */
-  value: /(?<=^(?:[\w-]{1,60}=)?)(?![\w-]{1,60}=)/,
-  /** Matches `Server=` in `DB=Server=db;Pwd=abc`: the first key that no further key or quote follows. */
-  connectionStringKey: /(?<![\w.-])\w{1,60}=(?!\w+=|')/,
-}
-
-/** Matches `export DB=` or `--url=`, if a connection string (`Server=`), scheme or user (`app:`) follows. */
-const assignmentPrefixPattern = /^(?:export )?[\w.-]{1,200} ?= ?(?=[\w .-]{1,60}=|[\w.@%\\+-]*:)/
-const passwordKeyPattern = /pwd|pass/i
-/** Matches the start of `https://a` and of `app:hunter2@db`. */
-const leadingSchemeOrUserPattern = /^[^\s:/="'{[(]*:\S/
-/** Matches `jdbc:mysql://db?password=`. */
-const passwordParameterPattern = /^\S*[?&]\w*(?:password|pwd)=/i
-/** Matches a separator that a scheme follows, such as the comma in `https://a,https://b`. */
-const listSeparatorPattern = /[,;|(= ](?=[a-z][a-z\d+]{1,12}:\/\/)/
-
-/** Matches `db`, `db:5432` and `[::1]:5432`. */
-const hostSource = String.raw`(?:[\w.%-]+|\[[\da-f:.]+\])(?::\d+)?`
-/** Matches what follows the login of a URL: `db1,db2/app?ssl=true`, or `tcp(db:3306)/app` for MySQL. */
-const hostsAndPathPattern = new RegExp(
-  String.raw`^(?<hosts>\w*\([^()\s@]*\)|${hostSource}(?:,${hostSource}){0,20})?(?<path>/[\w./%-]*)?(?:\?[\w.-]+=\S*)?$`,
-  'i',
-)
-
-/**
- * Logins that are not written as `user:password@host`. Each match reaches from the start of the text to the
- * end of the secret.
- */
-const unusualLoginPatterns = [
-  // A line of `.pgpass` or of a list of proxies: `db:5432:app:user:PASSWORD`. The lookahead rules out a rest
-  // of only hexadecimal digits, colons and slashes, as in the IPv6 address `fd00:10:a:b::1`.
-  /^(?:[a-z][\w.-]*|[\d.]{7,15}|\*):(?:\d{2,5}|\*):(?![\da-f:/]*$)[a-z*][\w.-]*:(?<secret>.+)/i,
-  // Oracle: `user/PASSWORD@//db`
-  /^\w+\/(?<secret>.+)(?=@(?:\/\/|[\w.-]+:\d+[/:]|[A-Z]\w+$))/,
-  // mymysql: `tcp:db:3306*app/user/PASSWORD`
-  /^(?:tcp|unix):[^\s*]*\*\w*\/\w*\/(?<secret>.+)/,
-  // A URL that is encoded as a whole: `https%3A%2F%2FLOGIN%40example.com`
-  /^\w+%3A%2F%2F(?<secret>.+)(?=%40)/i,
-]
-
 /**
  * Finds the secrets of all URLs and connection strings in a text, whether they are a line, a quoted text or a
  * word.
@@ -82,13 +40,37 @@ export function findUrlSecretsInText(text: string): readonly SecretSpan[] {
     ...findSecretsInEachMatch(text, trimmedLinePattern, findSecretsInUrlValue),
     ...findSecretsInEachMatch(text, quotedTextPattern, findSecretsBetweenQuotes),
     ...findSecretsInEachMatch(text, wordPattern, findSecretsInWord),
-    ...findSecretsInEachMatch(text, urlWithSpacesPattern, findSecretsInUrlList),
+    ...findSecretsInEachMatch(text, urlWithSpacesPattern, findSecretsInUrlWithSpaces),
   ]
 }
 
-function findSecretsInUrlList(urlList: string): SecretSpan[] {
-  return findSecretsInEachListedUrl(urlList, findUrlSecrets)
+/**
+ * Searches each match of the pattern. Variables are masked first, so that the spaces in `{{ .a }}` do not end
+ * a match.
+ */
+function findSecretsInEachMatch(text: string, pattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
+  return [...maskVariablesKeepingLength(text).matchAll(pattern)].flatMap((match) => {
+    const unmaskedMatch = text.slice(match.index, match.index + match[0].length)
+    return shiftSpans(findSecrets(unmaskedMatch), match.index)
+  })
 }
+
+function findSecretsBetweenQuotes(quotedText: string): SecretSpan[] {
+  const quoteLength = 1
+  const textWithoutQuotes = quotedText.slice(quoteLength, -quoteLength)
+  return shiftSpans(findSecretsInUrlValue(textWithoutQuotes), quoteLength)
+}
+
+function findSecretsInUrlWithSpaces(url: string): SecretSpan[] {
+  // The match may run on into further URLs of a list.
+  return findSecretsInEachListedUrl(url, findUrlSecrets)
+}
+
+// Searching a whole value.
+
+/** Matches `export DB=` or `--url=`, if a connection string (`Server=`), scheme or user (`app:`) follows. */
+const assignmentPrefixPattern = /^(?:export )?[\w.-]{1,200} ?= ?(?=[\w .-]{1,60}=|[\w.@%\\+-]*:)/
+const passwordKeyPattern = /pwd|pass/i
 
 /**
  * Finds the secrets of a value that is a URL or connection string as a whole, so its password may contain
@@ -111,6 +93,19 @@ export function findSecretsInUrlValue(value: string): SecretSpan[] {
   return findSecretsInAllFormats(value)
 }
 
+/** Matches the start of `https://a` and of `app:hunter2@db`. */
+const leadingSchemeOrUserPattern = /^[^\s:/="'{[(]*:\S/
+
+/** Reads the whole text as a list of URLs, as a connection string, and as an unusual login. */
+function findSecretsInAllFormats(text: string): SecretSpan[] {
+  const startsLikeUrl = leadingSchemeOrUserPattern.test(text)
+  const urlSpans = startsLikeUrl ? findSecretsInEachListedUrl(text, findSecretsIfUrlHasCredentials) : []
+  return [...urlSpans, ...findConnectionStringSecrets(text), ...findUnusualLoginSecrets(text)]
+}
+
+/** Matches a separator that a scheme follows, such as the comma in `https://a,https://b`. */
+const listSeparatorPattern = /[,;|(= ](?=[a-z][a-z\d+]{1,12}:\/\/)/
+
 /** Searches each URL of a list such as `https://a,https://b`, and returns the positions in the whole list. */
 export function findSecretsInEachListedUrl(list: string, findSecrets: SecretFinder): SecretSpan[] {
   const separatorLength = 1
@@ -121,6 +116,28 @@ export function findSecretsInEachListedUrl(list: string, findSecrets: SecretFind
     return shiftSpans(findSecrets(url), start)
   })
 }
+
+function findSecretsIfUrlHasCredentials(url: string): SecretSpan[] {
+  return hasLoginOrPasswordParameter(url) ? findUrlSecrets(url) : []
+}
+
+/** Matches `jdbc:mysql://db?password=`. */
+const passwordParameterPattern = /^\S*[?&]\w*(?:password|pwd)=/i
+
+function hasLoginOrPasswordParameter(url: string): boolean {
+  const hasLogin = url.includes('@') && parseUrlHostsAndPath(url) !== null
+  if (hasLogin) return true
+  const hasScheme = readSchemeWithSlashes(url) !== ''
+  return hasScheme && passwordParameterPattern.test(url)
+}
+
+/** Matches `db`, `db:5432` and `[::1]:5432`. */
+const hostSource = String.raw`(?:[\w.%-]+|\[[\da-f:.]+\])(?::\d+)?`
+/** Matches what follows the login of a URL: `db1,db2/app?ssl=true`, or `tcp(db:3306)/app` for MySQL. */
+const hostsAndPathPattern = new RegExp(
+  String.raw`^(?<hosts>\w*\([^()\s@]*\)|${hostSource}(?:,${hostSource}){0,20})?(?<path>/[\w./%-]*)?(?:\?[\w.-]+=\S*)?$`,
+  'i',
+)
 
 /** Parses what follows the scheme and the login of a URL. Returns null if that part is malformed. */
 export function parseUrlHostsAndPath(
@@ -133,39 +150,20 @@ export function parseUrlHostsAndPath(
 }
 
 /**
- * Searches each match of the pattern. Variables are masked first, so that the spaces in `{{ .a }}` do not end
- * a match.
+ * Logins that are not written as `user:password@host`. Each match reaches from the start of the text to the
+ * end of the secret.
  */
-function findSecretsInEachMatch(text: string, pattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
-  return [...maskVariablesKeepingLength(text).matchAll(pattern)].flatMap((match) => {
-    const unmaskedMatch = text.slice(match.index, match.index + match[0].length)
-    return shiftSpans(findSecrets(unmaskedMatch), match.index)
-  })
-}
-
-function findSecretsBetweenQuotes(quotedText: string): SecretSpan[] {
-  const quoteLength = 1
-  const textWithoutQuotes = quotedText.slice(quoteLength, -quoteLength)
-  return shiftSpans(findSecretsInUrlValue(textWithoutQuotes), quoteLength)
-}
-
-/** Reads the whole text as a list of URLs, as a connection string, and as an unusual login. */
-function findSecretsInAllFormats(text: string): SecretSpan[] {
-  const startsLikeUrl = leadingSchemeOrUserPattern.test(text)
-  const urlSpans = startsLikeUrl ? findSecretsInEachListedUrl(text, findSecretsIfUrlHasCredentials) : []
-  return [...urlSpans, ...findConnectionStringSecrets(text), ...findUnusualLoginSecrets(text)]
-}
-
-function findSecretsIfUrlHasCredentials(url: string): SecretSpan[] {
-  return hasLoginOrPasswordParameter(url) ? findUrlSecrets(url) : []
-}
-
-function hasLoginOrPasswordParameter(url: string): boolean {
-  const hasLogin = url.includes('@') && parseUrlHostsAndPath(url) !== null
-  if (hasLogin) return true
-  const hasScheme = readSchemeWithSlashes(url) !== ''
-  return hasScheme && passwordParameterPattern.test(url)
-}
+const unusualLoginPatterns = [
+  // A line of `.pgpass` or of a list of proxies: `db:5432:app:user:PASSWORD`. The lookahead rules out a rest
+  // of only hexadecimal digits, colons and slashes, as in the IPv6 address `fd00:10:a:b::1`.
+  /^(?:[a-z][\w.-]*|[\d.]{7,15}|\*):(?:\d{2,5}|\*):(?![\da-f:/]*$)[a-z*][\w.-]*:(?<secret>.+)/i,
+  // Oracle: `user/PASSWORD@//db`
+  /^\w+\/(?<secret>.+)(?=@(?:\/\/|[\w.-]+:\d+[/:]|[A-Z]\w+$))/,
+  // mymysql: `tcp:db:3306*app/user/PASSWORD`
+  /^(?:tcp|unix):[^\s*]*\*\w*\/\w*\/(?<secret>.+)/,
+  // A URL that is encoded as a whole: `https%3A%2F%2FLOGIN%40example.com`
+  /^\w+%3A%2F%2F(?<secret>.+)(?=%40)/i,
+]
 
 function findUnusualLoginSecrets(text: string): SecretSpan[] {
   const spans: SecretSpan[] = []
@@ -179,29 +177,51 @@ function findUnusualLoginSecrets(text: string): SecretSpan[] {
   return spans
 }
 
+// Searching a word.
+
+/** These patterns find where a URL, a login, a value or a connection string starts within a word. */
+const startPatterns = {
+  /** Matches `https://` in `(https://a)`. */
+  scheme: /(?<![a-z\d+])[a-z][a-z\d+]{0,30}:\/\//i,
+  /** Matches `app:` in `DB=app:hunter2@db`, or the colon in `DB=:hunter2@db`, which has no user. */
+  user: /(?<![\w.@%/:\\-])\w[\w.@%\\-]{0,100}:|(?<==):/,
+  /**
+   * Matches the empty position after `DB=` in `DB=user/pw@db`, or at the start of a word without such a
+   * prefix. The lookahead rules out a position at which another `NAME=` begins.
+   */
+  value: /(?<=^(?:[\w-]{1,60}=)?)(?![\w-]{1,60}=)/,
+  /**
+   * Matches `Server=` in `DB=Server=db;Pwd=abc`. It skips `DB=`, because another key or a quote follows
+   * directly.
+   */
+  connectionStringKey: /(?<![\w.-])\w{1,60}=(?!\w+=|')/,
+}
+
 /** Searches a word in which other characters may precede the URL, login or connection string. */
 function findSecretsInWord(word: string): SecretSpan[] {
   if (word.includes('://')) return findSecretsInEachListedUrl(word, findSecretsFromScheme)
+  const spans: SecretSpan[][] = []
   const mayHaveLogin = word.includes('@')
+  if (mayHaveLogin) spans.push(findSecretsFromFirstMatch(word, startPatterns.user, findUrlSecrets))
   const mayHaveUnusualLogin = /[:@%]/.test(word)
+  if (mayHaveUnusualLogin) {
+    spans.push(findSecretsFromFirstMatch(word, startPatterns.value, findUnusualLoginSecrets))
+  }
   const mayHaveConnectionString = word.includes(';')
-  const loginSpans = mayHaveLogin ? findSecretsFromFirstMatch(word, startPatterns.user, findUrlSecrets) : []
-  const unusualLoginSpans = mayHaveUnusualLogin
-    ? findSecretsFromFirstMatch(word, startPatterns.value, findUnusualLoginSecrets)
-    : []
-  const connectionStringSpans = mayHaveConnectionString
-    ? findSecretsFromFirstMatch(word, startPatterns.connectionStringKey, findConnectionStringSecrets)
-    : []
-  return [...loginSpans, ...unusualLoginSpans, ...connectionStringSpans]
+  if (mayHaveConnectionString) {
+    spans.push(
+      findSecretsFromFirstMatch(word, startPatterns.connectionStringKey, findConnectionStringSecrets),
+    )
+  }
+  return spans.flat()
 }
 
 function findSecretsFromScheme(text: string): SecretSpan[] {
-  return findSecretsFromFirstMatch(text, startPatterns.scheme, findUrlAndConnectionStringSecrets)
-}
-
-/** A URL can also be a connection string, as in `jdbc:sqlserver://db;password=abc`. */
-function findUrlAndConnectionStringSecrets(url: string): SecretSpan[] {
-  return [...findUrlSecrets(url), ...findConnectionStringSecrets(url)]
+  // A URL can also be a connection string, as in `jdbc:sqlserver://db;password=abc`.
+  return findSecretsFromFirstMatch(text, startPatterns.scheme, (url) => [
+    ...findUrlSecrets(url),
+    ...findConnectionStringSecrets(url),
+  ])
 }
 
 /**

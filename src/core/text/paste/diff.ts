@@ -66,6 +66,7 @@ function convertDiffLines(
   { hasHunkHeader }: { readonly hasHunkHeader: boolean },
 ): readonly string[] {
   const fileLines: string[] = []
+  // Without any hunk header, the user has pasted only the lines of a hunk, so nothing precedes it.
   let isBeforeFirstHunk = hasHunkHeader
   let lastTopLevelLine = ''
   for (const line of diffLines) {

@@ -62,6 +62,7 @@ export const privateNodesLayer: PresetValuesLayer = {
       ...buildChartDisruptionBudgetValues(presetInput.chartMinor),
     },
     networking: { serviceCIDR: '10.96.0.0/12' },
+    // Embedded etcd has no pods of its own, so it needs no disruption budget.
     ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
   }),
   comments: [

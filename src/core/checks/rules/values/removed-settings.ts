@@ -89,6 +89,7 @@ function checkRemovedSettings(context: RuleContext): readonly RawFinding[] {
 /** Lists the settings that the upgrade removes, and that both the running and the new overrides have. */
 function listRemovedSettingsInUse(context: RuleContext): readonly RemovedSetting[] {
   const { chartMinor, overrides, catalog } = context
+  // `runningCluster` and `cluster.previous` both describe the release that runs now.
   const runningMinor = context.runningCluster?.chartMinor
   const runningOverrides = context.cluster.previous?.values
   const isUpgrade = runningMinor !== undefined && runningOverrides !== undefined && runningMinor < chartMinor
