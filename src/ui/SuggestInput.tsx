@@ -23,7 +23,7 @@ interface SuggestInputProps extends Omit<TextInputProps, 'value' | 'onChange' | 
 export function SuggestInput({ suggestions, ...inputProps }: SuggestInputProps): React.JSX.Element {
   // Only typing filters the list. A click shows all of it.
   const [typedText, setTypedText] = useState('')
-  // The value differs from the typed text if something other than typing has set it.
+  // Text that was typed earlier no longer filters once something else has changed the value.
   const isValueTyped = typedText === inputProps.value
   const searchText = isValueTyped ? typedText.toLowerCase() : ''
   const matches = dropDuplicateValues(suggestions).filter(({ value }) =>

@@ -143,6 +143,7 @@ function reportToolReplacedOrRemoved(
 ): InstallerChange {
   const shownInstaller = newInstaller ?? oldInstaller
   const [object] = shownInstaller.objects
+  // A change must point to a field. The whole object has changed, so we point to its `kind`.
   const kindField = { object, path: ['kind'], isOptionOrFinalizer: false, location: object.content.location }
   return {
     ...locateField(kindField, shownInstaller),

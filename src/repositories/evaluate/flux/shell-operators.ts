@@ -55,7 +55,7 @@ function tryTakingSubstring(value: string, modifier: string): string | null {
 function tryReplacing(value: string, modifier: string): string | null {
   const { operator, operands = '' } = replacementPattern.exec(modifier)?.groups ?? {}
   const [searchText = '', replacement = ''] = operands.split('/')
-  if (searchText === '') return null
+  if (operator === undefined || searchText === '') return null
   if (operator === '/#') return replacePrefix(value, searchText, replacement)
   if (operator === '/%') return replaceSuffix(value, searchText, replacement)
   // With a function, a `$` in the replacement has no special meaning.

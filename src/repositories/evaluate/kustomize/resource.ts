@@ -14,7 +14,8 @@ import {
 } from '../traced.ts'
 import type { TransformerConfiguration, GroupVersionKind } from './configuration.ts'
 
-// Defines the objects of a Kustomize build, and the selectors with which patches and replacements find them.
+// Defines the objects of a Kustomize build, helpers that change them, and the selectors with which patches
+// and replacements find them.
 
 /** Thrown when Kustomize would reject a folder. Flux and Argo CD then apply nothing of it. */
 export class BuildError extends Error {}
@@ -83,7 +84,7 @@ export function enforceObjectSizeLimit<T extends TracedValue>(object: T): T {
   return object
 }
 
-/** Lists the current name and namespace, followed by all former ones. */
+/** Lists the current name and namespace, followed by the former ones, the oldest first. */
 export const listCurrentAndFormerIdentities = ({
   object,
   formerIdentities,
@@ -107,10 +108,12 @@ const formatType = (object: TracedValue): string =>
   `${getStringOrEmpty(object, ['apiVersion'])} ${getStringOrEmpty(object, ['kind'])}`
 
 /**
- * Where a selector is written: in the `target` of a patch, in the `select` or `reject` of a replacement, or
- * in its `source`.
+ * Where a selector is written:
+ * - `patch`: in the `target` of a patch.
+ * - `replacement`: in the `select` or `reject` of a replacement, which choose the objects to change.
+ * - `source`: in the `source` of a replacement, which chooses the object to copy from.
  */
-type SelectorPurpose = 'patch' | 'replacement' | 'source'
+type SelectorPlace = 'patch' | 'replacement' | 'source'
 
 export interface Selector {
   /**
@@ -135,55 +138,59 @@ export function createIdentitySelector(object: TracedMap): Selector {
   return { name, namespace, matches: hasSameTypeAndIdentity }
 }
 
-/**
- * Creates a selector from the `target` of a patch, or the `select`, `reject` or `source` of a replacement. A
- * patch only matches the original and the current name. A `source` has no regular expressions.
- */
-export function parseKustomizeSelector(selector: TracedValue, purpose: SelectorPurpose): Selector {
-  const hasGroup = createFieldTest(selector, 'group', purpose)
-  const hasVersion = createFieldTest(selector, 'version', purpose)
-  const hasKind = createFieldTest(selector, 'kind', purpose)
-  const hasName = createFieldTest(selector, 'name', purpose)
-  const hasNamespace = createFieldTest(selector, 'namespace', purpose)
-  const hasLabels = createMetadataTest(getTracedString(selector, ['labelSelector'])?.value, 'labels')
-  const hasAnnotations = createMetadataTest(
+/** Creates a selector from its fields in a kustomization, such as `{ kind: HelmRelease, name: team-.+ }`. */
+export function parseKustomizeSelector(selector: TracedValue, place: SelectorPlace): Selector {
+  const matchesGroup = createFieldTest(selector, 'group', place)
+  const matchesVersion = createFieldTest(selector, 'version', place)
+  const matchesKind = createFieldTest(selector, 'kind', place)
+  const matchesName = createFieldTest(selector, 'name', place)
+  const matchesNamespace = createFieldTest(selector, 'namespace', place)
+  const matchesLabels = createMetadataTest(getTracedString(selector, ['labelSelector'])?.value, 'labels')
+  const matchesAnnotations = createMetadataTest(
     getTracedString(selector, ['annotationSelector'])?.value,
     'annotations',
   )
   const matchesResource = (resource: Resource): boolean => {
     const { object } = resource
-    // The placeholder of a Helm chart is our own invention, so no selector of the user means it.
     const { group, version, kind } = parseGroupVersionKind(object)
-    const isRealObject = kind !== helmChartPlaceholderKind
-    const identities = listCurrentAndFormerIdentities(resource)
-    // The first two are the current and the original identity.
-    const visibleIdentities = purpose === 'patch' ? identities.slice(0, 2) : identities
+    // We made up the placeholder of a Helm chart, so no selector of the user can be meant for it.
+    if (kind === helmChartPlaceholderKind) return false
+    const visibleIdentities = listVisibleIdentities(resource, place)
     return (
-      isRealObject &&
-      hasGroup(group) &&
-      hasVersion(version) &&
-      hasKind(kind) &&
-      visibleIdentities.some((identity) => hasName(identity.name)) &&
-      visibleIdentities.some((identity) => hasNamespace(identity.namespace)) &&
-      hasLabels(object) &&
-      hasAnnotations(object)
+      matchesGroup(group) &&
+      matchesVersion(version) &&
+      matchesKind(kind) &&
+      visibleIdentities.some((identity) => matchesName(identity.name)) &&
+      visibleIdentities.some((identity) => matchesNamespace(identity.namespace)) &&
+      matchesLabels(object) &&
+      matchesAnnotations(object)
     )
   }
   return {
-    name: readLiteralField(selector, 'name', purpose),
-    namespace: readLiteralField(selector, 'namespace', purpose),
+    name: readLiteralField(selector, 'name', place),
+    namespace: readLiteralField(selector, 'namespace', place),
     matches: matchesResource,
   }
+}
+
+/**
+ * Lists the identities under which a selector can find a resource. A patch sees only the current and the
+ * oldest identity. For example, after the renames `a` to `b` to `c`, a patch sees `c` and `a`.
+ */
+function listVisibleIdentities(resource: Resource, place: SelectorPlace): readonly Identity[] {
+  const identities = listCurrentAndFormerIdentities(resource)
+  return place === 'patch' ? identities.slice(0, 2) : identities
 }
 
 /** Matches a text without the syntax of regular expressions, such as `team-a`. */
 const plainTextPattern = /^[\w-]*$/
 
 /** Returns a field of a selector if it is plain text, and null if it is missing or a regular expression. */
-function readLiteralField(selector: TracedValue, field: string, purpose: SelectorPurpose): string | null {
+function readLiteralField(selector: TracedValue, field: string, place: SelectorPlace): string | null {
   const text = getTracedString(selector, [field])?.value
   if (text === undefined) return null
-  const isRegularExpression = purpose !== 'source' && !plainTextPattern.test(text)
+  const allowsRegularExpressions = place !== 'source'
+  const isRegularExpression = allowsRegularExpressions && !plainTextPattern.test(text)
   return isRegularExpression ? null : text
 }
 
@@ -191,13 +198,13 @@ function readLiteralField(selector: TracedValue, field: string, purpose: Selecto
 function createFieldTest(
   selector: TracedValue,
   field: string,
-  purpose: SelectorPurpose,
+  place: SelectorPlace,
 ): (text: string) => boolean {
   const pattern = getTracedString(selector, [field])?.value
   if (pattern === undefined) return () => true
-  if (readLiteralField(selector, field, purpose) !== null) return (text) => text === pattern
+  if (readLiteralField(selector, field, place) !== null) return (text) => text === pattern
   const regex = new GoRegex(`^(?:${pattern})$`)
-  // A text may not match itself as a regular expression, such as `a+b`, but it is accepted too.
+  // An equal text matches too. For example, the pattern `a+b` also finds the name `a+b`.
   return (text) => text === pattern || regex.matches(text)
 }
 

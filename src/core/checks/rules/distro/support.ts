@@ -84,6 +84,7 @@ export function describeVersionSupport(minor: string, { state, until }: SupportS
     : t`vCluster ${minor} is supported until ${until}.`
 }
 
+// The results of the examples depend on the date. Without a current date, the rules use `supportFactsDate`.
 export const versionSupportRules: readonly Rule[] = [
   {
     id: 'version-eol',
@@ -166,7 +167,7 @@ function checkSettingsExistInPatch({
   catalog,
   chartMinor,
   overrides,
-  overridesAsWritten = overrides,
+  overridesAsWritten,
 }: RuleContext): readonly RawFinding[] {
   const chartPatch = parsePatchNumber(catalog.chartVersion) ?? 0
   const findings: RawFinding[] = []
@@ -175,7 +176,7 @@ function checkSettingsExistInPatch({
     const isAddedInLaterPatch = parseMinorNumber(firstVersion) === chartMinor && chartPatch < firstPatch
     const path = splitDottedPath(dottedPath)
     // Helm rejects the setting even if it has its default value, which `overrides` would leave out.
-    const isSet = getAtPath(overridesAsWritten, path) !== undefined
+    const isSet = getAtPath(overridesAsWritten ?? overrides, path) !== undefined
     if (!isAddedInLaterPatch || !isSet) continue
     const message = t`${dottedPath} exists from chart ${firstVersion}, but this release uses ${catalog.chartVersion}.`
     findings.push({ paths: [path], message })

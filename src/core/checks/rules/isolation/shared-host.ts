@@ -24,8 +24,6 @@ const multiNamespaceFeaturePaths = ['sync.toHost.namespaces', 'experimental.mult
   splitDottedPath,
 )
 
-/** Matches a mapping target that names one Secret, such as `shared/login`, but not `shared/*`. */
-const singleSecretPattern = /^[^/]+\/(?<secretName>[^/*]+)$/
 const syncDocsFolder = 'loft-sh/vcluster-docs configure/vcluster-yaml/sync'
 
 // The examples share these settings.
@@ -198,6 +196,8 @@ const rules: readonly Rule[] = [
     },
   },
   {
+    // The pool is the set of nodes that `selector.labels` selects. Real nodes are copies of the host
+    // cluster's nodes. If nodes are not synced, tenants see only placeholders.
     id: 'node-pool-open',
     severity: 'info',
     title: 'Pods can leave the node pool',
@@ -265,14 +265,16 @@ export const sharedHostRules = rules.map(skipWithPrivateNodes)
 
 /**
  * Reports mappings that copy all Secrets of the release's namespace or of kube-system. A mapping has the form
- * `source: target`.
+ * `source: target`. The source names Secrets of the host cluster:
+ * - `team/*` is every Secret in the namespace `team`.
+ * - `/login` is the Secret `login` in the namespace of the release.
+ * - The empty source is every Secret in the namespace of the release.
  */
 function checkSecretMappings({ values, release }: RuleContext): readonly RawFinding[] {
   if (!read.isTrue(values, secretsFromHostEnabledPath)) return []
   const mappings = read.object(values, secretMappingsPath)
   const findings: RawFinding[] = []
   for (const source of Object.keys(mappings)) {
-    // The empty source also stands for the whole namespace of the release.
     const isReleaseNamespace = source === '' || source === `${release.namespace}/*`
     if (!isReleaseNamespace && source !== 'kube-system/*') continue
     const message = isReleaseNamespace
@@ -281,21 +283,25 @@ function checkSecretMappings({ values, release }: RuleContext): readonly RawFind
     findings.push({
       paths: [[...secretMappingsPath, source]],
       message,
-      fix: buildNarrowMappingFix(mappings, source),
+      fix: buildSecretMappingFix(mappings, source),
     })
   }
   return findings
 }
 
+/** Matches a mapping target that names one Secret, such as `shared/login`, but not `shared/*`. */
+const singleSecretPattern = /^[^/]+\/(?<secretName>[^/*]+)$/
+
 /**
- * Builds a fix that narrows a mapping to the one Secret that its target names, or else removes the mapping.
+ * Builds a fix for a mapping that copies a whole namespace. If the source is empty and the target names one
+ * Secret, the fix narrows the source: `'': shared/login` becomes `/login: shared/login`. Any other mapping is
+ * removed.
  */
-function buildNarrowMappingFix(mappings: JsonObject, source: string): Fix {
+function buildSecretMappingFix(mappings: JsonObject, source: string): Fix {
   const target = read.string(mappings, [source])
   const secretName = singleSecretPattern.exec(target)?.groups?.['secretName']
   const edits = [editValue.unset([...secretMappingsPath, source])]
   if (source === '' && secretName !== undefined) {
-    // A source without a namespace, such as `/login`, means a Secret in the namespace of the release.
     edits.push(editValue.set([...secretMappingsPath, `/${secretName}`], target))
     return fix.toConfirm(t`Sync only ${secretName}`, ...edits)
   }
@@ -305,7 +311,10 @@ function buildNarrowMappingFix(mappings: JsonObject, source: string): Fix {
   return fix.toConfirm(t`Remove this entry`, ...edits)
 }
 
-/** Reports that tenants get the system priority classes, if the user seems to want to prevent that. */
+/**
+ * Reports that tenants get the system priority classes. This matters only if the user limits the synced
+ * classes with a selector, or restricts tenants in another way.
+ */
 function checkSystemPriorityClasses(context: RuleContext): readonly RawFinding[] {
   const { values } = context
   const enabledPath = [...prioritiesFromHostPath, 'enabled']
@@ -320,8 +329,9 @@ function checkSystemPriorityClasses(context: RuleContext): readonly RawFinding[]
   const paths = [hasSelector ? selectorPath : enabledPath]
   const message = t`A pod of class system-node-critical can evict other pods of the host cluster, and no selector prevents that.`
   const stopSyncFix = fix.toConfirm(t`Stop syncing these classes`, editValue.unset(prioritiesFromHostPath))
-  const reliesOnSelector = hasSelector && hasRestrictions
-  if (reliesOnSelector) return [{ paths, severity: 'warning', message, fix: stopSyncFix }]
+  // A user who has both probably trusts the selector to keep tenants from these classes, so this is a
+  // warning.
+  if (hasSelector && hasRestrictions) return [{ paths, severity: 'warning', message, fix: stopSyncFix }]
   return [{ paths, message, fix: stopSyncFix }]
 }
 

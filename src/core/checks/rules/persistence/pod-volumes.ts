@@ -57,6 +57,7 @@ function buildControlPlaneLayout(context: RuleContext): PodVolumeLayout {
 function listControlPlaneVolumeNames({ values, chartMinor }: RuleContext): readonly string[] {
   const volumeNames = ['data', 'binaries', 'certs', 'tmp', 'helm-cache', 'vcluster-config']
   if (needsPluginVolume(values)) volumeNames.push('plugins')
+  // The switch may be a boolean or a string. The chart compares it as a string.
   const isCorednsEnabled = read.switchAsString(values, [...valuePaths.coredns, 'enabled']) !== 'false'
   if (chartMinor <= lastMinorWithOldLayout && isCorednsEnabled) volumeNames.push('coredns')
   const distro = resolveDistro(values, chartMinor)

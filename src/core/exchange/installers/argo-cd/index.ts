@@ -31,20 +31,24 @@ export const argoCdInstaller: InstallerSupport = {
   folderInZip: 'argocd/',
   keepsSecretsInMainFile: true,
   install: {
-    // The user applies the Application with kubectl, and then syncs it.
+    // The commands apply the Application with kubectl. The callback adds the command that syncs it
+    // afterwards.
     ...createKubectlApplyInstallCommands(({ config }) => [
       buildArgoCommand(getArgoApplication(config), 'sync').text,
     ]),
+    // This text is the note that accompanies the commands.
     describeExpectedResult: () =>
       t`If another Application creates this one, sync that one instead of applying the file.`,
   },
   // A commit installs the release only if another Application syncs the file.
   commitEffect: 'may-install',
-  adaptSecretsInstruction: (defaultInstruction) => ({
-    ...defaultInstruction,
-    note: `${t`Argo CD cannot read Helm values from a Secret, so you apply this file yourself, and anyone who can view the Application sees them. For a variable, “From a Secret” avoids both.`} ${defaultInstruction.note}`,
-  }),
-  // The licence is not a Helm value: the control plane reads it from a Secret.
+  // This note is shown if the values contain a password. “From a Secret” is the option of the form that lets
+  // an environment variable refer to a Secret, so that its value stays out of the Application.
+  adaptSecretsInstruction: (defaultInstruction) => {
+    const argoNote = t`Argo CD cannot read Helm values from a Secret, so you apply this file yourself, and anyone who can view the Application sees them. For a variable, “From a Secret” avoids both.`
+    return { ...defaultInstruction, note: `${argoNote} ${defaultInstruction.note}` }
+  },
+  // For licensed features of vCluster, the user creates a Secret with an access key of vCluster Platform.
   licenceDelivery: 'secret',
   writeClusterRegistration: (access) => ({
     title: t`Let Argo CD deploy into the virtual cluster`,
@@ -55,13 +59,15 @@ export const argoCdInstaller: InstallerSupport = {
     writeNamedFleet: buildArgoNamedFleet,
     writePullRequestFleet: buildArgoPullRequestFleet,
     needsRepositoryUrl: true,
-    getClusterInstallerFields: describeFleetApplication,
+    getClusterInstallerFields: getFleetMemberDetails,
   },
   operations: argoOperations,
 }
 
 /** Returns the name, the owner and the file of the Application of one virtual cluster in a fleet. */
-function describeFleetApplication({ name, kind, secrets }: FleetMember): Partial<InstallerDetails> {
+function getFleetMemberDetails({ name, kind, secrets }: FleetMember): Partial<InstallerDetails> {
+  // The kind `several` is a fleet with a list of names. Otherwise, the fleet has a member for each pull
+  // request.
   const isNamedFleet = kind === 'several'
   const applicationSetName = isNamedFleet ? 'vclusters' : 'vcluster-pull-requests'
   const hasSecrets = secrets !== null
