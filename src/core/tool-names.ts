@@ -64,8 +64,9 @@ export const toYamlFileName = ({ name }: { readonly name: string }): string =>
   `${name.replaceAll(/[^\w.-]+/g, '-') || 'vcluster'}.yaml`
 
 /**
- * The name of the file with the installer's own object, such as `main.tf` or `shop.yaml`; null if the tool
- * has no such file.
+ * Returns the name of the file with the installer's own object, or null if the installer has no such file.
+ * `name` is the name of that object. For the name `shop`, the `mainFile` `NAME.yaml` gives `shop.yaml`, while
+ * `main.tf` stays as it is.
  */
 export const getInstallerFileName = (installer: {
   readonly tool: InstallerId

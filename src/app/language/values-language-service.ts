@@ -57,9 +57,9 @@ export function createValuesLanguageService(previewFix: FixPreviewer): LanguageS
 
 function listFindingsInLines(text: string, lines: LineRange): readonly Finding[] {
   const state = getWizardState()
-  // The findings refer to the last valid values, so they do not apply to any other text.
-  const isCheckedText = state.config.invalidText === null && text === getShownEditorText(state)
-  if (!isCheckedText) return []
+  // The findings refer to the last valid values. They fit only a text that is valid and still in the editor.
+  const isTextValidAndShown = state.config.invalidText === null && text === getShownEditorText(state)
+  if (!isTextValidAndShown) return []
   return locateFindingsInText(text, state.view.findings)
     .filter(({ marker }) => overlapsLines(marker, lines))
     .map(({ finding }) => finding)
@@ -80,8 +80,8 @@ function buildTextQuickFix(fix: TextFix, isTopRanked: boolean): QuickFix {
     run: (applyEdits) => {
       startUndoStep()
       applyEdits(fix.edits)
-      // Write the edited text to the config now, and keep later typing out of this undo step.
       applyEditorTextToConfig()
+      // Start another step, so that later typing is not undone together with the fix.
       startUndoStep()
     },
   }

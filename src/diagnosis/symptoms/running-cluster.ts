@@ -11,10 +11,15 @@ import type { RepairStep, Symptom } from './symptom.ts'
 // metrics or `kubectl exec`, each with its possible causes and their repair. `$VC` and `$NS` are replaced by
 // the name and namespace of the virtual cluster. The user fills in other words in capitals, such as ADDRESS.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// Some fields need an explanation:
+// - `rankedAs` gives a symptom the rank of a typical fault, which need not describe the symptom. If a log
+//   shows several symptoms, the one that ranks first is taken as the cause of the others.
+// - `onlyFromSources` lists the programs in whose output the symptom counts.
+// - `needsEvidenceToPickCause` marks a message that many faults produce.
+// - `appliesToComponents` is unset for a cause that applies to every object of a virtual cluster, but to none
+//   outside it.
+// - `proofRequiredForRepairCommands` is a pattern. Commands that change something stay hidden until the user
+//   pastes output that matches it.
 
 const maxCharactersBeforeReason = 300
 const maxCharactersAfterToken = 40

@@ -14,12 +14,15 @@ import { isSkippedButPossiblyValid, mayHideCluster, describeUnreadReason } from 
 /** Line and column start at 1. */
 export interface ImportProblem extends Pick<ImportFailure, 'line' | 'column' | 'message'> {
   readonly file: NamedFile
+  /** True for a gap, and unset for a failure to import a file. */
   readonly isUnevaluatedPart?: true
-  /** Nothing is known to be broken or missing: we are just unable to evaluate this part. */
+  /** True for a gap in which nothing is known to be broken or missing. */
   readonly isPossiblyValid?: boolean
-  /** The file is a template or a copy of the chart, so no virtual cluster is missed because of it. */
+  /**
+   * True for a gap that cannot hide a virtual cluster, because the file is a template or a copy of the chart.
+   */
   readonly hidesNoCluster?: true
-  /** For a gap: the files, including `file`, in which a change has an unknown effect. */
+  /** The files that a gap uses. A change to any of these files has an unknown effect. */
   readonly affectedFiles?: readonly NamedFile[]
 }
 
@@ -33,6 +36,7 @@ export const createFailureProblem = (
   message,
 })
 
+/** Creates a gap in line 1 that is possibly valid, unless `details` say otherwise. */
 export const createGapProblem = (
   file: NamedFile,
   message: string,
@@ -64,8 +68,9 @@ export function listGapProblems({
 }
 
 /**
- * Returns a gap if a file belongs to an installer that we do not evaluate, or if we have not read it and it
- * may hide a virtual cluster.
+ * Returns a gap for a file that we skip. There are two cases:
+ * - The file belongs to an installer that we do not evaluate.
+ * - We have not read the file, and it may hide a virtual cluster.
  */
 export function findSkippedFileProblem(
   file: NamedFile,
@@ -73,7 +78,8 @@ export function findSkippedFileProblem(
 ): ImportProblem | null {
   const filePath = getPath(file)
   const hasNeighbour = (relativePath: string): boolean => {
-    const neighbour = getFile(toNormalizedPath(filePath, '..', relativePath))
+    const folder = toNormalizedPath(filePath, '..')
+    const neighbour = getFile(toNormalizedPath(folder, relativePath))
     // A file that does not exist is returned with an empty text.
     return neighbour.text !== ''
   }
@@ -100,9 +106,11 @@ function collapseProblemsOfOneFile(problems: readonly ImportProblem[]): readonly
   const placeholderProblem = problems.find(({ line }) => placeholderLines.has(line))
   if (!placeholderProblem) return problems
   const message = t`The virtual cluster in this template is not evaluated.`
-  const templateGap = createGapProblem(placeholderProblem.file, message, { line: placeholderProblem.line })
+  const templateGap: ImportProblem = {
+    // Keep `affectedFiles` and `hidesNoCluster` of the problem. The next line overwrites all other fields.
+    ...placeholderProblem,
+    ...createGapProblem(placeholderProblem.file, message, { line: placeholderProblem.line }),
+  }
   const otherProblems = problems.filter(({ line }) => !placeholderLines.has(line))
-  // The first replaced problem is the base, so that its `affectedFiles` and `hidesNoCluster` are not lost.
-  const mergedGap = { ...placeholderProblem, ...templateGap }
-  return [...otherProblems, mergedGap]
+  return [...otherProblems, templateGap]
 }

@@ -21,7 +21,7 @@ interface DistroInfo {
   readonly title: string
   /** Dotted path of the switch. The chart uses k8s if all switches are off. */
   readonly enabledPath: string
-  /** Dotted path of its settings, which are set aside when another distribution is chosen. */
+  /** Dotted path of its settings, which are removed when another distribution is chosen. */
   readonly settingsPath: string
   /** Last minor version of the chart that has it; unset if the newest does. */
   readonly lastChartMinor?: string
@@ -54,7 +54,9 @@ export const distros: readonly DistroInfo[] = [
   },
 ]
 
-/** Returns the distribution that the values switch on. */
+/**
+ * Returns the distribution that the values switch on. If several are on, k0s wins over k3s, and k3s over k8s.
+ */
 export const readDistroId = (values: JsonObject): DistroInfo['id'] =>
   distros.findLast(({ enabledPath }) => getDottedValue(values, enabledPath) === true)?.id ?? 'k8s'
 

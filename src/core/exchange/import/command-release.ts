@@ -23,8 +23,9 @@ import type { InlineFileContent } from './inline-files.ts'
 import type { InstallCommand } from './install-command.ts'
 
 // Works out which values a `helm` or `vcluster` command in a pasted script installs, by merging its values
-// files and `--set` options. A file can only be read if the script itself writes it, as in
-// `cat > values.yaml <<EOF`, possibly followed by more writes with `>>`.
+// files and `--set` options. A file can only be read if the pasted text contains it. A script may write the
+// file, as in `cat > values.yaml <<EOF`, and append to it with `>>`. A guide may show the file in a code
+// block, which also counts as a write.
 
 /** A command that installs vCluster, with its position in the text. */
 export type FoundCommand = ShellCommand & InstallCommand
@@ -59,7 +60,7 @@ const maxShownFileNameLength = 80
 
 /**
  * Returns the release that one command installs.
- * @param previousValues the values that the release already has from an earlier command
+ * @param previousValues the values from an earlier command for the same release, which `--reuse-values` keeps
  */
 export function buildCommandRelease(
   command: FoundCommand,
@@ -108,8 +109,7 @@ function mergeCommandFiles(
   const layers: ValuesLayerSource[] = [{ values }]
   const usedWrites: InlineFileContent[] = []
   const notes: ImportNote[] = []
-  // A guide may show the values in a code block without a file name. If the command has only one values file,
-  // `findWritesToFile` can take that block for the file.
+  // If the command has only one values file, a code block without a file name can stand for that file.
   const isOnlyValuesFile = command.valuesFileNames.length === 1
   for (const fileName of resolveValuesFileNames(command)) {
     const writes = findWritesToFile(fileName, command, script, isOnlyValuesFile)

@@ -57,10 +57,11 @@ interface GlobToken {
 const characterClassPattern = /^\[(?<negation>[!^]?)(?<members>\]?[^\]]*)\]/
 const wildcardPattern = /[*?[{]/
 /** Matches everything from the first wildcard or backslash to the end of a glob. */
-const nonLiteralTailPattern = /[*?[{\\][^]*/
+const nonLiteralTailPattern = /[*?[{\\].*/s
 /** Matches a folder whose name starts with a dot, such as `apps/.github/`. */
 const hiddenFolderPattern = /(?:^|\/)\.[^/]*\/$/
 
+/** Returns the cache of a repository, which maps a style and a glob to the matching paths. */
 const getMatchCache = memoizePerObject(() => new Map<string, readonly string[]>())
 
 export const isGlobPattern = (filePath: string): boolean => wildcardPattern.test(filePath)

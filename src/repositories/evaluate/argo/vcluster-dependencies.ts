@@ -34,7 +34,7 @@ import {
 export interface VclusterDependency {
   readonly version: TracedString | null
   readonly values: TracedMap
-  /** `key` is the path of vCluster's values within the values of the outermost chart. */
+  /** The outermost chart: its `valuesFile`, and as `key` the path of vCluster's values in that file. */
   readonly wrapperChart: NonNullable<TracedCluster['wrapperChart']>
 }
 
@@ -178,8 +178,8 @@ function findLockedVersion(
   const entriesWithName = lockEntries.filter((lockEntry) => getStringOrEmpty(lockEntry, ['name']) === name)
   const lockedVersion = getTracedString(entriesWithName[occurrenceIndex], ['version'])
   const requiredVersion = getTracedString(declaration, ['version'])
-  // The lock file may only repeat Chart.yaml. For a dependency without a Helm repository, it even repeats a
-  // range such as `0.30.x`. Chart.yaml then decides, so its entry is returned, with its file and line.
+  // If the lock file has the same text as Chart.yaml, return the entry of Chart.yaml, with its file and line.
+  // That text can even be a range such as `0.30.x`, if the dependency has no Helm repository.
   const repeatsChartYaml = lockedVersion?.value === requiredVersion?.value
   if (repeatsChartYaml) return requiredVersion
   if (!lockedVersion || !requiredVersion) return lockedVersion

@@ -4,8 +4,8 @@ import { buildPolicyRule, coreApiGroup, grantRulesWhen } from './rbac.ts'
 import { whenTruthy, whenAny } from './conditions.ts'
 
 // The RBAC rules for volume snapshots, ported from the vCluster chart's templates/role.yaml and
-// clusterrole.yaml. Each snapshot resource has two rules: `watch` is granted only if the resource is synced,
-// whereas the other verbs can also be granted without syncing.
+// clusterrole.yaml. Each snapshot resource has two rules. `watch` is granted only if the resource is synced.
+// The other verbs are granted if the resource is synced, or if `rbac.enableVolumeSnapshotRules` is enabled.
 
 const snapshotApiGroup = 'snapshot.storage.k8s.io'
 const allVerbsExceptWatch = ['create', 'delete', 'patch', 'update', 'get', 'list']

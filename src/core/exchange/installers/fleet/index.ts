@@ -24,8 +24,8 @@ export interface FleetRequest {
   /** The values file of the form. Its comments are kept in the shared values file. */
   readonly valuesYaml: string
   /**
-   * The values that the form produces for the made-up name of `placeholderRelease`. Each setting that
-   * contains that name differs between the virtual clusters.
+   * The values that the form produces for a release with a made-up name. A setting that contains the made-up
+   * name differs between the virtual clusters.
    */
   readonly valuesForPlaceholderName: JsonObject
   /** The paths of the secret settings, which go into files that Git ignores. */
@@ -45,6 +45,7 @@ export function buildFleetOutput(fleetSupport: FleetSupport | null, request: Fle
   const { fleet } = request
   const isNamedFleet = fleet.kind === 'several'
   const writeOutput = isNamedFleet ? fleetSupport?.writeNamedFleet : fleetSupport?.writePullRequestFleet
+  // An installer that supports fleets can always write a named fleet, so the message is about pull requests.
   if (!writeOutput) {
     const message = t`The wizard has no files for pull requests with this tool. Choose Argo CD, Helm or the vCluster CLI.`
     return { ok: false, message }
