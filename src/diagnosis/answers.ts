@@ -30,6 +30,11 @@ import { doesCauseAssumeVcluster, hasVclusterTerms } from './vcluster-assumption
 // The symptom tables list the possible causes of each known error. This file turns one such cause into the
 // answer that the user sees: its title, the setting behind it, a command that confirms it, and the repair
 // steps.
+//
+// Some errors can occur in any Kubernetes cluster. If nothing ties such an error to vCluster, a cause that
+// speaks of vCluster only assumes a virtual cluster, and the answer must say so. If the title or the check
+// command makes the assumption, the answer gets a "condition": "Only if this belongs to a virtual cluster:
+// …". Otherwise, each repair step that makes the assumption gets the prefix "For a virtual cluster:".
 
 /**
  * A possible cause, with everything that is needed to confirm and repair it. The field names are part of the
@@ -126,14 +131,14 @@ export function buildCauseAnswer(
 }
 
 function assessCause(investigation: CauseInvestigation): CauseAssessment {
-  const couldComeFromAnyCluster = couldBeAnyCluster(investigation)
+  const isUnrelatedToVcluster = couldBeAnyCluster(investigation)
   const setting = findCauseSetting(investigation)
   const names = resolveNamesForCause(investigation, {
     settingValue: setting?.value ?? null,
-    isUnrelatedToVcluster: couldComeFromAnyCluster,
+    isUnrelatedToVcluster,
   })
   // Proof decides which repair steps are offered: without it, only the safe ones.
-  const isProven = !couldComeFromAnyCluster && isCauseProven(investigation, names)
+  const isProven = !isUnrelatedToVcluster && isCauseProven(investigation, names)
   const steps = listApplicableSteps(investigation)
   const allowedSteps = isProven
     ? { steps, hasWithheldSteps: false }
@@ -143,15 +148,18 @@ function assessCause(investigation: CauseInvestigation): CauseAssessment {
     setting,
     commandContext: buildCommandContext(investigation, { names, isProven }),
     allowedSteps,
-    isVirtualClusterAssumed: couldComeFromAnyCluster && doesCauseAssumeVcluster(investigation.cause),
+    isVirtualClusterAssumed: isUnrelatedToVcluster && doesCauseAssumeVcluster(investigation.cause),
     failedNode: findFailedNode(investigation),
     isReplicaDown: hasUnreadyReplica(investigation),
   }
 }
 
 /**
- * Finds the setting behind a cause: one of the cause's settings that the user's file sets, else the setting
- * in the error message, else the cause's first setting.
+ * Finds the setting behind a cause. It takes the first of these that exists:
+ * 1. A setting of the cause that the user's file sets.
+ * 2. The setting in the error message.
+ * 3. The first setting of the cause, but only if the cause names suspect settings. Other causes merely test
+ *    settings to see whether they apply.
  */
 function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | null {
   const { cause, problemDetails, diagnosedCluster, referenceData, fileFacts } = investigation
@@ -159,18 +167,20 @@ function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | n
   const { values } = fileFacts
   const candidatePaths = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
   const pathSetInFile = candidatePaths.find((path) => values && getAtPath(values, path) !== undefined)
-  // The candidates also include settings that only the cause's conditions test. Unless the cause names a
-  // suspect setting, none of the candidates is blamed without being in the user's file.
   const hasSuspectSettings = (cause.suspectSettingPaths ?? []).length > 0
   const fallbackPath = hasSuspectSettings ? candidatePaths[0] : undefined
   const settingPath = pathSetInFile ?? problemDetails.settingPath ?? fallbackPath
   return settingPath ? buildSettingAtFault(settingPath, values, referenceData.findSettingVersions) : null
 }
 
-/** Lists the dotted paths of the cause's settings that configure the faulty object. */
+/** Lists the dotted paths of the cause's settings that configure the faulty component. */
 function listApplicableSettings({ cause, problemDetails, fileFacts }: CauseInvestigation): readonly string[] {
-  return preferControlPlaneSettings(listSettingsOfCause(cause), problemDetails.problem.subject.role)
-    .map((path) => fileFacts.adaptPathToComponent(path))
+  const faultyComponent = problemDetails.problem.subject.role
+  const paths = preferControlPlaneSettings(listSettingsOfCause(cause), faultyComponent)
+  // Causes usually name settings of the control plane. If etcd is faulty, for example, each path is replaced
+  // by etcd's equivalent, or by null if there is no equivalent.
+  const componentPaths = paths.map((path) => fileFacts.adaptPathToComponent(path))
+  return componentPaths
     .filter((path) => path !== null)
     .filter((path) => !isInDisabledSection(path, fileFacts.effectiveValues))
 }
@@ -195,6 +205,7 @@ function listApplicableSteps({
  */
 function buildCondition(assessment: CauseAssessment): AnswerCondition | null {
   const { title, appliesToComponents, checkCommand, outputIfConfirmed = '' } = assessment.cause
+  // The component `other` stands for any object that does not belong to vCluster.
   const isOnlyForVclusterObjects = appliesToComponents !== undefined && !appliesToComponents.includes('other')
   const includesTitle = hasVclusterTerms(title) || isOnlyForVclusterObjects
   const includesCheck =

@@ -36,7 +36,10 @@ interface LoadedSides {
   readonly sides: RenderedSides
 }
 
-/** Both sides, or the chart version that could not be loaded. */
+/**
+ * Both sides, or a failure. In a failure, `chart` is the minor version that could not be loaded, such as
+ * `0.36`.
+ */
 type SidesResult = LoadedSides | (ChartLoadFailure & { readonly chart: string })
 
 const chartLoadsByMinor = new Map<string, Promise<ChartLoadResult>>()

@@ -11,7 +11,7 @@ import { isTemplateFile, toNormalizedPath, type Repository } from './repository.
 interface FileUse {
   /** Files from which a virtual cluster takes its name, version or values. */
   readonly contributingFiles: ReadonlySet<string>
-  /** Files whose releases and Applications were followed. */
+  /** Files that define a release or an Argo CD Application which the evaluation has processed. */
   readonly appliedFiles: ReadonlySet<string>
   /** Files that belong to a part that could not be evaluated. */
   readonly unevaluatedFiles: ReadonlySet<string>
@@ -72,6 +72,7 @@ function isFileCovered(filePath: string, coverageIndex: CoverageIndex): boolean 
   if (coverageIndex.contributingFiles.has(filePath)) return true
   // The templates and the Chart.yaml of a Helm chart mean nothing without the rest of the chart.
   if (isTemplateFile(repository, filePath)) return true
+  // An invalid Chart.yaml is not covered, because the evaluation could not look into it.
   if (isChartYamlFilePath(filePath)) return repository.isValidYaml(filePath)
 
   const text = repository.files.get(filePath) ?? ''

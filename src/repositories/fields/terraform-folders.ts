@@ -81,17 +81,17 @@ function readVariables(
   files: readonly NamedFile[],
   anyCodeFile: NamedFile | undefined,
 ): TerraformVariableMap {
-  // `collectVariablesAndLocals` starts at one code file, and reads all files next to it. It expects the other
-  // files in the form of objects, as the importer passes them.
+  // `collectVariablesAndLocals` starts at one code file, and reads all files next to it. It expects each file
+  // wrapped like a Kubernetes object, with the kind `File`.
   const filesAsObjects = files.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
   const variables = new Map(
     collectVariablesAndLocals(anyCodeFile?.text ?? '', anyCodeFile?.name, filesAsObjects),
   )
   for (const { text } of files.filter(needsVarFileFlag)) {
     for (const { name, value } of listTerraformDefinitions(text)) {
-      // We do not know which file `-var-file` selects. The variables serve to detect changes between two
-      // versions of the folder, so an edit in any such file must change the variable. It therefore holds all
-      // possible values, as in `[[defaultValue, devValue], prodValue]`.
+      // We do not know which file `-var-file` selects, so the variable holds all possible values, as in
+      // `[[defaultValue, devValue], prodValue]`. That shape does no harm: variables are only compared between
+      // two versions of the folder, and an edit in any of the files must show as a change.
       const earlierValues = variables.get(name) ?? null
       variables.set(name, [earlierValues, value])
     }

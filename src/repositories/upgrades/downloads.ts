@@ -60,12 +60,13 @@ export function addClustersFromWizardDownloads(
 }
 
 function hasSecretSettingsComment(text: string): boolean {
-  // The function below leaves out the settings that the given values contain, so it gets no values.
+  // `listPathsLeftInSecretsFile` reads the comment, but skips settings that its second argument sets. Here,
+  // all settings count.
   const noValues = {}
   return listPathsLeftInSecretsFile(text, noValues).length > 0
 }
 
-/** Returns the virtual clusters of the download whose values file is at `valuesPath`. */
+/** Returns the virtual clusters of the download whose values file is at `valuesFilePath`. */
 function traceDownload(
   valuesFilePath: string,
   textsByPath: ReadonlyMap<string, string>,

@@ -150,8 +150,8 @@ function listLostNodeSteps(
   const nodeLoss = { failedNodeNames, commonZone: findCommonZone(installation, failedNodeNames) }
   const isApiUp = isApiUpWithoutNodes(installation, failedNodeNames)
   const sentences: string[] = []
-  const isWaitingEnough = isApiUp && isWholeZoneLost(installation, nodeLoss)
-  if (isWaitingEnough) {
+  const shouldOnlyWait = isApiUp && isWholeZoneLost(installation, nodeLoss)
+  if (shouldOnlyWait) {
     sentences.push(t`Wait until zone ${nodeLoss.commonZone ?? ''} is back.`)
   } else if (failedNodeNames.length > 1) {
     sentences.push(...adviseOnSeveralNodes(installation, failedNodeNames, { isApiUp }))
@@ -163,7 +163,7 @@ function listLostNodeSteps(
   }
 
   const firstStep = { text: sentences.join(' ') }
-  return isWaitingEnough ? [firstStep] : [firstStep, ...listAbandonNodeSteps(nodeLoss, stuckPods)]
+  return shouldOnlyWait ? [firstStep] : [firstStep, ...listAbandonNodeSteps(nodeLoss, stuckPods)]
 }
 
 function findCommonZone({ nodes }: InstallationModel, nodeNames: readonly string[]): string | null {

@@ -89,27 +89,33 @@ function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly
   return [...buildPatchStepsWithWarning(input, upgrade), mainStep]
 }
 
+/**
+ * Builds the required manual steps and the main step, and inserts the preparations for them:
+ * - Before the first step that departs from Git, the GitOps tool is paused.
+ * - Before the first step that needs the new files, the user's files are patched.
+ */
 function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   const contextWithoutPause = buildUpgradeContext(input, upgrade)
   if (!contextWithoutPause) return []
   const orderedStepIds = listStepIdsInOrder(upgrade)
-  const firstStepDepartingFromGit = orderedStepIds.find((stepId) => stepsThatDepartFromGit.has(stepId))
-  const firstStepWithNewFiles = orderedStepIds.find((stepId) => stepsThatNeedNewFiles.has(stepId))
-  const pauseSteps = firstStepDepartingFromGit ? buildGitOpsPauseSteps(contextWithoutPause) : []
+  const firstIdDepartingFromGit = orderedStepIds.find((stepId) => stepsThatDepartFromGit.has(stepId))
+  const firstIdNeedingNewFiles = orderedStepIds.find((stepId) => stepsThatNeedNewFiles.has(stepId))
+  const pauseSteps = firstIdDepartingFromGit ? buildGitOpsPauseSteps(contextWithoutPause) : []
   const context = { ...contextWithoutPause, isInstallerPaused: pauseSteps.length > 0 }
 
   const steps: ChangeStep[] = []
   for (const stepId of orderedStepIds) {
-    const isFirstDepartureFromGit = stepId === firstStepDepartingFromGit
-    const isFirstUseOfNewFiles = stepId === firstStepWithNewFiles
-    if (isFirstDepartureFromGit) steps.push(...pauseSteps)
-    if (isFirstUseOfNewFiles) steps.push(...buildPatchStepsWithWarning(input, upgrade))
-
-    const restartHint = isFirstDepartureFromGit ? buildRestartHint(upgrade) : []
-    const needsFilesBeforeMainStep = isFirstUseOfNewFiles && stepId !== mainStepId
-    const filesWarning = needsFilesBeforeMainStep ? buildPrepareFilesWarning(input) : []
+    const openingBlocks: RunbookBlock[] = []
+    if (stepId === firstIdDepartingFromGit) {
+      steps.push(...pauseSteps)
+      openingBlocks.push(...buildRestartHint(upgrade))
+    }
+    if (stepId === firstIdNeedingNewFiles) {
+      steps.push(...buildPatchStepsWithWarning(input, upgrade))
+      if (stepId !== mainStepId) openingBlocks.push(...buildPrepareFilesWarning(input))
+    }
     const step = buildStepById(input, stepId, context)
-    if (step) steps.push({ ...step, blocks: [...restartHint, ...filesWarning, ...step.blocks] })
+    if (step) steps.push({ ...step, blocks: [...openingBlocks, ...step.blocks] })
   }
   return steps
 }
@@ -128,27 +134,26 @@ function buildUpgradeContext(
   upgrade: PlannedUpgrade,
 ): Omit<UpgradeContext, 'isInstallerPaused'> | null {
   const { from, to, effects, file, undoMethod } = upgrade
-  const contextBeforeChange = findRunbookContextOfState(input, from)
-  const contextAfterChange = findRunbookContextOfState(input, to)
-  if (!contextBeforeChange || !contextAfterChange) return null
-  // The rollback commands are for the step "If it fails halfway", and help only if a rollback can undo the
-  // upgrade.
+  const installationBefore = findRunbookContextOfState(input, from)
+  const installationAfter = findRunbookContextOfState(input, to)
+  if (!installationBefore || !installationAfter) return null
+  // The rollback commands are for the step `finish-or-roll-back` ("If it fails halfway"). They help only if a
+  // rollback can undo the upgrade.
   const shouldPrintRollback =
     undoMethod.kind === 'roll-back' && listRequiredStepIds(upgrade).has('finish-or-roll-back')
-  const fieldsForVerification = chooseDeploymentEvidence(from, to)
+  // These fields say how the user can see that the upgrade has arrived: by the chart version, the Kubernetes
+  // image tag, or the age of the pods.
+  const deploymentEvidence = chooseDeploymentEvidence(from, to)
   return {
-    before: contextBeforeChange,
-    contextAfterChange,
+    before: installationBefore,
+    contextAfterChange: installationAfter,
     effects,
     installer: getInstallerForCommands(input),
     valuesFile: file,
     overridingValuesFiles: listSecretValuesFiles(input, upgrade),
-    ...fieldsForVerification,
+    ...deploymentEvidence,
     rollback: shouldPrintRollback ? buildRollbackBlocks(input, [upgrade]) : [],
-    obsoleteObjects: findObsoleteObjects(
-      contextBeforeChange.view.manifests,
-      contextAfterChange.view.manifests,
-    ),
+    obsoleteObjects: findObsoleteObjects(installationBefore.view.manifests, installationAfter.view.manifests),
   }
 }
 
@@ -184,6 +189,10 @@ function buildGitOpsPauseSteps({
   return [{ id: 'pause', title: text, blocks: [runbookBlock.titledCommand(text, commands, note)] }]
 }
 
+/**
+ * An `orphan-…` step deletes a StatefulSet or Service, but leaves the pods running. This hint tells the user
+ * in advance that the upgrade will restart the pods all the same.
+ */
 function buildRestartHint({ effects }: PlannedUpgrade): readonly RunbookBlock[] {
   const text = describeRestartAfterOrphaning(effects)
   return text === null ? [] : [runbookBlock.text(text)]
@@ -200,6 +209,11 @@ function buildPatchStepsWithWarning(input: PlanInput, upgrade: PlannedUpgrade): 
   }))
 }
 
+/**
+ * Asks the user to have the changed files ready. Returns nothing if the plan takes care of the files: with a
+ * Git patch, with a known file of new values, or with a command such as `helm upgrade` that takes a values
+ * file.
+ */
 function buildPrepareFilesWarning(input: PlanInput): readonly RunbookBlock[] {
   const areFilesReady =
     input.patchesByUpgradeId !== undefined ||

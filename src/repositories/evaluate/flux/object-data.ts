@@ -75,9 +75,9 @@ function readDecodedText(object: TracedMap, key: string): TracedString | null {
 function decodeBase64Scalar(scalar: TracedScalar, base64Text: string): TracedString | null {
   const value = decodeBase64(base64Text.replaceAll(/\s/g, ''))
   if (value === null) return null
-  // `locateLine` tells where each line of the text is in a file. If Kustomize has generated the Base64 from a
-  // file, it points into that file, and fits the decoded text. For Base64 that is wrapped over several lines,
-  // it points to those lines, which the decoded text does not have.
+  // `locateLine` maps each line of a text to its place in a file. Kustomize generates Base64 on one line,
+  // with a `locateLine` that already fits the decoded text. If the Base64 is wrapped over several lines,
+  // `locateLine` describes those encoded lines, and is dropped.
   const isWrapped = base64Text.includes('\n')
   const locateDecodedLine = isWrapped ? undefined : scalar.locateLine
   return { ...scalar, value, locateLine: locateDecodedLine }

@@ -5,7 +5,7 @@ import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import type { DownloadFile } from '../shared/target.ts'
 import type { SharedAndPerClusterValues } from './split.ts'
 
-// The types and helpers with which each tool writes the files of a fleet. A fleet is a group of virtual
+// The types and helpers with which each installer writes the files of a fleet. A fleet is a group of virtual
 // clusters with shared values: either a list of names, or one for each pull request.
 
 /** All files of a fleet are in this folder of the user's repository. */
@@ -18,7 +18,8 @@ export interface FleetInput extends SharedAndPerClusterValues {
   /** The shared values, with the comments of the user. */
   readonly sharedValuesYaml: string
   /**
-   * Returns the values of one virtual cluster that must stay out of Git. The field is null if there are none.
+   * Returns the values of one virtual cluster that must stay out of Git. A fleet without such values has null
+   * instead of a function.
    */
   readonly getSecretValues: ((name: string) => JsonObject) | null
 }
@@ -44,7 +45,7 @@ export interface FleetOutput {
   readonly notes: readonly string[]
 }
 
-/** Writes a fleet for one tool. */
+/** Writes a fleet for one installer. */
 export type FleetWriter = (input: FleetInput) => FleetOutput
 
 export interface FleetMember {
@@ -54,11 +55,11 @@ export interface FleetMember {
   readonly secrets: JsonObject | null
 }
 
-/** How a tool installs more than one virtual cluster. */
+/** How an installer installs more than one virtual cluster. */
 export interface FleetSupport {
   /** Writes a fleet that has a list of names. */
   readonly writeNamedFleet: FleetWriter
-  /** Null if the tool cannot create a virtual cluster for each pull request. */
+  /** Null if the installer cannot create a virtual cluster for each pull request. */
   readonly writePullRequestFleet: FleetWriter | null
   /**
    * Returns the details of the installer that differ for a member of a fleet, such as the name of its Argo CD
@@ -67,7 +68,10 @@ export interface FleetSupport {
   readonly getClusterInstallerFields: (member: FleetMember) => Partial<InstallerDetails>
   /** The files contain the URL of the Git repository that they are committed to. */
   readonly needsRepositoryUrl?: true
-  /** The tool fails if a release with the name exists, whereas other tools would upgrade that release. */
+  /**
+   * The installer fails if a release with the name exists, whereas other installers would upgrade that
+   * release.
+   */
   readonly failsIfReleaseExists?: true
 }
 

@@ -48,8 +48,8 @@ export class WorkBudget implements FunctionBudget {
   }
 
   /**
-   * Charges for all nested items of a value. Shared parts count each time, because they are also written each
-   * time.
+   * Charges for all nested items of a value. A list or map that occurs in several places counts each time,
+   * because printing the value also repeats it.
    */
   chargeForValue(value: GoValue): void {
     const content = unwrapGoObject(value)
