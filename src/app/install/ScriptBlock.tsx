@@ -33,6 +33,7 @@ interface ScriptBlockProps {
 export function ScriptBlock({ script, isAlwaysExpanded = false }: ScriptBlockProps): React.JSX.Element {
   const { textBeforeInput, input, textAfterInput } = script
   const [isExpanded, setExpanded] = useState(false)
+  // Every line of the input ends with a line break, so the last item of the split is empty.
   const inputLineCount = input.split('\n').length - 1
   const isCollapsible = inputLineCount > maxShownInputLines && !isAlwaysExpanded
   const isInputShown = !isCollapsible || isExpanded

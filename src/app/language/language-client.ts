@@ -42,7 +42,8 @@ export function createEditorWorkerClient(
 
   function handleReply({ id, answer }: MessageFromEditorWorker): void {
     const hasFailed = answer.kind === 'failed'
-    // Loading the worker's data may succeed next time, so the next query sends the catalog again.
+    // The worker may have failed to set itself up for the catalog. The next query sends the catalog again, so
+    // that the worker retries.
     if (hasFailed) catalogInWorker = null
     worker.resolve(id, hasFailed ? null : answer)
   }

@@ -5,14 +5,15 @@ import { componentOutsideVcluster, settingEquals } from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when etcd fails or its clients cannot use it, each with its possible causes
-// and their repair. These placeholders are replaced: `$VC` and `$NS` by the name and namespace of the virtual
-// cluster, `$ETCD` by the StatefulSet that runs etcd, `$MEMBERS` by the URLs of its members, and `$POD`,
-// `$PVC` and `$NODE` by the affected pod, volume claim and node. The user fills in SIZE and REVISION.
+// and their repair. The type `Symptom` documents the fields.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// The diagnosis replaces these placeholders:
+// - `$VC` and `$NS`: the name and namespace of the virtual cluster
+// - `$ETCD`: the StatefulSet that runs etcd
+// - `$MEMBERS`: the URLs of the etcd members
+// - `$POD`, `$PVC` and `$NODE`: the affected pod, volume claim and node
+//
+// The user fills in SIZE and REVISION.
 
 const maxAddressLength = 60
 
@@ -30,7 +31,8 @@ const replaceMemberSteps: readonly RepairStep[] = [
 ]
 
 /**
- * Patterns for the output of check commands. They are strings, because placeholders in them are replaced.
+ * Patterns for `proofRequiredForRepairCommands`: commands that change something stay hidden until the user
+ * pastes output that matches the pattern. The patterns are strings, so that placeholders can be replaced.
  */
 const checkOutputPatterns = {
   /** `etcdctl endpoint health` reports a healthy member. */
@@ -48,21 +50,16 @@ const severalMembersPattern = combineAlternatives([
   /-etcd +\d\/[2-9]/, // a StatefulSet with several replicas: `dev-etcd  2/3`
 ])
 
-/**
- * Matches a text up to the first line in which etcd reports an unhealthy peer. Group 1 is all that text, and
- * group 2 the ID of the peer.
- */
-const untilFirstUnhealthyPeer = /([^]*?unhealthy status.*?"remote-peer-id":"(\w+)")/.source
-
-/**
- * Matches a log that reports two different peers as unhealthy: after the first report, there is one whose ID
- * is not `\2`.
- *
- * `(?=(…))\1` consumes the text up to the first report without backtracking. Otherwise, the search would
- * start again from every later report, which takes quadratic time.
- */
+/** Matches a log in which etcd reports two different peers as unhealthy. */
 const twoUnhealthyPeersPattern = new RegExp(
-  String.raw`^(?=${untilFirstUnhealthyPeer})\1[^]*unhealthy status.*"remote-peer-id":"(?!\2")`,
+  [
+    // Look ahead to the first report. Group 1 is all text up to there, and group 2 is the ID of the peer.
+    String.raw`^(?=([^]*?unhealthy status.*?"remote-peer-id":"(\w+)"))`,
+    // Skip that text. A lookahead is never tried again, which keeps the search from taking quadratic time.
+    String.raw`\1`,
+    // Find a later report with a different ID.
+    String.raw`[^]*unhealthy status.*"remote-peer-id":"(?!\2")`,
+  ].join(''),
 )
 
 /**
@@ -436,6 +433,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     id: 'etcd-space',
     rankedAs: 'store-or-dependency-failure',
     alsoOccursWithoutVcluster: true,
+    // The API server of the host cluster can send this message too, when its own etcd is full.
     mayComeFromEitherApiServer: true,
     patterns: [
       /mvcc: database space exceeded/,
@@ -604,6 +602,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       /waiting for ReadIndex response took too long/,
       /etcdserver: .*took too long/,
     ],
+    // A few such lines in a long log are normal.
     harmlessBelowShareOfLines: 1 / 100,
     meaning: 'The disk is too slow for etcd. Requests take long, and the leader changes without need.',
     causes: [

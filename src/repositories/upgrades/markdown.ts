@@ -39,10 +39,10 @@ export interface ChangedFile {
 /** GitHub rejects longer comments. */
 const maxCommentLength = 65_536
 
-/** The number of characters that the summary leaves free for the text after it. */
+/** The summary leaves this many characters free for the diff and the plan, or for notes in their place. */
 const lengthReservedAfterSummary = 1000
 
-/** The number of characters that each section leaves free for a note that the next one was left out. */
+/** The diff and the plan each leave this many characters free for a note such as "The plan is too long". */
 const lengthReservedForNote = 200
 
 /**
@@ -146,6 +146,7 @@ function formatSettingsTable(change: PlannedChange, rows: readonly ChangedValueR
   const tableHead = `| | ${[t`Setting`, t`Current`, t`New`, t`Effect`].join(' | ')} |`
   const tableRows = rows.map((row) => {
     const effectTitle = formatEffectGroupTitle(row.group, change.effects)
+    // The row without a path is about the version of vCluster.
     const settingName = row.path ? formatPath(row.path) : 'vCluster'
     const mainExplanation = row.explanation || formatGroupNote(row.group, change)
     const explanation = [mainExplanation, ...row.furtherExplanations].join(' ')

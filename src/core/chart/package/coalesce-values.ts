@@ -34,7 +34,8 @@ function coalesceInPlace(chart: ParsedChart, values: MutableValues, nullHandling
 }
 
 /**
- * Adds the defaults of one chart to `values`. At this level, a null is removed even if its default is null.
+ * Adds the defaults of one chart to `values`. Helm treats the top level differently from nested maps: here,
+ * 'remove-nulls' removes a null even if its default is null too.
  */
 function addTopLevelDefaults(chart: ParsedChart, values: MutableValues, nullHandling: NullHandling): void {
   for (const [key, defaultValue] of Object.entries(copyNestedMaps(chart.values))) {
@@ -85,19 +86,19 @@ function passGlobalsToSubchart(parentValues: MutableValues, subchartValues: Muta
   subchartValues['global'] = subchartGlobals
 }
 
-/**
- * The parent's value wins, and two maps are merged. If only one of the two is a map, the subchart's value
- * stays.
- */
+/** Merges one key of the parent's `global` into the subchart's `global`. */
 function mergeGlobalValue(subchartGlobals: MutableValues, key: string, parentValue: Json): void {
   const subchartValue = subchartGlobals[key]
   if (!isObject(parentValue)) {
+    // The parent's value wins, unless the subchart has a map.
     if (!isObject(subchartValue)) setOwnProperty(subchartGlobals, key, parentValue)
     return
   }
   const mergedMap = { ...parentValue }
   if (Object.hasOwn(subchartGlobals, key)) {
+    // The parent's map does not replace a value of another type.
     if (!isObject(subchartValue)) return
+    // Two maps are merged, and the parent wins conflicts.
     addMissingValues(mergedMap, subchartValue, 'keep-nulls')
   }
   setOwnProperty(subchartGlobals, key, mergedMap)

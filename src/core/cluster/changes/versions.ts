@@ -92,6 +92,8 @@ function listPrivateNodeUpgradeEffects(newRelease: RenderedRelease): readonly Ch
  * first.
  */
 export function isEtcdTooOld(oldRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
+  // This effect is an error by default. It is only a warning for a patch release that is safe, but older than
+  // the recommended one.
   return listEtcdVersionEffects(oldRelease, newRelease).some(
     (effect) => effect.name === 'etcd-too-old-for-36' && effect.severity === 'error',
   )
@@ -120,8 +122,8 @@ function listEmbeddedEtcdEffects(
   const oldDefaultTag = read.string(oldRelease.catalog.defaults, [...etcdImagePath, 'tag'])
   const oldVersion = parseMinorAndPatch(oldDefaultTag)
   const isOldPatchUnsafe = oldVersion?.minor === etcd35.minor && oldVersion.patch < etcd35.minSafePatch
-  const hasNewChartEtcd36 = getChartMinorNumber(newRelease) >= firstChartMinorWithEtcd36
-  return isOldPatchUnsafe && hasNewChartEtcd36 ? [createEffect('etcd-too-old-for-36')] : []
+  const isEtcd36InNewChart = getChartMinorNumber(newRelease) >= firstChartMinorWithEtcd36
+  return isOldPatchUnsafe && isEtcd36InNewChart ? [createEffect('etcd-too-old-for-36')] : []
 }
 
 function listDeployedEtcdEffects(

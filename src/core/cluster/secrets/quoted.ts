@@ -9,8 +9,9 @@ const controlCharactersByLetter: Readonly<Record<string, string>> = { n: '\n', t
 /** Matches the written form of one character between double quotes. */
 const doubleQuotedCharacterPattern = new RegExp(
   [
-    String.raw`\r?\n +|`, // Either a line break with its indentation, which YAML folds into a space,
-    String.raw`(?:\\\r?\n *)?`, // or an optional line continuation, which stands for nothing,
+    String.raw`\r?\n +`, // A line break with its indentation, which YAML folds into a space.
+    '|', // Or:
+    String.raw`(?:\\\r?\n *)?`, // an optional line continuation, which stands for nothing,
     String.raw`(?:\\u[\da-f]{4}|\\?[^])`, // followed by a Unicode escape, a short escape or a plain character.
   ].join(''),
   'gi',
@@ -41,6 +42,8 @@ export function findSecretsInQuotedString(
   const spans = findSecrets(writtenCharacters.map(unescapeCharacter).join(''))
   if (spans.length === 0) return []
 
+  // Each written character became one character of the unescaped text. So an offset in the unescaped text is
+  // also an index into `escapedOffsets`.
   const escapedOffsets = listStartOffsets(writtenCharacters)
   return spans.map(({ start, end, reason, replacement = secretPlaceholder }) => ({
     start: escapedOffsets[start] ?? 0,

@@ -9,9 +9,14 @@ import { type ImportNote, createMissingValuesNote, createNotIncludedNote } from 
 import { listUnevaluatedTagNotes } from './template-notes.ts'
 import { readTemplatedValues } from './templates.ts'
 
-// Reads a VirtualClusterTemplate of vCluster Platform: selects one of its versions, and fills the parameters
-// of an instance into its values. Sources: loft-sh/api, apis/storage/v1, TemplateRef; loft-sh/vcluster,
-// pkg/platform, ResolveVirtualClusterTemplate.
+// Reads a VirtualClusterTemplate of vCluster Platform for a VirtualClusterInstance ("instance") that refers
+// to it: selects one of the template's versions, and fills the instance's parameters into the values.
+//
+// Each item of the template's `spec.versions` has the fields `template` and `parameters`. A template without
+// versions has these two fields directly in `spec`.
+//
+// Sources: loft-sh/api, apis/storage/v1, TemplateRef; loft-sh/vcluster, pkg/platform,
+// ResolveVirtualClusterTemplate.
 
 /** What an instance gets from its template. */
 interface TemplateContent {

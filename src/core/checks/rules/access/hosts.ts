@@ -67,8 +67,8 @@ export const hostnameAndRegistryRules: readonly Rule[] = [
     id: 'registry-invalid',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    // The rule `registry-format` checks the same settings more strictly, and also rejects uppercase and a
-    // final slash.
+    // The rule `registry-format` also reports these registries. Its finding is hidden, so that the mistake is
+    // reported once.
     hidesSameSettingFindingsOf: ['registry-format'],
     title: 'Invalid image registry',
     why: 'The chart puts the registry in front of the image name. With a scheme, the name is invalid and the image cannot be pulled.',
