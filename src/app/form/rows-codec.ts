@@ -18,6 +18,10 @@ import {
 // Converts between a map or list in the values and the rows of text cells in which the form edits it. A
 // `RowShape` describes the columns. A map has the columns key and value, a list of objects has a column for
 // each property, and a list of scalars has one column.
+//
+// A row that shows a value from the values file remembers its original cells and value in `given`. Such a row
+// is "untouched" while its cells equal the original cells. A row without `given` never counts as untouched:
+// it is new, or it stands for an entry of the chart's default map.
 
 type Rows = readonly EditableRow[]
 
@@ -87,14 +91,9 @@ function convertItemToRow(shape: RowShape, item: Json): EditableRow {
   return createUntouchedRow(item, cellValues)
 }
 
-/**
- * Creates a row that remembers its original cells and value. The row is "untouched" for as long as its cells
- * equal the original ones.
- */
 function createUntouchedRow(originalValue: Json, cellValues: readonly (Json | undefined)[]): EditableRow {
   const cells = cellValues.map(formatInputText)
-  const original = { cells, value: originalValue }
-  return { cells, given: original }
+  return { cells, given: { cells, value: originalValue } }
 }
 
 /**
@@ -131,8 +130,7 @@ function convertRowsToMap(shape: RowShape, rows: Rows, defaults: JsonObject): Js
     const key = normaliseCellText(shape, row, mapKeyColumnIndex)
     rowKeys.add(key)
     if (usesDefaultValue(row)) continue
-    const { given: original } = row
-    overrides.set(key, convertCellToValue(shape, row, mapValueColumnIndex, original?.value))
+    overrides.set(key, convertCellToValue(shape, row, mapValueColumnIndex, row.given?.value))
   }
   for (const defaultKey of Object.keys(defaults)) {
     if (!rowKeys.has(defaultKey)) overrides.set(defaultKey, null)
@@ -144,10 +142,8 @@ function convertRowsToMap(shape: RowShape, rows: Rows, defaults: JsonObject): Js
 function usesDefaultValue(row: EditableRow): boolean {
   const hasDefault = row.defaultText !== undefined
   const isValueEmpty = row.cells[mapValueColumnIndex]?.trim() === ''
-  // An override such as `team: ''` has an empty value cell too. Unlike the row of a default, its row has
-  // original cells, so it counts as untouched.
-  const isExistingOverride = isRowUntouched(row)
-  return hasDefault && isValueEmpty && !isExistingOverride
+  // An untouched row with an empty value cell shows an override such as `team: ''`, which must be kept.
+  return hasDefault && isValueEmpty && !isRowUntouched(row)
 }
 
 function convertRowsToList(shape: RowShape, rows: Rows): Json {
@@ -156,12 +152,11 @@ function convertRowsToList(shape: RowShape, rows: Rows): Json {
 }
 
 function convertRowToItem(shape: RowShape, row: EditableRow): Json {
-  const { given: original } = row
-  if (original && isRowUntouched(row)) return original.value
+  if (row.given && isRowUntouched(row)) return row.given.value
   const isListOfObjects = Boolean(shape.columns[0]?.property)
   if (!isListOfObjects) return convertCellToValue(shape, row, /* columnIndex */ 0)
 
-  const originalItem = asMap(original?.value)
+  const originalItem = asMap(row.given?.value)
   const flatItem: Record<string, Json> = {}
   for (const [columnIndex, { property = '' }] of shape.columns.entries()) {
     const value = convertCellToValue(shape, row, columnIndex, originalItem[property])

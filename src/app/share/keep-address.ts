@@ -27,7 +27,7 @@ const minWriteIntervalMs = 1000
  * Matches the routes of the views that are not about the page's own configuration: troubleshooting (`broken`)
  * and `clusters`.
  */
-const otherClustersRoutePattern = /^(broken|clusters)/i
+const routeWithoutConfigPattern = /^(broken|clusters)/i
 
 /**
  * The encoder has large dictionaries, so it is loaded only after an edit. The result is cached, so that a
@@ -94,7 +94,8 @@ function runWhenIdle(callback: () => void): void {
  * it is too large, or if it is the configuration with which the page starts anyway.
  */
 async function buildConfigFragment(config: Config): Promise<string | null> {
-  // A link that the user has received stays until the first edit, because it is in the history already.
+  // A received link is not encoded again until the first edit. Any password in that link is already in the
+  // browser's history, so removing it would protect nothing.
   const receivedLink = findUneditedLink(config)
   if (receivedLink) return receivedLink.fragment
   if (isSameConfig(config, initialConfig)) return null
@@ -111,13 +112,13 @@ function writeUrlIfNeeded(configFragment: string | null): boolean {
   const currentEntry = readOwnHistoryEntry()
   // If the user has just pasted a link into the address bar, it must not be overwritten before it is opened.
   const isPastedLinkPending = !currentEntry && isLinkFragment(currentFragment)
-  if (isPastedLinkPending || otherClustersRoutePattern.test(route)) return false
+  if (isPastedLinkPending || routeWithoutConfigPattern.test(route)) return false
 
   const newFragment = configFragment ?? route
   const newEntry = { view: route, tab: getOutputTab() }
   const isSameEntry = currentEntry?.view === newEntry.view && currentEntry.tab === newEntry.tab
-  // Entering the same URL again clears `history.state`. `currentEntry` then comes from a copy in session
-  // storage, and the state must be written again.
+  // If the user enters the same URL again, the browser clears `history.state`. `currentEntry` still exists
+  // then, because session storage has a copy. In that case, we must write `history.state` again.
   const hasHistoryState = history.state !== null
   const isUpToDate = currentFragment === newFragment && isSameEntry && hasHistoryState
   if (isUpToDate) return false

@@ -5,9 +5,10 @@ import type { Symptom } from './symptom.ts'
 // with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the
 // virtual cluster. The user fills in PROJECT.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it.
+// A match of `supportingPatterns` makes a cause more likely, and a match of `excludingPatterns` rules it out.
+// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
+//
+// If a log shows several symptoms, `rankedAs` decides which one is taken as the cause of the others.
 
 /**
  * Matches a user in quotes, except the control plane (`vc-NAME`) and clients without a login, which do not

@@ -9,9 +9,11 @@ import {
 } from '../../../core/index.ts'
 import { findKindLineNumber, type DisplayedManifest, getWorkloadsFirstRank } from './manifest-objects.ts'
 
-// Maps each line of the rendered manifests to the settings that decide it, and back. The input is a list of
-// traces, each of which says how one setting affects one path in the manifests. The traces that concern a
-// line are its "origins".
+// Maps each line of the rendered manifests to the settings that decide it, and back.
+//
+// The input is a list of traces. A trace says how one setting affects one path in the manifests. With the
+// role `value`, the setting supplies the content at that path. With any other role, the setting only decides
+// whether some lines exist. The traces of the settings that decide a line are the "origins" of the line.
 //
 // A manifest path starts with the index of the object: `['3', 'spec', 'replicas']`.
 
@@ -121,16 +123,18 @@ function listOrigins(
   const isKindLine = topLevelField === 'kind'
   if (!isKindLine) return origins.filter((origin) => !isSwitchOfWholeObject(origin))
 
-  // The `kind` line stands for the whole object, so the origins of the object must come first.
-  const areObjectOriginsFirst = origins[0]?.manifestPath.length === objectPathLength
-  if (areObjectOriginsFirst) return origins
+  // The `kind` line stands for the whole object, so it shows the origins of the object first. If the line has
+  // no trace of its own, `findOrigins` has already fallen back to the origins of the object.
+  const hasInheritedObjectOrigins = origins[0]?.manifestPath.length === objectPathLength
+  if (hasInheritedObjectOrigins) return origins
   const objectOrigins = findOrigins(manifestPath.slice(0, objectPathLength))
   return [...objectOrigins, ...origins]
 }
 
 /** Checks whether a setting affects an object as a whole, without supplying its content. */
 function isSwitchOfWholeObject(trace: SettingTrace): boolean {
-  return trace.manifestPath.length <= objectPathLength && trace.role !== 'value'
+  const isAboutWholeObject = trace.manifestPath.length <= objectPathLength
+  return isAboutWholeObject && trace.role !== 'value'
 }
 
 /**
@@ -160,16 +164,17 @@ function findExistingPrefix(values: JsonObject, path: Path): Path {
 }
 
 /**
- * Returns the runs of consecutive lines that a setting decides, workloads first. If the setting decides no
- * line outside the Secret with `config.yaml`, the result also has the `kind` line of each object that is
- * traced to the setting.
+ * Returns the runs of consecutive lines that a setting decides, workloads first.
+ *
+ * Some settings decide no line except their own copy in `config.yaml`, for example an empty list. For such a
+ * setting, the result also has the `kind` line of each object that would change with the setting.
  */
 export function findSettingLines(explanation: ManifestExplanation, settingPath: Path): readonly LineRun[] {
   const settingLines = explanation.lines.filter(({ origins }) =>
     origins.some((trace) => isPathPrefix(settingPath, trace.settingPath)),
   )
   const hasLineOutsideConfigSecret = settingLines.some(({ object }) => !object.isConfigSecret)
-  const kindLines = hasLineOutsideConfigSecret ? [] : listTracedKindLines(explanation, settingPath)
+  const kindLines = hasLineOutsideConfigSecret ? [] : listKindLinesOfAffectedObjects(explanation, settingPath)
   const workloadLinesFirst = [...kindLines, ...settingLines].toSorted(
     (a, b) => getWorkloadsFirstRank(a.object) - getWorkloadsFirstRank(b.object),
   )
@@ -177,24 +182,24 @@ export function findSettingLines(explanation: ManifestExplanation, settingPath: 
 }
 
 /**
- * The `kind` lines of the objects that are traced to a setting, to a part of it, or to the list or map that
- * it is in.
+ * Returns the `kind` line of each object that has a trace of the setting. Traces of a parent or child of the
+ * setting count too.
  */
-function listTracedKindLines(
+function listKindLinesOfAffectedObjects(
   { lines, objects, traces }: ManifestExplanation,
   settingPath: Path,
 ): readonly ExplainedLine[] {
-  const tracedObjects = new Set<DisplayedManifest>()
+  const affectedObjects = new Set<DisplayedManifest>()
   for (const trace of traces) {
     const concernsSetting =
       isPathPrefix(settingPath, trace.settingPath) || isPathPrefix(trace.settingPath, settingPath)
     if (!concernsSetting) continue
     const [objectIndex] = trace.manifestPath
     const object = objects[Number(objectIndex)]
-    if (object) tracedObjects.add(object)
+    if (object) affectedObjects.add(object)
   }
   // Line numbers start at 1.
-  return [...tracedObjects]
+  return [...affectedObjects]
     .map((object) => lines[findKindLineNumber(object) - 1])
     .filter((line) => line !== undefined)
 }
@@ -211,8 +216,7 @@ function groupConsecutiveLines(lines: readonly ExplainedLine[]): readonly LineRu
 }
 
 /**
- * Places each error and warning at the first line of its setting or, if the setting has no line, at an object
- * that is traced to it.
+ * Places each error and warning at the first line of its setting. A finding without such a line is left out.
  */
 export function placeFindingsAtLines(
   explanation: ManifestExplanation,

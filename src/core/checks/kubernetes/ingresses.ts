@@ -99,7 +99,7 @@ function validateBackendPort(
     reporter.reject(explainExactlyOneRequired(['name', 'number']))
   } else if (port.name) {
     reporter.rejectIfInvalid(checkPortName(port.name))
-  } else {
-    reporter.rejectIfInvalid(checkPortNumber(port.number ?? 0))
+  } else if (port.number) {
+    reporter.rejectIfInvalid(checkPortNumber(port.number))
   }
 }

@@ -39,8 +39,8 @@ const manifestPatchFields = ['jsonPatches', 'strategicMergePatches', 'transforme
 const fleetTargetListPaths: readonly Path[] = [['targetCustomizations'], ['spec', 'targets']]
 
 /**
- * Matches, in JSON, a patch of Crossplane to `spec.forProvider.values.a.b` (the field is `a.b`) or to
- * `spec.forProvider.set`.
+ * Matches the target of a patch in the JSON text of a Crossplane Composition. For the target
+ * `spec.forProvider.values.a.b`, the group `field` is `a.b`. For `spec.forProvider.set[0]`, it is `set[0]`.
  */
 const compositionPatchPattern = /"toFieldPath":"spec\.forProvider\.(?:values\.|(?=set))(?<field>[^"]*)"/g
 const maxShownPatchedFields = 9
@@ -70,6 +70,7 @@ export function findReleasesInDocument(
   return search(documentValue, [])
 }
 
+/** Tries each form in which a map can describe a release. Returns null if the map has none of these forms. */
 function readReleaseOfAnyTool(
   mapInDocument: ObjectInDocument,
   allObjects: readonly JsonObject[],
@@ -93,13 +94,15 @@ function readReleaseMap(
   if (!chart) return null
   const namespace = readNamespace(releaseMap, documentValue)
   const releaseValues = readReleaseFields(releaseMap, namespace, allObjects)
-  if (!releaseValues.hasValuesFields && !hasInstallationFields(releaseMap)) return null
+  const isRelease = releaseValues.hasValuesFields || hasInstallationFields(releaseMap)
+  if (!isRelease) return null
 
-  // The main source of values is normally a path into the written map. No path leads to values that a
-  // Helmfile release inherits, so the source then holds the values themselves. `applyHelmfileInheritance`
-  // returns the same object if nothing is inherited.
+  // `applyHelmfileInheritance` returns the same object if nothing is inherited.
   const hasInheritedFields = releaseMap !== writtenMap
   const { layers } = releaseValues
+  // `mainValuesSource` tells `buildRelease` where the inline values are, normally as a path such as
+  // `['values']`. Inherited values are not written at that path in the document, so we pass the values
+  // themselves.
   const mainValuesSource = hasInheritedFields
     ? { decodedValues: resolveValuesSource(releaseMap, layers.mainValuesSource) }
     : layers.mainValuesSource
@@ -110,41 +113,40 @@ function readReleaseMap(
     title: name ? t`Release ${name} of the chart ${chart.name}` : t`A release of the chart ${chart.name}`,
     chart: { ...chart, versionSource: t`the version next to the chart` },
     release: toNameAndNamespace(name, namespace),
-    ...getKustomizeInstaller(mapInDocument),
+    ...getKustomizeInstallerField(mapInDocument),
     notes: [
       ...releaseValues.notes,
       ...listLaterOverrideNotes(documentValue),
       ...listManifestPatchNotes(releaseMap),
     ],
     valuesSourceObjects: releaseValues.valuesSourceObjects,
-    ...getHelmfileInputs(mapInDocument, releaseValues),
+    ...getHelmfileInputsField(mapInDocument, releaseValues),
   })
 }
 
-/**
- * Finds the chart, which is a string in the release map or a nested map with a name and version. Returns null
- * for other charts.
- */
+/** Returns the name and version of the chart in a release map, or null if it is not the vCluster chart. */
 function findVclusterChart(
   releaseMap: JsonObject,
 ): { readonly name: string; readonly version: string | null } | null {
-  // Rancher stores the whole chart next to the values, with its name and version in `chart.metadata`.
+  // The name and version are in one of three places:
+  // - in `chart.metadata`, if Rancher has stored the whole chart next to the values
+  // - in `chart`, if that is a map: `chart: { name: vcluster, version: 0.36.1 }`
+  // - in the release map itself: `{ chart: loft/vcluster, version: 0.36.1 }`
   const rancherMetadata = getAtPath(releaseMap, ['chart', 'metadata'])
-  const nestedChartMap = [rancherMetadata ?? null, releaseMap['chart'] ?? null].find(isObject)
-  const chartMap = nestedChartMap ?? releaseMap
+  const nestedMap = [rancherMetadata ?? null, releaseMap['chart'] ?? null].find(isObject)
+  const mapWithChartName = nestedMap ?? releaseMap
 
-  // Outside a nested chart map, `url` may be the address of a repository that is called vcluster too.
-  const nameFields = nestedChartMap ? [...chartFields, 'name', 'url'] : [...chartFields, 'name']
+  // In the release map itself, `url` may be the address of a repository that is called vcluster too.
+  const nameFields = nestedMap ? [...chartFields, 'name', 'url'] : [...chartFields, 'name']
   const name = nameFields
-    .map((field) => readNonEmptyText(chartMap, [field]))
+    .map((field) => readNonEmptyText(mapWithChartName, [field]))
     .find((text) => text !== null && isVclusterChart(text))
   if (!name) return null
 
-  // Rancher stores a release as Helm does, where the `version` beside the chart is the revision of the
-  // release.
+  const version = readVersion(mapWithChartName)
+  // In Rancher's release map, `version` is the revision of the release, so it cannot serve as a fallback.
   const isStoredByRancher = rancherMetadata !== undefined
-  if (isStoredByRancher) return { name, version: readVersion(chartMap) }
-  return { name, version: readVersion(chartMap) ?? readVersion(releaseMap) }
+  return { name, version: isStoredByRancher ? version : (version ?? readVersion(releaseMap)) }
 }
 
 function readVersion(map: JsonObject): string | null {
@@ -162,8 +164,8 @@ function hasAnyField(map: JsonObject, fields: readonly string[]): boolean {
 }
 
 /**
- * Tells a release without values from a repository or chart dependency, which also has a name but installs
- * nothing.
+ * Checks whether a map without values still describes an installation. The entry of a Helm repository or of a
+ * chart dependency can also have the name `vcluster`, but installs nothing.
  */
 function hasInstallationFields(releaseMap: JsonObject): boolean {
   // Kustomize names the chart in `name`, and its repository in `repo`.
@@ -211,7 +213,10 @@ function readDevSpaceDeploymentName({ path, documentValue }: ObjectInDocument): 
  * Kustomize runs Helm only to render the chart, so the installer is recorded as Helm with `isRendered`. The
  * result is empty for other tools.
  */
-function getKustomizeInstaller({ path, documentValue }: ObjectInDocument): Pick<FoundRelease, 'installer'> {
+function getKustomizeInstallerField({
+  path,
+  documentValue,
+}: ObjectInDocument): Pick<FoundRelease, 'installer'> {
   const isKustomize =
     path[0] === 'helmCharts' || readNonEmptyText(documentValue, ['kind']) === 'HelmChartInflationGenerator'
   return isKustomize ? { installer: { tool: 'helm', isRendered: true } } : {}
@@ -222,10 +227,11 @@ function isHelmfile(documentValue: Json): boolean {
 }
 
 /**
- * Returns the values list and `--set` options that a Helmfile passes to Helm. The result is empty for other
- * tools.
+ * Returns the field `unmergedInputs` for a release in a Helmfile, and no field for other tools. The field
+ * records what Helmfile passes to Helm (the values list and the `--set` options), and on which lines that is
+ * written.
  */
-function getHelmfileInputs(
+function getHelmfileInputsField(
   mapInDocument: ObjectInDocument,
   { valuesListItems, layers: { setOptions } }: ReturnType<typeof readReleaseFields>,
 ): Pick<FoundRelease, 'unmergedInputs'> {

@@ -36,6 +36,7 @@ export interface ArgoValuesFile {
 
 /** An entry of `valueFiles` with its variables filled in. Its `filePath` may still be a pattern. */
 interface ResolvedEntry extends ArgoValuesFile {
+  /** True if the entry certainly points into this repository, whether or not the file exists. */
   readonly isKnownToBeLocal: boolean
   /** The `ref` of the source that has the file, if the entry names one. */
   readonly sourceRef?: string
@@ -62,25 +63,29 @@ export function listArgoValuesFiles(
   const canFilesBeMissing = isTracedTrue(helmSection, ['ignoreMissingValueFiles'])
   const entries = resolveEntries(helmSection, chart, repository)
   // A pattern skips the files that have an entry of their own, or that an earlier pattern has matched.
-  const pathsSkippedByPatterns = new Set(
+  const claimedPaths = new Set(
     entries.map(({ filePath }) => filePath).filter((filePath) => !isGlobPattern(filePath)),
   )
   const files: ArgoValuesFile[] = []
   for (const entry of entries) {
     const existingPaths = listExistingFiles(entry.filePath, repository)
     const pathsToMerge = isGlobPattern(entry.filePath)
-      ? existingPaths.filter((filePath) => !pathsSkippedByPatterns.has(filePath))
+      ? existingPaths.filter((filePath) => !claimedPaths.has(filePath))
       : existingPaths
+    // Patterns can match very many files, so each file counts towards the limit on work for one repository.
     repository.chargeWorkBudget(pathsToMerge.length)
+
+    const isRequiredFileAbsent = existingPaths.length === 0 && !canFilesBeMissing
+    if (isRequiredFileAbsent) {
+      if (entry.isKnownToBeLocal) throw createMissingFileError(entry, repository)
+      // The file may be in another repository.
+      files.push(entry)
+      continue
+    }
     for (const filePath of pathsToMerge) {
-      pathsSkippedByPatterns.add(filePath)
+      claimedPaths.add(filePath)
       files.push({ filePath, entryLocation: entry.entryLocation })
     }
-    const isRequiredFileAbsent = existingPaths.length === 0 && !canFilesBeMissing
-    if (!isRequiredFileAbsent) continue
-    if (entry.isKnownToBeLocal) throw createMissingFileError(entry, repository)
-    // The file may be in another repository.
-    files.push(entry)
   }
   return files
 }
@@ -101,7 +106,8 @@ function resolveEntries(
   const entries = getTracedStringList(helmSection, ['valueFiles']).map((entry) =>
     resolveEntry(entry, chart, repository),
   )
-  // If this repository has one file of a source, the source must be this repository.
+  // For example, if this repository has the file of `$values/a.yaml`, then the source `values` is this
+  // repository. The entry `$values/b.yaml` is then local too.
   const localSourceRefs = new Set<string>()
   for (const { filePath, sourceRef } of entries) {
     if (sourceRef !== undefined && repository.files.has(filePath)) localSourceRefs.add(sourceRef)
@@ -138,7 +144,7 @@ function resolveEntryWithoutRef(
   // A leading slash means the root of the repository.
   const startFolder = filePath.startsWith('/') ? '' : chart.folder
   if (startFolder === null) {
-    // The file is inside a chart from a registry.
+    // The file is inside a chart from a registry, so it has no path here, only a name for messages.
     return { filePath: `${filePath} of the chart`, entryLocation, isKnownToBeLocal: false }
   }
   return { filePath: toNormalizedPath(startFolder, filePath), entryLocation, isKnownToBeLocal: true }

@@ -77,7 +77,8 @@ export const grantRulesWhen =
     condition(context) ? rules : []
 
 /**
- * Returns the user's own rules. The chart prints each as JSON on one line, which YAML reads back unchanged.
+ * Returns the user's own rules. The chart prints each rule as JSON on one line, which gives the same result
+ * as `toYaml`.
  */
 export const renderUserRules = (rules: Json | undefined): readonly PolicyRule[] =>
   Array.isArray(rules) ? emulateToYaml(rules) : []
@@ -130,7 +131,7 @@ export const buildControlPlaneSubject = (
 const buildRbacLabels = (context: TemplateContext): Record<string, string> => ({
   app: 'vcluster',
   chart: context.versionSpecific.formatChartLabel(context),
-  release: printAndParseInQuotes(context.release.name),
+  release: printAndParseInQuotes(context.release.name), // `release: "{{ .Release.Name }}"`
   heritage: 'Helm',
 })
 

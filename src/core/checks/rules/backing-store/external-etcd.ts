@@ -17,6 +17,8 @@ import type { Edit } from '../../../config.ts'
 
 // These rules check the endpoint and the certificates of an external etcd, which the user runs and the chart
 // does not deploy.
+//
+// A rule with `hiddenIfSeveralEnabled: 'store'` does not apply if the values enable several backing stores.
 
 /** A certificate file in the container of the control plane, and the setting that names it. */
 interface CertificateFile {
@@ -45,7 +47,7 @@ const localhostPattern = /^(localhost|127\.0\.0\.1|\[::1\])(:|$)/
 /** Matches a Service in the namespace kube-system, such as `etcd.kube-system.svc:2379`. */
 const kubeSystemServicePattern = /\.kube-system(\.svc|[.:]|$)/
 
-// These two constants are parts of the examples of the rules.
+// These constants are parts of the examples of the rules.
 const completeSettings = {
   endpoint: 'etcd-client.etcd.svc:2379',
   tls: {
@@ -60,6 +62,7 @@ const mountedCertificates = {
     addVolumeMounts: [{ name: 'etcd-client', mountPath: '/etc/etcd-client', readOnly: true }],
   },
 }
+const noMounts = {}
 
 export const externalEtcdRules: readonly Rule[] = [
   {
@@ -151,8 +154,8 @@ export const externalEtcdRules: readonly Rule[] = [
     check: checkCertificatesAreMounted,
     examples: {
       bad: [
-        externalEtcdExample({ endpoint: completeSettings.endpoint }, {}),
-        externalEtcdExample(completeSettings, {}),
+        externalEtcdExample({ endpoint: completeSettings.endpoint }, noMounts),
+        externalEtcdExample(completeSettings, noMounts),
         externalEtcdExample({ ...completeSettings, tls: { ...completeSettings.tls, keyFile: '' } }),
       ],
       good: [externalEtcdExample(completeSettings)],
@@ -190,7 +193,7 @@ export const externalEtcdRules: readonly Rule[] = [
     check: checkExternalEtcdOnOldChart,
     examples: {
       bad: [
-        externalEtcdExample({ endpoint: completeSettings.endpoint }, {}),
+        externalEtcdExample({ endpoint: completeSettings.endpoint }, noMounts),
         externalEtcdExample(completeSettings),
         ruleExample.storeAndStatefulSet({
           etcd: { deploy: { enabled: true }, external: { endpoint: completeSettings.endpoint } },
@@ -280,7 +283,7 @@ function buildMoveFileEdit({ settingPath, filePath }: CertificateFile, folder: s
 }
 
 function checkExternalEtcdOnOldChart(context: RuleContext): readonly RawFinding[] {
-  const { values, overrides, topology, today = supportFactsDate } = context
+  const { values, overrides, topology } = context
   if (getAtPath(values, valuePaths.externalEtcd) === undefined) return []
   const removeEdit = editValue.unset(valuePaths.externalEtcd)
   const hasOtherStore = topology.enabledStores.length > 0
@@ -295,6 +298,8 @@ function checkExternalEtcdOnOldChart(context: RuleContext): readonly RawFinding[
   const hasAllCertificates = listCertificateFiles(overrides).every(({ filePath }) => filePath !== '')
   if (!hasAllCertificates) return [finding]
 
+  // Without the current date, the advice is for the day on which the support dates were collected.
+  const today = context.today ?? supportFactsDate
   const advisedVersion = adviseVersion({ today }).minor
   const switchChartFix: Fix = {
     kind: 'confirm',
