@@ -82,6 +82,7 @@ export function buildCommandForInstallation(
   template: string,
   installation: DiagnosedInstallation,
 ): PrintedCommand {
+  // The template `log` is not a real command. It stands for the command that shows the control plane's log.
   if (template === showLogPseudoCommand) return buildLogCommand(installation)
   if (template.startsWith('etcdctl ')) return buildEtcdctlCommand(template, installation)
   if (template.startsWith('helm ')) return buildHelmCommand(template, installation)

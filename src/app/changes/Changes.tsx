@@ -34,7 +34,7 @@ export default function Changes(): React.JSX.Element {
   const headingRef = useStepHeadingRef('start', messages.pageTitle(release.name))
   // The analysis compares the running values with the new ones. It is null while the charts load.
   const analysis = useWizard(({ view }) => view.runningChanges)
-  const runningRelease = useWizard(({ config }) => config.cluster.previous)
+  const previousRelease = useWizard(({ config }) => config.cluster.previous)
   // These two exist only if the user's own files, such as a Flux folder, are open.
   const fileChange = useUserFileChangePlan()
   const installerReport = useInstallerReport()
@@ -51,11 +51,11 @@ export default function Changes(): React.JSX.Element {
       <h1 ref={headingRef} tabIndex={-1}>
         {messages.pageTitle(release.name)}
       </h1>
-      {runningRelease && (
+      {previousRelease && (
         <>
-          <RunningReleaseLine runningRelease={runningRelease} />
+          <RunningReleaseLine runningRelease={previousRelease} />
           <Panel>
-            <TargetVersion runningRelease={runningRelease} />
+            <TargetVersion runningRelease={previousRelease} />
             {hasChangedSettings && <FleetScopeRows fileChange={fileChange} />}
           </Panel>
         </>
@@ -70,9 +70,9 @@ export default function Changes(): React.JSX.Element {
       ) : (
         loadingNote
       )}
-      {runningRelease && shouldShowNewFindings && (
+      {previousRelease && shouldShowNewFindings && (
         <Suspense fallback={loadingNote}>
-          <NewFindings runningRelease={runningRelease} />
+          <NewFindings runningRelease={previousRelease} />
         </Suspense>
       )}
       <UncheckedInstallerFieldList report={installerReport} />

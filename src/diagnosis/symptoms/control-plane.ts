@@ -8,9 +8,11 @@ import type { Symptom } from './symptom.ts'
 // or the connection to vCluster Platform. `$VC` and `$NS` are replaced by the name and namespace of the
 // virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// Two fields need an explanation:
+// - `rankedAs` names the group of a symptom. If several symptoms match, the one whose group ranks first is
+//   taken as the cause of the others.
+// - `proofRequiredForRepairCommands` is a pattern. Commands that change something stay hidden until the user
+//   pastes output that matches it.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 100

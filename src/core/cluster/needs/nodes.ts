@@ -17,6 +17,9 @@ import {
 
 // Builds the checks that the host cluster has the nodes that the pods ask for with node selectors, affinity
 // and spread constraints.
+//
+// A pod can accept several kinds of node. Each kind is an "alternative": a list of label requirements that a
+// node must all meet.
 
 const zoneLabel = 'topology.kubernetes.io/zone'
 
@@ -56,10 +59,7 @@ function getRequiredCount({ requiredObject }: HostCheck): number {
   return requiredObject.count ?? 1
 }
 
-/**
- * Builds the check that at least one node matches one of the alternatives. An alternative is a list of label
- * requirements that a node must all meet.
- */
+/** Builds the check that at least one node matches one of the alternatives. */
 export function buildMatchingNodeCheck(alternatives: readonly LabelAlternative[]): HostCheck {
   const selectors = alternatives.map(formatLabelSelector)
   const id = `node/${selectors.join('|')}`

@@ -26,9 +26,11 @@ import {
 import { doesAffinityAvoidSpotNodes, withSpotNodesExcluded } from './spot-nodes.ts'
 import { whichNodesQuestion } from './which-nodes.ts'
 
-// The form asks whether vCluster runs on any node, on no spot nodes, or in a node pool. This file keeps the
-// scheduling settings true to that answer when something else changes: a component is turned on or off, a
-// backup job is added, or the host platform changes.
+// The form asks on which nodes vCluster runs. The answer is `any`, `no-spot` or `pool`. It is stored in the
+// scheduling settings of three components: the control plane, etcd and CoreDNS.
+//
+// This file updates those settings when something else changes: a component is turned on or off, a backup job
+// is added, or the host platform changes.
 
 interface PlatformChange {
   readonly oldPlatform: Platform | null
@@ -48,31 +50,32 @@ export const nodeSelectionSetUp: SetUp = {
 }
 
 /**
- * Returns the new overrides, in which etcd and CoreDNS follow the current answer. A component gets the answer
- * when it is turned on, or when a pool name appears. It is reset to "any node" when it is turned off.
+ * Returns the overrides after a change of the form, in which etcd and CoreDNS are updated. A component that
+ * the change turns on gets the user's answer. A component that it turns off is reset to `any`.
  */
 function applyAnswerToEtcdAndCoreDns(before: FormState, after: FormState): JsonObject {
-  const answer = readNodesAnswer(before)
   let values = after.config.overrides
-  const isRestrictedToSomeNodes = answer !== null && answer !== 'any'
-  if (!isRestrictedToSomeNodes) return values
-  // If this very change gives another answer, such as "any node" instead of a pool, the old answer must not
-  // be written back.
-  const hasAnswerChanged = answer !== readComponentNodesAnswer(values, schedulingPathByComponent.controlPlane)
-  if (hasAnswerChanged) return values
+  // The answer is null if the components differ from each other, or have a custom node affinity.
+  const answerBefore = readNodesAnswer(before)
+  if (answerBefore === null || answerBefore === 'any') return values
+  // If the change itself gives another answer, the old answer must not be written back. Only the control
+  // plane is read here, because a component that was just turned on has no answer yet.
+  const answerAfter = readComponentNodesAnswer(values, schedulingPathByComponent.controlPlane)
+  if (answerAfter !== answerBefore) return values
 
-  const oldPaths = listSchedulingPaths(before)
-  const newPaths = listSchedulingPaths(after)
-  // When the user returns to the answer "pool", the wizard restores the earlier pool name. If etcd was turned
-  // on in the meantime, it would lack that name, so the name is written to both components again.
-  const gainsPoolName = answer === 'pool' && !hasPoolName(before) && hasPoolName(after)
+  // These list the components that are turned on and follow the answer.
+  const activePathsBefore = listSchedulingPaths(before)
+  const activePathsAfter = listSchedulingPaths(after)
+  // The control plane can get a pool name that the other components lack, for example when the wizard
+  // restores an earlier name. The answer is then written again, which copies the name.
+  const mustCopyPoolName = answerBefore === 'pool' && !hasPoolName(before) && hasPoolName(after)
   for (const schedulingPath of [schedulingPathByComponent.etcd, schedulingPathByComponent.coredns]) {
-    const isOn = newPaths.includes(schedulingPath)
-    const isToggled = isOn !== oldPaths.includes(schedulingPath)
-    if (!isToggled && !gainsPoolName) continue
+    const wasOn = activePathsBefore.includes(schedulingPath)
+    const isOn = activePathsAfter.includes(schedulingPath)
+    if (isOn === wasOn && !mustCopyPoolName) continue
     values = writeComponentNodesAnswer(values, {
       schedulingPath,
-      answer: isOn ? answer : 'any',
+      answer: isOn ? answerBefore : 'any',
       sourceConfig: after.config,
     })
   }
@@ -85,9 +88,10 @@ function hasPoolName({ config }: FormState): boolean {
 }
 
 /**
- * Updates two affinities when etcd's affinity or the host manifests have changed:
- * - If etcd avoids spot nodes, that affinity would replace its default anti-affinity, so the default is
- *   added.
+ * Updates two affinities after a change to etcd's affinity or to the host manifests, which contain the backup
+ * job.
+ * - By default, the chart keeps the etcd pods apart with an anti-affinity. An affinity against spot nodes
+ *   replaces that default, so the anti-affinity is then written into the values too.
  * - The backup job avoids spot nodes whenever etcd does.
  */
 function updateEtcdAndBackupAffinity(
@@ -126,8 +130,8 @@ function translateNodeLabels(oldValues: JsonObject, change: PlatformChange): Jso
 }
 
 /**
- * Changes the pool label to the new platform's usual one. A custom label is kept, and so is the label of a
- * node provisioner that also runs on the new platform, such as Karpenter.
+ * Replaces the label that selects the node pool with the usual label of the new platform. Two kinds of label
+ * are kept: a custom label, and a label that works on the new platform too, such as Karpenter's.
  */
 function translatePoolLabel(
   selector: Json | undefined,
@@ -149,9 +153,11 @@ function translateSpotLabels(
   { oldPlatform, newPlatform }: PlatformChange,
 ): Json | undefined {
   if (!doesAffinityAvoidSpotNodes(affinity)) return affinity
-  const equalsGeneratedAffinity = (mode: { readonly isAutoMode: boolean }): boolean =>
-    isSameJson(affinity, withSpotNodesExcluded(affinity, oldPlatform, mode))
-  const isUnedited =
-    equalsGeneratedAffinity({ isAutoMode: false }) || equalsGeneratedAffinity({ isAutoMode: true })
+  // We generate one of two affinities, because EKS Auto Mode and GKE Autopilot have their own spot labels.
+  const generatedAffinities = [
+    withSpotNodesExcluded(affinity, oldPlatform, { isAutoMode: false }),
+    withSpotNodesExcluded(affinity, oldPlatform, { isAutoMode: true }),
+  ]
+  const isUnedited = generatedAffinities.some((generated) => isSameJson(affinity, generated))
   return isUnedited ? withSpotNodesExcluded(affinity, newPlatform) : affinity
 }

@@ -7,6 +7,9 @@ import type { SetUp } from '../../set-ups/set-up.ts'
 
 // The switches of the Workloads step, each of which lets tenants use a feature of the host cluster.
 
+// Storage classes can be synced in only one of two directions at a time. Tenants either see the classes of
+// the host, or create tenant classes, which are copied to the host. Tenant PersistentVolumes need one of the
+// two.
 const hostStorageClassesPath = 'sync.fromHost.storageClasses.enabled'
 const tenantStorageClassesPath = 'sync.toHost.storageClasses.enabled'
 const tenantVolumesPath = 'sync.toHost.persistentVolumes.enabled'
@@ -31,7 +34,7 @@ const schedulerConditions = [
 ].map(whenSettingIsTrue)
 
 /**
- * vCluster treats `sync.fromHost.storageClasses.enabled: auto` as true under this condition. Source:
+ * Checks whether vCluster syncs the host classes if their setting is `auto`, which is the default. Source:
  * loft-sh/vcluster pkg/config/validation.go@v0.36.1.
  */
 const isAutoTreatedAsTrue: ConfigCondition = (config, view) => {
@@ -46,10 +49,7 @@ const syncsHostStorageClasses: ConfigCondition = (config, view) => {
   return value === true || value === 'true'
 }
 
-/**
- * Storage classes can be synced in only one direction at a time, and tenant PersistentVolumes need one of the
- * two directions.
- */
+/** The switch for the host classes. */
 export const storageClassSwitch = defineFeatureSwitch({
   questionId: 'storage-classes',
   title: 'Storage classes',
@@ -58,11 +58,12 @@ export const storageClassSwitch = defineFeatureSwitch({
   pathsRemovedWhenOff: ['sync.fromHost.storageClasses.selector'],
   isActive: syncsHostStorageClasses,
   getExtraValues: (isOn, config, view) => {
-    // Remove the setting for the opposite direction.
+    // Host classes replace tenant classes.
     if (isOn) return { [tenantStorageClassesPath]: undefined }
-    // Tenant PersistentVolumes now need the opposite direction.
+
+    // The host classes are being turned off, so tenant PersistentVolumes need tenant classes instead.
     if (syncsTenantVolumes(config, view)) return { [tenantStorageClassesPath]: true }
-    // Merely removing the setting would leave `auto`, which keeps the sync on.
+    // Turning a switch off only resets its setting to the default. If `auto` means true, that is not enough.
     if (isAutoTreatedAsTrue(config, view)) return { [hostStorageClassesPath]: false }
     return {}
   },
@@ -81,7 +82,8 @@ export const tenantPersistentVolumesSwitch = defineFeatureSwitch({
 })
 
 /**
- * Turning this off keeps `selector.labels`, which limits pods to a node pool even while nodes are not synced.
+ * Turning this switch off does not remove `sync.fromHost.nodes.selector.labels`. That setting limits pods to
+ * a node pool even while nodes are not synced.
  */
 export const syncRealNodesSwitch = defineFeatureSwitch({
   questionId: 'real-nodes',
@@ -100,7 +102,8 @@ export const visibleNodesQuestion: QuestionEntry = {
   help: 'DaemonSets need all nodes.',
   when: (config, view) => {
     if (!syncRealNodesSwitch.isActive(config, view)) return false
-    // "All nodes" would overrule a node pool, so with a pool the question only appears to undo that answer.
+    // The answer "All nodes" would overrule a node pool, so a pool hides the question. If that answer is
+    // already chosen, the question stays visible, so that the user can change it.
     return !hasNodePool(config, view) || syncsAllNodes(config, view)
   },
   answers: () => [

@@ -136,6 +136,7 @@ function checkSqliteVolume(context: RuleContext): readonly RawFinding[] {
   const isSqliteDeployment = store === 'sqlite' && controlPlaneKind === 'Deployment'
   if (!isSqliteDeployment || !isDataInEmptyDir(context)) return []
   const message = t`The SQLite file is stored in the pod: if the pod is replaced, the virtual cluster is empty.`
+  // This fix is never a safe fix, because SQLite without a volume can be intended.
   const claimFix = hasUserVolume(context)
     ? buildReplaceUserVolumeFix()
     : fix.toConfirm(t`Use a persistent volume`, automaticClaimEdit)

@@ -50,9 +50,10 @@ function isPrunable(object: JsonObject): boolean {
 }
 
 /**
- * Builds the step that prunes the objects, but only if the previous sync succeeded. `argocd app sync` also
- * exits with an error if it merely leaves objects to prune, so the phase of the operation is checked instead
- * (argoproj/argo-cd cmd/argocd/commands/app.go).
+ * Builds the step that prunes the objects. The user runs it after the sync that applies the new values, and
+ * it must prune only if that sync succeeded. The exit code of `argocd app sync` cannot tell that: it is an
+ * error whenever objects are left to prune (argoproj/argo-cd cmd/argocd/commands/app.go). So the step checks
+ * the status of the Application.
  */
 function buildPruneStep(application: InstallerDetails, objects: readonly JsonObject[]): InstallerStep {
   const checkSyncSucceeded = buildShellCommand(

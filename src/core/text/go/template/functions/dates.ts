@@ -15,7 +15,10 @@ const monthNames =
   'January February March April May June July August September October November December'.split(' ')
 const weekdayNames = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ')
 
-/** The parts of Go's reference time, longest first, so that `2006` is matched before `2`. */
+/**
+ * Matches a part of Go's reference time. `2006` is listed before `2`, and `January` before `Jan`, so that the
+ * longer part wins.
+ */
 const layoutPartPattern =
   /2006|January|Monday|MST|Z07:00|-07:00|-0700|Jan|Mon|01|02|03|04|05|06|15|PM|_2|1|2|3|4|5/g
 
@@ -61,7 +64,7 @@ const millisecondsByObject = new WeakMap<GoObject, number>()
 function createTimeObject(milliseconds: number): GoObject {
   const time = new Date(milliseconds)
   const seconds = new GoInt(Math.floor(milliseconds / 1000), 'int64')
-  // A time has no data for fields, only methods and the text that it prints as.
+  // Templates cannot read any field of a time, so `data` is null.
   const timeObject = new GoObject({
     type: 'time.Time',
     data: null,
