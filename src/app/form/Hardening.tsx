@@ -11,7 +11,8 @@ import styles from './StepPage.module.css'
 import { RichText } from '../../ui/Text.tsx'
 import { goToSettingField } from '../base/routing/open-field.ts'
 
-// The button on the Isolation step that turns all limits for tenants on shared nodes on, or off again.
+// A button on the Isolation step. It turns on all limits for tenants who share nodes, or turns them off
+// again.
 
 const messages = {
   title: () => t`Harden shared nodes`,

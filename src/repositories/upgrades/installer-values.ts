@@ -9,13 +9,17 @@ import { listCandidatePaths } from './installer-paths.ts'
 import type { ReferencedValuesFile } from './installer-places.ts'
 import type { ValuesFileGuesser } from './likely-files.ts'
 
-// Computes the values that a script, Helmfile or Terraform module passes to Helm. They consist of "layers":
-// each is either the path of a values file or inline values, and overrides those before it.
+// Computes the values that a script, Helmfile or Terraform module passes to Helm. The values consist of
+// "layers". A layer is either the path of a values file or inline values, and overrides the layers before it.
+//
+// The installer's file has already been parsed on its own, into `parsedInstallation`. The parser could not
+// open the values files, so they are added here.
 
 /** Returns null if the file does not exist or has no readable values. */
 export type ValuesFileReader = (filePath: string) => ReferencedValuesFile | null
 
-export interface MergedValues extends Pick<ReferencedValuesFile, 'values'> {
+export interface MergedValues {
+  readonly values: JsonObject
   readonly files: readonly ReferencedValuesFile[]
   readonly notes: readonly ImportNote[]
 }
@@ -54,6 +58,7 @@ export function findValuesFilesPerRelease(
 ): readonly FilesByWrittenPath[] {
   const isScript = parsedInstallation.kind === 'command'
   const origin = { filePath: span.filePath, moduleCallerPath: moduleCallSpan?.filePath, isScript }
+  // Start with one release that has no files yet.
   let filesPerRelease: readonly FilesByWrittenPath[] = [new Map()]
   for (const layer of parsedInstallation.unmergedInputs.layers) {
     if ('values' in layer) continue
@@ -77,8 +82,8 @@ export function findValuesFilesPerRelease(
 }
 
 /**
- * Combines the files of each release with each file that `writtenPath` may mean: 2 releases and 3
- * alternatives give 6 releases.
+ * Adds the file that `writtenPath` means to each release. If the path may mean several files, the release
+ * splits: one release and 3 alternatives give 3 releases.
  */
 function combineWithAlternatives(
   filesPerRelease: readonly FilesByWrittenPath[],
@@ -111,11 +116,11 @@ export function mergeValuesLayers(
     layerValues.push(valuesFile?.values ?? {})
     if (!valuesFile) continue
     files.push(valuesFile)
-    // The parser of the installer saw no other file, so it noted that this values file is missing.
+    // The parser noted that this values file is missing. We have found the file, so that note is dropped.
     notes = notes.filter((note) => note !== layer.missingFileNote)
     if (matchedFile.isGuessed) notes.push(createGuessNote(layer.file, valuesFile.filePath))
   }
-  // Without any values file, the parser of the installer has already merged all values.
+  // Without any values file, the values that the parser has merged are already complete.
   if (files.length === 0) return { values: parsedInstallation.values, files, notes }
   const { values } = applySetOptions(mergeValuesInOrder(layerValues), setOptions)
   return { values, files, notes }

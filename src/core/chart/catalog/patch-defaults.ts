@@ -21,7 +21,8 @@ const k8sTagPath = 'controlPlane.distro.k8s.image.tag'
 const k3sTagPath = 'controlPlane.distro.k3s.image.tag'
 
 /**
- * If two rows apply to a path, the later row in this list wins.
+ * If two rows apply to a path, the later row in this list wins. So if a default changed twice within one
+ * minor version, the earlier change must come last.
  * Sources: loft-sh/vcluster chart/values.yaml at every tag from v0.20.0 to v0.36.1; for 0.37, that of
  * v0.37.0-rc.1 and the release notes.
  */

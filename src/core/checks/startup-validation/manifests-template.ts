@@ -37,9 +37,8 @@ export function findManifestsTemplateParseError(template: string): string | null
   if (declaredVariableCount >= variableCountLimit) return null
   try {
     const templateWithoutPlaceholders = template.replace(placeholderPattern, placeholderSubstitute)
-    parseGoTemplate(templateWithoutPlaceholders, (functionName) =>
-      builtInFunctionNamePattern.test(functionName),
-    )
+    const isFunctionDefined = (name: string): boolean => builtInFunctionNamePattern.test(name)
+    parseGoTemplate(templateWithoutPlaceholders, isFunctionDefined)
     return null
   } catch (error) {
     if (!(error instanceof HelmError)) throw error

@@ -3,86 +3,11 @@ import { isWebAddress, findParameterSecrets } from './parameters.ts'
 import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds the positions of passwords and tokens in one URL, such as `postgres://app:hunter2@db/app`, so that
-// they can be redacted. The scheme may be missing, as it is in many connection strings.
-
-/** Matches the variables and templates that stand for a value. */
-const variablePattern = new RegExp(
-  [
-    String.raw`\$\{[\w.]+(?::[-=]\d+)?\}`, // ${NAME} or ${PORT:-5432}
-    unreadValuePlaceholderRegexSource, // ${Secret db, key url}
-    String.raw`\$\(\w+\)`, // $(NAME)
-    String.raw`\$[A-Z_]+\b`, // $NAME
-    String.raw`\{\{[^{}@:]*\}\}`, // {{ .name }}
-    '<[a-z_-]+>', // <name>
-  ].join('|'),
-  'gi',
-)
-
-/** Matches `postgres://` and `jdbc:mysql://`. */
-const schemePattern = /^(?:jdbc:)?[a-z][\w+.-]{0,30}:\/\//i
-
-/**
- * With these schemes, the `name` in `name@host` is a user. With others, such as NATS, Redis and Git over
- * HTTP, it can be a token.
- */
-const schemeWithUserNamePattern = /postgres|mysql|maria|mongo|ssh|ftp|amqp/i
-
-/**
- * With these schemes, the text before an `@` counts as a login even if it looks like a host and a path, as in
- * `nats://abc.def/ghi@host`.
- */
-const schemeAlwaysWithLoginPattern = /^(?:nats|tls|redis)/i
-
-/** The addresses of files, sockets and containers have colons that do not start a password. */
-const schemeWithoutLoginPattern = /^(?:docker|file|unix|container)/i
-
-/** Matches `app`, `jane@corp` and `DOMAIN\jane`, also with `@` and `\` percent-encoded. */
-const userNamePattern = /^(?:[\w.@\\+-]|%40|%5c){0,100}$/i
-
-/** Most hosts with a port are left out, because `name:1234` could also be a user and a password. */
-const hostRegexSources = [
-  String.raw`[a-z\d-]+(?:\.[a-z\d-]+)+`, // example.com
-  '0*', // No host, or a variable that has been masked with zeros.
-  String.raw`\[[\da-f:.]+\](?::\d+)?`, // [::1]:8080
-  String.raw`(?:localhost|[\d.]{7,15}):\d+`, // localhost:8080 or 10.0.0.1:8080
-]
-
-/** Matches `example.com/` in `example.com/app@v1`, where the `@` marks a version or a person. */
-const hostBeforePathPattern = new RegExp(`^(?:${hostRegexSources.join('|')})[/?]`)
-
-/** Matches `example.com ` in `example.com ask jane@corp`, where the URL ends before the `@`. */
-const hostBeforeSpacePattern = /^[a-z\d.-]+\.[a-z]+ /
-
-/** Matches mail and Git addresses, and RBAC and IAM subjects, which only look like `user:password@host`. */
-const notLoginPattern = /^(?:mailto:|git@|arn:|(?:system|group|serviceAccount):[\w:.-]+@[\w.-]+$)/
-
-/**
- * Matches an e-mail address after a role or an identity provider, such as `env:prod owner:jane@corp.example`.
- */
-const taggedMailPattern = new RegExp(
-  [
-    String.raw`^(?:[\w.-]+:[\w./-]+[ ,]){0,50}`, // Earlier tags, such as `env:prod `.
-    String.raw`(?:oidc|sso|owners?|team|contact|maintainer|author|e-?mail|oncall|\w{1,20}[-_]by):`,
-    String.raw`[a-z][a-z._+-]*@[a-z\d.-]+\.[a-z]+`, // The e-mail address.
-    '(?:[ ,][^@=]*)?$', // Later tags.
-  ].join(''),
-  'i',
-)
+// they can be redacted. The "login" is the part between the scheme and the `@`, here `app:hunter2`. The
+// scheme may be missing, as it is in many connection strings.
 
 /** Matches `acme@dev.azure.com/acme/app`. Azure DevOps repeats the organisation as the user. */
 const azureCloneAddressPattern = /^(?<organisation>[\w.-]+)@[\w.-]+\/\k<organisation>\/[\w./%-]*$/
-
-/** Matches the `@` of an image digest (`app@sha256:`), or a last `@` that a dot follows (`app@.service`). */
-const atSignWithoutLoginPattern = /@(?=sha\d{3}:|\.[^@]*$)/
-
-/** Matches `app:` in `app:hunter2`. */
-const nameAndColonPattern = /^[\w.%-]*:/
-
-/**
- * Matches a port, a stand-in for one (`%d`, `port`, `*`, or a variable masked with zeros) or nothing,
- * followed by a separator or the end.
- */
-const portPattern = /^(?:\d{1,5}|0+|%[dsv]|port|\*)?(?:[/?,;)\]}'"`<>|\\\s]|[.:]*$)/i
 
 /**
  * Finds the secrets in the login and in the query of one URL. With `isWeb`, a query parameter counts only if
@@ -100,6 +25,19 @@ export function findUrlSecrets(url: string, { isWeb = isWebAddress(url) } = {}):
   return shiftSpans([...loginSpans, ...querySpans], scheme.length)
 }
 
+/** Matches the variables and templates that stand for a value. */
+const variablePattern = new RegExp(
+  [
+    String.raw`\$\{[\w.]+(?::[-=]\d+)?\}`, // ${NAME} or ${PORT:-5432}
+    unreadValuePlaceholderRegexSource, // ${Secret db, key url}
+    String.raw`\$\(\w+\)`, // $(NAME)
+    String.raw`\$[A-Z_]+\b`, // $NAME
+    String.raw`\{\{[^{}@:]*\}\}`, // {{ .name }}
+    '<[a-z_-]+>', // <name>
+  ].join('|'),
+  'gi',
+)
+
 /**
  * Replaces each character of a variable or template by a zero. Digits are valid in a host, a port and a path,
  * and all offsets stay the same.
@@ -108,26 +46,50 @@ export function maskVariablesKeepingLength(text: string): string {
   return text.replaceAll(variablePattern, (variable) => '0'.repeat(variable.length))
 }
 
+/** Matches `postgres://` and `jdbc:mysql://`. */
+const schemePattern = /^(?:jdbc:)?[a-z][\w+.-]{0,30}:\/\//i
+
 /** Returns a prefix such as `postgres://`, or '' if the URL has no scheme. */
 export function readSchemeWithSlashes(url: string): string {
   return schemePattern.exec(url)?.[0] ?? ''
 }
 
+/** Matches mail and Git addresses, and RBAC and IAM subjects, which only look like `user:password@host`. */
+const addressOrSubjectPattern = /^(?:mailto:|git@|arn:|(?:system|group|serviceAccount):[\w:.-]+@[\w.-]+$)/
+
+/**
+ * Matches an e-mail address after a role or an identity provider, such as `env:prod owner:jane@corp.example`.
+ */
+const taggedMailPattern = new RegExp(
+  [
+    String.raw`^(?:[\w.-]+:[\w./-]+[ ,]){0,50}`, // Earlier tags, such as `env:prod `.
+    String.raw`(?:oidc|sso|owners?|team|contact|maintainer|author|e-?mail|oncall|\w{1,20}[-_]by):`,
+    String.raw`[a-z][a-z._+-]*@[a-z\d.-]+\.[a-z]+`, // The e-mail address.
+    '(?:[ ,][^@=]*)?$', // Later tags.
+  ].join(''),
+  'i',
+)
+
 function isMailAddressOrSubject(text: string): boolean {
-  return notLoginPattern.test(text) || taggedMailPattern.test(text)
+  return addressOrSubjectPattern.test(text) || taggedMailPattern.test(text)
 }
+
+/** Matches the `@` of an image digest (`app@sha256:`), or a last `@` that a dot follows (`app@.service`). */
+const atSignWithoutLoginPattern = /@(?=sha\d{3}:|\.[^@]*$)/
 
 /**
  * Returns `app:p@ss` for `app:p@ss@db/app`. A password may contain any character, so only the last `@` ends
  * the login.
  */
 function readLogin(afterScheme: string): string | null {
-  // The `@` of an image digest or of a name such as `app@.service` ends no login. A slash takes its place, so
-  // that the offsets stay the same.
+  // An `@` that ends no login is replaced by a slash, so that the offsets stay the same.
   const withoutIrrelevantAtSign = afterScheme.replace(atSignWithoutLoginPattern, '/')
   const loginEnd = withoutIrrelevantAtSign.lastIndexOf('@')
   return loginEnd < 0 ? null : afterScheme.slice(0, loginEnd)
 }
+
+/** Matches `app`, `jane@corp` and `DOMAIN\jane`, also with `@` and `\` percent-encoded. */
+const userNamePattern = /^(?:[\w.@\\+-]|%40|%5c){0,100}$/i
 
 /**
  * Finds the secret in the text before the `@`. All of it counts, except for what is certainly a user name.
@@ -156,6 +118,29 @@ function findLoginSecret(scheme: string, login: string): SecretSpan[] {
 }
 
 /**
+ * The forms of a host that cannot be a login. `name:1234` is not among them, because it could also be a user
+ * and a password.
+ */
+const hostRegexSources = [
+  String.raw`[a-z\d-]+(?:\.[a-z\d-]+)+`, // example.com
+  '0*', // No host, or a variable that has been masked with zeros.
+  String.raw`\[[\da-f:.]+\](?::\d+)?`, // [::1]:8080
+  String.raw`(?:localhost|[\d.]{7,15}):\d+`, // localhost:8080 or 10.0.0.1:8080
+]
+
+/** Matches `example.com/` in `example.com/app@v1`, where the `@` marks a version or a person. */
+const hostBeforePathPattern = new RegExp(`^(?:${hostRegexSources.join('|')})[/?]`)
+
+/** Matches `example.com ` in `example.com ask jane@corp`, where the URL ends before the `@`. */
+const hostBeforeSpacePattern = /^[a-z\d.-]+\.[a-z]+ /
+
+/**
+ * With these schemes, the text before an `@` counts as a login even if it looks like a host and a path, as in
+ * `nats://abc.def/ghi@host`.
+ */
+const schemeAlwaysWithLoginPattern = /^(?:nats|tls|redis)/i
+
+/**
  * Checks whether the `@` comes after the host, as in `https://example.com/app@v1`, so that there is no login.
  */
 function isHostInsteadOfLogin(scheme: string, beforeAtSign: string): boolean {
@@ -163,10 +148,28 @@ function isHostInsteadOfLogin(scheme: string, beforeAtSign: string): boolean {
   return hostBeforePathPattern.test(beforeAtSign) || hostBeforeSpacePattern.test(beforeAtSign)
 }
 
+/**
+ * With these schemes, the `name` in `name@host` is a user. With others, such as NATS, Redis and Git over
+ * HTTP, it can be a token.
+ */
+const schemeOfUserNamesPattern = /postgres|mysql|maria|mongo|ssh|ftp|amqp/i
+
 function isCertainlyUserName(scheme: string, name: string): boolean {
-  const doesSchemeHaveUsers = scheme === '' || schemeWithUserNamePattern.test(scheme)
+  const doesSchemeHaveUsers = scheme === '' || schemeOfUserNamesPattern.test(scheme)
   return doesSchemeHaveUsers ? userNamePattern.test(name) : name === 'git'
 }
+
+/** The addresses of files, sockets and containers have colons that do not start a password. */
+const schemeWithoutLoginPattern = /^(?:docker|file|unix|container)/i
+
+/** Matches `app:` in `app:hunter2`. */
+const nameAndColonPattern = /^[\w.%-]*:/
+
+/**
+ * Matches a port, a stand-in for one (`%d`, `port`, `*`, or a variable masked with zeros) or nothing,
+ * followed by a separator or the end.
+ */
+const portPattern = /^(?:\d{1,5}|0+|%[dsv]|port|\*)?(?:[/?,;)\]}'"`<>|\\\s]|[.:]*$)/i
 
 /**
  * Finds the password in a URL that ends before its `@`, such as `postgres://app:hunter2`. Anything after the

@@ -19,10 +19,12 @@ export interface ModuleCall extends LineSpan {
   /** The folder of the module, relative to the folder of the calling file. */
   readonly source: string
   /**
-   * The arguments of the call. `for_each` holds the item of this call, or the loop's expression if its items
-   * are unknown.
+   * The arguments of the call. We put the loop's item under the key `for_each`, also for a loop with `count`.
+   * If the items are unknown, that key has the loop's expression. If there is no loop or no item, it has
+   * null.
    */
   readonly inputs: JsonObject
+  /** Whether the block has a loop, and whether we know its items. */
   readonly loopState: TerraformLoopState
 }
 
@@ -46,11 +48,6 @@ const callHeaderPattern = /^[ \t]*(?:module[ \t]+"?[^"\s{]*"?|(?<terragruntInput
 const terragruntSourcePattern = /^[ \t]*source[ \t]*=[ \t]*"(?<source>[^"\n]*)"/m
 /** Matches a source in the same repository: `./a`, `../a` or `${get_repo_root()}/a`. */
 const localSourcePattern = /^(?:\.|\$\{get_repo_root\(\)\})/
-/**
- * Matches the empty position before `var.` or `local.` in `${var.a}`, or in a call such as
- * `${file(local.a)}`.
- */
-const referenceStartPattern = /(?<=\$\{(?:\w{1,20}\()?)(?=(?:var|local)\.)/g
 
 /** Matches `${path.module}` and `${get_terragrunt_dir()}`, which stand for the folder of the file. */
 export const moduleFolderExpressionPattern = /\$\{(?:path\.module|get_terragrunt_dir\(\))\}/g
@@ -116,21 +113,24 @@ function evaluateInputs(body: HclBody, instance: BlockInstance, caller: CallerCo
 
 /** Replaces the expressions in one input by their values, as far as we know them. */
 function evaluateInput(input: Json, { variablesAndLocals, scope }: CallerContext): Json {
-  // A string of one line is evaluated in full. In a longer text, such as a heredoc with values, the last step
-  // replaces only plain references.
+  // 1. Evaluate the expressions in a string of one line, such as `${upper(var.name)}`. Lists, maps and longer
+  //    texts, such as a heredoc, are not evaluated.
   const isSingleLine = typeof input === 'string' && !input.includes('\n')
   const evaluatedInput = isSingleLine ? evaluateHcl(input, scope) : input
-  // A reference can stand for a whole value, as in `values = var.values`, or for a whole item of a list.
-  const expandedInput = resolveWholeValueReferences(evaluatedInput, () => variablesAndLocals)
-  // References inside a map stay as they are written.
-  if (isObject(expandedInput)) return expandedInput
-  return bindReferencesToCaller(expandedInput, variablesAndLocals)
+  // 2. Replace a reference that is the whole input or a whole list item, as in `values = [local.base]`.
+  const resolvedInput = resolveWholeValueReferences(evaluatedInput, () => variablesAndLocals)
+  // 3. Handle the references that remain inside strings. References inside a map stay as they are written.
+  if (isObject(resolvedInput)) return resolvedInput
+  return bindReferencesToCaller(resolvedInput, variablesAndLocals)
 }
 
+/** Matches the empty position before `var.` or `local.` in `${var.a}` or `${file(local.a)}`. */
+const referenceStartPattern = /(?<=\$\{(?:\w{1,20}\()?)(?=(?:var|local)\.)/g
+
 /**
- * Fills the known variables into a string or a list of strings. The remaining references are marked as the
- * caller's, so that they are not mistaken for those of the called module: `${var.a}` becomes `${root.var.a}`,
- * and `${path.module}` becomes `${path.root}`.
+ * Fills the known variables into a string or a list of strings, and marks the other references as belonging
+ * to the calling file. `${var.a}` becomes `${root.var.a}`, and `${path.module}` becomes `${path.root}`.
+ * Without the mark, `var.a` would be mistaken for a variable of the called module.
  */
 function bindReferencesToCaller(value: Json, variablesAndLocals: TerraformValuesByName): Json {
   if (Array.isArray(value))

@@ -12,26 +12,8 @@ import { encodeUtf8 } from './encodings.ts'
 /** Each level is indented by this much, which is also the width of `- `, `? ` and `: `. */
 const indentStep = 2
 
-/** A longer key is written on a line of its own, as `? key`. */
-const maxInlineKeyBytes = 128
-const maxBytesPerUtf16Unit = 3
-/** go-yaml cannot read a longer key from JSON. The length includes quotes and escapes. */
-const maxJsonKeyLength = 1024
+/** Go's parser fails with this message for a key that it cannot read in the round trip. */
 const unreadableKeyMessage = "yaml: did not find expected ',' or '}'"
-
-/** From this size on, JavaScript writes a number with an exponent, which `BigInt` cannot parse. */
-const minNumberWithExponent = 1e21
-
-/** U+0085 is a line break for Go's YAML parser, but JSON does not escape it. */
-const nextLineCharacter = '\u0085'
-/** Matches one or more U+0085 with the spaces around them. The lookbehind keeps the search linear. */
-const nextLineRunPattern = /(?<! ) *\u0085(?: *\u0085)* */g
-const rejectedCharacterPattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff]/
-const unpairedSurrogatePattern = /\p{Surrogate}/gu
-const lineBreakPattern = /[\n\r\u2028\u2029]/
-const finalLineBreakPattern = /[\n\u2028\u2029]$/
-/** Matches U+0085, a rejected character or an unpaired surrogate, in one quick test. */
-const changedByRoundTripPattern = /[\u007f-\u009f\ufffe\uffff]|\p{Surrogate}/u
 
 /**
  * Returns the YAML of a value without the final newline. The result is empty if Go cannot write the value,
@@ -48,11 +30,12 @@ export function toYaml(value: Json | undefined): string {
 }
 
 /**
- * Writes a value with its final line break. The caller has already written the line up to `startColumn`.
- * @param stringIndent the indentation of the further lines of a string
+ * Writes a value with its final line break.
+ * @param startColumn the column at which the value starts; all items of a list or map line up at this column
+ * @param continuationIndent the indentation of the second and later lines, if the value is a string
  */
-function writeValue(value: Json, startColumn: number, stringIndent: number): string {
-  if (typeof value === 'string') return writeString(value, startColumn, stringIndent)
+function writeValue(value: Json, startColumn: number, continuationIndent: number): string {
+  if (typeof value === 'string') return writeString(value, startColumn, continuationIndent)
   if (typeof value === 'number') return `${writeNumber(value)}\n`
   if (isObject(value)) return writeMap(value, startColumn)
   if (typeof value === 'object' && value !== null) return writeList(value, startColumn)
@@ -97,6 +80,11 @@ function writeEntry(rawKey: string, value: Json, indent: number): string {
   return writeInlineEntry(keyText, value, indent)
 }
 
+/** A longer key is written on a line of its own, as `? key`. */
+const maxInlineKeyBytes = 128
+const maxBytesPerUtf16Unit = 3
+const lineBreakPattern = /[\n\r\u2028\u2029]/
+
 function canBeInlineKey(key: string): boolean {
   if (lineBreakPattern.test(key)) return false
   const isCertainlyShort = key.length * maxBytesPerUtf16Unit <= maxInlineKeyBytes
@@ -117,6 +105,9 @@ function writeInlineEntry(keyText: string, value: Json, indent: number): string 
   const valueColumn = indent + keyText.length + ': '.length
   return `${keyText}: ${writeValue(value, valueColumn, childIndent)}`
 }
+
+/** Go cannot read a longer key from JSON. The length includes quotes and escapes. */
+const maxJsonKeyLength = 1024
 
 /** Writes `? key` and, on the next line, `: value`. */
 function writeExplicitEntry(key: string, value: Json, indent: number): string {
@@ -141,15 +132,21 @@ function writeString(text: string, startColumn: number, continuationIndent: numb
   return ensureFinalBreak(scalarText)
 }
 
+/** Matches a line break at the end of written YAML, in which a carriage return is always escaped. */
+const finalLineBreakPattern = /[\n\u2028\u2029]$/
+
 function ensureFinalBreak(text: string): string {
   return finalLineBreakPattern.test(text) ? text : `${text}\n`
 }
 
+/** From this size on, JavaScript prints a number with an exponent, which `BigInt` cannot parse. */
+const minNumberWithExponent = 1e21
+
 /** In the round trip, whole numbers of up to 64 bits become integers, and all others floats. */
 function writeNumber(value: number): string {
   if (Number.isSafeInteger(value)) return String(value)
-  const isWrittenAsInteger = Number.isInteger(value) && Math.abs(value) < minNumberWithExponent
-  if (!isWrittenAsInteger) return formatGoFloat(value)
+  const isPrintedAsDigits = Number.isInteger(value) && Math.abs(value) < minNumberWithExponent
+  if (!isPrintedAsDigits) return formatGoFloat(value)
   const digits = String(value)
   return fitsIn64Bits(BigInt(digits)) ? digits : formatGoFloat(value)
 }
@@ -157,6 +154,15 @@ function writeNumber(value: number): string {
 function fitsIn64Bits(value: bigint): boolean {
   return value >= -(2n ** 63n) && value < 2n ** 64n
 }
+
+/** U+0085, called "next line", is a line break for Go's YAML parser, but JSON does not escape it. */
+const nextLineCharacter = '\u0085'
+/** Matches one or more U+0085 with the spaces around them. The lookbehind keeps the search linear. */
+const nextLineRunPattern = /(?<! ) *\u0085(?: *\u0085)* */g
+const rejectedCharacterPattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff]/
+const unpairedSurrogatePattern = /\p{Surrogate}/gu
+/** Matches U+0085, a rejected character or an unpaired surrogate, in one quick test. */
+const changedByRoundTripPattern = /[\u007f-\u009f\ufffe\uffff]|\p{Surrogate}/u
 
 /**
  * Returns a string as it is after Go has written it as JSON and read that as YAML.
@@ -169,7 +175,10 @@ function passThroughJson(text: string): string {
   return text.replace(unpairedSurrogatePattern, '\ufffd').replace(nextLineRunPattern, foldNextLineRun)
 }
 
-/** A key must also stay on one line in the JSON. */
+/**
+ * Like `passThroughJson`, but also throws for U+0085. YAML reads that character as a line break, and a quoted
+ * key cannot span lines.
+ */
 function passKeyThroughJson(rawKey: string): string {
   const key = passThroughJson(rawKey)
   if (rawKey.includes(nextLineCharacter)) throw new HelmError('render', unreadableKeyMessage)

@@ -19,11 +19,6 @@ interface Cursor extends TextVariant {
   offset: number
 }
 
-/**
- * Matches a space, with the line continuation that may follow it. Commands are wrapped by length, so a
- * variant with a longer value breaks its lines at other spaces.
- */
-const spaceOrContinuationPattern = / (?:\\\n +)?/y
 /** Matches a here-document or a comment, which have their own rules for quotation marks. */
 const unsupportedSyntaxPattern = /<<|(?:^|\s)#/
 const openingMarks = new Set(["'", '"', '('])
@@ -52,8 +47,10 @@ export function findTemplate(variants: readonly TextVariant[]): TextTemplate | n
     }
     const character = firstCursor.text.charAt(firstCursor.offset)
     if (cursors.some(({ text, offset }) => text[offset] !== character)) return null
-    literal += peekLiteral(firstCursor)
-    for (const cursor of cursors) cursor.offset += peekLiteral(cursor).length
+    // A line continuation may follow a space in only some of the texts, so each cursor moves by its own
+    // length.
+    literal += peekCharacterWithContinuation(firstCursor)
+    for (const cursor of cursors) cursor.offset += peekCharacterWithContinuation(cursor).length
   }
   const areAllTextsRead = cursors.every(({ text, offset }) => offset === text.length)
   return areAllTextsRead ? [...pieces, literal] : null
@@ -79,8 +76,14 @@ function isAtValue({ text, offset, values }: Cursor, variable: string): boolean 
   return value !== '' && text.startsWith(value, offset)
 }
 
+/**
+ * Matches a space, with the line continuation that may follow it. Commands are wrapped by length, so a
+ * variant with a longer value breaks its lines at other spaces.
+ */
+const spaceOrContinuationPattern = / (?:\\\n +)?/y
+
 /** Returns the next character of a text. A space includes its line continuation. */
-function peekLiteral({ text, offset }: Cursor): string {
+function peekCharacterWithContinuation({ text, offset }: Cursor): string {
   spaceOrContinuationPattern.lastIndex = offset
   return spaceOrContinuationPattern.exec(text)?.[0] ?? text.charAt(offset)
 }
