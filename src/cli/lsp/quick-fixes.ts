@@ -85,8 +85,9 @@ function createEditToConfirm(
   textEdit: TextEdit,
   label: string,
 ): WorkspaceEdit {
+  const annotationId = 'decide'
   return {
-    changeAnnotations: { decide: { label, needsConfirmation: true } },
-    documentChanges: [{ textDocument: { uri, version }, edits: [{ ...textEdit, annotationId: 'decide' }] }],
+    changeAnnotations: { [annotationId]: { label, needsConfirmation: true } },
+    documentChanges: [{ textDocument: { uri, version }, edits: [{ ...textEdit, annotationId }] }],
   }
 }

@@ -11,7 +11,7 @@ import {
 // of an entry is one of two things:
 // - A function that reads the file, or returns why it cannot. It is called only for files whose name is of
 //   interest.
-// - The reason why the entry is not read, which is passed on whatever the name of the entry is.
+// - The reason why the entry is not read. The user is told this reason, whatever the name of the entry is.
 
 /** A file, folder or link. */
 interface DiskItem {
@@ -58,6 +58,7 @@ function addFolder(walk: FolderWalk, folder: DiskItem): void {
     return
   }
   for (const child of children.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
+    // A name is a path with one part, so this skips `.git` and `node_modules` themselves.
     if (isInIgnoredFolder(child.name)) continue
     const item = {
       displayPath: join(folder.displayPath, child.name),
@@ -107,9 +108,10 @@ function addLink(walk: FolderWalk, link: DiskItem, repositoryRoot: string): void
     else addUnreadFile(walk, link, 'outside')
     return
   }
-  // A link to a parent folder could add the whole repository to the folder that was asked for.
-  const leadsToUnlistedParent =
-    isFolder && containsPath(targetPath, link.diskPath) && !walk.displayPathsByDiskPath.has(targetPath)
+  // Following a link to a parent folder, such as `../..`, could list the whole repository. A parent that is
+  // already listed is harmless, because the link then only refers to it.
+  const leadsToParent = isFolder && containsPath(targetPath, link.diskPath)
+  const leadsToUnlistedParent = leadsToParent && !walk.displayPathsByDiskPath.has(targetPath)
   if (leadsToUnlistedParent) addUnreadFolder(walk, link, notOrdinaryFileReason)
   else addFileOrFolder(walk, { displayPath: link.displayPath, diskPath: targetPath }, { isFolder })
 }

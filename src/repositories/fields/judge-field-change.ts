@@ -11,12 +11,19 @@ import {
 } from './installer-report.ts'
 
 // Decides what it means for a release when one field of its installer changes, such as a field of a Flux
-// HelmRelease. The role of the field decides: `host` selects the host cluster, `origin` leads to the files
-// and the chart, `version` is the chart version, `policy` decides about removals and rollbacks, and
-// `unchecked` is a field that we do not understand.
+// HelmRelease. The role of the field decides:
+// - `host` selects the host cluster.
+// - `origin` leads to the files and the chart.
+// - `version` is the chart version.
+// - `policy` decides about removals and rollbacks.
+// - `unchecked` is a field that we do not understand.
 //
-// An installer consists of several objects, such as a HelmRelease and its HelmRepository. The two "sides" are
-// the repository before and after the change, and an object has the same `pairingKey` on both sides.
+// The two "sides" are the repository before and after the change. On each side, the installer consists of
+// several objects, such as a HelmRelease and its HelmRepository. An object has the same `pairingKey` on both
+// sides.
+//
+// A field has a list of occurrences on each side. The list is empty if the field is not set. It has several
+// entries if the field is set in several items of a YAML list.
 
 /** Returns the consequence of a changed field, or null if the change needs no mention. */
 export function judgeFieldChange(
@@ -28,20 +35,20 @@ export function judgeFieldChange(
     return createUnknownVerdict(t`This field is not checked, so the effect is unknown.`)
 
   const bothInstallers = [before.definition, after.definition]
-  // If both sides have the object that the field refers to, that object is compared instead of its name.
-  if (bothInstallers.every((installer) => hasReferencedObject(installer, pair.field))) return null
+  // The field may name another object, as `sourceRef` names a HelmRepository. If both sides have that object,
+  // its content is compared elsewhere, and its name does not matter.
+  if (bothInstallers.every((installer) => hasObjectNamedByField(installer, pair.field))) return null
 
-  const isObjectOnBothSides = bothInstallers.every((installer) =>
-    hasObjectContainingField(installer, pair.field),
+  const isContainingObjectOnBothSides = bothInstallers.every(({ objects }) =>
+    objects.some(({ pairingKey }) => pairingKey === pair.field.object.pairingKey),
   )
   if (roles.has('host')) {
-    return isObjectOnBothSides
+    return isContainingObjectOnBothSides
       ? createEffectVerdict('host-changed')
       : createUnknownVerdict(t`This may select another host cluster.`)
   }
-  // An object that only one side has cannot be compared. `reportLostOwnersAndSources` reports the objects
-  // that matter.
-  if (!isObjectOnBothSides) return null
+  // The field was added or removed together with its object. Another check reports such objects.
+  if (!isContainingObjectOnBothSides) return null
 
   const { tool } = after.definition
   if (roles.has('origin')) return judgeOriginChange(pair, tool)
@@ -49,29 +56,21 @@ export function judgeFieldChange(
   return judgePolicyChange(pair, tool)
 }
 
-/**
- * Checks whether the installer has the object that a field names, such as the HelmRepository in a
- * `sourceRef`.
- */
-function hasReferencedObject({ objects }: InstallerDefinition, field: InstallerField): boolean {
-  return objects.some(({ referringField }) => {
-    if (!referringField) return false
-    const { key: referringObjectKey, field: referringFieldPath } = referringField
-    return referringObjectKey === field.object.pairingKey && referringFieldPath === field.dottedPath
-  })
-}
-
-/** Checks whether the installer has the object that contains a field. */
-function hasObjectContainingField({ objects }: InstallerDefinition, field: InstallerField): boolean {
-  return objects.some(({ pairingKey }) => pairingKey === field.object.pairingKey)
+function hasObjectNamedByField({ objects }: InstallerDefinition, field: InstallerField): boolean {
+  // An object that is named by a field records that field: the pairing key of the field's object, and the
+  // field's dotted path.
+  return objects.some(
+    ({ referringField }) =>
+      referringField?.key === field.object.pairingKey && referringField.field === field.dottedPath,
+  )
 }
 
 function judgeOriginChange(
   { oldOccurrences, newOccurrences }: InstallerFieldPair,
   tool: InstallerDefinition['tool'],
 ): Verdict | null {
-  // The upgrade to chart 0.20 renames `vcluster-k8s` to `vcluster`. Only Flux has a problem with that, which
-  // `reportDangerousFluxFields` reports.
+  // The upgrade to chart 0.20 renames `vcluster-k8s` to `vcluster`. Only Flux has a problem with that, and
+  // another check reports it.
   if (isChartRenamed(readFirstText(oldOccurrences), readFirstText(newOccurrences))) return null
   return createUnknownVerdict(
     t`This can change what ${tool} installs, or where. That is not checked, so the effect is unknown.`,
@@ -83,13 +82,13 @@ function readFirstText(occurrences: readonly InstallerField[]): string {
   return firstValue?.kind === 'scalar' ? String(firstValue.value) : ''
 }
 
-/** Chart versions are compared separately, so only the removal of the version gets a verdict. */
+/** Returns a verdict only if the version was removed. Other changes of the version are compared elsewhere. */
 function judgeVersionChange({ version, definition }: InstallerComparison['after']): Verdict | null {
   const allowsAnyVersion = version === null || version === '*'
-  if (!allowsAnyVersion) return null
-  // If the field still exists, as with `version: "*"`, the version was changed and not removed.
-  const hasVersionField = listInstallerFields(definition).some(({ role }) => role === 'version')
-  if (hasVersionField) return null
+  // An explicit `version: "*"` also allows any version, but is a change and not a removal.
+  const isVersionRemoved =
+    allowsAnyVersion && !listInstallerFields(definition).some(({ role }) => role === 'version')
+  if (!isVersionRemoved) return null
   return createUnknownVerdict(t`Without a version, ${definition.tool} may install any later one.`)
 }
 
@@ -98,8 +97,8 @@ function judgePolicyChange(
   tool: InstallerDefinition['tool'],
 ): Verdict {
   if (tool === 'Helmfile' && field.dottedPath === 'installed') {
-    // A field with a harmless value, such as `installed: true`, is not recorded. So if the field occurs after
-    // the change, its value is false.
+    // `installed: true` is the default, and does not count as an occurrence. So a new occurrence is always
+    // `installed: false`.
     const isNowFalse = newOccurrences.length > 0
     return isNowFalse
       ? createEffectVerdict('release-uninstalled')

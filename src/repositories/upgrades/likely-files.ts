@@ -19,7 +19,7 @@ const variablePattern = /\$?\{+[^{}]*\}+/
  * Matches what remains of a path such as `${DIR}/values.yaml` without its variables, which would fit almost
  * any values file.
  */
-const unspecificPathPattern = /^[/.]*(?:values)?(?:\.?ya?ml)?$/
+const genericPathPattern = /^[/.]*(?:values)?(?:\.?ya?ml)?$/
 
 export function createValuesFileGuesser(textsByFilePath: ReadonlyMap<string, string>): ValuesFileGuesser {
   let valuesFilePaths: readonly string[] | undefined
@@ -40,13 +40,14 @@ function chooseLikelyFiles(
   valuesFilePaths: readonly string[],
   scriptText: string,
 ): readonly string[] {
-  // For example, `../teams/${TEAM}.yaml` gives `/teams/` and `.yaml`.
+  // A leading `../` is dropped, because the script may run in any folder. For example,
+  // `../teams/${TEAM}.yaml` gives `/teams/` and `.yaml`.
   const literalParts = writtenPath.replace(relativePrefixPattern, '/').split(variablePattern)
   const matchingPaths = valuesFilePaths.filter((filePath) => endsWithParts(`/${filePath}`, literalParts))
-  const isSpecific = !unspecificPathPattern.test(literalParts.join(''))
+  const isGeneric = genericPathPattern.test(literalParts.join(''))
   const hasVariable = literalParts.length > 1
-  const isAmbiguous = !hasVariable && matchingPaths.length !== 1
-  if (isSpecific && !isAmbiguous) return matchingPaths
+  // A path with a variable may stand for several files. A path without one must match exactly one file.
+  if (!isGeneric && (hasVariable || matchingPaths.length === 1)) return matchingPaths
 
   // The path alone does not tell, so only a file that the script mentions elsewhere counts.
   const mentionedPaths = matchingPaths.filter((filePath) => mentionsFile(scriptText, filePath))
@@ -71,7 +72,7 @@ function endsWithParts(filePath: string, [firstPart = '', ...laterParts]: readon
 
 /**
  * Checks whether a script mentions a file such as `teams/a/values.yaml`: as `a/values.yaml`, or by changing
- * to the folder `a`.
+ * to the folder `a`, with `cd` or with the `working-directory` of a CI step.
  */
 function mentionsFile(scriptText: string, filePath: string): boolean {
   const segments = filePath.split('/')

@@ -19,44 +19,50 @@ import { mergeValuesThreeWay } from '../set-ups/merge.ts'
 import type { ActionEnvironment } from './question-input.ts'
 import { updateSetUps } from './update-set-ups.ts'
 
-// Works out which of the user's values must be saved when they leave an answer to a question, and puts those
-// values back when they return to it. For example, leaving deployed etcd removes the user's etcd flags, and
-// choosing it again does not write them, so they are saved.
+// Saves the user's values when the user leaves an answer to a question, and restores them when the user
+// returns to that answer. For example, switching from deployed etcd to SQLite removes the user's etcd flags.
+// Choosing deployed etcd again writes only the standard settings, so the flags must come from the saved
+// values.
 
 /**
- * What is saved for an answer. The field names are stored in links and drafts: `plain` has the values that
- * the answer writes, `wanted` the user's values for the same settings, and `isVerbatim` skips the update of
- * the set-ups when restoring.
+ * What is saved for an answer. The field names are stored in links and drafts:
+ * - `plain` has the values that the answer writes by itself.
+ * - `wanted` has the user's values for the same settings.
+ * - `facts` has what the user had stated about the nodes, the zones and the installer.
+ * - `isVerbatim` is true if the set-ups must not be updated after restoring.
  */
 export type SavedValues = Omit<SavedAnswer, 'choice' | 'answer'>
 
 /** The config just before and just after an answer has written its settings. */
-interface ConfigsAroundWrite {
+interface ConfigsAroundAnswer {
   readonly configBefore: Config
   readonly configAfter: Config
 }
 
 /**
- * Returns what must be saved to get from `writtenConfig`, which an answer gives by itself, to `userConfig`,
- * which the user had with that answer.
+ * Returns what must be saved to get from `answerConfig` to `userConfig`. `answerConfig` is the config that an
+ * answer gives by itself. `userConfig` is the config that the user had with that answer.
  */
 export function findValuesToSave(
-  { writtenConfig, userConfig }: { readonly writtenConfig: Config; readonly userConfig: Config },
-  charts: ActionEnvironment,
+  {
+    writtenConfig: answerConfig,
+    userConfig,
+  }: { readonly writtenConfig: Config; readonly userConfig: Config },
+  environment: ActionEnvironment,
 ): SavedValues {
-  const changes = diffValues(writtenConfig.overrides, userConfig.overrides)
-  const writtenValues = collectChangedValues(changes, 'before')
+  const changes = diffValues(answerConfig.overrides, userConfig.overrides)
+  const answerValues = collectChangedValues(changes, 'before')
   const userValues = collectChangedValues(changes, 'after')
-  let savedValues: SavedValues = { plain: writtenValues, wanted: userValues }
+  let savedValues: SavedValues = { plain: answerValues, wanted: userValues }
 
   const userFacts = pickClusterFacts(userConfig)
-  if (!isSameJson(pickClusterFacts(writtenConfig), userFacts))
+  if (!isSameJson(pickClusterFacts(answerConfig), userFacts))
     savedValues = { ...savedValues, facts: userFacts }
   if (changes.length === 0) return savedValues
 
-  // Restoring normally ends by updating the set-ups, such as the backup period in the alert rules. If that
-  // update would alter the user's values, they are marked to be restored without it.
-  const configWithUpdatedSetUps = updateSetUps(writtenConfig, userConfig, charts)
+  // Restoring normally ends by adapting the set-ups to the restored values. That could change the user's
+  // values, for example by adding a setting. In that case, the values are restored verbatim.
+  const configWithUpdatedSetUps = updateSetUps(answerConfig, userConfig, environment)
   const wouldSetUpsChangeValues = configWithUpdatedSetUps !== userConfig
   return wouldSetUpsChangeValues ? { ...savedValues, isVerbatim: true } : savedValues
 }
@@ -67,34 +73,35 @@ export function findValuesToSave(
  */
 export function restoreSavedValues(
   savedValues: SavedValues,
-  configsAroundWrite: ConfigsAroundWrite,
-  charts: ActionEnvironment,
+  configsAroundAnswer: ConfigsAroundAnswer,
+  environment: ActionEnvironment,
 ): Config {
   const {
-    plain: writtenValues,
+    plain: answerValues,
     wanted: userValues,
     facts: userFacts,
     isVerbatim: shouldSkipSetUps,
   } = savedValues
-  const { configBefore, configAfter } = configsAroundWrite
+  const { configBefore, configAfter } = configsAroundAnswer
 
-  // The values may have been saved with a newer chart, so settings that this chart lacks are dropped. That is
-  // not needed if the answer itself has switched to the chart of the saved values.
+  // The values may have been saved with a newer chart, so settings that this chart lacks are dropped. If the
+  // answer has switched the chart, the values were saved with that same chart, and nothing is dropped.
   const hasSwitchedChart = configAfter.chart !== configBefore.chart
   const valuesToRestore = hasSwitchedChart
     ? userValues
     : dropUnsupportedSettings(userValues, configAfter.chart)
 
-  // A conflict is a setting whose current value differs from `writtenValues`. Either the user has edited it,
-  // and the edit must stay. Or an older version of the wizard saved `writtenValues`, and the answer now
-  // writes another value, which may be overwritten. The config before the answer tells these two cases apart.
+  // A setting is in conflict if its current value differs from `answerValues`. There are two possible causes:
+  // - The user has edited the setting. That edit must stay.
+  // - The answer writes another value today than when the values were saved. That value may be overwritten.
+  // `itemKey` is set if the conflict is about one item of a list.
   const mayOverwrite = (conflict: PathChange, itemKey?: string): boolean =>
     itemKey === undefined
-      ? mayOverwriteSetting(conflict, configsAroundWrite)
-      : mayOverwriteListItem(conflict.path, itemKey, configsAroundWrite)
+      ? mayOverwriteSetting(conflict, configsAroundAnswer)
+      : mayOverwriteListItem(conflict.path, itemKey, configsAroundAnswer)
   const overrides = mergeValuesThreeWay({
     current: configAfter.overrides,
-    base: writtenValues,
+    base: answerValues,
     incoming: valuesToRestore,
     mayOverwrite,
   })
@@ -103,36 +110,42 @@ export function restoreSavedValues(
     configAfter,
     userFacts ? { overrides, cluster: userFacts } : { overrides },
   )
-  return shouldSkipSetUps ? restoredConfig : updateSetUps(configAfter, restoredConfig, charts)
+  return shouldSkipSetUps ? restoredConfig : updateSetUps(configAfter, restoredConfig, environment)
 }
 
 /**
- * A setting that did not exist before the answer was written by the answer, not by the user, so a saved value
- * may replace it. A saved removal never wins a conflict.
+ * Checks whether a saved value may replace a setting that is in conflict. If the setting is missing in
+ * `configBefore`, its value comes from the answer and not from the user, so it may be replaced. A saved
+ * removal never wins a conflict.
  */
 function mayOverwriteSetting(
   { path, after: savedValue }: PathChange,
-  { configBefore }: ConfigsAroundWrite,
+  { configBefore }: ConfigsAroundAnswer,
 ): boolean {
   const isRemoval = savedValue === undefined
   return !isRemoval && !hasSetting(configBefore, path)
 }
 
 /**
- * A saved list item, such as a flag or a manifest, may replace an item that the answer has added, or a
- * manifest that the answer has generated anew.
+ * Checks whether a saved list item, such as a flag or a manifest, may replace the item that is in conflict.
  */
 function mayOverwriteListItem(
   listPath: Path,
   itemKey: string,
-  { configBefore, configAfter }: ConfigsAroundWrite,
+  { configBefore, configAfter }: ConfigsAroundAnswer,
 ): boolean {
   const itemBefore = findListItem(configBefore, listPath, itemKey)
   const itemAfter = findListItem(configAfter, listPath, itemKey)
-  // A missing item may come back only if there was no list from which the user could have removed it.
-  if (itemAfter === undefined) return !hasSetting(configBefore, listPath)
-  if (itemBefore === undefined) return true
-  return typeof itemAfter === 'string' && itemAfter !== itemBefore && isUneditedManifest(itemAfter)
+  if (itemAfter === undefined) {
+    // If the list existed, the user may have removed the item on purpose.
+    const didListExist = hasSetting(configBefore, listPath)
+    return !didListExist
+  }
+  const wasAddedByAnswer = itemBefore === undefined
+  if (wasAddedByAnswer) return true
+  const isRegeneratedManifest =
+    typeof itemAfter === 'string' && itemAfter !== itemBefore && isUneditedManifest(itemAfter)
+  return isRegeneratedManifest
 }
 
 function hasSetting({ overrides }: Config, path: Path): boolean {
@@ -146,8 +159,9 @@ function findListItem({ overrides }: Config, listPath: Path, itemKey: string): J
 
 /** Removes the settings that only newer charts have. */
 function dropUnsupportedSettings(values: JsonObject, chartMinor: string): JsonObject {
-  const removalsOfAllSettings = diffValues(values, {})
-  const neededRemovals = removalsOfAllSettings.filter(({ path }) => isNewerThanChart(chartMinor, path))
+  // Comparing with empty values gives one removal for each setting.
+  const allRemovals = diffValues(values, {})
+  const neededRemovals = allRemovals.filter(({ path }) => isNewerThanChart(chartMinor, path))
   return neededRemovals.map(toSetOrUnsetEdit).reduce(applyEditToValues, values)
 }
 
@@ -158,6 +172,6 @@ function collectChangedValues(changes: readonly PathChange[], side: 'before' | '
 }
 
 function pickClusterFacts({ cluster }: Config) {
-  const { nodes, zones, tool: installer } = cluster
-  return installer ? { nodes, zones, tool: installer } : { nodes, zones }
+  const { nodes, zones, tool } = cluster
+  return tool ? { nodes, zones, tool } : { nodes, zones }
 }

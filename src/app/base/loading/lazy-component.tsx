@@ -20,7 +20,10 @@ interface LazyOptions {
 }
 
 interface AfterPaintOptions extends LazyOptions {
-  /** The import starts when this resolves. By default, it waits for the code of the form. */
+  /**
+   * The import starts when this resolves. The default waits until the page is painted and the wizard's form
+   * is loaded.
+   */
   readonly waitBeforeImport?: () => Promise<void>
 }
 
@@ -57,7 +60,7 @@ export function createLazyComponent<Props extends object>(
   return Object.assign(LoadingWrapper, { preload })
 }
 
-/** Creates a component that is loaded right after the first paint. */
+/** Creates a lazily loaded component whose import waits until after the first paint. */
 export function createComponentLoadedAfterPaint<Props extends object>(
   importComponent: ImportComponent<Props>,
   { fallback = null, waitBeforeImport = waitForFormChunks }: AfterPaintOptions = {},

@@ -32,14 +32,16 @@ interface OpenBracket {
 
 /** The state of the scan at the moment when it reached the cursor. */
 interface CursorSnapshot {
-  /** The scan goes on adding keys to this bracket. */
+  /** The map or list around the cursor. Its `keys` also get the keys that follow the cursor. */
   readonly innermostBracket: OpenBracket
   readonly relativePath: Path
   readonly isOnKey: boolean
   readonly wordStart: number
 }
 
-/** A colon ends a key only before white space, a comma, a bracket or the end of the text. */
+/**
+ * A colon ends a key only before white space, a comma, a bracket or the end of the text (an empty string).
+ */
 const afterKeyColonPattern = /[\s,[\]{}]|^$/
 const wordEndPattern = /[,:[\]{}\s]/
 const whitespacePattern = /\s/
@@ -57,6 +59,7 @@ export function findFlowCursor(
   const snapshot = scanFlowValue(text, valueRange, cursorOffset)
   if (!snapshot) return null
   const start = Math.min(skipWhitespace(text, snapshot.wordStart), cursorOffset)
+  // The key that begins at `start` is the one under the cursor.
   const siblings = snapshot.innermostBracket.keys.filter((key) => key.start !== start)
   return {
     isOnKey: snapshot.isOnKey,

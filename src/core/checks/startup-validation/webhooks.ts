@@ -52,7 +52,10 @@ function checkClientConfig(clientConfig: Json, path: Path, chartMinor: number): 
   return null
 }
 
-/** Whether a CA bundle is set and is valid base64, but has no PEM block that looks like a certificate. */
+/**
+ * Whether a CA bundle is set, but has no PEM block that looks like a certificate. A bundle that is not base64
+ * gives false, because the rule `central-admission` reports it.
+ */
 function lacksCertificate(caBundle: string): boolean {
   if (caBundle === '' || !isBase64(caBundle)) return false
   const pemText = decodeBase64(removeWhitespace(caBundle)) ?? ''

@@ -26,8 +26,9 @@ const scheduleByAlias: Readonly<Record<string, string>> = {
 }
 
 /**
- * Returns the longest time between two runs of a schedule, in seconds and without daylight saving. Returns
- * null if it is invalid or never runs. For `0 3 * * mon-fri`, that is the 3 days from Friday to Monday.
+ * Returns the longest time between two runs of a schedule, in seconds and without daylight saving. For
+ * `0 3 * * mon-fri`, that is the 3 days from Friday to Monday. Returns null if the schedule is invalid or
+ * never runs.
  */
 export function getLongestCronGapSeconds(text: string): number | null {
   const isValid = explainInvalidCron(text) === null
