@@ -5,11 +5,14 @@ import { adaptConditionPaths, type ValuesFileFacts, listValueConditions } from '
 import type { ProblemDetails } from './problem-details.ts'
 import { isRefuted } from './refute.ts'
 
-// A symptom (a known error message) has a table of possible causes. This file ranks them by clues in the
-// pasted text and in the user's values file.
+// A symptom (a known error message) has a table of possible causes. This file ranks the causes in three
+// steps:
+// 1. Drop the causes that the pasted text or the user's values file rules out.
+// 2. Collect the clues for and against each remaining cause, from the text and from the file.
+// 3. Sort the causes by the total score of their clues.
 //
-// The "role" of the faulty object is what it is to vCluster, such as `control-plane`. It is `other` if the
-// object does not belong to vCluster, and `unknown` if nothing tells.
+// The "role" of the faulty object is the component of vCluster to which it belongs, such as `control-plane`.
+// The role is `other` if the object does not belong to vCluster, and `unknown` if the text does not show it.
 
 export interface LikelyCause {
   readonly cause: Cause
@@ -30,20 +33,30 @@ interface ScoredCause {
   readonly lacksItsPatterns: boolean
 }
 
-/** How much each clue counts for or against a cause. The patterns of a cause are its `supportingPatterns`. */
+/** How much each clue counts for or against a cause. */
 const scoresByClue = {
+  /** The cause is a wrong chart version, and the message names a setting that only some versions have. */
   settingOnlyInSomeVersions: 6,
+  /** One of the `supportingPatterns` of the cause matches the text. */
   patternsFoundInText: 4,
   valuesMeetConditions: 3,
+  /** The message comes from a program that is typical of the cause. */
   expectedLogSource: 2,
   chartVersionHasDefect: 2,
+  /** Nothing in the text points to vCluster, and the cause does not need vCluster either. */
   causeFitsAnyCluster: 2,
   objectHasExpectedRole: 1,
-  permissionAsExpected: 1,
+  /**
+   * The message denies a permission. The chart grants or lacks that permission, just as the cause assumes.
+   */
+  permissionAsAssumed: 1,
+  /** The cause has `supportingPatterns`, but none of them matches the text. */
   patternsMissingInText: -1,
+  /** The cause depends on whether the chart grants the denied permission, and we cannot tell. */
   permissionUnknown: -1,
   valuesMissConditions: -3,
   unexpectedLogSource: -6,
+  /** The text is about vCluster, but the cause applies only to objects outside vCluster. */
   causeOnlyOutsideVcluster: -9,
 } as const
 
@@ -53,11 +66,11 @@ const extraScoresByPatternStrength = { normal: 0, strong: 1, 'very-strong': 2 }
 type Clue = keyof typeof scoresByClue
 
 /**
- * Lists the possible causes of a problem, the most likely first. Among equals, the most frequent one is
- * first.
+ * Lists the possible causes of a problem, the most likely first. Causes with the same score keep the order of
+ * the table, which starts with the most frequent cause.
  *
- * Returns null if the values file rules out a cause, and the text lacks the supporting patterns of every
- * remaining cause. One of the remaining causes would otherwise come first only by elimination.
+ * Returns null if the values file rules out a cause, and every remaining cause has the clue
+ * `patternsMissingInText`. A ranking would then name a cause that the text speaks against.
  */
 export function rankPossibleCauses(
   details: ProblemDetails,
@@ -93,28 +106,36 @@ export function createFallbackCause({ meaning, causes = [] }: Symptom, checkComm
 
 /** Checks whether the pasted text allows the cause at all. */
 function canExplainProblem(cause: Cause, details: ProblemDetails): boolean {
-  const { problem, nearbyText, settingPath, settingVersionRemark } = details
+  const { problem, nearbyText } = details
   if (!fitsFailedDnsLookup(cause, details)) return false
   if (matchesAny(cause.excludingPatterns ?? [], nearbyText)) return false
   // Missing patterns only lower the score of most causes, but they rule out a known defect of the chart.
   if (cause.requiredChartDefect && arePatternsMissing(cause, details)) return false
-  // There is a remark, such as "from 0.24 on", only for a setting that some chart versions lack.
-  const isSettingSameInAllVersions = settingPath !== null && settingVersionRemark === null
-  if (cause.isVersionMismatch && isSettingSameInAllVersions) return false
+  // A wrong chart version explains an error about a setting only if the versions differ in that setting.
+  const messageNamesSetting = details.settingPath !== null
+  if (cause.isVersionMismatch && messageNamesSetting && !isSettingOnlyInSomeVersions(details)) return false
   const { role } = problem.subject
   if (!cause.appliesToComponents) return role !== 'other'
   return role === 'unknown' || cause.appliesToComponents.includes(role)
 }
 
+/** Checks whether the message names a setting that some chart versions have and others lack. */
+function isSettingOnlyInSomeVersions({ settingVersionRemark }: ProblemDetails): boolean {
+  // Only such a setting has a remark, such as "from 0.24 on".
+  return settingVersionRemark !== null
+}
+
 /**
- * Each cause of a failed DNS lookup explains one case: a Service's name was looked up from inside a cluster,
- * or from outside, or the name is public.
+ * Checks whether a cause is meant for the kind of DNS lookup that failed. If the problem is no DNS lookup,
+ * every cause fits.
+ *
+ * For the name of a Service, both the lookup and the cause have an origin: inside or outside a cluster. For a
+ * public name, such as `ghcr.io`, neither has an origin.
  */
-function fitsFailedDnsLookup({ dnsLookupOrigin }: Cause, { failedDnsLookup }: ProblemDetails): boolean {
+function fitsFailedDnsLookup(cause: Cause, { failedDnsLookup }: ProblemDetails): boolean {
   if (!failedDnsLookup) return true
-  const isPublicName = failedDnsLookup.clientLocation === null
-  const isCauseForPublicNames = dnsLookupOrigin === undefined
-  return isPublicName ? isCauseForPublicNames : dnsLookupOrigin === failedDnsLookup.clientLocation
+  const expectedOrigin = cause.dnsLookupOrigin ?? null
+  return failedDnsLookup.clientLocation === expectedOrigin
 }
 
 function scoreCause(
@@ -145,21 +166,20 @@ function scoreCause(
   return { likelyCause, score, lacksItsPatterns }
 }
 
+/** Checks whether something besides the error message speaks for the cause. */
 function isSupportedByClues(cause: Cause, clues: readonly Clue[], fileFacts: ValuesFileFacts): boolean {
-  // `fitsFailedDnsLookup` has already picked such a cause by where the lookup came from.
+  // The origin of the DNS lookup is evidence, because causes with another origin have been dropped.
   if (cause.dnsLookupOrigin !== undefined) return true
-  const isPermissionUnknown =
-    cause.requiredPermissionInChartRbac !== undefined && fileFacts.isDeniedPermissionRendered === null
-  if (isPermissionUnknown) return false
+  if (findPermissionClue(cause, fileFacts) === 'permissionUnknown') return false
+  // `causeFitsAnyCluster` raises the rank of a cause, but does not show that the cause has occurred.
   return clues.some((clue) => scoresByClue[clue] > 0 && clue !== 'causeFitsAnyCluster')
 }
 
 function listCluesInText(cause: Cause, details: ProblemDetails): readonly Clue[] {
-  const isSettingOnlyInSomeVersions = cause.isVersionMismatch && details.settingVersionRemark !== null
   const clues: readonly (Clue | null)[] = [
     findLogSourceClue(cause, details),
     findPatternsClue(cause, details),
-    isSettingOnlyInSomeVersions ? 'settingOnlyInSomeVersions' : null,
+    cause.isVersionMismatch && isSettingOnlyInSomeVersions(details) ? 'settingOnlyInSomeVersions' : null,
     findRoleClue(cause, details),
   ]
   return clues.filter((clue) => clue !== null)
@@ -174,55 +194,65 @@ function findLogSourceClue({ likelyFromSources }: Cause, { problem }: ProblemDet
 function findPatternsClue(cause: Cause, details: ProblemDetails): Clue | null {
   if (!cause.supportingPatterns) return null
   if (!arePatternsMissing(cause, details)) return 'patternsFoundInText'
-  // If the message alone cannot decide, the most frequent cause should stay first even without its patterns.
-  // The output of its check command then tells the causes apart.
+  // If many faults produce the message, missing patterns do not count against the most frequent cause. That
+  // cause should stay first, because the output of its check command tells the causes apart.
   const { needsEvidenceToPickCause, causes } = details.problem.symptom
   const isMostFrequentCause = causes?.[0] === cause
   return needsEvidenceToPickCause && isMostFrequentCause ? null : 'patternsMissingInText'
 }
 
 function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
-  const { appliesToComponents } = cause
+  const { appliesToComponents: expectedRoles } = cause
   const { subject, symptom } = details.problem
-  if (!appliesToComponents) return null
-  // `canExplainProblem` has already dropped the causes for other roles.
+  if (!expectedRoles) return null
+  // A known role is always an expected one, because the causes for other roles have been dropped.
   if (subject.role !== 'unknown') return 'objectHasExpectedRole'
-  // The role is unknown, so only a cause that also applies outside vCluster gets a clue.
-  const isAlsoForObjectsOutsideVcluster = appliesToComponents.includes('other')
-  if (!isAlsoForObjectsOutsideVcluster) return null
-  const couldBeAnyCluster = symptom.alsoOccursWithoutVcluster && !details.involvesVirtualCluster
-  if (couldBeAnyCluster) {
-    // Nothing points to vCluster, so a cause that does not assume it is the better explanation.
-    const fitsAnyCluster = !arePatternsMissing(cause, details) && !doesCauseAssumeVcluster(cause)
-    return fitsAnyCluster ? 'causeFitsAnyCluster' : null
+
+  // The role is unknown. The remaining clues are about causes that can occur outside vCluster.
+  const canOccurOutsideVcluster = expectedRoles.includes('other')
+  if (!canOccurOutsideVcluster) return null
+  const isTextAboutVcluster = !symptom.alsoOccursWithoutVcluster || details.involvesVirtualCluster
+  if (isTextAboutVcluster) {
+    const occursOnlyOutsideVcluster = expectedRoles.length === 1
+    return occursOnlyOutsideVcluster ? 'causeOnlyOutsideVcluster' : null
   }
-  // The text is about vCluster, which speaks against a cause that occurs only elsewhere.
-  const isOnlyForObjectsOutsideVcluster = appliesToComponents.length === 1
-  return isOnlyForObjectsOutsideVcluster ? 'causeOnlyOutsideVcluster' : null
+  if (arePatternsMissing(cause, details) || doesCauseAssumeVcluster(cause)) return null
+  return 'causeFitsAnyCluster'
+}
+
+/** Lists the clues that the values file gives about a cause that the file does not rule out. */
+function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clue[] {
+  const clues = [
+    findValuesClue(cause, fileFacts),
+    findDefectClue(cause, fileFacts),
+    findPermissionClue(cause, fileFacts),
+  ]
+  return clues.filter((clue) => clue !== null)
+}
+
+function findDefectClue(cause: Cause, { chartVersion }: ValuesFileFacts): Clue | null {
+  // A known chart version has the defect, or else the cause would have been dropped.
+  return cause.requiredChartDefect && chartVersion !== null ? 'chartVersionHasDefect' : null
 }
 
 /**
- * Lists the clues that the values file gives. The caller has already dropped the causes that the file
- * refutes. So if the chart version is known, it has the defect, and if the permission is known, it is as
- * expected.
+ * A cause of a "forbidden" error can assume that the chart grants the denied permission, or that it does not.
  */
-function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clue[] {
-  const clues: Clue[] = []
-  const valuesClue = findValuesClue(cause, fileFacts)
-  if (valuesClue !== null) clues.push(valuesClue)
-  if (cause.requiredChartDefect && fileFacts.chartVersion !== null) clues.push('chartVersionHasDefect')
-  if (cause.requiredPermissionInChartRbac) {
-    clues.push(fileFacts.isDeniedPermissionRendered === null ? 'permissionUnknown' : 'permissionAsExpected')
-  }
-  return clues
+function findPermissionClue(cause: Cause, { isDeniedPermissionRendered }: ValuesFileFacts): Clue | null {
+  if (!cause.requiredPermissionInChartRbac) return null
+  // A cause whose assumption is known to be wrong has been dropped.
+  return isDeniedPermissionRendered === null ? 'permissionUnknown' : 'permissionAsAssumed'
 }
 
-/** Only the user's own values count, because every installation has the chart defaults. */
+/**
+ * Compares the conditions of a cause with the user's overrides. The chart defaults are no clue, because every
+ * installation has them.
+ */
 function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
   const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
   if (!fileFacts.values || conditions.length === 0) return null
   if (meetsSettingConditions(conditions, fileFacts.values)) return 'valuesMeetConditions'
-  // A required condition refutes a cause elsewhere, in `isRefuted`. Only a supporting one lowers the score.
+  // Unmet `requiredConditions` can rule a cause out, but only unmet `supportingConditions` lower its score.
   const { supportingConditions = [] } = cause
   return supportingConditions.length > 0 ? 'valuesMissConditions' : null
 }

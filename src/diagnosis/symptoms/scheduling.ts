@@ -11,9 +11,8 @@ import type { Cause, Symptom } from './symptom.ts'
 // and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
 // by the affected pod.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it.
+// If several symptoms match, `rankedAs` decides which one is reported as the root of the problem. A cause
+// without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
 
 const maxTolerationLines = 20
 

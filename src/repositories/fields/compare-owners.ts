@@ -10,9 +10,13 @@ import {
   type Verdict,
 } from './installer-report.ts'
 
-// Reports the objects around a release that are renamed or gone after a change: an owner (an object that
-// applies the release, such as a Flux Kustomization), a source (such as a HelmRepository), or the release's
-// address in Terraform. An object is the same before and after the change if it has the same `pairingKey`.
+// Reports three kinds of changes around a release:
+// - An owner is renamed or gone. An owner is an object that applies the release, such as a Flux
+//   Kustomization.
+// - A source, such as a HelmRepository, is gone.
+// - The address of the release in Terraform changes.
+//
+// An object is the same before and after the change if it has the same `pairingKey`.
 
 /** Reports a lost owner and lost sources. For Terraform, it reports a changed address instead. */
 export function reportLostOwnersAndSources(comparison: InstallerComparison): readonly InstallerChange[] {
@@ -21,33 +25,33 @@ export function reportLostOwnersAndSources(comparison: InstallerComparison): rea
 }
 
 /**
- * Compares the old and new owners, from the one nearest to the release outwards. An added outermost owner
- * only adopts the existing owners. Any other difference means that an owner no longer applies an object.
+ * Reports the first owner that no longer applies the object that it applied before.
+ *
+ * The owners form a chain. For example, the Kustomization `apps` applies a HelmRelease, and the Kustomization
+ * `root` applies `apps`. The old and new chains are compared in this order, from the release outwards. A new
+ * owner at the outer end of the chain is harmless.
  */
 function reportLostOwner(comparison: InstallerComparison): readonly InstallerChange[] {
   const newInstaller = comparison.after.definition
   const oldOwners = comparison.before.definition.objects.filter(({ isOwner }) => isOwner)
   const newOwners = newInstaller.objects.filter(({ isOwner }) => isOwner)
 
-  const changedLevel = oldOwners.findIndex(
-    (oldOwner, level) => oldOwner.pairingKey !== newOwners[level]?.pairingKey,
-  )
-  const oldOwner = oldOwners[changedLevel]
+  const oldOwner = oldOwners.find((owner, index) => owner.pairingKey !== newOwners[index]?.pairingKey)
   if (!oldOwner) return []
+  const changedIndex = oldOwners.indexOf(oldOwner)
 
-  // The nearest owner applies the release's own object, and each further owner applies the owner before it.
+  // The first owner applies the release object, and each further owner applies the owner before it.
   const [releaseObject] = newInstaller.objects
-  const unchangedOwners = newOwners.slice(0, changedLevel)
-  const ownedObject = unchangedOwners.at(-1) ?? releaseObject
-  // An object can have several direct owners, but `newOwners` follows only one. If the old owner is among the
-  // rest, nothing is lost, and the owners further out cannot be compared.
+  const ownedObject = newOwners[changedIndex - 1] ?? releaseObject
+  // Several owners can apply the same object, but a chain shows only one of them. So the old owner may still
+  // apply the object, although it is not in the new chain. The chains then cannot be compared any further.
   const isStillOwner = ownedObject.directOwnerKeys?.includes(oldOwner.pairingKey)
   if (isStillOwner) return []
   return [
     {
       ...locateObject('owner', ownedObject, newInstaller),
       ...judgeLostOwner(oldOwner, comparison),
-      ...formatOwnerNames(oldOwner, newOwners[changedLevel]),
+      ...formatOwnerNames(oldOwner, newOwners[changedIndex]),
     },
   ]
 }
@@ -76,8 +80,9 @@ function judgeLostOwner(owner: InstallerObject, comparison: InstallerComparison)
       t`The old owner may delete the release. That is not checked, so the effect is unknown.`,
     )
   }
+  // The effect `owner-changed` warns that Flux may uninstall the release.
   if (outcome.kind !== 'kept') return createEffectVerdict('owner-changed')
-  // The setting is a text such as `prune: false`.
+  // A setting such as `prune: false` protects the release.
   const { decidingObject: protectingObject, settingText: protectingSetting = '' } = outcome
   return createHarmlessVerdict(
     t`Nothing is pruned, because the ${protectingObject.kind} ${protectingObject.name} has ${protectingSetting}.`,
@@ -89,10 +94,11 @@ function reportLostSources({ before, after }: InstallerComparison): readonly Ins
   const remainingKeys = new Set(after.definition.objects.map(({ pairingKey }) => pairingKey))
   const isLostSource = ({ pairingKey, kind, referringField }: InstallerObject): boolean => {
     if (!referringField) return false
+    const referringObjectKey = referringField.key
     // A HelmRelease can name its chart in its own fields instead of in a HelmChart. `compareInstallers`
     // reports changes of those fields.
     if (kind === 'HelmChart') return false
-    const doesReferringObjectRemain = remainingKeys.has(referringField.key)
+    const doesReferringObjectRemain = remainingKeys.has(referringObjectKey)
     return doesReferringObjectRemain && !remainingKeys.has(pairingKey)
   }
   return before.definition.objects.filter(isLostSource).map((source) => ({
@@ -130,6 +136,7 @@ function listAddressParts({ objects }: InstallerDefinition): readonly string[] {
   return innermostFirst.map(({ kind, name }) => `${kind}.${name}`).toReversed()
 }
 
+/** Checks whether the Terraform address is unchanged, or whether `moved` blocks cover its change. */
 function isAddressKeptOrMoved(
   oldParts: readonly string[],
   newParts: readonly string[],

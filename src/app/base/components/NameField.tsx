@@ -6,8 +6,11 @@ import { LabelledTextInput, type TextInputState } from './LabelledInput.tsx'
 import { LazyPart } from './LazyPart.tsx'
 import { createComponentLoadedAfterPaint } from '../loading/lazy-component.tsx'
 
-// The input for the name or namespace of the Helm release. It is on screen before the form library has
-// loaded, so it handles typing itself until `TextFieldBridge` connects it to the form.
+// The input for the name or namespace of the Helm release. The input is on screen before the form library has
+// loaded, so it works in two phases:
+// 1. Before the library has loaded, the input keeps the typed text in its own state.
+// 2. Afterwards, the invisible `TextFieldBridge` supplies the text, the error and the event handlers of the
+//    form.
 
 const fieldTexts = {
   name: () => ({ title: t`Name`, help: t`Cannot be changed later.` }),
@@ -24,12 +27,13 @@ interface ReleaseTextFieldProps {
 }
 
 const importFormBridge = () => import('../form/connect.ts')
+/** The default export of `connect.ts`. */
 const TextFieldBridge = createComponentLoadedAfterPaint(importFormBridge)
 
 export function ReleaseTextField({ field }: ReleaseTextFieldProps): React.JSX.Element {
   const fieldName = `release-${field}` as const
   const storedText = useWizard(({ config }) => config.release[field])
-  // This is undefined until the user types, or until the bridge supplies the state and handlers of the form.
+  // The state is undefined until the user types, or until `TextFieldBridge` sets it.
   const [inputState, setInputState] = useState<TextInputState>()
 
   function handleChangeBeforeFormLoads(text: string): void {
@@ -37,8 +41,7 @@ export function ReleaseTextField({ field }: ReleaseTextFieldProps): React.JSX.El
       content: text,
       error: null,
       onChange: handleChangeBeforeFormLoads,
-      // The form shows an error only for text that is written while the input has no focus, so the text is
-      // written again on blur.
+      // A validation error must appear when the user leaves the input, so the text is validated once more.
       onBlur: () => writeReleaseField(field, text),
     })
     writeReleaseField(field, text)
@@ -59,7 +62,10 @@ export function ReleaseTextField({ field }: ReleaseTextFieldProps): React.JSX.El
   )
 }
 
-/** Writes the name or namespace as soon as the form has loaded. */
+/**
+ * Loads the form library, validates the name or namespace, and writes it to the config if it is valid. An
+ * error is shown only if the input does not have the focus, so that it does not interrupt typing.
+ */
 export function writeReleaseField(field: ReleaseField, text: string): void {
   void importFormBridge().then(
     ({ enterTextTypedBeforeLoad }) => enterTextTypedBeforeLoad(`release-${field}`, text),

@@ -80,8 +80,9 @@ export function usesGuessedHostVersion(release: RenderedRelease): boolean {
  * difference between their Kubernetes versions is a guess, too.
  */
 export function doesOnlyOneUseGuessedHostVersion(from: RenderedRelease, to: RenderedRelease): boolean {
-  // Both releases run on the same host cluster, so `from` tells for both whether its version is a guess.
-  return from.isKubeVersionAssumed === true && usesHostVersion(from) !== usesHostVersion(to)
+  // Both releases run on the same host cluster, so it is enough to ask `from` whether its version is a guess.
+  const isHostVersionGuessed = from.isKubeVersionAssumed === true
+  return isHostVersionGuessed && usesHostVersion(from) !== usesHostVersion(to)
 }
 
 /**
@@ -89,8 +90,8 @@ export function doesOnlyOneUseGuessedHostVersion(from: RenderedRelease, to: Rend
  * images do not tell.
  */
 export function countKubernetesMinorSteps(from: RenderedRelease, to: RenderedRelease): number {
-  const oldVersion = readComparableVersion(from, to)
-  const newVersion = readComparableVersion(to, from)
+  const oldVersion = readComparableVersion(from, { comparedWith: to })
+  const newVersion = readComparableVersion(to, { comparedWith: from })
   if (!oldVersion || !newVersion) return 0
   return newVersion.minor - oldVersion.minor
 }
@@ -102,7 +103,7 @@ export function countKubernetesMinorSteps(from: RenderedRelease, to: RenderedRel
  */
 function readComparableVersion(
   release: RenderedRelease,
-  otherRelease: RenderedRelease,
+  { comparedWith: otherRelease }: { readonly comparedWith: RenderedRelease },
 ): MinorAndPatch | null {
   const isOnlyThisReleaseGuessed = usesGuessedHostVersion(release) && !usesHostVersion(otherRelease)
   const tag = isOnlyThisReleaseGuessed ? readDefaultApiServerTag(release) : readKubernetesTag(release)

@@ -14,9 +14,12 @@ import {
   findStoreWorkload,
 } from './rendered-release.ts'
 
-// Lists what a change does to the data of a running virtual cluster, if it selects another backing store
-// (SQLite, etcd or an external database), another address of the store, or another volume. The control plane
-// may have a record of the kind of store that it uses, and then refuses some changes of it.
+// Lists what a change does to the data of a running virtual cluster. The change may select another backing
+// store (SQLite, etcd or an external database), another address of the store, or another volume.
+//
+// When a chart before 0.33 installs a virtual cluster, the control plane records which kind of store it uses.
+// At each start, the control plane compares this "store record" with the values, and refuses to switch
+// between certain kinds. Without a store record, it accepts every switch.
 
 const storeSection = 'controlPlane.backingStore'
 
@@ -43,7 +46,9 @@ const firstMinorRecordingDeployedEtcd = 25
 const firstMinorAllowingMoveToDeployedEtcd = 25
 const firstMinorAllowingMoveToDatabase = 24
 
-/** With an empty store, these chart minors write the objects of the host cluster back into the store. */
+/**
+ * If the store is empty, these chart minors fill it with the objects that were synced to the host cluster.
+ */
 const minorsRestoringHostObjects = { first: 21, last: 23 }
 
 /** Lists what the change does to the stored data. */
@@ -57,13 +62,19 @@ export function listStoreChangeEffects(
     return [...listAddressEffects(oldRelease, newRelease), ...listDataVolumeEffects(oldRelease, newRelease)]
 
   const oldStoreSectionPath = storeEnabledPaths[oldStore].slice(0, -1)
-  const paths = [storeEnabledPaths[newStore], oldStoreSectionPath, splitDottedPath(etcdMigrationDottedPath)]
+  // An effect lists the settings that cause it, so that the user can revert them.
+  const causingPaths = [
+    storeEnabledPaths[newStore],
+    oldStoreSectionPath,
+    splitDottedPath(etcdMigrationDottedPath),
+  ]
   if (!isStoreChangeAllowed(oldRelease, newRelease))
-    return listForbiddenStoreChangeEffects(oldRelease, newRelease, paths)
-  if (isDeployedEtcdDataCopied(oldRelease, newRelease)) return [createEffect('store-copied', paths)]
-  const isUnsupportedMigration = oldStore === 'sqlite' && newStore === 'embedded-etcd'
-  if (isUnsupportedMigration) return [createEffect('store-copy-unsupported', paths)]
-  return [createEmptyStoreEffect(newRelease, paths)]
+    return listForbiddenStoreChangeEffects(oldRelease, newRelease, causingPaths)
+  if (isDeployedEtcdDataCopied(oldRelease, newRelease)) return [createEffect('store-copied', causingPaths)]
+  // The control plane starts after this switch, but the migration of the data is not officially supported.
+  const isFromSqliteToEmbeddedEtcd = oldStore === 'sqlite' && newStore === 'embedded-etcd'
+  if (isFromSqliteToEmbeddedEtcd) return [createEffect('store-copy-unsupported', causingPaths)]
+  return [createEmptyStoreEffect(newRelease, causingPaths)]
 }
 
 export function getReleaseStore({ topology }: RenderedRelease): Store {
@@ -83,9 +94,10 @@ export function isDeployedEtcdDataCopied(oldRelease: RenderedRelease, newRelease
 }
 
 /**
- * Returns the chart minor with which the virtual cluster was first installed, or null if it is unknown. If
- * the user has not stated it and a chart before 0.33 is running, the running minor is returned. That is close
- * enough, because it only matters whether the first installation was before 0.33.
+ * Returns the chart minor with which the virtual cluster was first installed, or null if it is unknown.
+ *
+ * If the user has not stated that minor, a running minor before 0.33 serves as an estimate. The estimate is
+ * good enough to tell that there is a store record.
  */
 export function estimateFirstInstalledMinor(runningRelease: RenderedRelease): string | null {
   const isOldChartRunning = getChartMinorNumber(runningRelease) < firstMinorWithoutStoreRecord
@@ -94,9 +106,9 @@ export function estimateFirstInstalledMinor(runningRelease: RenderedRelease): st
 }
 
 /**
- * Checks whether the new version accepts this change of the store, even if it does not copy the data. Source:
- * `ValidateStoreChanges` and, up to 0.23, `ValidateStoreAndDistroChanges` in config/config.go of
- * loft-sh/vcluster.
+ * Checks whether a control plane with a store record still starts after this change of the store. That does
+ * not mean that the data is copied. Source: `ValidateStoreChanges` and, up to 0.23,
+ * `ValidateStoreAndDistroChanges` in config/config.go of loft-sh/vcluster.
  */
 function isStoreChangeAllowed(oldRelease: RenderedRelease, newRelease: RenderedRelease): boolean {
   const oldStore = getRecordedStore(oldRelease)
@@ -120,37 +132,38 @@ function getRecordedStore(release: RenderedRelease): Store {
 }
 
 /**
- * The control plane rejects a forbidden change of the store only if it has a record of its old store. Without
- * the record, it starts with an empty store. Source: pkg/setup/config/config.go of loft-sh/vcluster, which
- * since 0.33 updates the record but never creates it.
+ * Lists the effects of a forbidden change of the store. With a store record, the control plane refuses to
+ * start. Without one, the change goes unchecked, and the control plane starts with an empty store. Source:
+ * pkg/setup/config/config.go of loft-sh/vcluster, which since 0.33 updates the record but never creates it.
  */
 function listForbiddenStoreChangeEffects(
   oldRelease: RenderedRelease,
   newRelease: RenderedRelease,
-  paths: readonly Path[],
+  causingPaths: readonly Path[],
 ): readonly ChangeEffect[] {
   const firstInstalledMinor = estimateFirstInstalledMinor(oldRelease)
+  const emptyStoreEffect = createEmptyStoreEffect(newRelease, causingPaths)
   const isRecordUncertain = firstInstalledMinor === null
-  if (isRecordUncertain)
-    return [createEffect('store-perhaps-unchecked', paths), createEmptyStoreEffect(newRelease, paths)]
+  if (isRecordUncertain) return [createEffect('store-perhaps-unchecked', causingPaths), emptyStoreEffect]
   const hasStoreRecord = !isMinorAtLeast(firstInstalledMinor, `0.${firstMinorWithoutStoreRecord}`)
-  if (hasStoreRecord) return [createEffect('store-refused', paths)]
-  return [createEffect('store-unchecked', paths), createEmptyStoreEffect(newRelease, paths)]
+  if (hasStoreRecord) return [createEffect('store-refused', causingPaths)]
+  return [createEffect('store-unchecked', causingPaths), emptyStoreEffect]
 }
 
 /**
- * Creates the effect of starting with an empty store. A few charts bring old objects back from the host
- * cluster; all other charts delete the tenants' workloads (pkg/syncer of loft-sh/vcluster).
+ * Creates the effect of starting with an empty store. Most charts then delete all workloads
+ * (`tenant-emptied`). A few charts bring old objects back from the host cluster instead (`tenant-scrambled`).
+ * Source: pkg/syncer of loft-sh/vcluster.
  */
 function createEmptyStoreEffect(
   newRelease: RenderedRelease,
-  paths: readonly Path[],
+  causingPaths: readonly Path[],
   details: Pick<ChangeEffect, 'fallbackSectionPath'> = {},
 ): ChangeEffect {
   const newMinor = getChartMinorNumber(newRelease)
   const doOldObjectsComeBack =
     newMinor >= minorsRestoringHostObjects.first && newMinor <= minorsRestoringHostObjects.last
-  return createEffect(doOldObjectsComeBack ? 'tenant-scrambled' : 'tenant-emptied', paths, details)
+  return createEffect(doOldObjectsComeBack ? 'tenant-scrambled' : 'tenant-emptied', causingPaths, details)
 }
 
 /**
@@ -196,8 +209,8 @@ function listDataVolumeEffects(
     const isPodRecreated = hasPodTemplateChanged(oldWorkload, newWorkload)
     return isPodRecreated ? listRecreatedPodEffects(oldLocation, newLocation, newRelease) : []
   }
-  // etcd remains a StatefulSet, whose claim templates are immutable. Kubernetes rejects such a change, so no
-  // data is lost. The check of immutable fields reports the rejection.
+  // SQLite can move between a StatefulSet and a Deployment, but etcd always runs in a StatefulSet. Kubernetes
+  // rejects a change of its claim templates, so no data is lost. Another check reports that rejection.
   const isRejectedByKubernetes =
     getReleaseStore(newRelease) !== 'sqlite' &&
     !isSameJson(oldWorkload.claimTemplates, newWorkload.claimTemplates)
@@ -237,5 +250,6 @@ function createReplacedVolumeEffect(newRelease: RenderedRelease): ChangeEffect {
     return createEmptyStoreEffect(newRelease, etcdVolumePaths)
   }
   const claimEnabledPath = [...persistencePath, 'volumeClaim', 'enabled']
+  // If the claim was not switched on or off, another setting in the persistence section is the cause.
   return createEmptyStoreEffect(newRelease, [claimEnabledPath], { fallbackSectionPath: persistencePath })
 }

@@ -13,14 +13,14 @@ const chartYamlPathPattern = /(?:^|\/)Chart\.yaml$/
 
 /**
  * Lists the virtual clusters of all top-level wrapper charts, with the values of their own `values.yaml`.
- * @param installedFolders charts to skip, because another tool installs them with its own values
+ * @param foldersToSkip the folders of charts that another tool installs with its own values
  */
 export function findClustersOfAllWrapperCharts(
   repository: Repository,
-  installedFolders: ReadonlySet<string> = new Set(),
+  foldersToSkip: ReadonlySet<string> = new Set(),
 ): readonly TracedCluster[] {
   return listTopLevelChartFolders(repository)
-    .filter((folder) => !installedFolders.has(folder))
+    .filter((folder) => !foldersToSkip.has(folder))
     .flatMap((folder) => listClustersOfWrapperChart(repository, folder))
 }
 
@@ -50,7 +50,8 @@ export function listClustersOfWrapperChart(
   const name = getTracedString(chartYaml, ['name'])
   if (!name) return []
   try {
-    const chart = openRepositoryChart(repository, folder, overrides ?? createTracedMap({ file, line: 1 }))
+    const noOverrides = createTracedMap({ file, line: 1 })
+    const chart = openRepositoryChart(repository, folder, overrides ?? noOverrides)
     return findVclusterDependencies(repository, chart).map(({ version, values, wrapperChart }) => ({
       tool: 'helm',
       name,

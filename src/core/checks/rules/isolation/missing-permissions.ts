@@ -33,10 +33,10 @@ export function findMissingRbacRules(
   const userGrants = renderRbacGrants(context, overrides)
   // With no overrides, the chart grants cluster-wide permissions only for volume snapshots. Nothing else
   // needs them, so they are never reported as missing.
-  const snapshotGrants = renderRbacGrants(context, {}).filter(isClusterWide)
-  const presentGrants = [...userGrants, ...snapshotGrants]
+  const optionalGrants = renderRbacGrants(context, {}).filter(isClusterWide)
+  const presentOrOptionalGrants = [...userGrants, ...optionalGrants]
   const neededGrants = renderRbacGrants(context, restoreDefaultRole(overrides, rolePath))
-  return neededGrants.flatMap((neededGrant) => listUngrantedRules(neededGrant, presentGrants))
+  return neededGrants.flatMap((neededGrant) => listUngrantedRules(neededGrant, presentOrOptionalGrants))
 }
 
 /** Removes the two settings that keep the chart from rendering its default Role or ClusterRole. */
@@ -63,7 +63,10 @@ function listUngrantedRules(
   return ungrantedRules
 }
 
-/** Lists the grants of all Roles and ClusterRoles that the chart renders with these overrides. */
+/**
+ * Lists the grants of all Roles and ClusterRoles that the chart renders with these overrides. The list is
+ * empty if the context cannot render the chart.
+ */
 export function renderRbacGrants(
   { renderObjectsForOverrides }: RuleContext,
   overrides: JsonObject,
