@@ -46,7 +46,8 @@ export function findSettingSharingName(
   if (valueLine === null) return null
   // A setting that is no secret itself, such as a manifest, can still contain one.
   const shownValue = maskSecrets(valueLine.line.trim()).slice(0, maxShownValueLength)
-  // The chart versions that have the setting do not matter for a wrong name.
+  // `versions` could list the chart versions that have this setting. That would not help with a wrong name in
+  // its value.
   return { path: valueLine.path, value: shownValue, versions: null }
 }
 

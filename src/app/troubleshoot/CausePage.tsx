@@ -52,13 +52,13 @@ interface RepairProps {
 }
 
 export function CausePage({ recognisedMessage, cause, causeIndex }: CausePageProps): React.JSX.Element {
-  const { excerpt, conflict: otherClusterNote } = recognisedMessage
+  const { excerpt, means: meaning, also: otherSymptoms, conflict: otherClusterNote } = recognisedMessage
   const isFileForOtherCluster = otherClusterNote !== null
   const allCommands = [cause.check.command, ...cause.steps.flatMap(({ commands }) => commands)]
   return (
     <>
       <ResultTitle>{cause.title}</ResultTitle>
-      <p className={styles['lead']}>{recognisedMessage.means}</p>
+      <p className={styles['lead']}>{meaning}</p>
       <div className={styles['quote']}>
         <ExcerptText {...excerpt} />
         <BackButton />
@@ -75,7 +75,7 @@ export function CausePage({ recognisedMessage, cause, causeIndex }: CausePagePro
         <ConfirmationCheck check={cause.check} causeIndex={causeIndex} />
       </Panel>
       <RepairSection cause={cause} isFileForOtherCluster={isFileForOtherCluster} />
-      <CollapsedSymptomList title={messages.otherSymptomsHeading()} symptoms={recognisedMessage.also} />
+      <CollapsedSymptomList title={messages.otherSymptomsHeading()} symptoms={otherSymptoms} />
     </>
   )
 }

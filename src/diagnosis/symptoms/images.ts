@@ -6,9 +6,9 @@ import { combineAlternatives } from '../regexp-parts.ts'
 // their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD` by
 // the affected pod.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it.
+// `rankedAs` names the group of a symptom. If several symptoms match, their groups decide which one is the
+// main symptom. A cause without `appliesToComponents` applies to every object of a virtual cluster, but to
+// none outside it.
 
 const maxCharactersBeforeReason = 900
 const maxImageNameLength = 200

@@ -75,16 +75,19 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   const draftPlans = await planEachCluster(request, clustersToChange)
   // If the user has not included the relatives but could, the instructions may suggest that.
   const areRelativesLeftOut = clustersToChange.length < clusterAndRelatives.length
-  const { editByUpgradeId, patches, manualInstructions, files } = await writeUpgrades(request, draftPlans, {
+  const writtenUpgrades = await writeUpgrades(request, draftPlans, {
     canIncludeRelatives: canChangeRelatives && areRelativesLeftOut,
   })
+  const { patches, manualInstructions, files } = writtenUpgrades
+  // This map tells a plan how the user applies each upgrade: with which patch, or with which manual edits.
+  const patchesByUpgradeId = writtenUpgrades.editByUpgradeId
 
   const clusterPlans: ClusterUpgradePlan[] = []
   for (const draftPlan of draftPlans) {
     await request.yieldToPage?.()
     clusterPlans.push({
       ...draftPlan,
-      plan: buildPlan({ ...draftPlan.planInput, patchesByUpgradeId: editByUpgradeId }),
+      plan: buildPlan({ ...draftPlan.planInput, patchesByUpgradeId }),
     })
   }
   const steps = mergeSteps(clusterPlans.map(getClusterSteps))
@@ -100,15 +103,18 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   }
 }
 
+/** Returns the steps of one plan in the form that `mergeSteps` needs. */
 function getClusterSteps({ cluster, planInput, plan }: ClusterUpgradePlan): ClusterSteps {
   const { name, namespace } = planInput.config.release
-  // If the files lack the release's name or namespace, we have only assumed it, so no script may list it.
+  // Commands that differ only in these `names` are merged into one script for several virtual clusters. `app`
+  // is the name of the Argo CD Application or Flux HelmRelease. A name or namespace that we have only assumed
+  // must not get into such a script.
   const isReleaseFullyKnown = (planInput.assumedReleaseFields ?? []).length === 0
   const isOnHostCluster = !planInput.runningRelease.deploymentMode
-  const canScriptListRelease = isOnHostCluster && isReleaseFullyKnown
+  const canShareScript = isOnHostCluster && isReleaseFullyKnown
   return {
     label: cluster.uniqueLabel,
-    names: canScriptListRelease ? { name, namespace, app: planInput.installer.name } : null,
+    names: canShareScript ? { name, namespace, app: planInput.installer.name } : null,
     argoDestination: cluster.tracedCluster?.hostCluster,
     steps: plan.steps,
   }
@@ -136,85 +142,81 @@ async function planEachCluster(
   { planInput: editedClusterInput, yieldToPage, files, isPasted }: FileChangeRequest,
   clusters: readonly ImportedCluster[],
 ): Promise<readonly ClusterUpgradePlan[]> {
-  // `release` has the name and namespace of a cluster. Where its files lack them, those in the form are used.
-  const clustersWithRelease = clusters.map((cluster) => ({
+  // In this file, a field `release` holds the name and namespace. If the files lack them, those in the form
+  // are used.
+  const editedClusterAndRelatives = clusters.map((cluster) => ({
     cluster,
     release: { ...editedClusterInput.config.release, ...cluster.importedRelease.release },
   }))
-  const valuesInFiles = clusters[0]?.importedRelease.values ?? {}
-  const changes = diffValues(
-    valuesInFiles,
-    computeValuesToWrite(valuesInFiles, editedClusterInput, editedClusterInput.newRelease),
-  )
+  const oldValues = clusters[0]?.importedRelease.values ?? {}
+  const newValues = computeValuesToWrite(oldValues, editedClusterInput, editedClusterInput.newRelease)
+  const changes = diffValues(oldValues, newValues)
+  // The commands of a plan name the user's own files. A pasted text is no such file.
+  const filesOnDisk = isPasted ? [] : files
 
   const clusterPlans: ClusterUpgradePlan[] = []
-  for (const clusterWithRelease of clustersWithRelease) {
+  for (const [index, clusterWithRelease] of editedClusterAndRelatives.entries()) {
     await yieldToPage?.()
-    const { cluster } = clusterWithRelease
-    let clusterInput = editedClusterInput
-    const isRelative = clusterWithRelease !== clustersWithRelease[0]
+    let planInput = editedClusterInput
+    const isRelative = index > 0
     if (isRelative) {
-      const newValues = applyChangesToRelative({
-        changes,
-        relative: clusterWithRelease,
-        editedClusterAndRelatives: clustersWithRelease,
-      })
-      clusterInput = await buildRelativeInput(clusterWithRelease, newValues, editedClusterInput)
+      const relative = clusterWithRelease
+      const valuesOfRelative = applyChangesToRelative({ changes, relative, editedClusterAndRelatives })
+      planInput = await buildRelativeInput(relative, valuesOfRelative, editedClusterInput)
     }
-    // The commands of the plan name the user's own files, which a pasted text is not.
-    const filesOnDisk = isPasted ? [] : files
-    const inputWithInstaller = {
-      ...clusterInput,
-      hasInstallerFile: true,
-      installer: { ...clusterInput.installer, ...deriveInstallerDetailsFromFiles(cluster, filesOnDisk) },
-    }
-    clusterPlans.push({ cluster, planInput: inputWithInstaller, plan: buildPlan(inputWithInstaller) })
+    const { cluster } = clusterWithRelease
+    const installer = { ...planInput.installer, ...deriveInstallerDetailsFromFiles(cluster, filesOnDisk) }
+    planInput = { ...planInput, hasInstallerFile: true, installer }
+    clusterPlans.push({ cluster, planInput, plan: buildPlan(planInput) })
   }
   return clusterPlans
 }
 
 /**
- * Builds the input for the plan of a relative. It keeps its chart version, unless the form changes the
- * version and the relative does not already run a later patch release.
+ * Builds the input for the plan of a relative: what the relative runs now, and what it runs after the change.
  */
 async function buildRelativeInput(
   { cluster: { importedRelease }, release }: ClusterWithRelease,
   newValues: JsonObject,
   editedClusterInput: PlanInput,
 ): Promise<PlanInput> {
+  // The relative runs the chart version that its files declare.
   const minor = importedRelease.declaredChart?.minor ?? editedClusterInput.runningRelease.catalog.minor
   const chartOfMinor = (await loadChartOfMinor(minor)) ?? editedClusterInput.chart
-  const runningChart = {
-    ...chartOfMinor,
-    catalog: getCatalogOfExactVersion(chartOfMinor.catalog, importedRelease.exactChartVersion ?? undefined),
-  }
-  const targetVersion = editedClusterInput.newRelease.catalog.chartVersion
+  const runningCatalog = getCatalogOfExactVersion(
+    chartOfMinor.catalog,
+    importedRelease.exactChartVersion ?? undefined,
+  )
+  const runningChart = { ...chartOfMinor, catalog: runningCatalog }
+
+  // The relative follows a change of the version in the form, but is not downgraded, such as from 0.36.2 to
+  // 0.36.1.
+  const targetCatalog = editedClusterInput.newRelease.catalog
   const keepsVersion =
-    editedClusterInput.runningRelease.catalog.chartVersion === targetVersion ||
-    isLaterPatchOfSameMinor(runningChart.catalog.chartVersion, targetVersion)
-  const chart = keepsVersion
-    ? runningChart
-    : { ...editedClusterInput.chart, catalog: editedClusterInput.newRelease.catalog }
-  const overrides = keepsVersion ? newValues : migrateValues(newValues, chart.catalog).values
+    editedClusterInput.runningRelease.catalog.chartVersion === targetCatalog.chartVersion ||
+    isLaterPatchOfSameMinor(runningCatalog.chartVersion, targetCatalog.chartVersion)
+  const newChart = keepsVersion ? runningChart : { ...editedClusterInput.chart, catalog: targetCatalog }
+  const overrides = keepsVersion ? newValues : migrateValues(newValues, targetCatalog).values
 
   const previous = buildPreviousRelease(importedRelease, minor, release)
   const config = {
     ...editedClusterInput.config,
     release,
     overrides,
+    // The text of the values file belongs to the edited cluster, so the relative gets none.
     text: '',
     cluster: { ...editedClusterInput.config.cluster, previous },
   }
   const runningRelease = renderReleaseWithGivenPatchVersion(config, runningChart, importedRelease.values)
-  const newRelease = renderReleaseWithGivenPatchVersion(config, chart, overrides)
-  // If the relative's files lack its name or namespace, commands must have a placeholder for it, because
-  // `release` then has that of the edited cluster.
+  const newRelease = renderReleaseWithGivenPatchVersion(config, newChart, overrides)
+  // A name or namespace that the relative's files lack was taken from the form. It is marked as assumed, so
+  // that commands show a placeholder instead.
   const assumedReleaseFields = (['name', 'namespace'] as const).filter(
-    (part) => !importedRelease.release[part],
+    (field) => !importedRelease.release[field],
   )
   return {
     config,
-    chart,
+    chart: newChart,
     runningRelease,
     newRelease,
     installer: previous.installer,

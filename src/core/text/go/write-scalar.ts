@@ -28,8 +28,8 @@ const maxShortWordLength = 40
 /** Matches YAML 1.1 base 60 numbers such as `1:30`, which are read as strings but written with quotes. */
 const base60NumberPattern = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/
 
-// The next three patterns match only the line breaks that go-yaml counts as printable. A text with any other
-// line break is escaped anyway.
+// The next three patterns know only the line breaks that go-yaml can write without an escape. A text with any
+// other line break, such as `\r`, always gets double quotes.
 const lineBreakPattern = /[\n\u2028\u2029]/
 const spaceBeforeBreakPattern = / [\n\u2028\u2029]/
 const spaceAfterBreakPattern = /[\n\u2028\u2029] /
@@ -42,8 +42,6 @@ const syntaxAtStartPattern = /^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?-](?: |$))/
 /** Matches a colon that would end a key, or a `#` that would start a comment. */
 const keyEndOrCommentPattern = /:(?: |$)| #/
 const lineContentPattern = /[^\n\r\u0085\u2028\u2029]+/g
-
-const maxSingleUnitCodePoint = 0xffff
 
 const escapesByCharacter = new Map([
   ['\0', '\\0'],
@@ -192,7 +190,7 @@ function escapeIfNeeded(character: string): string {
   const codePoint = character.codePointAt(0) ?? 0
   if (isPrintable(codePoint)) return character
   const hex = codePoint.toString(16).toUpperCase()
-  if (codePoint > maxSingleUnitCodePoint) return `\\U${hex.padStart(8, '0')}`
+  if (codePoint > 0xffff) return `\\U${hex.padStart(8, '0')}`
   return codePoint > 0xff ? `\\u${hex.padStart(4, '0')}` : `\\x${hex.padStart(2, '0')}`
 }
 

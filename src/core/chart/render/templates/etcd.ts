@@ -78,8 +78,8 @@ export function deploysEtcd(context: TemplateContext): boolean {
 }
 
 /**
- * Builds the metadata of the StatefulSet or of a Service of etcd. Unlike for the control plane, global
- * annotations override the object's own.
+ * Builds the metadata of the StatefulSet or of a Service of etcd. In `mergeLikeSprig`, the earlier map wins,
+ * so global annotations override the object's own. For the control plane, it is the other way round.
  */
 export function buildEtcdMetadata(
   context: TemplateContext,
@@ -117,8 +117,8 @@ function readSetting(context: TemplateContext, relativePath: string): Json | und
 }
 
 /**
- * Builds the labels that identify the etcd pods. Whether the release name has quotes in them depends on the
- * chart version.
+ * Builds the labels that identify the etcd pods. Older charts omit the quotes around the release name in some
+ * places, so the label depends on the place in the chart, here `etcd`.
  */
 function buildSelectorLabels(context: TemplateContext): { app: string; release: string } {
   return { app: 'vcluster-etcd', release: getReleaseLabelForPlace(context, 'etcd') }

@@ -24,8 +24,8 @@ export function buildHostlessInstallSteps(
   valuesFileName: string | null,
 ): readonly HostlessStep[] {
   // `planMachines` works out the deployment mode from the config, so it gets a copy that forces this mode.
-  // The installer (`tool`) is set to the one that has the name of the mode. The running release (`previous`)
-  // is cleared, because it would take precedence over the installer.
+  // `tool` is the ID of the installer, and each deployment mode has an installer with the same ID. The
+  // running release (`previous`) is cleared, because it would take precedence over the installer.
   const clusterInThisMode = { ...config.cluster, previous: null, tool: deploymentMode }
   const machines = planMachines({ ...config, cluster: clusterInThisMode })
   // Only a config with a host cluster has no machines, so this test merely narrows the type.

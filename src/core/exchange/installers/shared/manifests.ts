@@ -115,8 +115,9 @@ function buildKustomizeDownload(
   const kustomization: JsonObject = {
     apiVersion: 'kustomize.config.k8s.io/v1beta1',
     kind: 'Kustomization',
-    // `namespace` applies to objects without one, but also moves objects from other namespaces and renames
-    // Namespace objects (kustomize api/filters/namespace). So it is set only if there are no such objects.
+    // `namespace` gives a namespace to objects that have none. But it would also move objects out of other
+    // namespaces, and rename Namespace objects (kustomize api/filters/namespace). `hasOtherNamespaces` covers
+    // both cases.
     ...(hasOtherNamespaces ? {} : { namespace: release.namespace }),
     resources: objectFiles.map(({ name }) => name),
   }
