@@ -13,6 +13,7 @@ type DiagnosisOutcome = Diagnosis | { readonly kind: 'failed' }
  */
 export class DiagnosisClient {
   readonly #worker: WorkerClient<DiagnosisRequest, DiagnosisReply, DiagnosisOutcome>
+  /** Has a meaning only while the worker runs. Each start of the worker resets it. */
   #workerState: 'starting' | 'idle' | 'busy' = 'starting'
   /** The input that waits for the worker to become ready. */
   #queuedInput: DiagnosisInput | null = null

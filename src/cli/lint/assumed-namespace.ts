@@ -52,10 +52,10 @@ export function runRulesHidingAssumedNamespace(
   const isMentionedInValues = JSON.stringify(config.overrides).includes(namespace)
   if (isMentionedInValues) return results
 
-  // The guesses for other namespaces partly rest on the release name, so they are tried only if that name is
-  // known.
-  const isNameKnown = assumedNames === 'namespace'
-  const findings = isNameKnown
+  // To drop findings, we guess the real namespace from host names such as `RELEASE.NAMESPACE`. That needs the
+  // real name of the release.
+  const isOnlyNamespaceAssumed = assumedNames === 'namespace'
+  const findings = isOnlyNamespaceAssumed
     ? dropNamespaceDependentFindings(results.findings, config, chart, options)
     : results.findings
   return {
@@ -87,9 +87,11 @@ function hideNamespaceInHostCheck({ help, ...otherFields }: HostCheck, namespace
 }
 
 /**
- * Drops the findings about the assumed namespace itself, and those that only it causes. For example, a value
- * that mentions `shop.team-a` may be right for the namespace `team-a`. So the rules run again for each
- * namespace that a finding's value mentions, and the finding stays only if it appears each time.
+ * Drops the findings that may be wrong because the namespace is only assumed.
+ *
+ * For example, a rule may report the host name `shop.team-a`, although that name is right if the real
+ * namespace is `team-a`. So we guess namespaces from the value of each finding, and run the rules again in
+ * those namespaces. A finding is dropped if it disappears in one of them.
  */
 function dropNamespaceDependentFindings(
   allFindings: readonly Finding[],
@@ -97,13 +99,18 @@ function dropNamespaceDependentFindings(
   chart: LoadedChart,
   options: DeriveOptions,
 ): readonly Finding[] {
-  const candidates = allFindings
+  // A finding about the name of the namespace itself is always dropped.
+  const findingsWithGuesses = allFindings
     .filter(({ configField }) => configField !== 'release.namespace')
     .map((finding) => ({ finding, namespaces: guessNamespaces(finding, config) }))
-  const doubtfulCandidates = candidates.filter(({ namespaces }) => namespaces.length > 0)
-  const doubtfulRuleIds = new Set(doubtfulCandidates.map(({ finding }) => finding.rule))
+
+  const doubtfulRuleIds = new Set<string>()
+  const guessedNamespaces = new Set<string>()
+  for (const { finding, namespaces } of findingsWithGuesses) {
+    if (namespaces.length > 0) doubtfulRuleIds.add(finding.rule)
+    for (const namespace of namespaces) guessedNamespaces.add(namespace)
+  }
   const rulesToRun = rules.filter(({ id }) => doubtfulRuleIds.has(id))
-  const guessedNamespaces = new Set(doubtfulCandidates.flatMap(({ namespaces }) => namespaces))
   const findingKeysByNamespace = runRulesInNamespaces([...guessedNamespaces], config, chart, {
     ...options,
     rulesToRun,
@@ -113,15 +120,15 @@ function dropNamespaceDependentFindings(
     const findingKeys = findingKeysByNamespace.get(namespace)
     // Namespaces beyond `maxTriedNamespaces` were not tried.
     if (findingKeys === undefined) return false
-    // Only the built-in rules are selected to run again, so the finding of any other rule stays.
+    // `rules` has only the built-in rules, so the finding of any other rule stays.
     const wasRuleRunAgain = rulesToRun.some(({ id }) => id === finding.rule)
     return wasRuleRunAgain && !findingKeys.has(getFindingKey(finding))
   }
-  const keptCandidates = candidates.filter(({ finding, namespaces }) => {
-    const dependsOnNamespace = namespaces.some((namespace) => disappearsInNamespace(finding, namespace))
-    return !dependsOnNamespace
-  })
-  return keptCandidates.map(({ finding }) => finding)
+  return findingsWithGuesses
+    .filter(
+      ({ finding, namespaces }) => !namespaces.some((namespace) => disappearsInNamespace(finding, namespace)),
+    )
+    .map(({ finding }) => finding)
 }
 
 /** Returns the keys of the findings that the release would have in each namespace. */

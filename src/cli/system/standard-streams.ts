@@ -50,8 +50,10 @@ async function writeOutput(text: string | Uint8Array): Promise<void> {
 }
 
 /**
- * Reads standard input, and stops when the output is closed. Node sets up `process.stdin` on first use, which
- * takes longer than reading a file. A generator touches it only if a command really reads from it.
+ * Reads standard input, and stops when the output is closed.
+ *
+ * The first access to `process.stdin` is slow, because Node then sets the stream up. This generator delays
+ * that access until a command really reads from standard input.
  */
 async function* readStdin(): AsyncGenerator<Uint8Array> {
   for await (const chunk of process.stdin) {

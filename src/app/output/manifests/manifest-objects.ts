@@ -26,14 +26,6 @@ export interface DisplayedManifest extends Manifest {
 /** Matches the line of the configuration Secret that holds the base64 of `config.yaml`. */
 const encodedConfigLinePattern = /^ {2}config\.yaml: .*/m
 
-const workloadKinds = new Set(['Deployment', 'StatefulSet', 'CronJob'])
-
-/**
- * Workloads come first, because most readers look for them. The configuration Secret repeats every setting,
- * so it is last.
- */
-const sortRanks = { workload: 0, other: 1, configSecret: 2 }
-
 function readManifestName({ object }: Manifest): string {
   const name = getAtPath(object, ['metadata', 'name'])
   return typeof name === 'string' || typeof name === 'number' ? String(name) : ''
@@ -88,8 +80,17 @@ export function listDisplayedManifests(manifests: readonly Manifest[]): readonly
   })
 }
 
+/** The control plane is the workload that has the container `syncer`. */
 export const isControlPlane = ({ kind, text }: DisplayedManifest): boolean =>
   (kind === 'StatefulSet' || kind === 'Deployment') && text.includes('name: syncer')
+
+const workloadKinds = new Set(['Deployment', 'StatefulSet', 'CronJob'])
+
+/**
+ * Workloads come first, because most readers look for them. The configuration Secret repeats every setting,
+ * so it is last.
+ */
+const sortRanks = { workload: 0, other: 1, configSecret: 2 }
 
 /** Returns a number by which objects can be sorted, lowest first. */
 export function getWorkloadsFirstRank(object: DisplayedManifest): number {

@@ -22,6 +22,10 @@ import {
 
 // Works out which pods of a virtual cluster a failure in the host cluster takes down, and when each of them
 // runs again.
+//
+// Pods on a failed node often wait until someone takes the node "out of service". This means to add the taint
+// `node.kubernetes.io/out-of-service`, after which Kubernetes deletes the pods of the node and detaches their
+// volumes.
 
 /** A virtual cluster on its host, reduced to what matters for failures. */
 export interface InstallationOnHost {
@@ -61,8 +65,8 @@ export interface Recovery {
   readonly until: (typeof recoveryOrder)[number]
   readonly seconds?: SecondsRange
   /**
-   * Taking the node out of service is not enough: a strict spread constraint counts that node as an empty one
-   * until its Node object is deleted.
+   * Set if someone must also delete the Node object. Until then, a strict topology spread constraint sees the
+   * failed node as the emptiest node, and allows the new pod on no other node.
    */
   readonly needsDeletion?: true
 }
@@ -140,24 +144,28 @@ export function buildFailureContext(
   const directlyFailedPodNames = listDirectlyFailedPodNames(failure)
   const drainResult = 'drain' in failure ? simulateNodeDrain(pods, failure.drain, nodes) : null
   const blockedEvictions = drainResult?.blockedEvictions ?? []
+  const isHitByFailure = ({ name, node }: Pod) =>
+    node && (failedNodeNames.has(node.name) || directlyFailedPodNames.includes(name))
+  const isEvictionBlocked = (podName: string) => blockedEvictions.some(({ pod }) => pod === podName)
   const failedPodNames = pods
-    .filter(
-      ({ name, node }) => node && (failedNodeNames.has(node.name) || directlyFailedPodNames.includes(name)),
-    )
+    .filter(isHitByFailure)
     .map(({ name }) => name)
-    .filter((name) => !blockedEvictions.some(({ pod }) => pod === name))
+    .filter((name) => !isEvictionBlocked(name))
 
   const hostWithFailedNodes = { nodes, unusableNodeNames: failedNodeNames }
   const hostWithoutFailedNodes = {
     nodes: nodes.filter(({ name }) => !failedNodeNames.has(name)),
     unusableNodeNames: noNodeNames,
   }
+  // On a failed node, the old pods stay Terminating until someone acts. Their anti-affinity can then block
+  // their own replacements.
+  const findsNodeDespiteOldPods = createLazyNodeSearch(pods, failedPodNames, hostWithFailedNodes, {
+    areOldPodsTerminating: true,
+  })
+  const hasNodeAfterDrain = (podName: string): boolean =>
+    drainResult !== null && drainResult.pods.some((pod) => pod.name === podName && pod.node)
   const reschedulingChecks: ReschedulingChecks = {
-    // The simulation of a drain has already moved the pods. On a failed node, the old pods stay Terminating
-    // until someone acts, and their anti-affinity can block their own replacements.
-    byItself: drainResult
-      ? (name) => drainResult.pods.some((pod) => pod.name === name && pod.node)
-      : createLazyNodeSearch(pods, failedPodNames, hostWithFailedNodes, { areOldPodsTerminating: true }),
+    byItself: drainResult ? hasNodeAfterDrain : findsNodeDespiteOldPods,
     afterOutOfService: createLazyNodeSearch(pods, failedPodNames, hostWithFailedNodes),
     afterDeletion: createLazyNodeSearch(pods, failedPodNames, hostWithoutFailedNodes),
   }
@@ -204,8 +212,8 @@ function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): R
   if (onlyRestarts) return buildRecoveryAfterDelays(startSeconds)
   if ('drain' in failure) return predictDrainRecovery(pod, context)
   if ('removed' in failure) return predictRemovedNodeRecovery(pod, context)
-  // What remains is a node that has stopped responding. A pod that loses a volume which does not hold the
-  // store's data is treated in the same way.
+  // Two cases remain: the node has stopped responding, or the pod has lost a persistent volume without
+  // cluster data. We use the same prediction for both.
   return predictSilentNodeRecovery(pod, context)
 }
 
@@ -236,26 +244,25 @@ function predictRemovedNodeRecovery(
   )
 }
 
-/**
- * On a node that has stopped responding, only pods that are not in a StatefulSet are replaced automatically.
- */
+/** Predicts when a pod runs again whose node has stopped responding. */
 function predictSilentNodeRecovery(
   { name, workload, node }: Pod & ScheduledPod,
   { evictions, canBeRescheduled }: FailureContext,
 ): Recovery {
   const { isStateful, tolerationSeconds, startSeconds } = workload
+  // Kubernetes replaces such a pod automatically only if the pod is not part of a StatefulSet.
   if (!isStateful) {
     const areEvictionsSuspended = evictions.zonesWithoutEvictions.has(node.zone)
     const isNeverEvicted = areEvictionsSuspended || !Number.isFinite(tolerationSeconds)
     if (isNeverEvicted) return { until: 'node' }
     // The old pod keeps an exclusive volume attached until someone acts.
-    if (!hasExclusiveVolume(workload) && canBeRescheduled.byItself(name))
-      return buildRecoveryAfterDelays(
-        evictions.detectionSeconds,
-        [tolerationSeconds, tolerationSeconds],
-        startSeconds,
-      )
+    const canReplacementStart = !hasExclusiveVolume(workload) && canBeRescheduled.byItself(name)
+    if (canReplacementStart) {
+      const tolerationDelay: SecondsRange = [tolerationSeconds, tolerationSeconds]
+      return buildRecoveryAfterDelays(evictions.detectionSeconds, tolerationDelay, startSeconds)
+    }
   }
+  // The pod does not come back by itself, so we look for the smallest manual step that helps.
   if (canBeRescheduled.afterOutOfService(name)) return { until: 'hand' }
   return canBeRescheduled.afterDeletion(name) ? { until: 'hand', needsDeletion: true } : { until: 'node' }
 }
@@ -280,6 +287,7 @@ export function countComponentLosses(
   const recoveries = failedPods
     .map((pod) => ({ name: pod.name, ...predictPodRecovery(pod, context) }))
     .toSorted(compareRecoveries)
+  // A disruption budget matters only in a drain. All pods of a component have the same budget.
   const disruptionBudget = 'drain' in context.failure ? scheduledPods[0]?.workload.disruptionBudget : null
   const unavailableCount = disruptionBudget
     ? countUnavailableInDrain(recoveries, scheduledPods.length - disruptionBudget.minHealthyPods)

@@ -2,28 +2,18 @@ import { isRowAligned, readTableHeading } from '../../text/tables/table.ts'
 import { hasColumns, hostColumns, virtualClusterColumns } from './columns.ts'
 import { isHostKind } from './kinds.ts'
 
-// Repairs kubectl tables that a narrow terminal has wrapped or cut. The wizard asks the user to run two
-// `kubectl get -o custom-columns` commands. Their tables are easier to repair than default tables, because
-// each row begins with its kind.
+// Repairs kubectl tables that a narrow terminal has wrapped or cut. There are two sorts of tables:
+// - A "wizard table" is the output of one of the two `kubectl get -o custom-columns` commands that the wizard
+//   asks the user to run. It is easy to repair, because each row begins with a kind, such as `Node`.
+// - A "default table" is the usual output of a command such as `kubectl get nodes`.
+//
+// In both sorts, the header consists of titles in capitals, while a row also has lower-case letters.
 
 /** The consecutive lines into which the terminal has wrapped the header or one row. */
 type LineGroup = readonly string[]
 
 /** The maximum size of a table whose lines are joined, including the padding. */
 const maxJoinedChars = 16 * 1024 * 1024
-
-/**
- * Titles are three spaces apart, so a wrapped header can have lost up to three spaces at the end of a line.
- */
-const possibleLostSpaceCounts = [0, 1, 2, 3]
-
-/**
- * Matches the rest of a version or zone, which is in the last column of default tables: one word with a digit
- * or hyphen, such as `st-1a`.
- */
-const lastCellRestPattern = /^[\w.+-]*[\d-][\w.+-]*\s*$/
-/** Matches the last title of each of the wizard's two tables. */
-const lastWizardTitlePattern = /(?:PARAMETERS|IMAGES)\s*$/
 
 /**
  * Joins the lines that a terminal or tmux has wrapped at its width, where it may have dropped spaces. A table
@@ -37,16 +27,28 @@ export function joinWrappedLines(lines: readonly string[]): readonly string[] {
   return isWizardHeader(header) ? joinWizardTable(lines, width) : joinDefaultTable(lines, width)
 }
 
+/**
+ * Titles are three spaces apart, so a wrapped header can have lost up to three spaces at the end of a line.
+ */
+const possibleLostSpaceCounts = [0, 1, 2, 3]
+
 function joinWizardTable(lines: readonly string[], width: number): readonly string[] {
   const secondLine = lines[1]
-  // Each row begins with its kind, and only titles are written entirely in capitals.
+  // The second line continues the header unless it looks like a row.
   const isHeaderWrapped = secondLine !== undefined && !startsWithKind(secondLine) && !hasLowerCase(secondLine)
   if (!isHeaderWrapped) return lines
   const groups = groupLines(lines, (line) => !startsWithKind(line))
-  // If all lines have lost spaces at their end, the terminal was wider than the longest line.
+  // The terminal may have been wider than the longest line, because spaces at the end of a line get lost. So
+  // we try each possible width, and take the first at which the columns line up.
   const candidateTables = possibleLostSpaceCounts.map((spaceCount) => joinGroups(groups, width + spaceCount))
   return candidateTables.find(isCompleteWizardTable) ?? joinGroups(groups, width)
 }
+
+/**
+ * Matches the end of a row that was wrapped within its last cell. That cell holds a version or a zone, so its
+ * end is one word with a digit or hyphen. For example, `us-east-1a` can leave `st-1a` on the next line.
+ */
+const lastCellRestPattern = /^[\w.+-]*[\d-][\w.+-]*\s*$/
 
 /**
  * Joins the lines of a table such as that of `kubectl get nodes`. Returns no lines if it is not clear which
@@ -54,12 +56,11 @@ function joinWizardTable(lines: readonly string[], width: number): readonly stri
  */
 function joinDefaultTable(lines: readonly string[], width: number): readonly string[] {
   const secondLine = lines[1] ?? ''
-  // Only titles are written entirely in capitals.
-  const isHeaderWrapped = /[A-Z]/.test(secondLine) && !hasLowerCase(secondLine)
+  const isHeaderWrapped = hasUpperCase(secondLine) && !hasLowerCase(secondLine)
   const groups = groupLines(lines, (line, previousLine) => {
     const isPreviousLineFull = previousLine.length === width
-    // The longest row is always full, even if nothing was wrapped. So a second sign is needed: a wrapped
-    // header, or a line such as `st-1a`, which can only be the rest of a cell.
+    // A full line proves nothing, because the longest row is always full, even if nothing was wrapped. So we
+    // also require a sign of wrapping.
     const hasSignOfWrapping = isHeaderWrapped || lastCellRestPattern.test(line)
     return isPreviousLineFull && hasSignOfWrapping
   })
@@ -104,6 +105,9 @@ function isCompleteWizardTable([headerLine = '', ...rows]: readonly string[]): b
   return hasAllColumns && rows.every((row) => isRowAligned(row, header))
 }
 
+/** Matches the last title of each of the two wizard tables. */
+const lastWizardTitlePattern = /(?:PARAMETERS|IMAGES)\s*$/
+
 /**
  * Counts the lines into which a terminal has wrapped the header of one of the wizard's tables. Returns 1 for
  * any other table.
@@ -145,6 +149,10 @@ function isWizardHeader(line: string): boolean {
 function startsWithKind(line: string): boolean {
   const firstWord = /^\w*/.exec(line)?.[0] ?? ''
   return isHostKind(firstWord)
+}
+
+function hasUpperCase(line: string): boolean {
+  return /[A-Z]/.test(line)
 }
 
 function hasLowerCase(line: string): boolean {

@@ -88,11 +88,12 @@ export class GoRegex {
     for (const { start, end } of this.findMatches(text, maxCount)) {
       const isOnlyLastPartLeft = parts.length === maxCount - 1
       if (isOnlyLastPartLeft) break
-      // An empty match at the very start or end of the text does not create an empty part.
+      // An empty match at the very start of the text does not create an empty first part.
       if (end > 0) parts.push(text.slice(partStart, start))
       lastMatchStart = start
       partStart = end
     }
+    // An empty match at the very end of the text does not create an empty last part.
     if (lastMatchStart < text.length) parts.push(text.slice(partStart))
     return parts
   }

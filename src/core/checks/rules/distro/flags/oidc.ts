@@ -39,6 +39,7 @@ export const oidcFlagsRule: Rule = {
         { paths: [configFileFlag.path], message: t`--authentication-config excludes all --oidc flags.` },
       ]
     }
+    // The path of a missing flag ends in the name of the flag, such as `--oidc-client-id`.
     const missingFlagFindings = findMissingOidcFlags(context.values).map((path) => {
       const flagName = path.at(-1) ?? ''
       return { paths: [path], message: t`${flagName} is missing.` }

@@ -29,6 +29,9 @@ import { semverFunctions } from './versions.ts'
 import { urlAndHtmlFunctions } from './web.ts'
 
 // Collects all functions that Helm's templates can call, and defines those for comparisons and logic.
+//
+// A definition starts with the list of the parameter types, and ends with the implementation.
+// `defineGoFunctionWithRestArgs` takes the type of any further arguments in between.
 
 /**
  * Returns the kind by which Go decides whether two values can be compared: `int`, `float64`, `string` and so
@@ -74,10 +77,7 @@ const defineComparison = (acceptsOrder: (order: number) => boolean): GoFunction 
  */
 const andOrPlaceholder = defineGoFunctionWithRestArgs(['any'], 'any', ([first]) => first)
 
-/**
- * The functions for conditions, defaults and types. Each definition lists the types of the parameters, then
- * the type of any further arguments, and then the implementation.
- */
+/** The functions for conditions, defaults and types. */
 const logicFunctions: GoFunctionTable = {
   and: andOrPlaceholder,
   or: andOrPlaceholder,
