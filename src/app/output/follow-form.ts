@@ -31,6 +31,9 @@ import { useValuesFileScrollRequest } from '../base/routing/reveal-in-output.ts'
 
 // Makes the values editor follow the form. The editor highlights whatever happened last: the user opened a
 // step, focused a field, changed the config, or followed a link to a line.
+//
+// A highlight also has a `lineRequest`, which tells the editor to scroll to a line. The editor acts on each
+// new request object. It also takes the keyboard focus, unless the request has a `scrollOnlyAlignment`.
 
 /** This state is outside React, because it must last while another output tab is selected. */
 interface FollowerState {
@@ -40,17 +43,17 @@ interface FollowerState {
   /** Whether the next change of the config comes from typing in the editor. */
   isNextChangeTyped: boolean
   /**
-   * The last request of a link to show a line. Each is followed only once; otherwise the editor would take
-   * the focus whenever its tab is selected.
+   * The click on a link that was handled last. Each click is handled only once. Otherwise the editor would
+   * take the focus whenever its tab is selected.
    */
-  lastLinkRequest: unknown
+  lastLinkClick: unknown
 }
 
 const follower: FollowerState = {
   hasSubscribed: false,
   highlightViewId: null,
   isNextChangeTyped: false,
-  lastLinkRequest: null,
+  lastLinkClick: null,
 }
 
 const useHighlightStore = create<EditorHighlight>()(() => emptyEditorHighlight)
@@ -61,20 +64,20 @@ const stepIds = wizardStepOutlines.map(({ id }) => id)
 export function useEditorHighlight(): EditorHighlight {
   const viewId = useView(stepIds)
   const areOutputsReady = useWizard((state) => state.areOutputsReady)
-  const linkRequest = useValuesFileScrollRequest()
+  const linkClick = useValuesFileScrollRequest()
   useEffect(subscribeOnce, [])
   useEffect(() => {
     if (areOutputsReady) followOpenedView(viewId)
   }, [viewId, areOutputsReady])
   useEffect(() => {
-    if (!linkRequest || linkRequest === follower.lastLinkRequest) return
-    follower.lastLinkRequest = linkRequest
-    const highlight = buildFocusHighlight(linkRequest.target)
+    if (!linkClick || linkClick === follower.lastLinkClick) return
+    follower.lastLinkClick = linkClick
+    const highlight = buildFocusHighlight(linkClick.target)
     if (highlight) setHighlight(highlight)
-  }, [linkRequest])
+  }, [linkClick])
   useEffect(() => {
     // React calls the returned function when the editor is unmounted.
-    return makeLineRequestScrollOnly
+    return preventFocusOnNextMount
   }, [])
   return useHighlightStore()
 }
@@ -106,7 +109,7 @@ function followOpenedView(viewId: string): void {
   const isPhoneOutputPane = viewId === 'output'
   const isHighlightStillValid = viewId === follower.highlightViewId || isPhoneOutputPane
   if (isHighlightStillValid) {
-    repeatLineRequest()
+    scrollToHighlightAgain()
     return
   }
   // The user may have focused a field before the values file was ready.
@@ -139,15 +142,16 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
 
   const oldText = selectNormalisedValuesText(oldState)
   const newText = selectNormalisedValuesText(newState)
-  const priorityPredicates = wasRenamed ? [] : listPriorityPredicates()
-  const difference = compareValuesTexts(oldText, newText, priorityPredicates)
-  if (wasRenamed) return buildRenamingHighlight(difference)
+  // The release name and namespace are in the comments at the top of the file, so there are no settings to
+  // rank.
+  if (wasRenamed) return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))
+  const difference = compareValuesTexts(oldText, newText, listPriorityPredicates())
   return buildChangeHighlight(difference, newText, useHighlightStore.getState())
 }
 
 /**
- * Lists tests that rank the changed settings: those of the focused field matter most to the user, and then
- * those of the current step.
+ * A change can affect several settings, but the editor scrolls to only one. Lists the tests that choose it: a
+ * setting of the focused field comes first, then a setting of the current step.
  */
 function listPriorityPredicates(): readonly PathPredicate[] {
   const fieldPath = findFocusedFieldPath()
@@ -191,19 +195,19 @@ function setHighlight(highlight: EditorHighlight): void {
 }
 
 /**
- * A highlight's `lineRequest` tells the editor which line to scroll to. The editor cannot scroll while it is
- * hidden behind another tab, or behind the form on a phone. A copy of the request makes it scroll now.
+ * Makes the editor scroll by giving it a new copy of the line request. The editor could not follow the
+ * original request if it was hidden behind another tab, or behind the form on a phone.
  */
-function repeatLineRequest(): void {
+function scrollToHighlightAgain(): void {
   const { lineRequest } = useHighlightStore.getState()
   if (lineRequest) useHighlightStore.setState({ lineRequest: { ...lineRequest } })
 }
 
 /**
- * When the editor is mounted again, it repeats the last line request, but must not take the focus again. The
- * editor takes the focus only for a request without an alignment, so this adds one.
+ * Gives the line request a `scrollOnlyAlignment`. The editor repeats the request when it is mounted again,
+ * and must then only scroll.
  */
-function makeLineRequestScrollOnly(): void {
+function preventFocusOnNextMount(): void {
   const { lineRequest } = useHighlightStore.getState()
   if (!lineRequest) return
   const scrollOnlyAlignment = lineRequest.scrollOnlyAlignment ?? 'middle'

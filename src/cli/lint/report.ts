@@ -19,7 +19,7 @@ const jsonIndent = 2
 
 /**
  * Reports the findings of all configurations together. `coverage` says which parts of the folders could not
- * be checked, and is null if the user named only files.
+ * be checked, and is null if the user named only files. The result must still be redacted before it is shown.
  */
 export function formatLintReport(
   configurations: readonly CheckedConfiguration[],
@@ -36,8 +36,8 @@ export function formatLintReport(
 }
 
 /**
- * Lists the parts that were not checked, and then the findings of each configuration. Only the fixes are
- * redacted here; the caller hides secrets in the rest.
+ * Lists the parts that were not checked, and then the findings of each configuration. `secrets` is used only
+ * to redact the fixes.
  */
 export function buildJsonReport(
   configurations: readonly CheckedConfiguration[],
@@ -66,6 +66,7 @@ function toConfigurationJson(
     { config: verdict.config, chart, secrets },
   )
   const clusterFields = cluster ? { cluster: cluster.uniqueLabel, installed: cluster.isInstallerFound } : {}
+  // `headerVersion` is the chart version, if it was taken from a comment at the top of the values file.
   const versionField = headerVersion ? { headerVersion } : {}
 
   const findingsJson: Api.Finding[] = []

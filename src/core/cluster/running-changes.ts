@@ -51,13 +51,15 @@ export function analyseRunningChanges(
   renderedConfig?: RenderedConfig,
   followsUpgradePlan = false,
 ): ChangeAnalysis | null {
-  const renderedRunningRelease = renderRunningRelease(config, loadedChart, fastEncodings)
-  if (!renderedRunningRelease) return null
+  const releaseOfRunningValues = renderRunningRelease(config, loadedChart, fastEncodings)
+  if (!releaseOfRunningValues) return null
   const newRelease = toRenderedRelease(
     config,
     renderedConfig ?? renderConfig(config, loadedChart, fastEncodings),
   )
-  const runningRelease = adoptDeploymentMode(renderedRunningRelease, newRelease)
+  // A cluster on the Docker driver is often created without values. Only the new values then show how it
+  // runs.
+  const runningRelease = withDeploymentMode(releaseOfRunningValues, newRelease.deploymentMode)
   const effects = followsUpgradePlan
     ? listStepwiseUpgradeEffects(
         runningRelease,
@@ -75,7 +77,10 @@ export function analyseRunningChanges(
   }
 }
 
-/** Renders a config so that it can be compared with another one. */
+/**
+ * Renders a config so that it can be compared with another one. If the config keeps the minor version that
+ * runs, it also keeps the running patch release, unless the user has asked for the latest one.
+ */
 export function renderReleaseForComparison(
   config: Config,
   loadedChart: LoadedChart,
@@ -84,31 +89,28 @@ export function renderReleaseForComparison(
   return toRenderedRelease(config, renderConfig(config, loadedChart, fastEncodings))
 }
 
-/**
- * Renders `overrides` with the patch version of `loadedChart`. For example, if 0.24.1 runs and 0.24.2 is
- * loaded, this renders 0.24.2, whereas `renderReleaseForComparison` may stay with 0.24.1.
- */
+/** Renders `overrides` with exactly the version of `loadedChart`, such as 0.24.2, even if 0.24.1 runs. */
 export function renderReleaseWithGivenPatchVersion(
   config: Config,
   loadedChart: LoadedChart,
   overrides: JsonObject,
   fastEncodings?: ChartRenderEncoders,
 ): RenderedRelease {
-  const cluster = choosePatchVersion(config.cluster, 'loaded')
+  const cluster = withPatchChoice(config.cluster, { keepsRunningPatch: false })
   const configToRender = { ...config, cluster, chart: loadedChart.catalog.minor, overrides }
   return renderReleaseForComparison(configToRender, loadedChart, fastEncodings)
 }
 
 /**
- * Returns the cluster facts that make `renderConfig` use the running or the loaded patch version, if both
- * have the same minor version. The stored field `isPatched` is true for the loaded one.
+ * Overrules the user's choice of whether to keep the running patch release. The config stores the opposite of
+ * that choice as `previous.isPatched`.
  */
-function choosePatchVersion(
+function withPatchChoice(
   cluster: Config['cluster'],
-  patchVersion: 'running' | 'loaded',
+  { keepsRunningPatch }: { readonly keepsRunningPatch: boolean },
 ): Config['cluster'] {
   if (!cluster.previous) return cluster
-  return { ...cluster, previous: { ...cluster.previous, isPatched: patchVersion === 'loaded' } }
+  return { ...cluster, previous: { ...cluster.previous, isPatched: !keepsRunningPatch } }
 }
 
 function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): RenderedRelease {
@@ -139,6 +141,7 @@ function renderRunningRelease(
   const { previous, kubeVersion } = config.cluster
   if (!previous) return null
   const { chart: runningMinor, values: runningValues, created: firstInstalledMinor = null } = previous
+  // `loadedChart` is the new chart. If another minor version runs, it carries that chart as `runningChart`.
   const runningChart = runningMinor === loadedChart.catalog.minor ? loadedChart : loadedChart.runningChart
   if (runningChart?.catalog.minor !== runningMinor) return null
 
@@ -147,7 +150,7 @@ function renderRunningRelease(
     cached?.config.release === config.release && cached.config.cluster.kubeVersion === kubeVersion
   if (isCacheValid) return cached.release
 
-  const cluster = choosePatchVersion(config.cluster, 'running')
+  const cluster = withPatchChoice(config.cluster, { keepsRunningPatch: true })
   const runningConfig = { ...config, cluster, chart: runningMinor, overrides: runningValues }
   const release = {
     ...renderReleaseForComparison(runningConfig, runningChart, fastEncodings),
@@ -158,16 +161,14 @@ function renderRunningRelease(
 }
 
 /**
- * A cluster on the Docker driver is often created without values, so that only the new values reveal how it
- * runs. If the modes agree, the same object is returned, because it is a key of `upgradeCache`.
+ * Returns the release with this deployment mode. An unchanged release stays the same object, because it is a
+ * key of `upgradeCache`.
  */
-function adoptDeploymentMode(
-  runningRelease: RenderedRelease,
-  { deploymentMode }: RenderedRelease,
+function withDeploymentMode(
+  release: RenderedRelease,
+  deploymentMode: RenderedRelease['deploymentMode'],
 ): RenderedRelease {
-  return runningRelease.deploymentMode === deploymentMode
-    ? runningRelease
-    : { ...runningRelease, deploymentMode }
+  return release.deploymentMode === deploymentMode ? release : { ...release, deploymentMode }
 }
 
 /**

@@ -46,7 +46,10 @@ export function pairInstallerFields(
   return pairs
 }
 
-/** Groups the fields of an installer by their object and path. */
+/**
+ * Groups the fields of an installer by their object and path. `pairingKey` identifies the object that has the
+ * field, and is the same before and after the change.
+ */
 function groupOccurrences(installer: InstallerDefinition): ReadonlyMap<string, readonly InstallerField[]> {
   return groupItems(
     listInstallerFields(installer),

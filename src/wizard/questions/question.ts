@@ -11,15 +11,12 @@ import type {
 import { setUps } from '../set-ups/index.ts'
 import type { Config } from '../../core/index.ts'
 
-// Helpers for declaring a question of the wizard, such as "Which backing store?". `defineQuestion` turns a
-// declaration into a `DisplayedQuestion`, which has two halves: `Question` reads the answer from the config
-// and writes a new one, and `QuestionDisplay` says where and how the question is shown.
+// Helpers for declaring a question of the wizard, such as "Which backing store?". A question has two halves.
+// Its behaviour, the imported type `Question`, reads the answer from the config and writes a new one. Its
+// display says where and how the question is shown.
 
-/**
- * The fields of `QuestionDisplay` that a declaration states directly. The picked fields are those of
- * `QuestionEntry`, an entry of a step's form.
- */
-interface DeclaredDisplayFields extends Pick<
+/** Where and how a question is shown. The list of steps, the summary and the search use this. */
+export interface QuestionDisplay extends Pick<
   QuestionEntry,
   'paths' | 'dependsOnPaths' | 'describeForStepList' | 'summary'
 > {
@@ -32,37 +29,24 @@ interface DeclaredDisplayFields extends Pick<
   readonly answers: (state: FormState) => readonly AnswerOption[]
   /** The text inputs that belong to the question, such as the address for the answer "Ingress". */
   readonly textInputs?: readonly MultiSettingTextInput[]
-}
-
-/**
- * Where and how a question is shown: the declared fields, and two functions that `defineQuestion` adds. The
- * list of steps, the summary and the search use it.
- */
-export interface QuestionDisplay extends DeclaredDisplayFields {
   /** Checks whether the question applies to the current config. */
   readonly isAsked: (state: FormState) => boolean
-  /**
-   * Describes the current answer. By default, this is its title and the values of the text inputs:
-   * `Ingress, api.example.com`.
-   */
+  /** Describes the current answer. */
   readonly describe: (state: FormState) => string
 }
 
-/** A question with both of its halves. */
+/** A complete question: its behaviour and its display. */
 export type DisplayedQuestion = Question & QuestionDisplay
 
 /** Conditions that must all hold. An undefined one counts as met. */
 type Conditions = readonly (ConfigCondition | undefined)[]
 
-/** The input of `defineQuestion`. */
-interface QuestionDeclaration extends DeclaredDisplayFields {
-  /**
-   * The half that is not about display: the ID of the question, and the functions that read and write its
-   * answer.
-   */
+/** The input of `defineQuestion`, which computes `isAsked` and a default for `describe`. */
+interface QuestionDeclaration extends Omit<QuestionDisplay, 'isAsked' | 'describe'> {
   readonly behaviour: Question
   /** The conditions under which the question is asked. */
   readonly when?: Conditions
+  /** By default, an answer is described by its title and the text inputs: `Ingress, api.example.com`. */
   readonly describe?: QuestionDisplay['describe']
 }
 
@@ -71,11 +55,11 @@ interface QuestionDeclaration extends DeclaredDisplayFields {
  * offer.
  */
 export function defineQuestion(declaration: QuestionDeclaration): DisplayedQuestion {
-  const { behaviour, when: conditions = [], describe, ...presentation } = declaration
+  const { behaviour, when: conditions = [], describe, ...display } = declaration
   const isAsked = (state: FormState): boolean =>
-    conditions.every((condition) => isMet(condition, state)) && presentation.answers(state).length > 0
+    conditions.every((condition) => isMet(condition, state)) && display.answers(state).length > 0
   return {
-    ...presentation,
+    ...display,
     ...behaviour,
     isAsked,
     describe: describe ?? ((state) => describeCurrentAnswer(declaration, state)),

@@ -87,8 +87,9 @@ export function useTextField<Value extends Json>(field: FormField<string, Value>
 }
 
 /**
- * Drops earlier input that does not fit this control. Also drops input that was rejected but would be valid
- * now: it never reached the config, and without its error it would look as if it had.
+ * Drops earlier input in two cases. Either the input does not fit this control, or it was rejected and has
+ * become valid since. Rejected input never reached the config. If it were shown without an error, the user
+ * would think that it was saved.
  */
 function handleMount(name: string, expectedTypeName: string): void {
   mountedFieldNames.add(name)

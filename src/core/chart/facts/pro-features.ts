@@ -27,7 +27,10 @@ export interface ProFeature {
   readonly tier: LicenceTier
   /** If this is true, the open-source image exits at startup when the feature is enabled. */
   readonly needsProImage: boolean
-  /** A sentence that follows the message about the licence, and names an alternative that needs none. */
+  /**
+   * Names an alternative. It follows a message that the feature needs a licence, so "needs none" means no
+   * licence.
+   */
   readonly freeAlternative?: string
 }
 
@@ -154,8 +157,8 @@ export const proFeatures: readonly ProFeature[] = [
 ]
 
 /**
- * Not in `proFeatures`, because only one value of this setting needs a licence: the FIPS image. See
- * `usesFips`.
+ * This feature is not in `proFeatures`, because only one value of its setting needs a licence: the FIPS
+ * image.
  */
 export const fipsFeature = defineFeature('FIPS', 'controlPlane.statefulSet.image.repository', 20, 'scale', {
   needsProImage: false,

@@ -117,8 +117,9 @@ function validateLabelKeyLists(selection: PodSelection, reporter: FaultReporter)
 }
 
 /**
- * Rejects a key of `matchLabelKeys` that `labelSelector` uses too often. Even an allowed use keeps the pods
- * from being created if they have that label.
+ * Rejects a key of `matchLabelKeys` that `labelSelector` uses more than `maxUsesInSelector` times. When a pod
+ * is created, Kubernetes adds each of these keys that the pod has as a label to the selector. So a key that
+ * is already in the selector can still be rejected at that time.
  */
 function validateKeysSharedWithSelector(
   { labelSelector = {}, matchLabelKeys = [] }: PodSelection,

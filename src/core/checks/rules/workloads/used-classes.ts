@@ -61,6 +61,7 @@ function resolveClass(
   const className = hostClass ? hostClass.name : expectedClassName
   const isClassNameKnown = className !== ''
 
+  // The host facts give the kind of storage as `disk`. Without them, the kind is guessed from the name.
   const kindOnHost: StorageKind | null | undefined = hostClass?.disk
   const guessFromName = isClassNameKnown ? classifyStorageClass(className, cluster.platform) : null
   const isWeakGuess = !kindOnHost && guessFromName?.confidence === 'low'
