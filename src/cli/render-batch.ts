@@ -95,7 +95,10 @@ export function toRenderAnswer(result: RenderValuesResult): RenderAnswer {
   return { error: path ? { ...error, path } : error }
 }
 
-/** These answers have no kind for an internal error, so that is reported like a failure of the chart. */
+/**
+ * Converts the error of a batch line. `AnswerError` has no kind for an internal error, so that is reported
+ * like a failure of the chart.
+ */
 export function toAnswerError({ kind, ...messageAndPath }: BatchLineError): AnswerError {
   const isInternalError = kind === 'fault'
   return { kind: isInternalError ? 'template' : kind, ...messageAndPath }

@@ -43,6 +43,7 @@ export function isCauseProven(
  * another fault.
  */
 export function canShowRootCause(symptom: Symptom): boolean {
+  // Symptoms are ranked with causes first, and mere consequences from this group on.
   return isRankedBefore(symptom.rankedAs, 'effect-of-another-fault')
 }
 
@@ -54,8 +55,10 @@ export function couldBeAnyCluster(investigation: CauseInvestigation): boolean {
   const { problemDetails, diagnosedCluster } = investigation
   const { symptom, subject } = problemDetails.problem
   if (!symptom.alsoOccursWithoutVcluster) return false
+  // Every Kubernetes cluster has CoreDNS, so an error of CoreDNS does not point to vCluster.
   const mayObjectBeInAnyCluster = subject.role === 'unknown' || subject.role === 'coredns'
-  const hasSignOfVirtualCluster = problemDetails.involvesVirtualCluster || diagnosedCluster.cluster !== null
+  const isVirtualClusterIdentified = diagnosedCluster.cluster !== null
+  const hasSignOfVirtualCluster = problemDetails.involvesVirtualCluster || isVirtualClusterIdentified
   return mayObjectBeInAnyCluster && !hasSignOfVirtualCluster && !isProvenByValues(investigation)
 }
 
@@ -80,8 +83,8 @@ export function keepStepsSafeWithoutProof(
 function isSafeStep(step: RepairStep, safeChangeScopes: readonly CommandChangeScope[]): boolean {
   // Such a step takes its commands from the runbook, so they cannot be checked here.
   if (step.etcdMemberProcedure !== undefined) return false
-  const templates = step.commands ?? []
-  return templates.every((template) => safeChangeScopes.includes(findChangeScopeOfTemplate(template)))
+  const commandTemplates = step.commands ?? []
+  return commandTemplates.every((template) => safeChangeScopes.includes(findChangeScopeOfTemplate(template)))
 }
 
 /** Checks whether printed commands would reach the virtual cluster that the user asks about, and no other. */

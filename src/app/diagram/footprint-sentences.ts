@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.ts'
 
 type Workload = Footprint['workloads'][number]
 /** The number of nodes or zones that one scheduling rule requires or prefers. */
-type SpreadDemand = Workload['spreadNeeds'][number]
+type SpreadNeed = Workload['spreadNeeds'][number]
 type UncountedKind = Footprint['uncountedObjects'][number]['kind']
 
 const reasonsByRuleKind = {
@@ -49,19 +49,14 @@ export function describeNodeAndZoneNeeds(footprint: Footprint): readonly string[
 function describeRequiredSpread(workload: Workload): readonly string[] {
   const sentences: string[] = []
   for (const domain of ['node', 'zone'] as const) {
-    const requirements = workload.spreadNeeds.filter(
-      (demand) => demand.isRequired && demand.domain === domain,
-    )
+    const requirements = workload.spreadNeeds.filter((need) => need.isRequired && need.domain === domain)
     const [highestRequirement] = requirements.toSorted((a, b) => b.count - a.count)
     if (highestRequirement) sentences.push(describeRequirement(workload, highestRequirement))
   }
   return sentences
 }
 
-function describeRequirement(
-  { replicas, name }: Workload,
-  { domain, count, ruleKind }: SpreadDemand,
-): string {
+function describeRequirement({ replicas, name }: Workload, { domain, count, ruleKind }: SpreadNeed): string {
   const reason = reasonsByRuleKind[ruleKind]()
   return domain === 'node'
     ? t`The ${replicas} pods of ${name} need ${count} nodes: ${reason}.`
@@ -80,13 +75,13 @@ function describePreferredSpread(workload: Workload): string | null {
 }
 
 function isSpreadOnlyPreferred(workload: Workload, domain: 'node' | 'zone'): boolean {
-  const domainDemands = workload.spreadNeeds.filter((demand) => demand.domain === domain)
-  return domainDemands.length > 0 && domainDemands.every(({ isRequired }) => !isRequired)
+  const domainNeeds = workload.spreadNeeds.filter((need) => need.domain === domain)
+  return domainNeeds.length > 0 && domainNeeds.every(({ isRequired }) => !isRequired)
 }
 
 /**
  * Checks whether a majority of the replicas is left if the fullest zone fails. For example, of 4 replicas in
- * 3 zones, only 2 are left.
+ * 3 zones, only 2 are left, which is no majority.
  */
 function keepsMajorityAfterZoneLoss({ kind, replicas }: Workload, zoneCount: number): boolean {
   const needsMajority = kind === 'StatefulSet' && replicas >= 2

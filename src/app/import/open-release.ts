@@ -32,8 +32,8 @@ export interface ParsedImport {
   /** The source files, unless the text was pasted. */
   readonly files?: readonly NamedFile[]
   /**
-   * The name under which the table of virtual clusters lists the release. It is missing if the release was
-   * not chosen there.
+   * Identifies the release in a table of all virtual clusters that the source files install. It is missing if
+   * the user did not choose the release from that table.
    */
   readonly label?: string
 }
@@ -57,21 +57,21 @@ export function openRunningRelease(
   const namespace = imported.release.namespace ?? enteredDetails.namespace
   const release = { ...buildRelease(imported, name, namespace), isUpgrade: true }
 
-  // The name and the installer count as confirmed only if the text or the user has given them. The chart
-  // always does, because the text was parsed for that chart minor.
+  // Facts that are not listed here count as assumptions. The chart is always listed, because the text was
+  // parsed for that chart minor.
   const confirmedFactIds: AssumedFactId[] = []
   if (name && namespace) confirmedFactIds.push('name')
   if (imported.installer || enteredDetails.installerId) confirmedFactIds.push('installer')
   confirmedFactIds.push('chart')
 
   const runningRelease = buildRunningRelease(parsedImport, release, enteredDetails)
+  const markers = hasSettingsInSecondFile(imported) ? [incompletePreviousValuesMarker] : []
   loadImportedValues(imported, {
     chart: parsedImport.chartMinor,
     release,
     cluster: { previous: runningRelease, confirmed: confirmedFactIds },
-    // `confirmedChecks` normally lists checks of the host cluster. The marker for incomplete values is stored
-    // there too, because that list survives edits of the values.
-    confirmedChecks: hasSettingsInSecondFile(imported) ? [incompletePreviousValuesMarker] : [],
+    // The marker is not a check. It is kept in this list because editing the values does not reset the list.
+    confirmedChecks: markers,
   })
   setUserFiles(parsedImport.files ?? [])
 }
@@ -82,8 +82,8 @@ export function openAsNewCluster(
   chartMinor: string,
   enteredDetails: EnteredReleaseDetails,
 ): void {
-  // If the imported text names a release, a second virtual cluster must not reuse that name. The form asks
-  // for no other name in this case, so the new virtual cluster gets the default name.
+  // If the imported text names a release, the new virtual cluster must not reuse that name, and gets the
+  // default name. The user can enter a name only for a text that has none.
   const isExistingRelease = imported.release.name !== undefined
   const release = isExistingRelease
     ? defaultConfig.release
@@ -158,21 +158,16 @@ function buildRunningRelease(
   release: Release,
   enteredDetails: EnteredReleaseDetails,
 ) {
-  const { imported, label } = parsedImport
-  const isFromClusterTable = label !== undefined
-  const completedImport: ImportedRelease = {
-    ...imported,
-    exactChartVersion: enteredDetails.exactChartVersion ?? imported.exactChartVersion,
-    // `file` holds the text of the imported file. A release from the table stores its label instead.
-    file: isFromClusterTable ? null : imported.file,
-  }
-  const runningRelease = buildPreviousRelease(
-    completedImport,
-    parsedImport.chartMinor,
-    release,
-    enteredDetails.installerId,
-  )
-  return isFromClusterTable ? { ...runningRelease, label } : runningRelease
+  const { imported, chartMinor, label } = parsedImport
+  const { installerId } = enteredDetails
+  const exactChartVersion = enteredDetails.exactChartVersion ?? imported.exactChartVersion
+  const completedImport = { ...imported, exactChartVersion }
+  if (label === undefined) return buildPreviousRelease(completedImport, chartMinor, release, installerId)
+
+  // A release from the table can come from many files, so the record does not keep the text of one (`file`).
+  // It keeps the label, with which the page asks for the files again after a reload.
+  const importWithoutFileText = { ...completedImport, file: null }
+  return { ...buildPreviousRelease(importWithoutFileText, chartMinor, release, installerId), label }
 }
 
 /**

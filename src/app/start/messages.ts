@@ -23,7 +23,8 @@ export const messages = {
   } satisfies Partial<Record<Platform | '', () => { readonly title: string; readonly examples: string }>>,
   deploymentQuestion: () => t`How should it run?`,
   /**
-   * The key is the platform if the virtual cluster runs on a host cluster, and otherwise the deployment mode.
+   * The keys `kind` and `bare-metal` are platforms with a host cluster. `docker` and `standalone` are the
+   * deployment modes without one.
    */
   deploymentAnswers: {
     kind: () => ({ title: t`In a kind cluster`, note: t`As pods, like in production` }),

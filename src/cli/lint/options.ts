@@ -80,9 +80,9 @@ export interface ReportOptions {
 /** Returns 1 if a finding has at least the severity of `--fail-on`, and otherwise 0. */
 export function getLintExitCode(findings: readonly Finding[], failOn: FailOn = 'error'): 0 | 1 {
   if (failOn === 'never') return 0
-  const severitiesMostSevereFirst = allowedChoices.failOn
-  const thresholdIndex = severitiesMostSevereFirst.indexOf(failOn)
-  const failingSeverities = severitiesMostSevereFirst.slice(0, thresholdIndex + 1)
+  // The choices are ordered from the most severe one, so `warning` gives `error` and `warning`.
+  const thresholdIndex = allowedChoices.failOn.indexOf(failOn)
+  const failingSeverities = allowedChoices.failOn.slice(0, thresholdIndex + 1)
   const hasFailingFinding = findings.some(({ severity }) => failingSeverities.includes(severity))
   return hasFailingFinding ? 1 : 0
 }

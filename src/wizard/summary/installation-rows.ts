@@ -95,6 +95,7 @@ function describeStartingPoint({ start }: Config): string {
     .join(', ')
 }
 
+/** Builds a row for each rule that the user has muted. The page calls its findings "accepted". */
 function buildAcceptedFindingRows({ mutes: reasonsByRuleId }: Config): readonly SummaryRow[] {
   return Object.entries(reasonsByRuleId).map(([ruleId, reason]) => ({
     id: `mute/${ruleId}`,

@@ -80,8 +80,8 @@ function listControlPlaneRestartEffects(
   const hasKindChanged = oldWorkload.kind !== newWorkload.kind
   const isApiInterrupted = !staysAvailable('controlPlane', newWorkload, store)
   if (fatalEffects.length > 0) {
-    // The new pods never start. So the API stays up only if the old pods keep serving during the rollout.
-    // They do not if their workload is replaced, such as a StatefulSet by a Deployment.
+    // The new pods never start, so the API stays up only as long as the old pods keep serving. A change of
+    // kind, such as from StatefulSet to Deployment, deletes the old pods.
     const stopsOldPods = fatalEffects.some(({ name: effectId }) =>
       effectIdsThatStopOldPods.includes(effectId),
     )
@@ -99,13 +99,15 @@ function listControlPlaneRestartEffects(
   return effects
 }
 
+/** Checks that the workload exists and is not scaled to 0. */
 function hasReplicas(workload: Workload | null): workload is Workload {
   return countWorkloadReplicas(workload) !== 0
 }
 
 /**
- * Checks whether the rollout runs a second pod beside one that expects to be the only replica. A StatefulSet
- * does so only when it scales up; a Deployment does so in any rollout.
+ * Checks whether two syncers may run at once although one of them was configured as the only replica. With a
+ * StatefulSet, this happens only when it scales up from 1. With a Deployment, it happens in any rollout from
+ * or to 1 replica, because old and new pods overlap.
  */
 function mayRunTwoSyncers(oldWorkload: Workload, newWorkload: Workload): boolean {
   if (newWorkload.kind === 'StatefulSet') return oldWorkload.replicas === 1 && newWorkload.replicas > 1

@@ -58,6 +58,7 @@ export function fillArgoVariables(text: string, argoSource: ArgoSource): string 
     const name = bracedName ?? bareName ?? ''
     const field = fieldsByVariableName.get(name)
     if (field) return field.value
+    // A name can be in the map with null, if the Application does not set its field.
     const followsFromApplication = fieldsByVariableName.has(name)
     const isKnownOnlyToArgo = argoVariableNamePattern.test(name) && !followsFromApplication
     return isKnownOnlyToArgo || isTemplateForOtherTool ? reference : ''
@@ -101,8 +102,8 @@ function readParameter<Field extends ScalarField>(
 }
 
 /**
- * Argo CD escapes commas, except in a list such as `{a,b}`. A value with a placeholder is escaped by
- * `buildSetOption` instead.
+ * Escapes commas as Argo CD does, except in a list such as `{a,b}`. A value with a placeholder is left as it
+ * is, because `buildSetOption` escapes such values itself.
  */
 function escapeCommas(value: string): string {
   const isList = value.startsWith('{') && value.endsWith('}')

@@ -121,7 +121,7 @@ export function printAndParseInQuotes(text: string): string {
   // What follows an unescaped quote is outside of the string, so its lines must not be joined.
   const closesStringEarly = unescapedQuotePattern.test(text)
   const content = closesStringEarly ? text : foldQuotedLines(text)
-  // The text has a document marker such as `---`, which ends the manifest.
+  // Folding fails for invalid YAML, such as a text with the document marker `---`.
   if (content === null) throw createBrokenManifestError()
   const parsed = parseAsManifestValue(`"${content}"`)
   if (typeof parsed !== 'string') throw createBrokenManifestError()
@@ -140,7 +140,7 @@ export const toGoStringOrNull = (value: Json | undefined): string | null =>
  * fractions; true is 1, and everything else is 0.
  */
 export function coerceToInt(value: Json | undefined): number {
-  // Adding 0 turns -0 into 0.
+  // `Math.trunc(-0.5)` is -0, which a Go integer cannot be. Adding 0 turns it into 0.
   if (typeof value === 'number') return Math.trunc(value) + 0
   if (typeof value === 'boolean') return value ? 1 : 0
   if (typeof value !== 'string') return 0
