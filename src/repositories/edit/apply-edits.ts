@@ -41,7 +41,7 @@ export function applyFileEdits(file: NamedFile, edits: readonly FileEdit[]): str
     if (isLineEdit) lines[edit.line - 1] = edit.newLineText
   }
 
-  // Literal blocks are edited before the documents that contain them.
+  // A document contains its literal blocks, so one pass cannot replace both. The literal blocks come first.
   const keyEdits = edits.filter((edit) => 'block' in edit)
   const literalEdits = keyEdits.filter(({ block }) => isLiteralBlock(block))
   const documentEdits = keyEdits.filter(({ block }) => !isLiteralBlock(block))

@@ -46,7 +46,8 @@ export function locateFinding(locatePath: Locator, { paths, filePosition }: Find
     const locatedSpan = locatePath(path)
     if (!locatedSpan) continue
     const { foundKeyCount, ...span } = locatedSpan
-    // A default has no line of its own, so its direct parent is marked if the text contains it.
+    // `foundKeyCount` says how many leading keys of the path the text has. A default has no line of its own,
+    // so we also accept the line of its direct parent.
     const isPathOrParent = foundKeyCount >= path.length - 1
     if (isPathOrParent) return span
   }

@@ -34,12 +34,6 @@ interface NamespacePolicies {
 /** Matches the quota entries for CPU and memory, such as `cpu` and `limits.memory`. */
 const cpuOrMemoryQuotaPattern = /^((requests|limits)\.)?(cpu|memory)$/
 
-/**
- * Matches the quota entries for objects that Helm creates itself, such as `secrets` and `services.nodeports`.
- * Controllers create everything else later.
- */
-const helmObjectQuotaPattern = /^(services|secrets|configmaps)/
-
 /** Reports what admission would reject. The objects must have passed validation. */
 export function simulateAdmission(
   objects: readonly DecodedManifest[],
@@ -85,6 +79,7 @@ function admitWorkloadPods(
   if (!serviceAccountNames.has(accountName)) {
     reporter.reject(explainNotFound(t`service account called "${accountName}"`), 'serviceAccountName')
   }
+  // Without LimitRanges and quotas, nothing else can reject the pods, and their usage is not needed.
   if (containerLimitRanges.length === 0 && quotas.length === 0) return {}
 
   const admittedPod = applyLimitRangeDefaults(pod, containerLimitRanges)
@@ -158,6 +153,7 @@ function findRatioViolation(
   for (const [resourceName, maxRatioBillionths] of Object.entries(maxRatios)) {
     const request = requests[resourceName]
     const limit = limits[resourceName]
+    // This tests `limit / request <= maximum ratio` without a division, which would round.
     const isWithinRatio = limit && request && limit * billionthsPerUnit <= maxRatioBillionths * request
     if (isWithinRatio) continue
     const maxRatio = convertBillionthsToNumber(maxRatioBillionths)
@@ -184,6 +180,12 @@ function rejectContainersWithoutResources(
   }
 }
 
+/**
+ * Matches the quota entries for objects that Helm creates itself, such as `secrets` and `services.nodeports`.
+ * Controllers create everything else later.
+ */
+const helmObjectQuotaPattern = /^(services|secrets|configmaps)/
+
 function rejectExceededQuota(
   quota: DecodedManifest,
   totalUsage: BillionthsByResource,
@@ -194,7 +196,7 @@ function rejectExceededQuota(
     if (usedAmount <= allowedAmount) continue
     const reason = t`this release alone needs ${convertBillionthsToNumber(usedAmount)} of ${resourceName}`
     const failsInstallation = helmObjectQuotaPattern.test(resourceName)
-    const stageReporter = failsInstallation ? reporter : reporter.atPodCreation()
-    stageReporter.reject(reason, 'spec', 'hard', resourceName)
+    if (failsInstallation) reporter.reject(reason, 'spec', 'hard', resourceName)
+    else reporter.atPodCreation().reject(reason, 'spec', 'hard', resourceName)
   }
 }

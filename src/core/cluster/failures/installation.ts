@@ -41,7 +41,8 @@ interface ModelOptions {
   /** Nodes without pods are otherwise left out for speed. */
   readonly shouldIncludeEmptyNodes?: boolean
   /**
-   * The number of additional nodes whose taints keep the pods of the virtual cluster off; null if unknown.
+   * The number of host nodes whose taints keep the pods of the virtual cluster off; null if unknown. These
+   * nodes are not among the nodes of the model.
    */
   readonly taintedNodeCount?: number | null
 }
@@ -147,12 +148,12 @@ function modelWorkload(
   context: WorkloadContext,
 ): SimulatedWorkload {
   const { hostKnowledge, hostModel, manifests, store, taintedNodeCount } = context
-  const isTaintedNodeCountKnown = taintedNodeCount !== null
-  const mayHaveTaintedNodes = taintedNodeCount !== 0
   // The tainted nodes are assumed to be the control-plane nodes of the host cluster. If the node affinity of
   // the pods excludes those nodes, their taints make no difference.
-  const mayBeAffectedByTaintedNodes = mayHaveTaintedNodes && !avoidsHostControlPlaneNodes(workload)
-  const isAffectedByTaintedNodes = mayBeAffectedByTaintedNodes && isTaintedNodeCountKnown
+  const mayBeAffectedByTaintedNodes = taintedNodeCount !== 0 && !avoidsHostControlPlaneNodes(workload)
+  // We simulate the effect of tainted nodes only if we know that there are some. Null means that we do not
+  // know.
+  const shouldSimulateTaints = mayBeAffectedByTaintedNodes && taintedNodeCount !== null
   const placementRules = readPlacementRules(workload)
   const simulatedWorkload: SimulatedWorkload = {
     component,
@@ -162,7 +163,7 @@ function modelWorkload(
     persistentVolumeScope: findPersistentVolumeScope(workload, hostKnowledge),
     tolerationSeconds: readUnreachableTolerationSeconds(workload),
     startSeconds: recoverySecondsRanges.start[component],
-    placementRules: isAffectedByTaintedNodes ? placementRules.map(accountForTaintedNodes) : placementRules,
+    placementRules: shouldSimulateTaints ? placementRules.map(accountForTaintedNodes) : placementRules,
     // Kubernetes spreads pods by default only if they have no spread constraint of their own.
     usesDefaultSpreading: read.list(workload.podSpec, ['topologySpreadConstraints']).length === 0,
     mayBeAffectedByTaintedNodes,
@@ -180,9 +181,11 @@ function isDataStoredInComponent(component: SimulatedComponent, store: Installat
 }
 
 /**
- * Imitates the effect of tainted nodes, which the model lacks. A spread constraint over nodes that ignores
- * taints counts a tainted node as an empty one, which limits every other node to `maxSkew` pods. A
- * `minDomains` that can never be met gives the same limit.
+ * Changes a spread constraint so that it acts as if the model had tainted nodes.
+ *
+ * A constraint that ignores taints counts a tainted node as a node with 0 pods. With `maxSkew: 1`, every
+ * other node can then take only 1 pod. Kubernetes also counts from 0 pods if there are fewer nodes than
+ * `minDomains`. So an infinite `minDomains` has the same effect as a tainted node.
  */
 function accountForTaintedNodes(rule: PlacementRule): PlacementRule {
   const isTaintedNodeCounted = rule.kind === 'spread' && rule.domainKind === 'node' && !rule.honorsTaints

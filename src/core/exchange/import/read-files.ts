@@ -16,6 +16,9 @@ import type {
 
 // Imports several files as one release, like `helm install -f a.yaml -f b.yaml`, and finds the file and line
 // that set a value.
+//
+// A values file that is downloaded from the wizard starts with a "header comment", which names the chart
+// version, the release and its namespace. That comment can be out of date, so other sources win over it.
 
 interface InputFile {
   readonly name: string
@@ -29,7 +32,7 @@ interface InputFile {
 interface ImportedFile {
   readonly name: string
   /** The release as this file alone describes it. */
-  readonly content: ImportedRelease
+  readonly fileRelease: ImportedRelease
 }
 
 /** Reads files that are installed together. As in Helm, later files override earlier ones. */
@@ -41,17 +44,18 @@ export async function importFilesAsRelease(
   for (const { name, text, encoding, dependencyVersion } of files) {
     const result = await importFileText(text, { ...options, encoding, dependencyVersion, path: name })
     if (!result.ok) return { ...result, file: name }
-    importedFiles.push({ name, content: result })
+    importedFiles.push({ name, fileRelease: result })
   }
   const soleFile = importedFiles.length === 1 ? importedFiles[0] : undefined
-  return soleFile ? soleFile.content : mergeFiles(importedFiles)
+  return soleFile ? soleFile.fileRelease : mergeFiles(importedFiles)
 }
 
 /**
- * Merges the values as Helm does and joins the lists. For most other fields, the last file that has one wins.
+ * Merges the values as Helm does, and collects the notes, syntax defects and used objects of all files. For
+ * most other fields, the last file that has the field wins.
  */
 async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelease> {
-  const fileReleases = files.map(({ content: fileRelease }) => fileRelease)
+  const fileReleases = files.map(({ fileRelease }) => fileRelease)
   const values = mergeValuesInOrder(fileReleases.map((fileRelease) => fileRelease.values))
   const hasUnknownInputs = fileReleases.some((fileRelease) => fileRelease.hasUnknownInputs)
   const lastConvertedRelease = fileReleases.findLast(
@@ -59,6 +63,7 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
   )
   const mergedRelease: ImportedRelease = {
     ok: true,
+    // One file that comes from vCluster Platform is enough to mark the whole release as such.
     kind: fileReleases.some(({ kind }) => kind === 'platform') ? 'platform' : 'values',
     title: files.map(({ name }) => name).join(', '),
     values,
@@ -78,10 +83,8 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     file: null,
     valuesOrigin: null,
     isValuesFile: false,
-    syntaxDefects: files.flatMap(({ name, content: fileRelease }) =>
-      addFileName(fileRelease.syntaxDefects, name),
-    ),
-    notes: files.flatMap(({ name, content: fileRelease }) => addFileName(fileRelease.notes, name)),
+    syntaxDefects: files.flatMap(({ name, fileRelease }) => addFileName(fileRelease.syntaxDefects, name)),
+    notes: files.flatMap(({ name, fileRelease }) => addFileName(fileRelease.notes, name)),
     usedObjects: fileReleases.flatMap(({ usedObjects }) => usedObjects),
     hasValuesFromSecret: fileReleases.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
   }
@@ -117,8 +120,8 @@ function mergeNameAndNamespace(fileReleases: readonly ImportedRelease[]): Releas
 }
 
 /**
- * Takes the chart version from the last file that has one. Header comments count only if no file names a
- * version in another way.
+ * Takes the exact chart version (`0.35.3`) and the minor version (in `declaredChart`) from the last file that
+ * has each. Header comments count only if no file names a version in another way.
  */
 function selectChartVersion(
   fileReleases: readonly ImportedRelease[],
@@ -137,7 +140,7 @@ function selectChartVersion(
 
 /** Returns the last Kubernetes object, Terraform block or Helmfile entry that installs the release. */
 function findLastInstallerDefinition(files: readonly ImportedFile[]): ReleaseDefinition | undefined {
-  for (const { name, content: fileRelease } of files.toReversed()) {
+  for (const { name, fileRelease } of files.toReversed()) {
     const { definition, installer } = fileRelease
     if (!definition) continue
     // The import records no installer for a Helmfile, so its entries are recognised by their path.
@@ -158,16 +161,18 @@ export async function locateValuesAlsoInReferencedFiles(
   const importedFiles: ImportedFile[] = []
   for (const { name, text } of referencedFiles) {
     const result = await importFileText(text, { shouldReadLikeHelm: true })
-    if (result.ok) importedFiles.push({ name, content: result })
+    if (result.ok) importedFiles.push({ name, fileRelease: result })
   }
   if (importedFiles.length === 0) return release
 
   const locateValue: ValueLocator = (path) => {
     const locationInRelease = release.locateValue(path)
     const candidateFiles = importedFiles.filter(
-      ({ content: fileRelease }) => !hasConflictingValue(fileRelease, release, path),
+      ({ fileRelease }) => !hasConflictingValue(fileRelease, release, path),
     )
     const locationInFiles = locateInFiles(candidateFiles, path)
+    // A text may have only the first keys of a path, such as `sync` of `sync.toHost`. The more keys, the more
+    // precise the location.
     const keysFoundInRelease = locationInRelease?.foundKeyCount ?? 0
     const isFileLocationMorePrecise =
       locationInFiles !== null && locationInFiles.foundKeyCount > keysFoundInRelease
@@ -192,7 +197,7 @@ function hasConflictingValue(fileRelease: ImportedRelease, release: ImportedRele
  */
 function locateInFiles(files: readonly ImportedFile[], path: Path): ReturnType<ValueLocator> {
   let bestLocation: ReturnType<ValueLocator> = null
-  for (const { name, content: fileRelease } of files) {
+  for (const { name, fileRelease } of files) {
     const location = fileRelease.locateValue(path)
     const mostKeysFound: number = bestLocation?.foundKeyCount ?? 0
     if (location && location.foundKeyCount >= mostKeysFound) bestLocation = { ...location, file: name }

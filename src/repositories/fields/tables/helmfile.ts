@@ -10,13 +10,14 @@ import {
 // - `input`, `version`: we compute the release's values or chart version from it, and compare the result.
 // - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
 // - `origin`: a change has an unknown effect, usually because the field leads to the files or the chart.
-// - `policy`: it decides removals, so a change is mentioned.
+// - `policy`: the field decides whether something is removed, so a change is mentioned.
 // - `host`: it selects the host cluster.
 // - `harmless`: a change is ignored.
 // - `unchecked`: its effect is unknown. This is the role of a field that is not listed.
 //
 // A role can depend on the value: `harmlessIfOneOfElse(values, otherRole)` gives `harmless` if the value, as
 // text, is one of `values`. Otherwise it gives `otherRole`, which is `unchecked` by default.
+// `roleUnlessPlaceholder(role)` gives `origin` instead of `role` if another tool fills in the value.
 
 /** The fields that a release can also get from `helmDefaults`. */
 const helmDefaultsFields: FieldTable = {
@@ -103,7 +104,8 @@ const topLevelFields: FieldTable = {
     'repositories',
     'templates',
   ]),
-  // These state values are compared as part of each template or `condition` that reads them.
+  // Helmfile calls these "state values". They are compared as part of each template or `condition` that reads
+  // them.
   values: 'input',
   bases: 'folder-input',
   kubeContext: 'host',

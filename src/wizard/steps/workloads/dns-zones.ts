@@ -21,6 +21,11 @@ import { withForwardedZones, dnsZoneRows, parseForwardedZones } from './forwarde
 // The forwarding rules are server blocks in a file that CoreDNS imports. That file is kept in a ConfigMap or,
 // for embedded CoreDNS, in a pod annotation that is mounted as a file.
 //
+// The lists of volumes and mounts, and the text with the manifests, also hold "items" of the user and of
+// other set-ups. Each item has a key by which we recognise ours: a volume or mount has its name as key, and a
+// manifest has `kind/name`. The `elements` of an item are its content: the list entry, or the YAML text of
+// the manifest.
+//
 // The default Corefile of every chart imports /etc/coredns/custom/*.server, so zones need no overwriteConfig.
 // Sources: loft-sh/vcluster chart/templates/_coredns.tpl@v0.20.0, pkg/coredns/template.go@v0.36.1.
 
@@ -115,10 +120,11 @@ export const dnsZonesSetUp: SetUp = {
 }
 
 /**
- * Adds a network policy rule that lets CoreDNS reach the DNS servers of the zones. The rule goes into the
- * list for the control plane if CoreDNS is embedded, and otherwise into the list for workloads. `rulePaths`
- * has the paths of these two lists. All other lists, and any further fields of a list, are returned
- * unchanged.
+ * Adds a network policy rule that lets CoreDNS reach the DNS servers of the zones. The rule is for the
+ * control plane if CoreDNS is embedded, and otherwise for the workloads.
+ * @param rulePaths the settings that hold the egress rules of the control plane and of the workloads
+ * @param ruleLists the rules for each setting of the network policy; only the chosen setting gets the new
+ *   rule
  */
 export function withDnsServerEgressRule<RuleList extends PolicyRuleList>(
   rulePaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
@@ -223,7 +229,8 @@ function withAnnotationVolume(values: JsonObject): JsonObject {
   }
   const volume = { name: volumeName, downwardAPI: { items: [downwardApiItem] } }
   const mount = { name: volumeName, mountPath: importedFolder, readOnly: true }
-  // A fixed order gives the same values whether the user sets up the zones or the API server's files first.
+  // Other set-ups add volumes for the API server. With a fixed order, it does not matter which set-up comes
+  // first.
   const sortOrder = [volumeName, ...apiServerVolumeOrder]
   const valuesWithVolume = withKeyedItem(
     values,
@@ -252,9 +259,11 @@ function withFileInConfigMap(manifests: Json | undefined, fileText: string | und
   const configMap = readConfigMap(manifests)
   const data = setOrRemoveKey(configMap['data'], fileName, fileText)
   const configMapTexts = data ? [`${dumpYamlFragment({ ...configMap, data })}\n`] : []
-  // A fixed order gives the same manifests whether the user adds the zones or the administrators first.
+  // Another set-up adds a manifest that grants access to administrators. With a fixed order, it does not
+  // matter which set-up comes first.
   const sortOrder = [configMapKey, administratorBindingKey]
-  // `withKeyedItem` edits whole values, so the manifests are put into otherwise empty values.
+  // `withKeyedItem` takes all Helm values, so we wrap the manifests in values that have nothing else. An item
+  // without elements is removed.
   const oldValues = withDottedValue({}, virtualClusterManifestsPath, manifests)
   const newValues = withKeyedItem(
     oldValues,

@@ -63,8 +63,8 @@ export function parseForwardedZones(corefileText: Json | undefined): JsonObject 
 }
 
 /**
- * Returns the Corefile text with exactly these zones, or undefined if no text is left. Other text stays, and
- * so do further plugins of a zone.
+ * Returns the Corefile text with exactly these zones, or undefined if no text is left. In the block of an
+ * existing zone, only the servers change. Text outside the blocks of zones stays.
  */
 export function withForwardedZones(
   corefileText: Json | undefined,

@@ -33,7 +33,7 @@ export const burstablePodRule: Rule = {
   check(context) {
     if (!isComponentGuaranteed(context, 'control plane')) return []
     if (isComponentGuaranteed(context, 'init container')) return []
-    // The message says that the requests and limits of the init container differ, so it needs some to be set.
+    // Without any requests or limits of the init container, the message that they differ would be wrong.
     const hasInitResources = Object.keys(read.object(context.values, initResourcesPath)).length > 0
     if (!hasInitResources) return []
     const message = t`Requests and limits of its init container differ, so the pod is Burstable.`

@@ -24,6 +24,14 @@ interface FileLayout {
 const manifestsFolder = 'manifests/'
 const standardInputPath = '-'
 
+/**
+ * Returns the release, marked as an upgrade if an earlier step has created its namespace. The commands for an
+ * upgrade leave out `kubectl create namespace`, which would fail.
+ */
+function treatExistingNamespaceAsUpgrade({ config, isNamespaceCreated = false }: InstallContext): Release {
+  return { ...config.release, isUpgrade: config.release.isUpgrade || isNamespaceCreated }
+}
+
 export const singleFileInstallCommands = createManualInstallCommands({
   listFilePaths: (fileNames) => fileNames,
   listOneReplicaCommands: (fileNames) => [formatOneReplicaManifestsFilter(...fileNames)],
@@ -34,7 +42,7 @@ export const folderInstallCommands = createManualInstallCommands({
   listOneReplicaCommands: () => [
     // Puts `---` before each file, or all objects would merge into one YAML document.
     formatCommandText('awk', 'FNR == 1 {print "---"} 1', { shellText: `${manifestsFolder}*.yaml` }),
-    formatOneReplicaManifestsFilter(),
+    formatOneReplicaManifestsFilter(), // Without files, the filter reads standard input.
   ],
 })
 
@@ -55,7 +63,7 @@ export const kustomizeInstallCommands: InstallCommands = {
 export const manualInstallFormatDefaults = {
   folderInZip: null, // The zip with the files of all installers leaves these formats out.
   commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null,
+  adaptSecretsInstruction: null, // The usual advice, to keep the private folder out of Git, is enough.
   licenceDelivery: 'secret', // The user creates a Secret with the access key of vCluster Platform.
   encodesValues: true, // The rendered objects contain the values in base64.
 } as const
@@ -83,12 +91,4 @@ function listApplyCommands(context: InstallContext, filePaths: readonly string[]
     filePaths.map((filePath) => ['--filename', filePath]),
     formatCommandText,
   )
-}
-
-/**
- * Returns the release, marked as an upgrade if an earlier step has created its namespace. The commands for an
- * upgrade leave out `kubectl create namespace`, which would fail.
- */
-function treatExistingNamespaceAsUpgrade({ config, isNamespaceCreated = false }: InstallContext): Release {
-  return { ...config.release, isUpgrade: config.release.isUpgrade || isNamespaceCreated }
 }
