@@ -7,7 +7,10 @@ import { standardStreams } from './system/standard-streams.ts'
 // The entry point of the command line: it connects the commands to Node's streams, files and threads.
 
 const bytesPerMebibyte = 1024 ** 2
-/** This is above the limits of all inputs, so that their more helpful messages appear first. */
+/**
+ * Each kind of input has a lower limit of its own, with a more helpful message. This limit is the last
+ * resort.
+ */
 const maxFileBytes = 128 * bytesPerMebibyte
 
 const nodeIo: Io = {
@@ -21,7 +24,10 @@ const nodeIo: Io = {
   currentContext: async () => (await import('./system/current-context.ts')).readCurrentContext(),
 }
 
-/** `launcher.ts` waits for this promise, so that a command that never answers does not end with success. */
+/**
+ * `launcher.ts` awaits this promise. If a command never finishes, Node then exits with an error instead of
+ * success.
+ */
 export const finished = start()
 
 /** This file runs both in the main thread and in the worker threads of `--batch`. */

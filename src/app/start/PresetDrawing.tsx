@@ -2,7 +2,8 @@ import type { Preset } from '../../wizard/steps/start/presets.ts'
 import styles from '../../ui/Cards.module.css'
 
 // The small picture on the card of a preset (a ready-made configuration). Boxes are pods or machines, and a
-// line inside a box marks one that stores the state.
+// line inside a box marks one that stores the state. Boxes are offset by 0.75, half the width of their
+// outline, so that the outline is not cut off.
 
 interface Drawing {
   /** In the units of the SVG view box. */

@@ -35,10 +35,7 @@ export interface AffectedCluster extends ClusterDifference {
   readonly title: string
 }
 
-/**
- * A gap that the change concerns, so that the effect of the change is not known. Its field `problem` is the
- * gap itself.
- */
+/** A gap (`problem`) that the change touches, for example by editing a file that the gap uses. */
 type ChangedGap = RepositoryDifference['changedGaps'][number]
 
 /** A part of the repository that cannot be evaluated. */
@@ -146,6 +143,7 @@ function formatSection(style: ReportStyle, title: string, items: readonly string
   return title + style.afterSectionTitle + formatList(style, items)
 }
 
+/** Lists the changed settings. A sentence that applies to several virtual clusters appears only once. */
 function formatChangedSettings(style: ReportStyle, clusters: readonly AffectedCluster[]): string {
   const items = mergeClusterSentences(
     clusters.map(({ label, notes, changedValues, changedEncryptedNames }) => ({
@@ -249,6 +247,7 @@ function toClusterJson(cluster: AffectedCluster): object {
     file: latestSnapshot.file.name,
     isOneFile: isChangeInOneFile(cluster),
     effects: cluster.effects.map(toEffectJson),
+    // `missing` names the changed values that we cannot read, because they are encrypted.
     ...(changedEncryptedNames.length > 0 && { missing: changedEncryptedNames }),
     ...(identityChanges.length > 0 && { identity: identityChanges }),
     ...(notes.length > 0 && { notes }),

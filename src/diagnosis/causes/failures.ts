@@ -13,7 +13,10 @@ export interface UnexplainedFailures {
   readonly mostRelevantLineIndex: number | null
 }
 
-/** The vCluster CLI prints the whole output of Helm. The real error follows the line that ends like this. */
+/**
+ * Matches the line with which the vCluster CLI starts to print Helm's output. The line looks fatal, but the
+ * real error follows later.
+ */
 const helmOutputStartPattern = /Installing it now\.\s*$/
 
 /**
@@ -80,8 +83,9 @@ export function extractInnermostMessage(line: string): string {
   const fullMessage =
     errorFieldText.length >= minErrorFieldLength ? errorFieldText : removeLogDecorations(line)
   const message = fullMessage.slice(0, maxMessageLength)
-  const hasErrorField = errorFieldText !== ''
-  if (!hasErrorField) return message
+  // A line with an error field, however short, is a structured log line. Another field may name its object.
+  const isStructuredLine = errorFieldText !== ''
+  if (!isStructuredLine) return message
   const otherFields = line.replace(errorFieldText, '')
   const objectField = objectFieldPattern.exec(otherFields)?.[0]
   return objectField === undefined ? message : `${message} (${objectField})`

@@ -3,8 +3,10 @@ import { type ParsedOutput, kubeletPodPattern, type OutputSection, type PastedOb
 import { type ClusterMembership, findClusterMembership } from './owner.ts'
 import { findMentionedObjectName, type MentionedObjectName } from './names-in-message.ts'
 
-// Finds the Kubernetes object that a line of pasted output is about, and the virtual cluster that it belongs
-// to.
+// Finds the Kubernetes object that a line of pasted output is about, and the object's "membership". The
+// membership consists of the `cluster`, which is the virtual cluster that the object belongs to, and the
+// `role` of the object, such as `control-plane` or `workload`. The role is `other` for an object that does
+// not belong to vCluster, and `unknown` if nothing shows it.
 
 export interface ObjectOfLine extends ClusterMembership {
   readonly name?: string | undefined
@@ -18,6 +20,8 @@ export interface ObjectOfLine extends ClusterMembership {
   readonly isInsideVirtualCluster: boolean
   readonly node?: string | undefined
 }
+
+type MembershipWithVirtualNamespace = ClusterMembership & Pick<ObjectOfLine, 'virtualNamespace'>
 
 /** A line with what surrounds it. */
 interface LineInContext {
@@ -67,10 +71,11 @@ export function findObjectOfLine(
   const nameInMessage = findNameInMessage(context, output)
   const name = nameInMessage.name ?? rowObject?.name ?? describedObject?.name ?? findNameInCommand(context)
   const namespace = findHostNamespace(context, name, nameInMessage.namespace)
-  const membership =
-    findMembershipFromContext(context, name, clusters) ??
-    findMembershipFromMessage(context.line, { name, namespace }, output, clusters)
-  // An Argo CD Application has a namespace of its own, so that of the release which it installs comes first.
+  const membership: MembershipWithVirtualNamespace =
+    findMembershipFromSurroundings(context, name, clusters) ??
+    findMembershipFromLine(context.line, { name, namespace }, output, clusters)
+  // An Argo CD Application is in another namespace than the release that it installs. We want the namespace
+  // of the release.
   const releaseNamespace = describedObject?.installedRelease?.namespace
   return {
     name,
@@ -86,7 +91,10 @@ function listLinesUpTo(lineIndex: number, output: ParsedOutput): readonly string
   return output.allLines.slice(Math.max(0, lineIndex - maxLinesAbove), lineIndex + 1)
 }
 
-/** Helm prints the name of a chart above its schema errors. */
+/**
+ * Checks whether the line is a schema error of a chart other than vCluster. Helm prints the name of the chart
+ * above such errors.
+ */
 function isSchemaErrorOfOtherChart(lineIndex: number, output: ParsedOutput): boolean {
   const textAbove = listLinesUpTo(lineIndex, output).join('\n')
   return schemaErrorHeadingPattern.test(textAbove) && !/vcluster|controlPlane/i.test(textAbove)
@@ -131,11 +139,11 @@ function findHostNamespace(
   if (namespaceInMessage !== undefined && !isDeniedByVirtualCluster) return namespaceInMessage
   if (isAboutVirtualClusterContent(context)) return undefined
 
-  // The message in a row may name another object than the row itself, such as the volume claim in the event
-  // of a pod. The described object then says nothing about the namespace.
-  const isRowOfAnotherObject = rowObject !== undefined && rowObject.name !== name
-  if (isRowOfAnotherObject) return rowObject.namespace ?? command?.namespace
-  return rowObject?.namespace ?? describedObject?.namespace ?? command?.namespace
+  const isLineAboutOtherObjectThanRow = rowObject !== undefined && rowObject.name !== name
+  // For example, an event in `kubectl describe pod` may be about a volume claim. The namespace of the
+  // described pod is then not used.
+  const describedNamespace = isLineAboutOtherObjectThanRow ? undefined : describedObject?.namespace
+  return rowObject?.namespace ?? describedNamespace ?? command?.namespace
 }
 
 function isAboutVirtualClusterContent({ line, command }: LineInContext): boolean {
@@ -154,15 +162,15 @@ function inferKind({ line, rowObject, command }: LineInContext, name: string | u
 }
 
 /**
- * Finds the object's role and virtual cluster from what surrounds the line, or returns null. It tries the
- * release of a described Argo CD Application, the kind of the row, the kubectl context and a Helm command, in
- * this order.
+ * Finds the object's membership from what surrounds the line. Returns null if the surroundings do not show
+ * it.
  */
-function findMembershipFromContext(
+function findMembershipFromSurroundings(
   { line, rowObject, describedObject, command }: LineInContext,
   name: string | undefined,
   clusters: VirtualClusters,
-): (ClusterMembership & Pick<ObjectOfLine, 'virtualNamespace'>) | null {
+): MembershipWithVirtualNamespace | null {
+  // Only an Argo CD Application has an `installedRelease`.
   const release = describedObject?.installedRelease
   if (release) return { role: 'control-plane', cluster: clusters.get(release.name) ?? release }
   if (rowObject?.kind === 'node') return { role: 'unknown' }
@@ -170,6 +178,7 @@ function findMembershipFromContext(
     return { role: 'unknown', cluster: [...clusters.values()].find((cluster) => cluster.namespace === name) }
   }
 
+  // `vcluster connect` creates a kubectl context with the name and namespace of the virtual cluster.
   const { name: clusterName, namespace: hostNamespace } =
     vclusterConnectContextPattern.exec(command?.kubeContext ?? '')?.groups ?? {}
   if (clusterName !== undefined) {
@@ -181,10 +190,11 @@ function findMembershipFromContext(
   }
 
   if (command?.tool !== 'helm') return null
-  // For example, `helm install NAME bitnami/redis`.
+  // The release in `helm install NAME bitnami/redis` does not belong to vCluster, unless the line mentions
+  // vCluster.
   const [releaseName, chart = ''] = command.args
-  const installsOtherChart = name === releaseName && otherChartPattern.test(chart)
-  return installsOtherChart && !line.includes('vcluster') ? { role: 'other' } : null
+  const isReleaseOfOtherChart = name === releaseName && otherChartPattern.test(chart)
+  return isReleaseOfOtherChart && !line.includes('vcluster') ? { role: 'other' } : null
 }
 
 /** Matches a quoted object that is not a pod, such as `secret "db-x-shop-x-dev"`. */
@@ -196,10 +206,10 @@ const syncerFailurePattern =
   /(?:\bSyncError\b|\spod-syncer\s|Error syncing to |"controller": "pod").{0,1000}(?:create object|is forbidden|is invalid|denied the request)/
 
 /**
- * Finds the object's role and virtual cluster from the line itself. It tries the object's name, then a synced
- * name (`…-x-…`) in the message, then the wording of the message.
+ * Finds the object's membership from the line itself. It tries the object's name, then a synced name
+ * (`…-x-…`) in the line, then the wording of the line.
  */
-function findMembershipFromMessage(
+function findMembershipFromLine(
   line: string,
   { name, namespace }: MentionedObjectName,
   output: ParsedOutput,
@@ -207,8 +217,8 @@ function findMembershipFromMessage(
 ): ClusterMembership {
   const membership: ClusterMembership =
     name === undefined ? { role: 'unknown' } : findClusterMembership(name, namespace, output, clusters)
-  // CoreDNS is recognised even without its cluster. It is a synced pod, so the tests below could take it for
-  // a workload.
+  // The role `coredns` is final even if the virtual cluster is unknown. The syncer also creates the CoreDNS
+  // pod, so the tests below could mistake that pod for a workload.
   const isConclusive = membership.cluster !== undefined || membership.role === 'coredns'
   if (isConclusive) return membership
 

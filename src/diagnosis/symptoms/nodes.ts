@@ -6,10 +6,13 @@ import type { Symptom } from './symptom.ts'
 // possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster, and `$POD` and
 // `$NODE` by the affected pod and its node.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// Some fields need an explanation:
+// - `rankedAs` gives a symptom the rank of a typical fault, which need not describe the symptom. If a log
+//   shows several symptoms, the one that ranks first is taken as the cause of the others.
+// - `appliesToComponents` is unset for a cause that applies to every object of a virtual cluster, but to none
+//   outside it.
+// - `proofRequiredForRepairCommands` is a pattern. Commands that change something stay hidden until the user
+//   pastes output that matches it.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 300

@@ -62,8 +62,9 @@ function addTrailingBackslash(line: string): string {
 }
 
 /**
- * Joins the items of `command` and `args` in the first of their lines, and empties the other lines. A list
- * that does not start with helm or vcluster stays as it is, and is only read up to its first item.
+ * Converts the list that starts at `headerIndex`, such as `command:` followed by `args:`. All items are
+ * joined in the first line, and the other lines become empty. If the first item is not helm or vcluster,
+ * reading stops there, and the lines read so far are returned unchanged.
  */
 function convertArgumentList(lines: readonly string[], headerIndex: number): readonly string[] {
   const listLines: string[] = []

@@ -6,9 +6,13 @@ import type { Path } from '../../text/json.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
 import { findChartOfRelease, type PlanInput } from './input.ts'
 
-// Lints the releases that an upgrade plan passes through (each a chart version with its values), and compares
-// their findings to learn which ones an upgrade adds. The steps of the plan compare findings by rule, because
-// settings move between versions. The report on the plan also compares their paths.
+// Finds out which findings an upgrade adds. For that, it lints the releases of an upgrade plan and compares
+// their findings. A release is a chart version with its values. A plan leads from the running release to the
+// new one, possibly through intermediate releases, which run only briefly.
+//
+// Two findings are "similar" if they have the same rule and severity. They are compared for two purposes:
+// - To choose the steps of the plan. Paths are ignored, because settings move between versions.
+// - To write the report on the plan (`collectFindingsForReport`). There, the paths must be equal too.
 
 /** The parts of the plan's input that are needed to lint a release. */
 export type FindingsInput = Pick<
@@ -45,23 +49,23 @@ const flagRulePattern = /^(?:flag-unknown|feature-gate)/
 
 const findingsCache = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
 
-/**
- * Lists the findings of a release for which none of the other releases has a similar one. For an intermediate
- * version, it leaves out the finding about certificates that are not renewed.
- */
+/** For the steps: lists the findings of a release for which none of the other releases has a similar one. */
 export function findFindingsOnlyInRelease(
   input: PlanInput,
   release: RenderedRelease,
   ...otherReleases: readonly RenderedRelease[]
 ): readonly Finding[] {
-  const otherFindings = otherReleases.flatMap((otherRelease) => lintForSteps(input, otherRelease))
+  const otherFindings = otherReleases.flatMap((otherRelease) => lintWithoutIgnoredRules(input, otherRelease))
   const otherKeys = new Set(otherFindings.map(getSimilarityKey))
-  const findings = lintForSteps(input, release).filter((finding) => !otherKeys.has(getSimilarityKey(finding)))
+  const findings = lintWithoutIgnoredRules(input, release).filter(
+    (finding) => !otherKeys.has(getSimilarityKey(finding)),
+  )
   const isIntermediateVersion = release.catalog.minor !== input.newRelease.catalog.minor
   // An intermediate version runs only briefly, so it does not matter whether it renews its certificates.
   return isIntermediateVersion ? findings.filter(({ rule }) => rule !== 'certificates-not-renewed') : findings
 }
 
+/** For the steps: lists the errors of a release for which the running release has no similar one. */
 export function findErrorsNotInRunningRelease(
   input: PlanInput,
   release: RenderedRelease,
@@ -71,14 +75,17 @@ export function findErrorsNotInRunningRelease(
   )
 }
 
+/** For the steps: checks whether a release has a finding that is similar to the given one. */
 export function hasSimilarFinding(input: PlanInput, release: RenderedRelease, finding: Finding): boolean {
   const key = getSimilarityKey(finding)
-  return lintForSteps(input, release).some((otherFinding) => getSimilarityKey(otherFinding) === key)
+  return lintWithoutIgnoredRules(input, release).some(
+    (otherFinding) => getSimilarityKey(otherFinding) === key,
+  )
 }
 
 /**
- * Lists the errors and warnings that the change introduces.
- * @param intermediateReleases they run only briefly, so only the known bugs of their versions count
+ * Lists the errors and warnings that the upgrade adds. For an intermediate release, only the known bugs of
+ * its version count (the rule `version-defect`).
  */
 export function collectFindingsForReport(
   input: FindingsInput,
@@ -91,7 +98,7 @@ export function collectFindingsForReport(
       .filter(({ rule }) => !isIntermediateRelease || rule === 'version-defect')
       .map((finding) => ({ ...finding, chart: release.catalog.chartVersion }))
   })
-  // This saves the time to lint the running release.
+  // Without findings, there is no need to lint the running release, which takes time.
   if (findings.length === 0) return { errors: [], warnings: [] }
 
   const runningKeys = new Set(lintRelease(input, input.runningRelease).map(getSimilarityKeyWithPaths))
@@ -106,9 +113,9 @@ export function collectFindingsForReport(
 }
 
 /**
- * Returns a key that similar findings share: those with the same rule and severity. Some rules report
- * unrelated things, such as two different unknown flags. For these rules, the first sentence must be the same
- * too, so that an old flag does not hide a new one.
+ * Returns a key that similar findings share. Some rules report unrelated things, such as two different
+ * unknown flags. For these rules, the key also has the first sentence of the message, so that an old flag
+ * does not hide a new one.
  */
 function getSimilarityKey({ rule, severity, message }: Finding): string {
   const isFlagError = severity === 'error' && flagRulePattern.test(rule)
@@ -122,7 +129,7 @@ function getSimilarityKeyWithPaths(finding: Finding): string {
   return JSON.stringify([getSimilarityKey(finding), finding.paths])
 }
 
-function lintForSteps(input: FindingsInput, release: RenderedRelease): readonly Finding[] {
+function lintWithoutIgnoredRules(input: FindingsInput, release: RenderedRelease): readonly Finding[] {
   return lintRelease(input, release).filter(({ rule }) => !ruleIdsIgnoredBySteps.has(rule))
 }
 
@@ -133,9 +140,11 @@ function lintRelease(input: FindingsInput, release: RenderedRelease): readonly F
   const cachedFindings = findingsByRelease.get(cacheKey)
   if (cachedFindings) return cachedFindings
 
-  const fastEncodings = input.codec
-  const speedOptions = fastEncodings ? { fastEncodings } : {}
-  const lintOptions = { ...speedOptions, ...input.getLintEnvironment?.(release) }
+  // `codec` has encoders, such as for base64, that render the chart faster than the built-in ones.
+  const lintOptions = {
+    ...(input.codec ? { fastEncodings: input.codec } : {}),
+    ...input.getLintEnvironment?.(release),
+  }
   const { findings } = derive(
     buildNewInstallationConfig(input, release),
     findChartOfRelease(input, release),
@@ -152,7 +161,7 @@ function buildNewInstallationConfig(
   { config, runningRelease }: FindingsInput,
   release: RenderedRelease,
 ): Config {
-  // The deployment modes, Standalone and Docker, are installers as well.
+  // In the config, Standalone and Docker count as installers, so a deployment mode replaces the installer.
   const installerId = runningRelease.deploymentMode ?? config.cluster.tool
   return {
     ...config,

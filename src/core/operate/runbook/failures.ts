@@ -68,6 +68,7 @@ function explainDeadNode(): readonly RunbookBlock[] {
       t`The node is NotReady. Its pods are deleted within 20 seconds and start elsewhere, if a node matches their volume.`,
     ),
     runbookBlock.command(
+      // The hyphen at the end removes the taint.
       buildShellCommand('kubectl taint', 'node', nodeVariable, `${outOfServiceTaint}-`),
       t`Run this once the node is back: until then, it accepts no pods.`,
     ),
@@ -75,8 +76,9 @@ function explainDeadNode(): readonly RunbookBlock[] {
 }
 
 /**
- * Explains how to restart a leader that hangs on a dead member of deployed etcd. The leader's etcd client has
- * no keepalive, so it waits until TCP gives up. Measured with 0.36.1, in 2 of 5 runs.
+ * Explains how to restart the leading pod of the control plane if it hangs on a dead member of deployed etcd.
+ * The leader's etcd client has no keepalive, so it waits until TCP gives up. Measured with 0.36.1, in 2 of 5
+ * runs.
  */
 function explainHangingLeader(context: RunbookContext): readonly RunbookBlock[] {
   const { deployedEtcd, controlPlane } = context
