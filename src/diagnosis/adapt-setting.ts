@@ -20,7 +20,8 @@ const workloadSettingPattern = /^controlPlane\.(?:advanced\.workloadServiceAccou
 const statefulSetSettingPattern = /controlPlane\.statefulSet(?:\.\w+)+/g
 /**
  * Matches a section whose objects exist only if it is enabled, such as `policies.resourceQuota` in
- * `policies.resourceQuota.quota`. It does not match in the path of the switch `enabled` itself.
+ * `policies.resourceQuota.quota`. The lookahead requires a whole key, and excludes the switch itself, such as
+ * `policies.resourceQuota.enabled`.
  */
 const optionalSectionPattern = /^(?:policies\.\w+|controlPlane\.backingStore\.etcd\.deploy)(?!\w|\.enabled$)/
 
@@ -34,11 +35,16 @@ export function adaptSettingPath(
   hasEmbeddedEtcd: boolean,
   findSettingVersions: SettingVersionsLookup,
 ): string | null {
-  if (component === 'workload' && dottedPath.startsWith('controlPlane.'))
+  const isTenantPod = component === 'workload'
+  if (isTenantPod && dottedPath.startsWith('controlPlane.'))
     return workloadSettingPattern.test(dottedPath) ? dottedPath : null
+
+  // Only the settings of a StatefulSet or of the Service depend on the component.
   const isStatefulSetSetting = dottedPath.startsWith(etcdPrefix) || dottedPath.startsWith(controlPlanePrefix)
   const isServiceSetting = dottedPath.startsWith('controlPlane.service.')
   if (!isStatefulSetSetting && !isServiceSetting) return dottedPath
+
+  // These settings affect neither CoreDNS nor an object that does not belong to vCluster (`other`).
   if (component === 'coredns' || component === 'other') return null
   if (hasEmbeddedEtcd) return adaptToEmbeddedEtcd(dottedPath)
   return component === 'etcd' ? adaptToDeployedEtcd(dottedPath, findSettingVersions) : dottedPath

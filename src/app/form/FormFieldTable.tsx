@@ -39,7 +39,10 @@ export function FormFieldTable({ caption, table }: FormFieldTableProps): React.J
   )
 }
 
-/** The selector copies its result through JSON. Rows contain functions, so only their IDs are returned. */
+/**
+ * Returns only the IDs of the rows: `useDeepEqualSelector` copies this result through JSON, and rows contain
+ * functions.
+ */
 function findShownRowsAndColumns(table: FormTable, state: WizardState) {
   const shownRows = table.rows.filter((row) => row.when?.(state.config, state.view) ?? true)
   const shownColumns = table.columns.filter(({ id }) =>

@@ -112,6 +112,7 @@ function formatCells(cluster: AssessedCluster): readonly string[] {
     cluster.support ? formatSupportStatus(cluster.support, keepIsoDate) : emptyCell,
     [...blockerTitles].join(', ') || emptyCell,
     `${headline} ${details}`.trim(),
+    // A virtual cluster that runs, but is in no file, has an empty file name.
     cluster.file.name || emptyCell,
   ]
 }
@@ -181,6 +182,7 @@ function describeSharedVersions(clusters: readonly AssessedCluster[]): ReadonlyM
 function listGeneralSentences(assessment: ClustersAssessment): readonly string[] {
   const { clusters, unrelatedFileCount } = assessment
   const sentences: string[] = []
+  // Upgrades may end before the newest version, if that version is recommended for new virtual clusters only.
   const upgradeLimit = describeUpgradeLimit({ today: createCliDeriveOptions().today ?? supportFactsDate })
   const isLimitRelevant = clusters.some(
     ({ nextUpgrade, upgradeState }) => nextUpgrade !== null || upgradeState === 'latest',

@@ -39,19 +39,9 @@ export interface NamedFile {
   readonly symlinkTarget?: string | undefined
 }
 
-/** Files that often lie next to values files, but are never one: a team's rules, and Terraform variables. */
-const ignoredFilePattern = /(?:^|[/\\])vcluster-wizard\.yaml$|\.tfvars$/
-
-const chartDefaultsFilePattern = /(?:^|[/\\])values\.yaml$/
 const yamlFilePattern = /\.ya?ml$/
 const manifestKeyPattern = /^(?:kind|apiVersion):/m
 const typicalSectionPattern = /^(?:controlPlane|sync|syncer|exportKubeConfig|privateNodes):/m
-
-/** Matches the title of an imported release whose values come from a ConfigMap or Secret. */
-const dataObjectTitlePattern = /^(?:ConfigMap|Secret)\b/
-
-/** Starts a multi-line text in YAML, as in `values.yaml: |`. */
-const blockScalarMarker = ': |'
 
 /**
  * Checks, without parsing it, whether a file is YAML, is not a manifest, and has a section of vCluster's
@@ -62,19 +52,26 @@ export const looksLikeValuesFile = ({ name, text }: NamedFile): boolean =>
 
 /** The facts about a file apart from its text. */
 export interface FileContext {
-  /** The user named it as a file about vCluster. */
+  /** Whether the user said that this file is about vCluster. */
   readonly isNamedByUser?: boolean
-  /** Its path within the repository. The file's `name` may also include folders above the repository. */
+  /**
+   * The path of the file within the repository. The file's `name` may also include folders above the
+   * repository.
+   */
   readonly filePath?: string
   /** The text of the Chart.yaml in the same folder. */
   readonly chartYamlText?: string | undefined
-  /** Objects of other files, from which it may take values. */
+  /** The objects in other files from which this file may take values. */
   readonly neighbourObjects?: readonly JsonObject[]
 }
 
+/** Files that often lie next to values files, but are never one: a team's rules, and Terraform variables. */
+const ignoredFilePattern = /(?:^|[/\\])vcluster-wizard\.yaml$|\.tfvars$/
+const valuesYamlPattern = /(?:^|[/\\])values\.yaml$/
+
 /**
- * Imports a file if it is about vCluster, and otherwise returns null. Folders, the Git hook and editors all
- * use this one decision.
+ * Imports a file if it is about vCluster, and otherwise returns null. It first rules out files that are
+ * clearly about something else. It then imports the file, and judges the result.
  */
 export async function importIfAboutVcluster(
   file: NamedFile,
@@ -82,11 +79,13 @@ export async function importIfAboutVcluster(
 ): Promise<ImportResult | null> {
   const { name, text, encoding } = file
   if (ignoredFilePattern.test(name) || !mayConcernVcluster(`${name}\n${text}`)) return null
-  // A wrapper chart has vCluster as a dependency, so its values.yaml does describe a virtual cluster.
-  const isInNonWrapperChart =
+  // A chart is unrelated unless it has vCluster as a dependency, or the user says that the file is about
+  // vCluster.
+  const isInUnrelatedChart =
     !isNamedByUser && chartYamlText !== undefined && !hasVclusterDependency(chartYamlText)
-  // The values.yaml of any other chart, even of a copy of vCluster's, holds only defaults.
-  if (isInNonWrapperChart && chartDefaultsFilePattern.test(name)) return null
+  // The values.yaml of an unrelated chart describes no virtual cluster. Even in a copy of the vCluster chart,
+  // it holds only defaults.
+  if (isInUnrelatedChart && valuesYamlPattern.test(name)) return null
   const content = parseMap(text)
   if (arePlatformValues(content) && !jsonDefinesVcluster(content)) return null
 
@@ -95,9 +94,9 @@ export async function importIfAboutVcluster(
     encoding,
     path: name,
   })
-  // Inside a chart that is not a wrapper, the names of the folders say nothing about the file.
+  // In an unrelated chart, the names of the folders say nothing about the file, so only its own name counts.
   const baseName = filePath.split(/[/\\]/).at(-1) ?? ''
-  const nameHint = getFileNameHint(isInNonWrapperChart ? baseName : filePath)
+  const nameHint = getFileNameHint(isInUnrelatedChart ? baseName : filePath)
   const evidence = { file, content, nameHint, isNamedByUser }
   const isAboutVcluster = importResult.ok
     ? await shouldKeepRelease(importResult, evidence)
@@ -110,12 +109,23 @@ interface FileEvidence {
   readonly file: NamedFile
   /** The file as a YAML map. */
   readonly content: JsonObject
-  /** How strongly the file's name or path suggests vCluster. */
+  /**
+   * `usual-name` for a name such as vcluster.yaml, `in-path` if "vcluster" is elsewhere in the path, or else
+   * `none`.
+   */
   readonly nameHint: FileNameHint
   readonly isNamedByUser: boolean
 }
 
-/** The importer accepts almost any values, so this checks whether those that it has read are vCluster's. */
+/** Matches the title of an imported release whose values come from a ConfigMap or Secret. */
+const dataObjectTitlePattern = /^(?:ConfigMap|Secret)\b/
+/** Starts a multi-line text in YAML, as in `values.yaml: |`. */
+const blockScalarMarker = ': |'
+
+/**
+ * Checks whether an imported release really is vCluster. The importer accepts the values of almost any chart.
+ * "Legacy" values are those of the vCluster charts before 0.20.
+ */
 async function shouldKeepRelease(
   release: ImportedRelease,
   { file: { text }, content, nameHint, isNamedByUser }: FileEvidence,
@@ -123,9 +133,8 @@ async function shouldKeepRelease(
   if (isNamedByUser || addsPlugin(content, text)) return true
   if (release.kind === 'legacy-values') return areLegacyVclusterValues(content, nameHint)
   if (release.kind === 'values') return areCurrentVclusterValues(release.values, nameHint)
-  // A ConfigMap or Secret can embed the values of any chart, as in `values.yaml: |`. If the importer took
-  // them for values before 0.20, they may be another chart's, so they must have a section typical of
-  // vCluster.
+  // A ConfigMap or Secret can embed the values of any chart, and the importer can mistake these for legacy
+  // values. So embedded legacy values count only if they have a section typical of vCluster.
   const hasEmbeddedValues = dataObjectTitlePattern.test(release.title) && text.includes(blockScalarMarker)
   const hasLegacyFormat = release.convertedFromDistro !== null
   if (hasEmbeddedValues && hasLegacyFormat) return embeddedLegacySectionPattern.test(text)
@@ -142,7 +151,7 @@ async function shouldReportFailure(
     // The file has several releases of vCluster.
     case 'several':
       return true
-    // The values look like those before 0.20, but fit the charts of several distributions.
+    // The values look like legacy values, but fit the charts of several Kubernetes distributions.
     case 'ambiguous':
       return textDefinesVcluster(file.text) || isNamedByUser || areLegacyVclusterValues(content, nameHint)
     // The file cannot be parsed, so only its name and text can be judged.
@@ -171,8 +180,8 @@ function parseMap(text: string): JsonObject {
 }
 
 /**
- * Checks whether these are values for the chart of vCluster Platform. They are often next to the values of
- * virtual clusters, and share some keys with them.
+ * Checks whether values are meant for the chart of vCluster Platform. Such files often lie next to the values
+ * of virtual clusters, and have some of the same keys.
  */
 const arePlatformValues = (values: JsonObject): boolean =>
   'admin' in values || 'loftHost' in values || getAtPath(values, ['config', 'loftHost']) !== undefined

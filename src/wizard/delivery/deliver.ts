@@ -30,7 +30,10 @@ import {
 } from './secrets.ts'
 
 // Turns a finished config into what the user takes away: files and install steps for an installer such as
-// Helm or Flux. It also decides what happens to the secrets in those files.
+// Helm or Flux. It also decides how the secrets in those files are handled:
+// - `included`: the secrets stay in the values.
+// - `separateFiles`: the secrets move into files that Git ignores.
+// - `placeholders`: the secrets are replaced with placeholders, which the user fills in.
 
 /** The files and install steps, and how the secrets in them were handled. */
 export interface Delivery extends InstallGuide {
@@ -40,9 +43,9 @@ export interface Delivery extends InstallGuide {
   /** What the user has chosen, or else the default. */
   readonly secretHandling: SecretHandling
   /**
-   * The key under which the user's choice is remembered. It changes with the paths of the secrets and with
-   * the default handling, so that including a password for Docker does not count as consent to commit it to
-   * Git.
+   * The key under which the user's choice is remembered. The key changes with the paths of the secrets and
+   * with the default handling. For example, the choice to include a password for Docker must not count as
+   * consent to commit it to Git.
    */
   readonly secretChoiceKey: string
 }
@@ -61,7 +64,6 @@ interface DeliveryContext {
 
 /**
  * Computes the files and install steps that a user can copy or download, and how secrets are handled in them.
- * The output tabs, the Install step, the save dialog and the zip only present this result.
  */
 export function buildDelivery(request: DeliveryRequest, operations: ConfigOperations): Delivery {
   const decision = decideSecretHandling(request)
@@ -73,10 +75,10 @@ export function buildDelivery(request: DeliveryRequest, operations: ConfigOperat
 function decideSecretHandling(request: DeliveryRequest): SecretDecision {
   const { config, view } = request
   const foundSecrets = findSecrets(config, view)
-  // Editor text that cannot be parsed is delivered instead of the values, so secrets in the values do not
-  // count.
-  const isInvalidText = request.kind === 'values-file' && config.invalidText !== null
-  const relevantSecrets = isInvalidText ? { ...foundSecrets, inValues: [] } : foundSecrets
+  // While the text in the editor cannot be parsed, that text is delivered as it is. The secrets in the last
+  // valid values then reach no file.
+  const deliversUnparsedText = request.kind === 'values-file' && config.invalidText !== null
+  const relevantSecrets = deliversUnparsedText ? { ...foundSecrets, inValues: [] } : foundSecrets
   const offeredSecretHandlings = listSecretHandlings(config, request.installerId, relevantSecrets)
   const [defaultHandling] = offeredSecretHandlings
 
@@ -95,8 +97,8 @@ function decideSecretHandling(request: DeliveryRequest): SecretDecision {
 }
 
 /**
- * Builds the input for the file writers, with the secrets handled as decided. Its `secrets` are the settings
- * that move into separate files, or null if none move.
+ * Builds the input for the file writers, with the secrets handled as decided. Its field `secrets` lists the
+ * secrets that move into separate files, and is null if none move.
  */
 function buildFileInput(
   request: DeliveryRequest,
@@ -108,13 +110,13 @@ function buildFileInput(
   if (decision.secretHandling === 'included') return unchangedInput
 
   const redactedConfig = decision.foundSecrets.redactedConfig
-  // Despite its name, `redactedSecrets` redacts nothing here: it tells the writers which settings to move.
-  const settingsToMove = { redactedSecrets: decision.foundSecrets.inValues }
+  const secretsToMove = { redactedSecrets: decision.foundSecrets.inValues }
   if (decision.secretHandling === 'separateFiles') {
-    // The values stay real, but the text is redacted: its comments go into committed files, and may contain
-    // secrets.
+    // The values keep their real secrets, because the separate files need them. But the committed files get
+    // the user's comments from `config.text`, and a comment may contain a secret. So the view, which has the
+    // YAML for these files, is derived from the redacted text.
     const viewWithRedactedComments = operations.deriveView({ ...config, text: redactedConfig.text })
-    return { ...unchangedInput, secrets: settingsToMove, view: viewWithRedactedComments }
+    return { ...unchangedInput, secrets: secretsToMove, view: viewWithRedactedComments }
   }
 
   // The remaining handling is `placeholders`. Settings with placeholders also go into the files that Git
@@ -125,7 +127,7 @@ function buildFileInput(
     ...unchangedInput,
     config: redactedConfig,
     view: operations.deriveView(redactedConfig),
-    secrets: shouldMovePlaceholders ? settingsToMove : null,
+    secrets: shouldMovePlaceholders ? secretsToMove : null,
   }
 }
 
@@ -166,13 +168,13 @@ function buildFilesInFormat(format: 'values' | 'manifests', fileInput: DownloadI
 }
 
 /**
- * Builds the files of a fleet (several virtual clusters with shared values) for every installer that supports
- * one, each in its own folder.
+ * Builds the files of a fleet for every installer that supports fleets. Each installer gets its own folder.
  */
 function buildFleetBundle(
   fleet: Fleet,
   { request, fileInput, operations }: DeliveryContext,
 ): readonly DownloadFile[] {
+  // An installer has the same ID as its download format.
   const fleetInstallerIds = downloadFormatIds.filter((installerId) => Boolean(findFleetSupport(installerId)))
   return fleetInstallerIds.flatMap((installerId) => {
     const { files } = buildFleetGuide(fleet, { ...request, installerId }, fileInput, operations)
@@ -206,17 +208,18 @@ function buildInstallerGuide(fleet: Fleet | null, context: DeliveryContext): Ins
     ? buildFleetGuide(fleet, request, fileInput, operations)
     : buildSingleClusterGuide(request, fileInput, { hasSecrets: hasSecretValues || hasSecretComment })
 
-  const installation = {
+  const secretStepsInput = {
     target: getDownloadFormat(request.installerId),
     shell: request.shell,
+    // `one` is the kind of a single virtual cluster without a fleet.
     kind: fleet?.kind ?? 'one',
     files: guide.files,
   }
   const hasPlaceholders = hasSecretValues && decision.secretHandling === 'placeholders'
   const placeholderSteps = hasPlaceholders
-    ? listStepsToReplacePlaceholders(installation, secretPlaceholder)
+    ? listStepsToReplacePlaceholders(secretStepsInput, secretPlaceholder)
     : []
-  const separateFileSteps = listStepsToStoreSecrets(installation)
+  const separateFileSteps = listStepsToStoreSecrets(secretStepsInput)
   return {
     ...guide,
     steps: insertBeforeFilesAreRead(guide.steps, [...placeholderSteps, ...separateFileSteps]),

@@ -22,6 +22,14 @@ import {
 
 // Looks up the type, keys and values of a setting for an editor. There are two sources: the chart's schema
 // and, for a setting that the chart passes on to Kubernetes, its Kubernetes type.
+//
+// A setting gets its Kubernetes type in one of two ways:
+// - The "type tree" (`kubernetesTypesBySettingTree`) has the settings that the chart passes on. For example,
+//   it gives `tolerations` the type `[]Toleration`.
+// - A field or item inside such a setting, such as `tolerations[0].key`, gets its type from the type of its
+//   parent.
+//
+// A "type text" is a type before it is parsed, such as `[]Toleration` (a list) or `{}string` (a map).
 
 /** A path in the values, with what the chart's schema and Kubernetes say about it. */
 export interface TypedSetting {
@@ -36,8 +44,8 @@ export interface TypedSetting {
   readonly nearestStructName: string | null
   readonly isRequired: boolean
   /**
-   * The entry for this path in `kubernetesTypesBySettingTree`, kept so that a child setting can be looked up
-   * in one step. It is undefined if the tree has no such path, as inside a Kubernetes type.
+   * The node for this path in the type tree, from which the lookup of a child continues. It is undefined if
+   * the tree has no such path.
    */
   readonly typeTreeNode: PathTreeNode<string> | undefined
 }
@@ -92,8 +100,8 @@ export function findTypedSetting(chartData: EditorChartData, path: Path): TypedS
 }
 
 /**
- * Returns the setting under a key or index. Returns null unless both the chart's schema and the parent's
- * Kubernetes type allow it.
+ * Returns the setting under a key or index. Returns null if the chart's schema or the parent's Kubernetes
+ * type has no such child.
  */
 export function findTypedChildSetting(
   chartData: EditorChartData,
@@ -105,11 +113,11 @@ export function findTypedChildSetting(
   const typeTreeNode = parent.typeTreeNode && findChildForSegment(parent.typeTreeNode, segment)
   const isInsideKubernetesType = parent.kubernetesType !== null
   const typeWithStruct = isInsideKubernetesType
-    ? findTypeInParent(parent, segment)
-    : findTypeInTree(typeTreeNode)
+    ? findTypeOfFieldOrItem(parent, segment)
+    : findTypeOfPassedSetting(typeTreeNode)
   if (isInsideKubernetesType && !typeWithStruct) return null
-  // Kubernetes requires a field only inside its struct. A chart setting that merely borrows the type of such
-  // a field is optional.
+  // A field is required only inside its Kubernetes struct. A chart setting that merely has the same type as a
+  // required field is optional.
   const isRequiredByKubernetes = isInsideKubernetesType && typeWithStruct?.type.isRequiredField === true
   return {
     path: [...parent.path, segment],
@@ -122,26 +130,27 @@ export function findTypedChildSetting(
 }
 
 /** Returns null if the parent's Kubernetes type has no such field or item. */
-function findTypeInParent(parent: TypedSetting, segment: string): TypeWithStruct | null {
+function findTypeOfFieldOrItem(parent: TypedSetting, segment: string): TypeWithStruct | null {
   if (!parent.kubernetesType) return null
-  const unparsedType = getChildTypeText(parent.kubernetesType, segment)
-  if (unparsedType === undefined) return null
-  const type = parseKubernetesType(unparsedType)
+  const typeText = getChildTypeText(parent.kubernetesType, segment)
+  if (typeText === undefined) return null
+  const type = parseKubernetesType(typeText)
   return { type, nearestStructName: getStructName(type) ?? parent.nearestStructName }
 }
 
 /** Returns null if the chart does not pass the setting on to Kubernetes. */
-function findTypeInTree(typeTreeNode: PathTreeNode<string> | undefined): TypeWithStruct | null {
-  // A reference names a type, such as `[]Toleration` (a list), or a field, such as `PodSpec.dnsPolicy`.
-  const typeReference = typeTreeNode?.data ?? null
-  if (typeReference === null) return null
-  const unparsedType = resolveReferenceToTypeText(typeReference)
-  if (unparsedType === undefined) return null
-  // For the two examples, this is `Toleration` and `PodSpec`.
-  const [baseTypeName = ''] = removeListOrMapMark(typeReference).split('.')
+function findTypeOfPassedSetting(typeTreeNode: PathTreeNode<string> | undefined): TypeWithStruct | null {
+  // The tree has either a type text, such as `[]Toleration`, or a field whose type is meant, such as
+  // `PodSpec.dnsPolicy`.
+  const typeTextOrField = typeTreeNode?.data ?? null
+  if (typeTextOrField === null) return null
+  const typeText = resolveReferenceToTypeText(typeTextOrField)
+  if (typeText === undefined) return null
+  // `[]Toleration` gives `Toleration`, and `PodSpec.dnsPolicy` gives `PodSpec`.
+  const [possibleStructName = ''] = removeListOrMapMark(typeTextOrField).split('.')
   return {
-    type: parseKubernetesType(unparsedType),
-    nearestStructName: getStructName(parseKubernetesType(baseTypeName)),
+    type: parseKubernetesType(typeText),
+    nearestStructName: getStructName(parseKubernetesType(possibleStructName)),
   }
 }
 
@@ -176,8 +185,8 @@ export function listDefinedMapKeys(setting: TypedSetting): readonly string[] {
 }
 
 /**
- * Checks whether a setting is still in the schema although the chart refuses to render with it. A map also
- * counts if that holds for all its settings.
+ * Checks whether a setting is still in the schema although the chart refuses to render with it. A map counts
+ * as rejected if all settings in it are rejected.
  */
 export function isSettingRejectedByChart(chartData: EditorChartData, setting: TypedSetting): boolean {
   if (setting.chartSchemaNode.isRejectedByChart) return true
@@ -192,8 +201,8 @@ export function isSettingRejectedByChart(chartData: EditorChartData, setting: Ty
 }
 
 /**
- * Suggests keys for a map that takes any key: resource names if it takes quantities, and the keys of its
- * default.
+ * Suggests keys for a map that takes any key. These are the keys of the map's default and, for a map of
+ * quantities, resource names such as `cpu`.
  */
 export function listCommonMapKeys(chartData: EditorChartData, setting: TypedSetting): readonly string[] {
   const defaultValue = getSettingDefault(chartData, setting)
@@ -211,7 +220,7 @@ function listCommonResourceNames(setting: TypedSetting): readonly string[] {
     : ['cpu', 'memory', 'ephemeral-storage']
 }
 
-/** Suggests values for a string field that also accepts others. */
+/** Suggests common values for a Kubernetes field that takes any string. */
 export function listCommonFieldValues(setting: TypedSetting): readonly string[] {
   const structName = setting.nearestStructName ?? ''
   const fieldName = setting.path.at(-1) ?? ''
@@ -221,5 +230,6 @@ export function listCommonFieldValues(setting: TypedSetting): readonly string[] 
 /** Lists the only values that Kubernetes accepts, or nothing if the field is not an enumeration. */
 export function listKubernetesEnumValues(setting: TypedSetting): readonly string[] {
   const enumValues = setting.kubernetesType?.enumValues ?? []
+  // Some enumerations, such as `HostPathType`, include the empty string, which stands for "not set".
   return enumValues.filter((value) => value !== '')
 }

@@ -13,12 +13,16 @@ import type { SecretSpan } from './spans.ts'
 
 // Finds secrets that follow a name in plain text. All of these count as "assignments": `--token abc`,
 // `TOKEN=abc`, `"token": "abc"`, `the token is abc`. A `SecretSpan` is the position of a secret in the text.
+//
+// The search has three steps: find a name that suggests a secret, read the value after the name, and judge
+// whether that value is a secret.
 
 /**
- * A value of this length counts as a secret without further search: rereading it for each name inside it
- * would take quadratic time.
+ * After a suspicious name, a value of at least this length always counts as a secret. This is for speed: the
+ * search skips a secret, but looks for more names inside a harmless value. In a long value such as
+ * `token=token=…`, that would take quadratic time.
  */
-const maxHarmlessValueLength = 500
+const alwaysSecretValueLength = 500
 
 /**
  * Matches the names whose value can be a login with a password: `auth` in a Docker config, and
@@ -68,26 +72,6 @@ const anyValuePattern = matchAnyPattern({
 })
 const stickyValuePattern = new RegExp(anyValuePattern, 'imy')
 
-/**
- * Matches what follows the last value of an entry: a comma, a closing brace, a comment or the end of the
- * line.
- */
-const entryEndPattern = /^(?:[,}]|\s*(?:[\n#]|$))/
-/** How many characters after a value are tested against `entryEndPattern`. */
-const entryEndLookaheadLength = 20
-
-const commonWordPattern =
-  /^(?:is|are|was|the|a|an|to|of|for|from|in|or|and|not|must|can|has|with|flag|string)$/i
-
-/** Matches a command substitution, the header of a YAML block scalar, or the start of a list or map. */
-const shellOrYamlSyntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
-
-/** Matches a name with an underscore or hyphen between two words, such as `Splunk_Token`. */
-const compoundNamePattern = /\w[_-]\w/
-const secretWordAtEndPattern = /(?:password|passwd|passphrase|requirepass|token|key)$/i
-/** Matches `a=b`, `a/b` and `v1.2`. */
-const assignmentPathOrVersionPattern = /[=/]|^v\d/
-
 interface Assignment {
   readonly name: string
   readonly isFlag: boolean
@@ -107,23 +91,28 @@ interface AssignedValue {
   readonly endsEntry: boolean
 }
 
+/** Returns the positions of all secrets that are assigned to a name. */
 export function findAssignedSecrets(text: string): SecretSpan[] {
   const spans: SecretSpan[] = []
   let lastSecretEnd = 0
   for (const nameMatch of text.matchAll(nameAndSeparatorPattern)) {
-    if (nameMatch.index < lastSecretEnd) continue
+    const isInsideLastSecret = nameMatch.index < lastSecretEnd
+    if (isInsideLastSecret) continue
     const { dashes, name = '', separator = '' } = nameMatch.groups ?? {}
     const isNameSuspicious =
       loginNamePattern.test(name) || doesNameSuggestSecret(name) || mayNameHoldGeneratedKey(name)
     if (!isNameSuspicious) continue
+
     const valueStart = nameMatch.index + nameMatch[0].length
     const value = readValue(text, valueStart)
     if (!value) continue
+
     const isFlag = dashes !== undefined
-    const isTooLong = value.matchEnd - valueStart >= maxHarmlessValueLength
-    if (!isTooLong && !assignsSecret({ name, isFlag, separator, value })) continue
-    spans.push({ start: value.start, end: value.end, reason: isFlag ? 'flag' : 'name says secret' })
-    lastSecretEnd = value.matchEnd
+    const isVeryLong = value.matchEnd - valueStart >= alwaysSecretValueLength
+    if (isVeryLong || assignsSecret({ name, isFlag, separator, value })) {
+      spans.push({ start: value.start, end: value.end, reason: isFlag ? 'flag' : 'name says secret' })
+      lastSecretEnd = value.matchEnd
+    }
   }
   return spans
 }
@@ -134,6 +123,15 @@ function matchAnyPattern(patterns: Readonly<Record<string, RegExp>>): RegExp {
   return new RegExp(sources.join('|'))
 }
 
+/**
+ * Matches what follows the last value of an entry: a comma, a closing brace, a comment or the end of the
+ * line.
+ */
+const entryEndPattern = /^(?:[,}]|\s*(?:[\n#]|$))/
+/** How many characters after a value are tested against `entryEndPattern`. */
+const entryEndLookaheadLength = 20
+
+/** Reads the value that starts exactly at `offset`. Returns null if no value starts there. */
 function readValue(text: string, offset: number): AssignedValue | null {
   stickyValuePattern.lastIndex = offset
   const match = stickyValuePattern.exec(text)
@@ -143,6 +141,7 @@ function readValue(text: string, offset: number): AssignedValue | null {
   const quotedContent = inEscapedQuotes ?? inDoubleQuotes ?? inSingleQuotes ?? inBackticks
   const isQuoted = quotedContent !== undefined
   const content = isQuoted ? quotedContent : trimPunctuation(match[0])
+  // The match includes an opening quote, but no closing quote. So quoted content ends where the match ends.
   const start = isQuoted ? matchEnd - content.length : offset
   const end = start + content.length
   const endsEntry = entryEndPattern.test(text.slice(end, end + entryEndLookaheadLength))
@@ -157,6 +156,13 @@ function trimPunctuation(word: string): string {
   while (end > 0 && punctuation.includes(word[end - 1] ?? '')) end--
   return word.slice(0, end)
 }
+
+/**
+ * Matches a word that often follows a flag in prose, as in `--token is required` or the help text
+ * `--token string`.
+ */
+const commonWordPattern =
+  /^(?:is|are|was|the|a|an|to|of|for|from|in|or|and|not|must|can|has|with|flag|string)$/i
 
 /**
  * Whether the value is a secret. `token=abc` is clearly an assignment, but `token abc` may be prose, so its
@@ -176,10 +182,14 @@ function assignsSecret(assignment: Assignment): boolean {
   return separator.startsWith(':') ? hasSecretAfterColon(assignment) : hasSecretAfterSpace(assignment)
 }
 
+/** Matches a command substitution, the header of a YAML block scalar, or the start of a list or map. */
+const shellOrYamlSyntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
+
+/** Checks whether a value is harmless, whatever separates it from its name. */
 function isHarmlessValue(name: string, content: string): boolean {
   if (shellOrYamlSyntaxPattern.test(content)) return true
-  const fitsSecretName = isSecretGivenItsName(name, content)
-  if (!fitsSecretName || isFilePath(content)) return true
+  if (!isSecretGivenItsName(name, content)) return true
+  if (isFilePath(content)) return true
   return isSmallNumberOrDuration(content) && !doesNameSuggestPassword(name)
 }
 
@@ -191,6 +201,12 @@ function hasSecretAfterColon({ name, separator, value }: Assignment): boolean {
   const hasSpaceAfterColon = separator !== ':'
   return hasSpaceAfterColon && !mentionsObject(name, value.content) && looksLikeRandomPassword(value.content)
 }
+
+/** Matches a name with an underscore or hyphen between two words, such as `Splunk_Token`. */
+const compoundNamePattern = /\w[_-]\w/
+const secretWordAtEndPattern = /(?:password|passwd|passphrase|requirepass|token|key)$/i
+/** Matches `a=b`, `a/b` and `v1.2`. */
+const assignmentPathOrVersionPattern = /[=/]|^v\d/
 
 /** Judges `token abc` and `the token is abc`. */
 function hasSecretAfterSpace({ name, separator, value }: Assignment): boolean {

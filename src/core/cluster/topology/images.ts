@@ -30,7 +30,7 @@ export const imagePaths: readonly Path[] = [
 
 /** The init container that writes host names into pods of StatefulSets. */
 export const rewriteHostsPath = splitDottedPath('sync.toHost.pods.rewriteHosts')
-const rewriteImagePath = [...rewriteHostsPath, 'initContainer', 'image']
+const hostsInitImagePath = [...rewriteHostsPath, 'initContainer', 'image']
 
 /**
  * CoreDNS versions by Kubernetes minor version. The control plane chooses one when it starts. Sources:
@@ -103,7 +103,7 @@ function listImagesAddedAtRunTime(installation: RenderedInstallation): readonly 
   if (getDnsLocation(values) === 'pods') images.push(chooseCoreDnsImage(installation))
   const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
   if (read.isTrue(values, [...rewriteHostsPath, 'enabled']) && !hasPrivateNodes) {
-    images.push(readRepositoryAndTag(values, rewriteImagePath))
+    images.push(readRepositoryAndTag(values, hostsInitImagePath))
   }
   return images
 }
@@ -127,10 +127,11 @@ function readRepositoryAndTag(values: JsonObject, path: Path): string {
 
 /**
  * Looks the repository up among the chart's default images. An unknown one, such as `loft-sh/other`, is
- * assumed to be in the same registry as a default image of the same owner.
+ * assumed to be in the same registry as a default image of the same owner. If that gives no registry, Docker
+ * Hub is assumed.
  */
 function findPublicRegistry(repository: string, { defaults }: Catalog): string {
-  const defaultImages = [...imagePaths, rewriteImagePath].map((path) => ({
+  const defaultImages = [...imagePaths, hostsInitImagePath].map((path) => ({
     registry: read.string(defaults, [...path, 'registry']),
     repository: read.string(defaults, [...path, 'repository']),
   }))

@@ -85,6 +85,7 @@ function buildComponentContainer(
   return buildBinaryCopyContainer(context, {
     distroName: 'k8s',
     name: containerName,
+    // The chart prints the image between double quotes, where YAML resolves escapes and joins lines.
     image: printAndParseInQuotes(formatChartImage(context, `${componentPath}.image`, imageTag)),
     command: ['/binaries/vcluster'],
     args: ['cp', `/usr/local/bin/${binaryName}`, `/binaries/${binaryName}`],

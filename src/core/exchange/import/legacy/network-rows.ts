@@ -6,7 +6,7 @@ import { type LegacyRow, legacyConversions } from './row.ts'
 // Each row moves the value of an old key (`from`) to the first key in `to` that the new chart has. `convert`
 // changes the value on the way, and `hint` is shown to the user. `dropReason` says why the value is dropped
 // if there is no `to`, or if the new chart cannot take the value. A value that equals `oldDefault` is dropped
-// silently. An old key has several rows if it sets several new keys, or differs between `distros`.
+// silently.
 //
 // Source: config/legacyconfig in loft-sh/vcluster, v0.20 to v0.31.
 
