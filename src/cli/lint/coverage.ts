@@ -34,8 +34,8 @@ export function listGapFindings(coverage: Coverage | null): readonly LocatedFind
 }
 
 /**
- * A gap is an error if a file is broken or missing, or if nothing was checked. If we are merely unable to
- * evaluate it, it is a warning.
+ * Creates the finding for a gap. It is a warning if the part is possibly valid, and we are merely unable to
+ * evaluate it. It is an error if a file is broken or missing, or if no virtual cluster was checked.
  */
 function createGapFinding({ line, column, message, isPossiblyValid }: Gap, coverage: Coverage): Finding {
   const rule = fileRules.uncheckedPart
@@ -60,5 +60,10 @@ export function describeCoverage(coverage: Coverage): string {
     coverage.unrelatedGapCount > 0
       ? `parts without vCluster that are not evaluated: ${coverage.unrelatedGapCount}\n`
       : ''
-  return `${unrelatedGapsLine}files about vCluster: ${fileCounts.cluster} checked as part of a virtual cluster, ${fileCounts.alone} checked alone, ${fileCounts.unchecked} not checked${withoutInstallerSuffix}\n`
+  const countsText = [
+    `${fileCounts.cluster} checked as part of a virtual cluster`,
+    `${fileCounts.alone} checked alone`,
+    `${fileCounts.unchecked} not checked`,
+  ].join(', ')
+  return `${unrelatedGapsLine}files about vCluster: ${countsText}${withoutInstallerSuffix}\n`
 }

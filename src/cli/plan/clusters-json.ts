@@ -25,9 +25,9 @@ export function toClustersAssessmentJson(assessment: ClustersAssessment): object
     })),
     unreadable: assessment.importProblems.map(({ file, line, message, hidesNoCluster }) => {
       const problemJson = { file: file.name, line, message }
-      // A template or a copy of the chart is not a virtual cluster that we have missed: nothing installs it.
-      const isTemplateOrChartCopy = hidesNoCluster
-      return isTemplateOrChartCopy ? { ...problemJson, isInstalled: false } : problemJson
+      // A file hides no virtual cluster if it is a template or a copy of the chart: nothing installs such a
+      // file.
+      return hidesNoCluster ? { ...problemJson, isInstalled: false } : problemJson
     }),
     others: assessment.unrelatedFileCount,
     files: assessment.fileOutcomes.map(({ file, ...outcome }) => ({ file: file.name, ...outcome })),

@@ -35,7 +35,7 @@ export const listChartSettings = memoizePerObject((catalog: Catalog): readonly C
 function* walkSettings(catalog: Catalog, node: ChartSchemaNode): Generator<ChartSetting> {
   const definedKeys = Object.keys(asMap(node.schema['properties']))
   const isSection = definedKeys.length > 0
-  if (!isSection && !isDescribedByParent(node)) yield buildChartSetting(catalog, node, node.wildcardPath)
+  if (!isSection && needsOwnSetting(node)) yield buildChartSetting(catalog, node, node.wildcardPath)
   if (node.wildcardPath.length >= maxSchemaDepth) return
   const childSegments = isSection ? definedKeys : listWildcardSegments(node)
   for (const segment of childSegments) {
@@ -45,14 +45,15 @@ function* walkSettings(catalog: Catalog, node: ChartSchemaNode): Generator<Chart
 }
 
 /**
- * Checks whether a node is the item of a list or map, whose type the parent setting already states. An item
- * that is itself a list does not count: it becomes a setting, to state the type of its own items.
+ * Checks whether a node is listed as a setting of its own. An item of a list or map is not, because the
+ * parent setting already states the item's type. The exception is an item that is itself a list: only its own
+ * setting can state the type of the inner items.
  */
-function isDescribedByParent(node: ChartSchemaNode): boolean {
+function needsOwnSetting(node: ChartSchemaNode): boolean {
   const lastSegment = node.wildcardPath.at(-1)
   const isItem = lastSegment === '[]' || lastSegment === '*'
-  const isList = node.schema['type'] === 'array'
-  return isItem && !isList
+  if (!isItem) return true
+  return node.schema['type'] === 'array'
 }
 
 /** Returns `[]` for a list, `*` for a map whose values the schema defines, and otherwise nothing. */

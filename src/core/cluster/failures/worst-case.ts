@@ -10,8 +10,11 @@ import {
 import { countPodsNeededToServe } from '../topology/availability.ts'
 import { isZoneSurvivalGuaranteed, listApiAndDnsWorkloads } from './zone-failure.ts'
 
-// Judges how many node failures a virtual cluster survives in the worst placement, in which the scheduler
-// packs its pods as closely as their required anti-affinity and spread constraints allow.
+// Judges how many node failures a virtual cluster survives in the worst placement. In the worst placement,
+// the scheduler packs the pods as closely as their required anti-affinity and spread constraints allow.
+//
+// A pod is "crowded" if it shares a node with other pods of its workload, and the failure of that node leaves
+// too few pods. A pod that is alone on its node is never crowded.
 
 /** What the API and DNS survive in the worst placement. */
 export interface WorstCaseVerdict {
@@ -22,7 +25,7 @@ export interface WorstCaseVerdict {
   readonly tone: 'ok' | 'plain' | 'warning' | 'error'
   readonly title: string
   readonly toleratedNodeFailures: number
-  /** The pods that share a node, and stop the API or DNS if it fails. */
+  /** The crowded pods of the API and DNS. */
   readonly crowdedPodNames: readonly string[]
 }
 
@@ -34,7 +37,7 @@ export interface WorkloadPacking {
   readonly hasTooFewPods: boolean
   /** How many nodes may fail, the fullest first, before too few pods are left. */
   readonly toleratedNodeFailures: number
-  /** The pods that share a node whose failure leaves too few pods. The ordinal of the pod `etcd-2` is 2. */
+  /** The ordinals of the crowded pods. The ordinal of the pod `etcd-2` is 2. */
   readonly crowdedPodOrdinals: readonly number[]
 }
 
@@ -43,7 +46,7 @@ interface PackedWorkload {
   readonly packing: WorkloadPacking
 }
 
-type Headline = Pick<WorstCaseVerdict, 'tone' | 'title'>
+type ToneAndTitle = Pick<WorstCaseVerdict, 'tone' | 'title'>
 
 /** Returns a copy of the installation whose pods start in the worst placement when failures are simulated. */
 export const switchToWorstPlacement = (installation: InstallationModel): InstallationModel => ({
@@ -65,10 +68,10 @@ export function judgeWorstCaseSurvival(installation: InstallationModel): WorstCa
     packing.crowdedPodOrdinals.map((ordinal) => `${workload.name}-${ordinal}`),
   )
 
-  const hasReplicatedStore = apiAndDnsWorkloads.some(
-    (workload) => workload.storesClusterData && workload.replicaCount > 1,
-  )
-  if (installation.store === 'sqlite' && hasReplicatedStore) {
+  const hasTooManySqliteReplicas =
+    installation.store === 'sqlite' &&
+    apiAndDnsWorkloads.some((workload) => workload.storesClusterData && workload.replicaCount > 1)
+  if (hasTooManySqliteReplicas) {
     return {
       tone: 'error',
       title: t`The API is down: SQLite allows one replica`,
@@ -80,17 +83,17 @@ export function judgeWorstCaseSurvival(installation: InstallationModel): WorstCa
     ...packedWorkloads.map(({ packing }) => packing.toleratedNodeFailures),
   )
   return {
-    ...chooseHeadline(installation, packedWorkloads, toleratedNodeFailures),
+    ...chooseToneAndTitle(installation, packedWorkloads, toleratedNodeFailures),
     toleratedNodeFailures,
     crowdedPodNames,
   }
 }
 
-function chooseHeadline(
+function chooseToneAndTitle(
   installation: InstallationModel,
   packedWorkloads: readonly PackedWorkload[],
   toleratedFailures: number,
-): Headline {
+): ToneAndTitle {
   const downWorkload = packedWorkloads.find(({ packing }) => packing.hasTooFewPods)?.workload
   if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload) }
 
@@ -99,7 +102,7 @@ function chooseHeadline(
     ({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 1,
   )
   const hasCrowdedPods = packedWorkloads.some(({ packing }) => packing.crowdedPodOrdinals.length > 0)
-  // Nobody expects a single control-plane replica to survive, so that alone is no warning.
+  // Nobody expects a single control-plane replica to survive, so it gets a warning only for crowded pods.
   if (hasSingleControlPlane && !hasCrowdedPods)
     return { tone: 'plain', title: describeSingleReplica(workloads) }
 
@@ -113,13 +116,16 @@ function chooseHeadline(
     return { tone: 'ok', title: canLoseZone ? t`${survivalText} or a zone` : survivalText }
   }
 
-  // With a single control-plane replica, the warning is about the crowded pods, so its title names their
-  // component. Otherwise it names the component that tolerates no failure.
+  // The warning names the API if an API workload causes it, and otherwise DNS.
   const apiWorkloads = packedWorkloads.filter(({ workload }) => workload.component !== 'coredns')
-  const isApiAtRisk = hasSingleControlPlane
-    ? apiWorkloads.some(({ packing }) => packing.crowdedPodOrdinals.length > 0)
-    : apiWorkloads.some(({ packing }) => packing.toleratedNodeFailures === 0)
-  const title = isApiAtRisk ? t`The API may not survive a failed node` : t`DNS may not survive a failed node`
+  const isApiTheCause = apiWorkloads.some(({ packing }) => {
+    // As above, a single control-plane replica is warned about only because of crowded pods.
+    if (hasSingleControlPlane) return packing.crowdedPodOrdinals.length > 0
+    return packing.toleratedNodeFailures === 0
+  })
+  const title = isApiTheCause
+    ? t`The API may not survive a failed node`
+    : t`DNS may not survive a failed node`
   return { tone: 'warning', title }
 }
 
@@ -146,10 +152,7 @@ function describeSurvival(toleratedFailures: number): string {
   return t`Survives ${toleratedFailures} failed nodes`
 }
 
-/**
- * Packs the pods of one workload as closely as possible. The diagram, the step list and the checks of the
- * values all judge this same placement.
- */
+/** Packs the pods of one workload as closely as possible, and counts what that placement survives. */
 export function packWorkloadTightly(
   workload: PodConstraints & Pick<SimulatedWorkload, 'storesClusterData'>,
   nodes: readonly SchedulableNode[],

@@ -78,19 +78,20 @@ function looksLikeDockerValues(overrides: JsonObject): boolean {
 
 /** By default, the section's own `enabled` is off, its other switches are on, and all else is blank. */
 function isDockerSectionCustomised(section: JsonObject): boolean {
-  // Every leaf of the section differs from an empty map.
-  const leaves = diffValues({}, section)
-  return leaves.some(({ path, after: value }) => {
+  // A comparison with an empty map lists every setting of the section.
+  const settings = diffValues({}, section)
+  return settings.some(({ path, after: value }) => {
     const isMainSwitch = path[0] === 'enabled'
     if (isMainSwitch) return value === true
-    return value !== true && !isBlank(value)
+    const looksLikeDefault = value === true || isBlank(value)
+    return !looksLikeDefault
   })
 }
 
 /**
- * The binary of Standalone sets `enabled` itself, so its files often have only other settings of the section.
- * A copy of the chart's defaults has these too, but no address. Source: loft-sh/vcluster
- * pkg/config/parse.go@v0.36.1.
+ * Checks whether the values are for Standalone. Its binary sets `enabled` itself, so a values file often has
+ * only other settings of the section. A copy of the chart defaults has such settings too, but no
+ * `advertiseAddress`. Source: loft-sh/vcluster pkg/config/parse.go@v0.36.1.
  */
 function looksLikeStandaloneValues(overrides: JsonObject): boolean {
   const section = read.object(overrides, standaloneSectionPath)

@@ -100,6 +100,8 @@ function parseOperands(words: readonly string[], areOptionsForVcluster: boolean)
   if (chartIndex === null) return null
   const { chartName = '', chartTag = null } = chartAndTagPattern.exec(words[chartIndex] ?? '')?.groups ?? {}
 
+  // A variable before the chart may hold options, as in `team-a ${FLAGS} loft/vcluster`. So a variable counts
+  // as the release name only if there is no literal word.
   const wordsBeforeChart = words.slice(0, chartIndex)
   const literalName = wordsBeforeChart.findLast((word) => !hasExternalPlaceholder(word))
   const releaseName = literalName ?? wordsBeforeChart.at(-1) ?? null
@@ -130,7 +132,10 @@ function findChartVariableIndex(words: readonly string[], areOptionsForVcluster:
   return areOptionsForVcluster || vclusterChartVariablePattern.test(chartWord) ? index : null
 }
 
-/** The command that we print can replace only an install or upgrade of the public chart, without a plugin. */
+/**
+ * Checks whether the command installs or upgrades the public chart, without a plugin or unknown options. The
+ * wizard can reproduce only such a command.
+ */
 function isPlainPublicInstall(
   { plugin, verb }: HelmInvocation,
   { chartName, extraVariables }: HelmOperands,

@@ -11,14 +11,16 @@ import type { FileLine, TracedMap, TracedValue } from '../traced.ts'
 import { findMarkerInValue, MarkedValue, type MarkerRegistry, stripMarkers } from './markers.ts'
 
 // Adds markers to the data of a Go template, and removes them. A marker is an invisible character that stands
-// for a line of the user's files. A scalar carries it in one of two ways: in a `MarkedValue` that wraps the
-// scalar, or inside a string that a template has printed.
+// for a line of the user's files. A scalar carries its marker in one of two ways:
+// - A `MarkedValue` wraps the scalar and holds the marker.
+// - The marker is a character inside a string that a template has printed.
 
-/** A location without a file name gets no marker. */
-const unknownLocation: FileLine = { file: '', line: 1 }
-
-/** Stands for the end of a line, if the parser gives no column in which a scalar ends. */
-const endOfLineColumn = Infinity
+interface LocationWithEndColumn extends FileLine {
+  /**
+   * The column in which a scalar ends. If the parser gives none, the scalar reaches to the end of the line.
+   */
+  readonly endColumn?: number | undefined
+}
 
 /** Converts traced values, which know their file and line, to template data that carries these as markers. */
 export class MarkedValueFactory {
@@ -44,8 +46,8 @@ export class MarkedValueFactory {
   }
 
   /**
-   * Marks a key with the line of its entry. If the template has created the entry itself, the key gets the
-   * first marker in its value.
+   * Wraps a key of a map with the marker of the line that sets the key. A key that the template has added has
+   * no such line, and gets the first marker in the key's value instead.
    */
   markKey(goMap: GoMap, key: GoValue): GoValue {
     if (typeof key !== 'string') return key
@@ -56,10 +58,16 @@ export class MarkedValueFactory {
     return wrapWithMarker(key, marker)
   }
 
-  /** Parses a YAML text with markers into marked data. Returns null if it is not a map. */
+  /**
+   * Parses a YAML text that contains markers into template data with the same markers. Returns null if the
+   * text is not a valid YAML map.
+   */
   parseMarkedYaml(markedText: string): GoValue {
-    const locate = this.markerRegistry.createLocator(markedText, unknownLocation)
-    const result = parseTracedYaml(stripMarkers(markedText), locate)
+    // A scalar for which no marker is found gets this location. Without a file name, the scalar stays
+    // unmarked.
+    const unknownLocation: FileLine = { file: '', line: 1 }
+    const locateByMarker = this.markerRegistry.createLocator(markedText, unknownLocation)
+    const result = parseTracedYaml(stripMarkers(markedText), locateByMarker)
     if (!result.ok) return null
     const [document] = result.documents
     return document?.kind === 'map' ? this.toMarkedData(document) : null
@@ -72,12 +80,12 @@ function wrapWithMarker(scalar: GoValue, marker: string): GoValue {
   return isLineKnown ? new MarkedValue(scalar, marker) : scalar
 }
 
-/** Removes the wrapper of a scalar. Markers inside strings, lists and maps stay. */
+/** Returns the scalar inside a `MarkedValue`, and any other value unchanged. */
 export function unwrapMarkedValue(value: unknown): unknown {
   return value instanceof MarkedValue ? value.data : value
 }
 
-/** Removes the wrapper of a scalar, and the markers inside a string. Lists and maps keep their markers. */
+/** Removes the wrapper of a scalar, and the markers in its text. A list or map is returned unchanged. */
 export function unwrapAndStripMarkers(value: unknown): unknown {
   const unwrappedValue = unwrapMarkedValue(value)
   return typeof unwrappedValue === 'string' ? stripMarkers(unwrappedValue) : unwrappedValue
@@ -99,26 +107,30 @@ export function markAllScalars(value: GoValue, marker: string): GoValue {
   if (isGoMap(value)) {
     return createGoMap(Object.entries(value).map(([key, item]) => [key, markAllScalars(item, marker)]))
   }
-  return value instanceof GoObject ? value : new MarkedValue(value, marker)
+  // A `GoObject` is a value with methods, such as a time, or a scalar that is already wrapped in a
+  // `MarkedValue`.
+  if (value instanceof GoObject) return value
+  return new MarkedValue(value, marker)
 }
 
 /**
- * Takes the YAML or JSON text that was printed for a value, and inserts the marker of each scalar after that
- * scalar. For example, `a: 1` becomes `a: 1` followed by the marker of the number.
+ * Adds markers to `text`, which is `value` printed as YAML or JSON. The marker of each scalar is inserted
+ * right after that scalar. For example, `[1, 2]` becomes `[1<marker of 1>, 2<marker of 2>]`.
  */
 export function markSerializedValue(
   text: string,
   value: GoValue,
   findMarker: (scalar: GoValue) => string,
 ): string {
-  const { document, getEndColumn } = parseWithEndColumns(text)
+  const document = parseWithEndColumns(text)
   const lines = text.split('\n')
   const scalars = document ? listPrintedScalars(document, value) : []
   // The last scalar is marked first, so that the columns of the earlier scalars stay valid.
   for (const { node, scalar } of scalars.toReversed()) {
-    const lineIndex = node.location.line - 1
+    const location: LocationWithEndColumn = node.location
+    const lineIndex = location.line - 1
     const lineText = lines[lineIndex] ?? ''
-    const endColumn = Math.min(getEndColumn(node), lineText.length)
+    const endColumn = location.endColumn ?? lineText.length
     lines[lineIndex] = lineText.slice(0, endColumn) + findMarker(scalar) + lineText.slice(endColumn)
   }
   return lines.join('\n')
@@ -138,18 +150,14 @@ function listPrintedScalars(
   return [{ node, scalar: value }]
 }
 
-/** Parses a YAML text, and records the column in which each of its scalars ends. */
-function parseWithEndColumns(text: string) {
-  // A node has a `location` but no column. The parser asks the callback for the location of each node, so the
-  // callback creates a new object each time, and records the column under that object.
-  const endColumnByLocation = new Map<FileLine, number>()
-  const result = parseTracedYaml(text, (line, _startColumn, endColumn = endOfLineColumn) => {
-    const location = { file: '', line }
-    endColumnByLocation.set(location, endColumn)
-    return location
-  })
-  return {
-    document: result.ok ? result.documents[0] : undefined,
-    getEndColumn: (node: TracedValue): number => endColumnByLocation.get(node.location) ?? endOfLineColumn,
-  }
+/**
+ * Parses a YAML text into nodes whose `location` also has the end column. Returns undefined for invalid YAML.
+ */
+function parseWithEndColumns(text: string): TracedValue | undefined {
+  const result = parseTracedYaml(text, (line, _startColumn, endColumn): LocationWithEndColumn => ({
+    file: '',
+    line,
+    endColumn,
+  }))
+  return result.ok ? result.documents[0] : undefined
 }

@@ -64,7 +64,10 @@ const featuresByGroup: Readonly<Record<string, readonly string[]>> = {
 /** Captures `apps` in the apiVersion `apps/v1`. */
 const apiGroupPattern = /^(?<group>[a-z0-9.-]+)\//
 
-/** Finds the first custom resource whose API group neither vCluster nor the manifests define. */
+/**
+ * Finds the first custom resource whose API group neither vCluster nor the manifests define. All kinds of a
+ * defined group count as defined.
+ */
 export function findInitObjectWithUndefinedKind(values: JsonObject): InitObject | undefined {
   const definedGroups = new Set([
     ...listGroupsDefinedByVcluster(values),
@@ -80,6 +83,7 @@ export function findInitObjectWithOwnDefinition(values: JsonObject): InitObject 
   const definedGroups = new Set(listGroupsDefinedByManifests(values))
   return listInitObjects(values).find((object) => {
     const group = readInitObjectApiGroup(object)
+    // A definition without `spec.group` has the empty group, but does not define the core group.
     return group !== coreGroup && definedGroups.has(group)
   })
 }

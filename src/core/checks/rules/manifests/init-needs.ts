@@ -75,8 +75,8 @@ const distroGroupPattern = /\.(?:cattle|k0sproject)\.io$/
 
 const startupSource = 'loft-sh/vcluster pkg/controllers/deploy/start.go@v0.36.1'
 
-const exampleIssuer = exampleManifest('cert-manager.io/v1', 'ClusterIssuer')
-const exampleIssuerDefinition = `${exampleManifest('apiextensions.k8s.io/v1', 'CustomResourceDefinition')}spec:\n  group: cert-manager.io\n`
+const exampleIssuer = buildMinimalManifest('cert-manager.io/v1', 'ClusterIssuer')
+const exampleIssuerDefinition = `${buildMinimalManifest('apiextensions.k8s.io/v1', 'CustomResourceDefinition')}spec:\n  group: cert-manager.io\n`
 const exampleCharts = [{ chart: { name: 'cert-manager', repo: 'https://charts.jetstack.io' } }]
 
 export const initManifestDependencyRules: readonly Rule[] = [
@@ -103,7 +103,7 @@ export const initManifestDependencyRules: readonly Rule[] = [
       good: [
         buildInitManifestExample({
           helm: exampleCharts,
-          manifests: exampleManifest('rbac.authorization.k8s.io/v1', 'ClusterRole'),
+          manifests: buildMinimalManifest('rbac.authorization.k8s.io/v1', 'ClusterRole'),
         }),
         buildInitManifestExample({
           helm: exampleCharts,
@@ -137,10 +137,10 @@ export const initManifestDependencyRules: readonly Rule[] = [
       return [{ paths: [object.path], message }]
     },
     examples: {
-      bad: [manifestsExample(exampleIssuer)],
+      bad: [buildExampleFromDocuments(exampleIssuer)],
       good: [
-        manifestsExample(exampleIssuerDefinition, exampleIssuer),
-        manifestsExample(buildNamespaceManifest('shop')),
+        buildExampleFromDocuments(exampleIssuerDefinition, exampleIssuer),
+        buildExampleFromDocuments(buildNamespaceManifest('shop')),
       ],
     },
   },
@@ -154,21 +154,21 @@ export const initManifestDependencyRules: readonly Rule[] = [
     check: checkMissingNamespaces,
     examples: {
       bad: [
-        manifestsExample(exampleSecretInNamespace('shop'), exampleSecretInNamespace('billing')),
+        buildExampleFromDocuments(buildSecretInNamespace('shop'), buildSecretInNamespace('billing')),
         buildInitManifestExample({
           helm: exampleCharts,
-          manifestsTemplate: exampleSecretInNamespace('shop'),
+          manifestsTemplate: buildSecretInNamespace('shop'),
         }),
       ],
       good: [
-        manifestsExample(
+        buildExampleFromDocuments(
           buildNamespaceManifest('shop'),
-          exampleSecretInNamespace('shop'),
-          exampleSecretInNamespace('kube-system'),
-          exampleSecretInNamespace('${TEAM}'),
+          buildSecretInNamespace('shop'),
+          buildSecretInNamespace('kube-system'),
+          buildSecretInNamespace('${TEAM}'),
         ),
-        manifestsExample(
-          `${exampleManifest('rbac.authorization.k8s.io/v1', 'ClusterRole')}  namespace: shop\n`,
+        buildExampleFromDocuments(
+          `${buildMinimalManifest('rbac.authorization.k8s.io/v1', 'ClusterRole')}  namespace: shop\n`,
         ),
       ],
     },
@@ -190,14 +190,14 @@ export const initManifestDependencyRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        manifestsExample(exampleIssuerDefinition, exampleIssuer),
-        manifestsExample(exampleSecretInNamespace('shop'), buildNamespaceManifest('shop')),
+        buildExampleFromDocuments(exampleIssuerDefinition, exampleIssuer),
+        buildExampleFromDocuments(buildSecretInNamespace('shop'), buildNamespaceManifest('shop')),
       ],
       good: [
-        manifestsExample(
+        buildExampleFromDocuments(
           exampleIssuerDefinition,
           buildNamespaceManifest('shop'),
-          exampleSecretInNamespace('shop'),
+          buildSecretInNamespace('shop'),
         ),
       ],
     },
@@ -262,14 +262,14 @@ function hasKnownNamespace(object: InitObject): boolean {
 /** A missing namespace or definition is an error, unless something that we cannot see may create it. */
 function getMissingDependencySeverity(context: RuleContext): 'error' | 'warning' {
   const mayExist =
-    mayHaveOtherInstallers(context) ||
+    mayOthersCreateObjects(context) ||
     mayPlaceholderEnableAddOn(context) ||
     mayManifestsHideObjects(context.values)
   return mayExist ? 'warning' : 'error'
 }
 
 /** Checks whether anything besides the init manifests may create objects in the virtual cluster. */
-function mayHaveOtherInstallers(context: RuleContext): boolean {
+function mayOthersCreateObjects(context: RuleContext): boolean {
   const { values, overrides, chartMinor } = context
   const isAlreadyRunning = context.runningCluster !== null
   if (isAlreadyRunning || context.hasVclusterPlatform === true || hasInitCharts(values)) return true
@@ -280,6 +280,8 @@ function mayHaveOtherInstallers(context: RuleContext): boolean {
 
 /** Checks whether another tool fills in a setting that could add namespaces or definitions. */
 function mayPlaceholderEnableAddOn({ placeholderPaths }: RuleContext): boolean {
+  // Under `sync`, a setting can add the definitions of synced resources. Under `experimental`, it can add
+  // manifests or charts.
   const sectionPaths = [...addOnPaths, ['sync'], ['experimental']]
   return placeholderPaths.some((path) =>
     sectionPaths.some((sectionPath) => isPathPrefix(sectionPath, path) || isPathPrefix(path, sectionPath)),
@@ -307,14 +309,14 @@ function buildNamespaceManifest(name: string): string {
   return `apiVersion: v1\nkind: Namespace\nmetadata:\n  name: ${name}\n`
 }
 
-function manifestsExample(...documents: readonly string[]): RuleExample {
+function buildExampleFromDocuments(...documents: readonly string[]): RuleExample {
   return buildInitManifestExample({ manifests: documents.join('---\n') })
 }
 
-function exampleManifest(apiVersion: string, kind: string): string {
+function buildMinimalManifest(apiVersion: string, kind: string): string {
   return `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: own\n`
 }
 
-function exampleSecretInNamespace(namespace: string): string {
-  return `${exampleManifest('v1', 'Secret')}  namespace: ${namespace}\n`
+function buildSecretInNamespace(namespace: string): string {
+  return `${buildMinimalManifest('v1', 'Secret')}  namespace: ${namespace}\n`
 }

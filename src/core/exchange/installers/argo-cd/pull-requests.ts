@@ -104,7 +104,7 @@ function buildApplicationSetSpec(input: FleetInput, repository: GitRepository): 
     chartVersion: input.chartVersion,
     valuesYaml: formatValuesTemplate(input),
     syncPolicy: { automated: { prune: true } },
-    // The Git source also deploys the files of `buildNamespaceFiles`.
+    // The Application also deploys its own Namespace from Git, so that Argo CD deletes the Namespace with it.
     gitSourceFields: {
       path: `${fleetFolder}/namespace`,
       kustomize: { namespace: addVclusterPrefix(nameTemplate) },
@@ -125,8 +125,8 @@ function buildGithubSection(repository: GitRepository): JsonObject {
 }
 
 /**
- * Returns the secret and name-dependent values as a Go template. They are built for a placeholder name, which
- * is then replaced with `nameTemplate`.
+ * Returns the values that differ for each virtual cluster, including secret values, as a Go template. The
+ * values are built for a placeholder name, which is then replaced with `nameTemplate`.
  */
 function formatValuesTemplate({ getClusterOverrides, getSecretValues }: FleetInput): string {
   const secretValues = getSecretValues?.(placeholderRelease.name) ?? {}
