@@ -86,9 +86,9 @@ export interface InconclusiveDiagnosis extends DiagnosisExtras {
   readonly recognizedMessage: DiagnosedMessage | null
   /** An error message that we do not know. */
   readonly message: UnknownMessage | null
-  /** The setting that the message names. */
+  /** The setting that the error message names. */
   readonly setting: SettingAtFault | null
-  /** Why the text proves nothing; null if it contains a message. */
+  /** Why the text proves nothing; null if it contains a known or unknown message. */
   readonly reason: string | null
   /** The only failure in the text is over, because a later revision of the release is deployed. */
   readonly isResolved?: true

@@ -115,6 +115,7 @@ function useLinkedSteps({ viewId, lastStepId }: FooterProps): LinkedSteps {
 /** Shows whether the configuration is ready to install, as a link to the Findings page. */
 function ReadinessLink(): React.JSX.Element {
   const { readiness, precomputedAttributes } = useShownReadiness()
+  // Each part is a span of its own, so that the styles can hide the parts that do not fit on one line.
   const titleParts = readiness.title.split(titlePartBoundaryPattern)
   return (
     <a href="#findings" className={styles['status']} data-state={readiness.state} {...precomputedAttributes}>
@@ -128,8 +129,9 @@ function ReadinessLink(): React.JSX.Element {
 }
 
 /**
- * Returns whether the configuration is ready to install. Until the rules have loaded, that is a result from
- * build time, and `precomputedAttributes` mark the element that shows it.
+ * Returns whether the configuration is ready to install. Until the rules have loaded, the result is one that
+ * was computed at build time. `precomputedAttributes` then marks the element that shows the result as
+ * precomputed.
  */
 function useShownReadiness() {
   const precomputedResults = usePrecomputedResults()

@@ -40,8 +40,10 @@ export function listRootKustomizationFiles({
 }: KustomizationIncludes): readonly string[] {
   const kustomizationFiles = [...includesByFile.keys()]
   const topLevelFiles = kustomizationFiles.filter((file) => !includedFiles.has(file))
-  // The top-level files go first. A file that none of them reaches is in a cycle, or is only included by one.
-  const candidateFiles = [...topLevelFiles, ...kustomizationFiles]
+  // An included file that no top-level file reaches is in a cycle, or is only included by a cycle. Such a
+  // file becomes a root as well, so the included files are tried after the top-level files.
+  const includedKustomizationFiles = kustomizationFiles.filter((file) => includedFiles.has(file))
+  const candidateFiles = [...topLevelFiles, ...includedKustomizationFiles]
 
   const rootFiles: string[] = []
   const reachedFiles = new Set<string>()

@@ -69,7 +69,7 @@ const factsByPlatform: Readonly<Record<Platform, PlatformFacts>> = {
   },
   rke2: { defaultStorageClass: null, hasBuiltInLoadBalancer: false },
   talos: { defaultStorageClass: null, hasBuiltInLoadBalancer: false, builtInIngressClass: null },
-  // Docker Desktop calls its class hostpath, unless it runs kind.
+  // This entry also covers Docker Desktop, whose class is `hostpath` unless it runs kind.
   kind: {
     defaultStorageClass: 'standard',
     storageClasses: ['standard', 'hostpath'],
@@ -89,7 +89,10 @@ export const getPlatformFacts = (platform: Platform | null): PlatformFacts =>
  * @checked 2026-12-25
  */
 export const firstKubernetesVersions = {
-  /** For `dynamic-rwo`, GKE needs at least the build 1.35.3-gke.1290000. */
+  /**
+   * The storage classes that older clusters lack. For `dynamic-rwo`, GKE needs at least the build
+   * 1.35.3-gke.1290000.
+   */
   withStorageClass: { 'dynamic-rwo': '1.35.3', 'managed-csi-premium-v2': '1.35' } as Readonly<
     Record<string, string>
   >,

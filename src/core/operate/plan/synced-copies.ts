@@ -66,8 +66,8 @@ export function buildDeleteCopiesBlocks(
 function identifyResource({ view }: RunbookContext, switchPath: Path): SyncedResource {
   const resourcePath = switchPath.slice(0, -1)
   const resourceKey = resourcePath.at(-1) ?? ''
-  const [_sync, _toHost, sectionKey] = switchPath
-  const apiGroupSuffix = sectionKey === 'gatewayApi' ? '.gateway.networking.k8s.io' : ''
+  const [_sync, _toHost, sectionOrResourceKey] = switchPath
+  const apiGroupSuffix = sectionOrResourceKey === 'gatewayApi' ? '.gateway.networking.k8s.io' : ''
   const scope = read.scalarAsString(view.effectiveValues, [...resourcePath, 'scope'])
   return {
     resourceType: resourceKey.replace(apiVersionSuffixPattern, '').toLowerCase() + apiGroupSuffix,

@@ -96,6 +96,7 @@ export const labelAndAnnotationTable: FieldTable = {
 }
 
 const commonMetadataFields: FieldTable = {
+  // We cannot compute the release from a name that is a placeholder, which another tool fills in.
   name: roleUnlessPlaceholder('input'),
   namespace: roleUnlessPlaceholder('input'),
   annotations: labelAndAnnotationTable,

@@ -241,6 +241,7 @@ function checkSingleReplica(context: RuleContext): readonly RawFinding[] {
   }
   const canReplicasShareStore = topology.store !== 'sqlite' && !hasSingleDataVolume(topology)
   if (!canReplicasShareStore) return [finding]
+  // Going from one replica to several changes the architecture, so the user must confirm the fix.
   const scaleUpFix: Fix = { ...buildReplicaCountFix(recommendedReplicas), kind: 'confirm' }
   return [{ ...finding, fix: scaleUpFix }]
 }

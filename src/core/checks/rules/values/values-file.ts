@@ -99,6 +99,7 @@ export const schemaRules: readonly Rule[] = [
   },
 ]
 
+/** Tells an unknown key from a known setting with a wrong value. A rejection without a path names no key. */
 function isAboutUnknownKey({ catalog }: RuleContext, { path = [] }: SchemaRejection): boolean {
   return path.length > 0 && findChartSetting(catalog, path) === null
 }
@@ -123,8 +124,8 @@ function reportUnknownKey(
 ): RawFinding {
   const path = rejection.path ?? []
   const removeFix = buildRemoveFix(path)
-  const patchMessage = describePatchRemoval(context, path)
-  if (patchMessage !== null) return { paths: [path], fix: removeFix, message: patchMessage }
+  const removedInPatchMessage = describePatchRemoval(context, path)
+  if (removedInPatchMessage !== null) return { paths: [path], fix: removeFix, message: removedInPatchMessage }
 
   const otherVersions = findVersionsWithSetting(context, path)
   if (otherVersions?.isTooNew) return buildLaterSettingFinding(context, otherVersions)
@@ -138,7 +139,10 @@ function reportUnknownKey(
   return renameFix ? { ...finding, fix: renameFix, alternatives: [removeFix] } : finding
 }
 
-/** Explains a setting that a patch release removed, although earlier ones of its minor version have it. */
+/**
+ * Returns the message for a setting that a patch release of the selected minor has removed. Returns null for
+ * any other setting.
+ */
 function describePatchRemoval({ chartMinor }: RuleContext, path: Path): string | null {
   const settingName = formatPath(path)
   if (settingName !== settingRemovedInPatch.path) return null
@@ -149,7 +153,10 @@ function describePatchRemoval({ chartMinor }: RuleContext, path: Path): string |
   return t`Chart ${patchVersion} and later reject ${settingName}, which earlier ones accept.`
 }
 
-/** Reports a setting of an older chart that has moved or was dropped. Returns null for any other key. */
+/**
+ * Reports a setting that belongs at another path, or that has become unnecessary. Returns null for any other
+ * key.
+ */
 function reportMovedSetting(context: RuleContext, unknownKey: UnknownKey): RawFinding | null {
   const { path, otherVersions, knownOverrides } = unknownKey
   const move = findSettingMove(context.overrides, path, context.catalog)
@@ -158,8 +165,9 @@ function reportMovedSetting(context: RuleContext, unknownKey: UnknownKey): RawFi
   const removeFix = buildRemoveFix(path)
   const baseFinding = { paths: [path], fix: removeFix }
 
-  const hasReplacement = move.newPaths.length > 0
-  if (!hasReplacement) {
+  // A move has no new path only if the setting can be removed without changing anything.
+  const isUnnecessary = move.newPaths.length === 0
+  if (isUnnecessary) {
     const reason = t`${settingName} no longer exists, and has no effect because it is off or not needed.`
     const safeRemoveFix = fix.safe(removeFix.title, ...move.edits)
     return { ...baseFinding, fix: safeRemoveFix, message: appendLastVersion(reason, otherVersions) }
@@ -176,7 +184,8 @@ function reportMovedSetting(context: RuleContext, unknownKey: UnknownKey): RawFi
   const schemaValidEdits = tryFitEditsToSchema(context, knownOverrides, move.edits)
   if (!schemaValidEdits) return { ...baseFinding, message }
   const createFix = move.isLossy ? fix.toConfirm : fix.safe
-  // A single edit only removes the old setting.
+  // The first edit removes the old setting, and further edits set the new ones. There are no further edits
+  // if, for example, the user has already set the new setting.
   const setsNewValue = move.edits.length > 1
   if (!setsNewValue) return { ...baseFinding, fix: createFix(removeFix.title, ...schemaValidEdits), message }
   const moveFix = createFix(t`Move it to ${newSettingNames}`, ...schemaValidEdits)
@@ -232,7 +241,7 @@ function buildAddQuotesFix(context: RuleContext, path: Path): Fix | null {
   const value = getAtPath(context.overrides, path)
   if (typeof value !== 'number' && typeof value !== 'boolean') return null
   if (findChartSetting(context.catalog, path)?.type !== 'string') return null
-  // Only the file tells `1.0` from `1`.
+  // Parsing turns `1.0` into `1`, so the text to quote must come from the values file.
   const spellingInFile = context.findScalarSpelling?.(path, value) ?? null
   // Quoting a boolean needs confirmation: someone who writes `storageClass: false` wants no class, and not a
   // class named "false".

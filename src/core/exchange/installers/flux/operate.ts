@@ -15,10 +15,7 @@ import { buildVerifyFluxPausedCommand } from './pause.ts'
 
 /** The `spec.timeout` that we recommend for a HelmRelease. Flux's own default is 5 minutes. */
 const recommendedTimeoutMinutes = 10
-/**
- * The Flux CLI must wait longer than `spec.timeout`, because that time starts only after the chart is
- * fetched.
- */
+/** The extra time that the Flux CLI waits, because `spec.timeout` starts only after the chart is fetched. */
 const chartFetchMinutes = 5
 
 export const fluxOperations: InstallerOperations = {
@@ -49,8 +46,8 @@ export const fluxOperations: InstallerOperations = {
       note: t`You should see no output. Continue only then.`,
     }),
   },
-  // The user must wait for the commit, because `--with-source` refreshes only the chart and not the
-  // HelmRelease (fluxcd/flux2 cmd/flux/resume.go, reconcile_helmrelease.go).
+  // The user must first wait until Flux has the commit. `flux reconcile --with-source` refreshes only the
+  // chart, and not the HelmRelease (fluxcd/flux2 cmd/flux/resume.go, reconcile_helmrelease.go).
   apply: ({ installer: helmRelease, isPaused }) => [
     buildWaitForCommitStep(),
     isPaused ? buildResumeStep(helmRelease) : buildReconcileStep(helmRelease),
