@@ -33,6 +33,7 @@ const exampleNames = ['payments', 'search', 'mobile']
 
 const singleClusterFleet: Fleet = { kind: 'one', names: [], repository: '' }
 
+/** All hints below a field have the same style as the sum of the footprints. */
 const hintClassName = styles['sum']
 
 export function ClusterCountChoice(): React.JSX.Element {

@@ -5,7 +5,9 @@ import type { Io } from '../command.ts'
 
 // The connection of the MCP server: JSON-RPC over standard input and output.
 
-/** The longest text that a tool accepts has 20 MiB, and grows when it is escaped. */
+/**
+ * The server accepts texts of up to 20 MiB. A message may be longer than that, because JSON escapes the text.
+ */
 const defaultMaxCharacters = 64 * 1024 ** 2
 
 /** Of a message that is too long, this many characters are kept at each end, to find its ID for the error. */

@@ -13,6 +13,9 @@ import {
 // A share link has placeholders instead of secrets. When the user opens a link that comes back to them, this
 // puts their own secrets in again. It does so only where the surrounding settings are unchanged, so that a
 // link cannot redirect a password to another server.
+//
+// `redact` replaces everything that looks like a secret with a placeholder, except for the values that the
+// user has marked "Not a secret" (`notSecretMarks`).
 
 /** Matches keys such as `auth`, which only group credentials. The server's address is further up. */
 const credentialsKeyPattern = /auth|credential|login|secret/i

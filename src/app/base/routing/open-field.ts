@@ -49,11 +49,14 @@ export function goToSettingField(path: Path): void {
   )
 }
 
-/** Focuses the field in which the user has left invalid text. */
+/**
+ * Focuses the field in which the user has left invalid text. `path` is unset if the field does not edit a
+ * single setting.
+ */
 export function goToInvalidInput({ fieldName, path, stepId }: ReportedInvalidInput): void {
   if (path) {
     const isUnderAllSettings = stepId === 'settings'
-    if (isUnderAllSettings) openSettingAndFocus(path, 'control')
+    if (isUnderAllSettings) openSettingAndFocus(path, /* focusTarget */ 'control')
     else goToSettingField(path)
   } else if (fieldName.startsWith(restrictionFieldPrefix)) {
     goToRestrictionField(fieldName)
@@ -68,7 +71,7 @@ export function goToInvalidInput({ fieldName, path, stepId }: ReportedInvalidInp
  */
 export function goToFormLocation(path: Path, location: FormLocation | null): void {
   if (!location) {
-    openSettingAndFocus(path, 'control')
+    openSettingAndFocus(path, /* focusTarget */ 'control')
     return
   }
   const { stepId, anchor: rowId, fieldSetId } = location

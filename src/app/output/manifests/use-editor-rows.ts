@@ -45,6 +45,7 @@ export function useEditorRows({
   const rowsWithoutFolds = useMemo(() => listRowsWithoutFolds(objects), [objects])
   const rows = useMemo(() => {
     if (!shouldFold || !lastExplanation) return rowsWithoutFolds
+    // Folded rows show the objects of `lastExplanation`, so the unfolded line numbers must belong to those.
     const visibleLineNumbers = new Set([
       ...readValidLineNumbers(unfoldedLines, lastExplanation.objects),
       ...revealedLines,

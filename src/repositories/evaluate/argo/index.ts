@@ -48,8 +48,8 @@ export function evaluateArgoObject(
     : { applications: [argoObject], problems: [] }
   for (const error of generatorErrors) reportError(error)
   if (generatorErrors.length > 0) {
-    // Without these guesses, the folders of Applications that we could not generate would count as separate
-    // installations.
+    // We could not generate some Applications, so we guess which folders they install. A folder that is
+    // missing from `installedPaths` would be mistaken for an installation of its own.
     for (const filePath of guessInstalledPaths(argoObject, repository)) installedPaths.add(filePath)
   }
   return applications.map((application) => ({

@@ -39,8 +39,8 @@ export const networkEnforcementRule: Rule = {
     const isEnforcementConfirmed = confirmedRequirementIds?.includes(enforcementCheckId)
     if (isEnforcementConfirmed) return []
 
-    // With private nodes, the policies do not isolate tenants, and the list of host requirements has nothing
-    // to confirm. The finding then keeps the severity `info`.
+    // With private nodes, the policies do not isolate tenants anyway. So the finding stays an `info` on every
+    // platform.
     const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
     const formatPlatformWarning = warningsByPlatform[cluster.platform ?? 'other']
     if (formatPlatformWarning && !hasPrivateNodes) {

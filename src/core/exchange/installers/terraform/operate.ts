@@ -65,7 +65,8 @@ export const terraformOperations: InstallerOperations = {
     if (!installer.areInputsKnown) return [buildDeployItYourselfStep(note)]
     return [{ text: t`Apply the changed configuration.`, commands: [buildApplyCommand(installer)], note }]
   },
-  // After `terraform destroy`, the next `terraform apply` would install the release again.
+  // This does not use `terraform destroy`, because the next `terraform apply` would install the release
+  // again.
   remove({ installer }) {
     const note = t`Confirm the plan only if it destroys nothing but the release.`
     const text = t`Remove the helm_release from the configuration, then apply it.`
