@@ -64,9 +64,9 @@ export function carryOverFolds(
 }
 
 /**
- * Finds folds of the old text in the new one. Above the first change, a fold stays where it is. Below it, a
- * fold has either moved by the number of added lines or stayed, and the text of its first line tells which.
- * If neither fits, it is dropped.
+ * Finds folds of the old text in the new one. A fold above the first change stays where it is. A later fold
+ * has moved down if the lines were added above it, and has stayed if they were added below it. The text of
+ * its first line tells which is the case. If neither position has that text, the fold is dropped.
  */
 function moveFolds(
   folds: readonly FoldRange[],

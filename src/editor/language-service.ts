@@ -64,6 +64,7 @@ function toCompletionItem(
   const item: monaco.languages.CompletionItem = {
     label: { label, description: descriptionParts.join(' · ') },
     kind: monacoKindByCompletionKind[completion.kind],
+    // Monaco filters the suggestions by the typed text, which includes the opening quote.
     filterText: `${openingQuote}${label}`,
     sortText: String(index).padStart(sortTextDigitCount, '0'),
     insertText: completion.insert,
@@ -133,8 +134,8 @@ const hoverCommandId = 'wizard.hoverAction'
 monaco.editor.registerCommand(hoverCommandId, () => runHoverAction?.())
 
 /**
- * Registers language support for one editor. Other YAML editors are not affected. Returns a function to
- * unregister.
+ * Registers language support for one editor, and returns a function to unregister it. Monaco calls the
+ * providers for every YAML editor, so each provider ignores all models but that of this editor.
  */
 export function registerLanguage(editor: Editor, service: LanguageService): () => void {
   const editorModel = editor.getModel()

@@ -9,7 +9,7 @@ import type { FailOn, ReportOptions } from './options.ts'
 // Collects the findings for the report of `lint`, in any format. It gives them their positions, decides which
 // ones are printed, and combines those of several virtual clusters into one list.
 
-/** The values of one virtual cluster, with their findings. */
+/** A "configuration" is the values of one virtual cluster. This type adds their findings. */
 export interface CheckedConfiguration {
   /** A finding that has no position in any file is reported in this one. */
   readonly mainFileName: string
@@ -59,6 +59,7 @@ export function createFindingFilter(
   if (shouldPrintAll) return () => true
   if (isInFolder) return (finding) => finding.severity !== 'info'
   const locateValue = configuration.locateValue ?? (() => null)
+  // For a single file, an `info` finding is printed only if it is about something that the user wrote.
   return (finding) => isPrintedByDefault(finding, configuration.verdict.manualHostChecks, locateValue)
 }
 

@@ -3,9 +3,9 @@
 /** Something that users want to achieve, with the setting that provides it. */
 export interface SearchGoal {
   /**
-   * The search results that meet the goal, of which the first one that is available is shown. Each is the
-   * dotted path of a setting, or `set-up/` and the ID of a part of the page. The command line has no such
-   * parts, and older charts have other paths, so there can be several.
+   * The search results that meet the goal. Each is the dotted path of a setting, or `set-up/` and the ID of a
+   * part of the page. Not every result is always available: older charts have other paths, and the command
+   * line has no page. The search shows the first available one.
    */
   readonly paths: readonly string[]
   /**

@@ -67,7 +67,8 @@ function compareTemplateFile(
   const realItems = realManifests.map(({ object }) => object)
   const trialItems = trialManifests.map(({ object }) => object)
   if (isSameJson(realItems, trialItems)) return []
-  // `partners` has, for each real item, the index of its item in the trial. Two single objects always match.
+  // `partnerIndexes` has, for each real item, the index of its item in the trial. Two single objects always
+  // match.
   const hasOneObjectEach = realItems.length === 1 && trialItems.length === 1
   const pairing: ItemPairing = hasOneObjectEach
     ? { partnerIndexes: [0], ambiguousIndexes: new Set() }

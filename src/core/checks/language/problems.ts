@@ -60,7 +60,8 @@ export function findValuesTextProblems(text: string, chartData: EditorChartData)
   const cleanedPaste = cleanPaste(text, chartData.knownSettings)
   const unrepairableDamage = cleanedPaste.unrepairableDamage
   if (unrepairableDamage) return [buildPasteProblem(text, unrepairableDamage)]
-  // `cleanedPaste.text` keeps the line numbers of the original text.
+  // In `cleanedPaste.text`, the removed lines are still there as empty lines, so the line numbers fit the
+  // original text.
   const problems = findProblemsInCleanText(cleanedPaste.text, chartData)
   if (cleanedPaste.repairedDamage.length === 0) return problems
   // The fixes were made for the cleaned text, and would miss their place in the damaged one.
@@ -139,6 +140,7 @@ function buildSchemaProblem(file: CheckedValuesFile, { path = [], message }: Hel
   const chartSetting = findChartSetting(file.chartData.catalog, path)
   const isUnknownKey = path.length > 0 && chartSetting === null
   if (isUnknownKey) return buildUnknownKeyProblem(file, path, message)
+  // If the text lacks the setting, `place` is its nearest ancestor, whose key is underlined.
   const place = locateSettingInText(file.root, path)
   const range = file.toLinesAndColumns(
     getUnderlineRange(file.text, place, place.isSettingInText ? 'value' : 'key'),

@@ -62,7 +62,7 @@ export function computeQuotaUsage(
 
   return sumByQuotaKey([
     ...workloads.flatMap((workload) => listWorkloadCharges(workload, values)),
-    ...claims.flatMap((claim) => listClaimCharges(claim, 1)),
+    ...claims.flatMap((claim) => listClaimCharges(claim, { claimCount: 1 })),
   ])
 }
 
@@ -101,7 +101,7 @@ export function normaliseQuotaKey(key: string): string {
 function listWorkloadCharges(workload: Workload, values: JsonObject): readonly QuotaCharge[] {
   const charges: QuotaCharge[] = [{ quotaKey: 'count/pods', amount: workload.replicas }]
   for (const claimTemplate of workload.claimTemplates) {
-    charges.push(...listClaimCharges(claimTemplate, workload.replicas))
+    charges.push(...listClaimCharges(claimTemplate, { claimCount: workload.replicas }))
   }
   for (const field of ['requests', 'limits'] as const) {
     for (const resource of containerResourceNames) {
@@ -115,7 +115,10 @@ function listWorkloadCharges(workload: Workload, values: JsonObject): readonly Q
 }
 
 /** A quota can limit the claims of all storage classes, and those of one class. */
-function listClaimCharges(claim: JsonObject, claimCount: number): readonly QuotaCharge[] {
+function listClaimCharges(
+  claim: JsonObject,
+  { claimCount }: { readonly claimCount: number },
+): readonly QuotaCharge[] {
   const bytesPerClaim = quantityToNumber(getAtPath(claim, ['spec', 'resources', 'requests', 'storage'])) ?? 0
   const classPrefix = `${read.string(claim, ['spec', 'storageClassName'])}.storageclass.storage.k8s.io/`
   return [

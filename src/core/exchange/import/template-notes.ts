@@ -8,6 +8,7 @@ import { convertTemplateToYaml } from './templates.ts'
 // YAML, the import comments out every line that holds only template tags. This file tells the user which tags
 // were ignored in this way.
 
+/** An imported text, and the path of the values within it, such as `spec.values` in a HelmRelease. */
 type ValuesInText = Pick<TextOrigin, 'text' | 'valuesPath'>
 
 /**
@@ -66,8 +67,9 @@ function listCommentedTags(valuesInText: ValuesInText): readonly string[] {
 }
 
 /**
- * Returns the lines of a text, with its tag lines commented out. In YAML files, the import has already
- * commented them out, so they stay as they are. Terraform files and scripts still need the conversion.
+ * Returns the lines of a text, with its tag lines commented out. Terraform files and scripts need this
+ * conversion. A YAML file was converted earlier in the import, so a line that is already a commented-out tag
+ * is kept.
  */
 function commentOutTagLines(text: string): readonly string[] {
   const convertedLines = splitLinesCached(convertTemplateToYaml(text))

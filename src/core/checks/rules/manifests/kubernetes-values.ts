@@ -25,6 +25,7 @@ export const kubernetesValuesRule: Rule = {
   why: 'The chart copies these values to Kubernetes objects without checking them, so the installation fails only when they are created.',
   docs: ['https://kubernetes.io/docs/reference/kubernetes-api/'],
   check(context) {
+    // The function is missing if the schemas of Kubernetes are not loaded.
     const rejections = context.findKubernetesRejections?.(context.catalog, context.overrides) ?? []
     return rejections
       .filter(({ path }) => isSettingRendered(context.values, path))

@@ -7,7 +7,10 @@ import { listChartMountPaths } from '../../persistence/pod-volumes.ts'
 // Works out from the volumes and mounts in the values whether a file is missing in the container of the
 // control plane. In case of doubt, the file counts as present.
 
-/** Why the container lacks a file. */
+/**
+ * Why the container lacks a file: no mount contains its path, the path is the root folder of a volume instead
+ * of a file, or the mounted volume has no such file.
+ */
 export type MissingFileCause =
   | { readonly kind: 'no-mount' }
   | { readonly kind: 'is-volume-folder' | 'not-in-volume'; readonly volumeName: string }
