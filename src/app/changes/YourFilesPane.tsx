@@ -57,6 +57,7 @@ function explainEmptyDiff({ steps, clusterPlans }: FileChangePlan): string {
   // The first plan is that of the virtual cluster in the form. Any others share its files.
   const selectedPlan = clusterPlans[0]?.plan
   const hasSomethingToChange = steps.length > 0
+  // A plan lists no upgrades if something blocks the change.
   const isUpgradeImpossible = hasSomethingToChange && selectedPlan?.upgrades.length === 0
   return isUpgradeImpossible
     ? t`There is no patch for these values. The Apply step explains why.`

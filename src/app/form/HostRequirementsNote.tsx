@@ -30,8 +30,9 @@ interface HostRequirementsNoteProps {
 }
 
 /**
- * Keeps the computed sentences about permissions, even while the user visits another step. All notes share
- * one cache, and the first that computes a sentence for another key replaces it by an empty one.
+ * The sentences about permissions that have been computed so far. All notes share one cache, which survives a
+ * visit to another step. When the chart or the values change in a way that affects permissions, the cache
+ * starts empty again.
  */
 interface SentenceCache {
   /** The result of `buildCacheKey` for which the sentences hold. */
@@ -89,12 +90,15 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
 }
 
 /**
- * Returns a text that changes when the sentences must be computed again, or null while they cannot be
- * computed. The text includes all boolean settings, because a setting no longer adds a permission once
- * another enabled setting needs it too.
+ * Returns a text that changes when the sentences must be computed again. Returns null while they cannot be
+ * computed.
+ *
+ * The text includes all boolean overrides, because one switch can change the sentence of another. For
+ * example, if two settings need the same permission and both are on, neither of them adds it.
  */
 function buildCacheKey({ config, view, areOutputsReady }: WizardState): string | null {
-  // A chart package (.tgz) renders in a worker, and answers with earlier manifests until it is done.
+  // An uploaded chart package (.tgz) gets no sentences. It is rendered asynchronously in a worker, so we
+  // cannot get the manifests with the setting off right away.
   const isChartPackage = isUploadedChartId(config.chart)
   if (!areOutputsReady || isChartPackage || view.manifests.length === 0) return null
   const knownKey = cacheKeysByView.get(view)

@@ -66,8 +66,8 @@ export function isChartRenamed(oldAddress: string, newAddress: string): boolean 
  * merged over the old ones.
  */
 export function mergeValuesThatFluxPreserves(before: ReleaseSide, after: ReleaseSide): JsonObject {
-  // `definition` is null on a side that has only values. It is then taken to be the same as on the other
-  // side.
+  // The user may give only values for one side. That side has no definition, so the definition of the other
+  // side applies.
   const definition = after.definition ?? before.definition
   return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values
 }
@@ -81,17 +81,18 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   const newField = findChartField(after.definition)
   if (!oldField || !newField) return null
 
-  // If the change has only new values or a new version, both sides have the very same definition. The user
-  // still has to rename a chart such as `vcluster-k8s`, because no supported version has that name.
+  // If the user gave only new values or a new version, both sides share one definition, which may still name
+  // a chart such as `vcluster-k8s`. No supported version has that name, so the user must rename the chart
+  // before the upgrade. We report that rename in advance.
   const hasSharedDefinition = before.definition === after.definition
-  const isRenameImplied = hasSharedDefinition && triggersHelmUpgrade(comparison)
+  const mustUserStillRename = hasSharedDefinition && triggersHelmUpgrade(comparison)
   const oldName = getBaseName(oldField.chartAddress)
-  const newName = isRenameImplied
+  const newName = mustUserStillRename
     ? oldName.replace(distroSuffixPattern, '')
     : getBaseName(newField.chartAddress)
-  // The name of an archive changes with each version, although its chart stays the same.
-  const latestKnownName = newName === '' ? oldName : newName
-  const isArchive = latestKnownName.endsWith('.tgz')
+  // The name of an archive changes with each version, although its chart stays the same. The new name is
+  // empty if its address ends in a slash.
+  const isArchive = (newName || oldName).endsWith('.tgz')
   if (oldName === newName || isArchive) return null
 
   const reportRename = (verdict: Verdict): InstallerChange =>
@@ -106,7 +107,8 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   if (strategy !== 'InPlaceUpdate') return reportRename(createEffectVerdict('chart-renamed'))
   // With `InPlaceUpdate`, the release stays. Only the expected rename, such as `vcluster-k8s` to `vcluster`,
   // is called harmless; this check says nothing about any other.
-  const dropsDistroSuffix = isRenameImplied || isChartRenamed(oldField.chartAddress, newField.chartAddress)
+  const dropsDistroSuffix =
+    mustUserStillRename || isChartRenamed(oldField.chartAddress, newField.chartAddress)
   if (!dropsDistroSuffix) return null
   return reportRename(
     createHarmlessVerdict(
@@ -126,8 +128,9 @@ function findChartField({ objects }: InstallerDefinition): ChartField | null {
 }
 
 /**
- * The chart is named by the HelmRelease itself, or by the HelmChart or OCIRepository that the HelmRelease
- * refers to. `pairingKey` tells the role of an object.
+ * Returns the path at which an object can name the chart, or null if it has no such field. The chart is named
+ * by the HelmRelease itself, or by the HelmChart or OCIRepository that the HelmRelease refers to.
+ * `pairingKey` tells the role of the object in the release, such as being the source of the HelmRelease.
  */
 function findPathOfChartAddress({ pairingKey, kind }: InstallerObject): Path | null {
   if (pairingKey === 'HelmRelease') return ['spec', 'chart', 'spec', 'chart']

@@ -41,6 +41,7 @@ export function describeOutageLength(recovery: Partial<Recovery>, failedNodeCoun
   if (awaitedEvent === 'hand') return describeWaitForManualStep(failedNodeCount)
   if (awaitedEvent === 'restore') return t`until you restore a backup`
   if (awaitedEvent === 'store') return t`until the store is back`
+  // What remains is an outage of the API server of the host cluster.
   return t`until it is back`
 }
 

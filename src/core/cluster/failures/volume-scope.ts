@@ -54,8 +54,9 @@ function findClaimTemplateScope(claimTemplate: Json, hostKnowledge: HostKnowledg
   if (isZoneRedundant(requestedClassName, hostKnowledge)) return 'any'
 
   const { platform } = hostKnowledge.cluster
-  const assumedClassName = requestedClassName || getPlatformFacts(platform).defaultStorageClass
-  const className = findHostStorageClass(requestedClassName, hostKnowledge.host)?.name ?? assumedClassName
+  // The real class on the host cluster is the most reliable. An empty name requests the default class.
+  const hostClass = findHostStorageClass(requestedClassName, hostKnowledge.host)
+  const className = hostClass?.name ?? (requestedClassName || getPlatformFacts(platform).defaultStorageClass)
   if (!className) return unknownStorageScope
   const storageKind = classifyStorageClass(className, platform)?.kind
   return storageKind ? scopesByStorageKind[storageKind] : unknownStorageScope

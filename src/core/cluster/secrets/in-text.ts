@@ -23,9 +23,11 @@ import type { PositionedNode } from './text-node.ts'
 // is parsed as YAML or JSON where possible, because a key such as `password` reveals that its value is a
 // secret. A scalar may contain another document, which is searched in the same way.
 //
-// In YAML, a scalar is "quoted", a "block" after `|` or `>`, or else "plain". A search "as plain text" is
-// something else: it ignores the structure of the document. `depth` counts the documents around the current
-// one.
+// - A scalar has one of three styles: "quoted", a "block" after `|` or `>`, or else "bare".
+// - A scalar is "marked as secret" if its place in the document, such as the key `password`, says that it is
+//   one. Its `secretReason` is then not null.
+// - A search "as plain text" ignores the structure of the document.
+// - `depth` counts the documents around the current one.
 
 /** A scalar whose node knows its position in the document. */
 type DocumentScalar = ClassifiedScalar<PositionedNode>
@@ -35,8 +37,6 @@ type DocumentScalar = ClassifiedScalar<PositionedNode>
  * searched as plain text.
  */
 const maxNestingDepth = 8
-/** How much of the line after a key is searched together with the key. */
-const maxValueLengthAfterKey = 500
 
 /** Matches a sign of YAML or JSON: `key: value`, `"key":`, a second line, or a comment. */
 const structureHintPattern = /:\s|":|\n|#/
@@ -52,23 +52,6 @@ const secretHintPatterns = {
 }
 const secretHintSources = Object.values(secretHintPatterns).map(({ source }) => source)
 const anySecretHintPattern = new RegExp(secretHintSources.join('|'), 'i')
-
-/**
- * Matches a string that a template prints, up to its closing quote: `{{ "abc" | b64enc }}`,
- * `{{ .password | default "abc" }}`.
- */
-const templateLiteralPattern = /(?:\{\{-?|default|b64enc|quote) {0,9}\\?"(?<literal>[^"\\]+)/g
-/** Matches a key such as `login failed for user`, which is probably a sentence. */
-const unquotedKeyWithSpacePattern = /^[^"'].* /
-/** Matches a word that is typical of English sentences, such as `the` or `not`. */
-const commonWordPattern = /(?:^| )(?:the|an?|is|are|not|to|of|for|in) /i
-const onlyDigitsPattern = /^\d+$/
-/** Matches each line with its line break. The lookahead prevents an empty match at the end of the text. */
-const linePattern = /(?=[^])(?<indent> *)[^\n]*\n?/g
-/** Matches the indentation of the first line that is not blank. */
-const firstIndentPattern = /^ *(?=\S)/m
-/** Matches the line breaks that YAML turns into spaces in a `>` block. */
-const foldedLineBreakPattern = /(?<=\S)\n(?=\S)/g
 
 export function findSecretsInDocument(document: string, depth = 0): readonly SecretSpan[] {
   const isWorthParsing =
@@ -96,6 +79,7 @@ export function findSecretsInScalarText(
   const isMarkedAsSecret = secretReason !== null
   if (isMarkedAsSecret && couldBeLiteralSecret(text))
     return [{ start: 0, end: text.length, reason: secretReason }]
+  // A template is not a secret itself, but a string within it can be.
   if (isMarkedAsSecret && text.includes('{{')) return findTemplateLiterals(text, secretReason)
   if (isDatabaseConnectionString(name, text)) return findDatabaseConnectionSecrets(text)
   if (isObjectNameField(name, text)) return []
@@ -107,6 +91,12 @@ export function findSecretsInScalarText(
     : []
   return [...wholeLineSpans, ...findSecretsInDocument(text, depth + 1)]
 }
+
+/**
+ * Matches a string that a template prints, up to its closing quote: `{{ "abc" | b64enc }}`,
+ * `{{ .password | default "abc" }}`.
+ */
+const templateLiteralPattern = /(?:\{\{-?|default|b64enc|quote) {0,9}\\?"(?<literal>[^"\\]+)/g
 
 function findTemplateLiterals(template: string, reason: SecretReason): SecretSpan[] {
   return [...template.matchAll(templateLiteralPattern)].map((match) => {
@@ -122,7 +112,7 @@ function searchInvalidYaml(document: string, depth: number): readonly SecretSpan
   const scalarRanges = scalars.map(({ node }) => node)
   return [
     ...scalars
-      .filter(needsMoreThanPlainSearch)
+      .filter(needsMoreThanPlainTextSearch)
       .flatMap((scalar) => searchScalarAndComment(document, scalar, depth)),
     ...findSecretsInPlainText(document),
     ...searchEmbeddedJson(document, depth),
@@ -131,15 +121,15 @@ function searchInvalidYaml(document: string, depth: number): readonly SecretSpan
 }
 
 /** Whether a search of the document as plain text could miss a secret in this scalar. */
-function needsMoreThanPlainSearch({ node, name, text, secretReason }: DocumentScalar): boolean {
+function needsMoreThanPlainTextSearch({ node, name, text, secretReason }: DocumentScalar): boolean {
   const isMarkedAsSecret = secretReason !== null
   return (
-    isMarkedAsSecret || !isPlainScalar(node) || text.includes('\n') || isDatabaseConnectionString(name, text)
+    isMarkedAsSecret || !isBareScalar(node) || text.includes('\n') || isDatabaseConnectionString(name, text)
   )
 }
 
 /** Whether a scalar is neither quoted, nor a block after `|` or `>`. */
-function isPlainScalar(node: PositionedNode): boolean {
+function isBareScalar(node: PositionedNode): boolean {
   return node.quote === '' && node.blockIndicatorOffset === undefined
 }
 
@@ -151,6 +141,11 @@ function searchEmbeddedJson(document: string, depth: number): SecretSpan[] {
     return isWholeDocument ? [] : shiftSpans(findSecretsInDocument(json, depth + 1), start)
   })
 }
+
+/** Matches a key such as `login failed for user`, which is probably a sentence. */
+const unquotedKeyWithSpacePattern = /^[^"'].* /
+/** How much of the line after a key is searched together with the key. */
+const maxValueLengthAfterKey = 500
 
 /** A log line may be valid YAML by chance. Its "key" is then a sentence, which can contain a secret too. */
 function searchKey(document: string, key: OffsetRange): SecretSpan[] {
@@ -181,33 +176,48 @@ function searchScalarAndComment(
 
   const offsetAfterScalar = node.end + node.quote.length
   const commentSpans = findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)
+  // A variable or template such as `${PASSWORD}` only provides the secret later, so it is not hidden as a
+  // whole.
   if (!couldBeLiteralSecret(scalar.text))
     return [...searchScalarByStyle(document, scalar, depth), ...commentSpans]
+  if (isHarmlessJsonNumber(scalar)) return []
 
-  const isUnquotedJson = node.hasDoubleQuotedKey === true && node.quote === ''
-  // A number in JSON is a secret only under the name of a password: in `"password": 1234`, but not in
-  // `"token": 1234`.
-  const isJsonNumber = isUnquotedJson && onlyDigitsPattern.test(scalar.text)
-  if (isJsonNumber && !doesNameSuggestPassword(scalar.name)) return []
   // The whole value is a secret. JSON stays valid only if the placeholder is in quotes.
-  const replacement = isUnquotedJson ? `"${secretPlaceholder}"` : secretPlaceholder
+  const replacement = isUnquotedJsonValue(node) ? `"${secretPlaceholder}"` : secretPlaceholder
   return [
     { start: node.blockIndicatorOffset ?? node.start, end: node.end, reason: secretReason, replacement },
     ...commentSpans,
   ]
 }
 
+function isUnquotedJsonValue(node: PositionedNode): boolean {
+  return node.hasDoubleQuotedKey === true && node.quote === ''
+}
+
+const onlyDigitsPattern = /^\d+$/
+
+/**
+ * A number in JSON is a secret only under the name of a password: in `"password": 1234`, but not in
+ * `"token": 1234`.
+ */
+function isHarmlessJsonNumber({ node, name, text }: DocumentScalar): boolean {
+  return isUnquotedJsonValue(node) && onlyDigitsPattern.test(text) && !doesNameSuggestPassword(name)
+}
+
+/** Matches a word that is typical of English sentences, such as `the` or `not`. */
+const commonWordPattern = /(?:^| )(?:the|an?|is|are|not|to|of|for|in) /i
+
 /** Whether a value under a secret-like key is only a sentence, as in `token: not found in the request`. */
 function isProse({ node, name, text, secretReason }: DocumentScalar): boolean {
   const hasSecretLikeKey = secretReason === 'name says secret'
-  const canBeProse = hasSecretLikeKey && isPlainScalar(node) && !doesNameSuggestPassword(name)
+  const canBeProse = hasSecretLikeKey && isBareScalar(node) && !doesNameSuggestPassword(name)
   if (!canBeProse) return false
   return commonWordPattern.test(text) && !text.split(/\s/).some(looksLikeRandomPassword)
 }
 
 /**
- * Searches a scalar that is not a secret as a whole, in the way that its style (quoted, plain or block)
- * requires. The positions are relative to the document.
+ * Searches within a scalar, in the way that its style (quoted, bare or block) requires. The positions are
+ * relative to the document.
  */
 function searchScalarByStyle(document: string, scalar: DocumentScalar, depth: number): SecretSpan[] {
   const { node } = scalar
@@ -217,20 +227,23 @@ function searchScalarByStyle(document: string, scalar: DocumentScalar, depth: nu
       findSecretsInScalarText({ ...scalar, text }, depth),
     )
   } else if (node.blockIndicatorOffset === undefined) {
-    spans = searchPlainScalar(scalar, depth)
+    spans = searchBareScalar(scalar, depth)
   } else {
     spans = searchBlockScalar(scalar, depth, { isFolded: document[node.blockIndicatorOffset] === '>' })
   }
   return shiftSpans(spans, node.start)
 }
 
-function searchPlainScalar(scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
+function searchBareScalar(scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
   const spans = findSecretsInScalarText(scalar, depth)
   if (!scalar.text.includes('\n')) return spans
-  // YAML joins the lines of a plain scalar, so a URL may continue on the next line.
+  // YAML joins the lines of a bare scalar, so a URL may continue on the next line.
   const joinedLines = scalar.text.replaceAll(/\s/g, ' ')
   return [...spans, ...findSecretsInUrlValue(joinedLines)]
 }
+
+/** Matches the line breaks that YAML turns into spaces in a `>` block. */
+const foldedLineBreakPattern = /(?<=\S)\n(?=\S)/g
 
 /** Searches a block scalar without its indentation, which would hide the `---` between documents. */
 function searchBlockScalar(
@@ -244,6 +257,11 @@ function searchBlockScalar(
     return [...spans, ...findUrlSecretsInText(text.replaceAll(foldedLineBreakPattern, ' '))]
   })
 }
+
+/** Matches the indentation of the first line that is not blank. */
+const firstIndentPattern = /^ *(?=\S)/m
+/** Matches each line with its line break. The lookahead prevents an empty match at the end of the text. */
+const linePattern = /(?=[^])(?<indent> *)[^\n]*\n?/g
 
 function listUnindentedLines(block: string): readonly OffsetRange[] {
   const blockIndentWidth = firstIndentPattern.exec(block)?.[0].length ?? 0

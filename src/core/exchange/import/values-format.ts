@@ -93,8 +93,9 @@ function isKnownTopLevelEntry(key: string, value: Json, knownSettings: KnownSett
 }
 
 /**
- * Returns the current path of a legacy key, or of the map that now contains its settings. Of several paths
- * that `isKnownPath` accepts, it prefers one that ends with the same name.
+ * Returns the current path of a legacy key, or of the map that now contains its settings. Only paths that
+ * `isKnownPath` accepts count. If there are several, a path that ends with the same name as the legacy path
+ * wins.
  */
 export function findCurrentPathForLegacyKey(
   legacyPath: Path,
@@ -116,6 +117,7 @@ function listRenamedPaths(legacyPath: Path): readonly Path[] {
   for (const { from, to } of legacyKeyRenames) {
     const isAtOrBelowPath = from === dottedLegacyPath || from.startsWith(`${dottedLegacyPath}.`)
     if (!isAtOrBelowPath) continue
+    // For the example above, the suffix is `.size`.
     const suffix = from.slice(dottedLegacyPath.length)
     if (!to.endsWith(suffix)) continue
     const dottedCurrentPath = to.slice(0, to.length - suffix.length)

@@ -42,28 +42,28 @@ const isolationQuestions = [
 export const hardeningQuestion: Question = {
   id: 'hardening',
   read: ({ config, view }) => (isHardened(config, view) ? 'on' : 'off'),
-  applyAnswer: ({ config, view }, answer, charts) => {
-    if (answer === 'off') return restoreDefaultAnswers(config, charts)
-    const configWithoutBypasses = turnOffFeatures(config, listEnabledBypassFeatures(view), charts)
-    const hardenedConfig = giveHardenedAnswers(configWithoutBypasses, charts)
-    const hardenedState = buildFormState(hardenedConfig, charts)
+  applyAnswer: ({ config, view }, answer, environment) => {
+    if (answer === 'off') return restoreDefaultAnswers(config, environment)
+    const configWithoutBypasses = turnOffFeatures(config, listEnabledBypassFeatures(view), environment)
+    const hardenedConfig = giveHardenedAnswers(configWithoutBypasses, environment)
+    const hardenedState = buildFormState(hardenedConfig, environment)
     return applyEditsToConfig(hardenedState, buildHideNodeImagesEdits(hardenedState.view))
   },
 }
 
-function giveHardenedAnswers(oldConfig: Config, charts: ActionEnvironment): Config {
+function giveHardenedAnswers(oldConfig: Config, environment: ActionEnvironment): Config {
   let config = oldConfig
   for (const { question, hardenedAnswer } of isolationQuestions) {
-    config = changeAnswer(config, buildQuestionFromEntry(question), hardenedAnswer, charts)
+    config = changeAnswer(config, buildQuestionFromEntry(question), hardenedAnswer, environment)
   }
   return config
 }
 
 /** Undoes the hardened answers from last to first, which also turns the slow quota off early. */
-function restoreDefaultAnswers(oldConfig: Config, charts: ActionEnvironment): Config {
+function restoreDefaultAnswers(oldConfig: Config, environment: ActionEnvironment): Config {
   let config = oldConfig
   for (const { question, defaultAnswer } of isolationQuestions.toReversed()) {
-    config = changeAnswer(config, buildQuestionFromEntry(question), defaultAnswer, charts)
+    config = changeAnswer(config, buildQuestionFromEntry(question), defaultAnswer, environment)
   }
   return config
 }
@@ -74,11 +74,11 @@ function restoreDefaultAnswers(oldConfig: Config, charts: ActionEnvironment): Co
 function turnOffFeatures(
   oldConfig: Config,
   featurePaths: readonly string[],
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config {
   let config = oldConfig
   for (const featurePath of featurePaths) {
-    config = changeAnswer(config, buildQuestionFromEntry(getFeatureSwitch(featurePath)), 'off', charts)
+    config = changeAnswer(config, buildQuestionFromEntry(getFeatureSwitch(featurePath)), 'off', environment)
   }
   return config
 }
@@ -90,8 +90,9 @@ function getFeatureSwitch(featurePath: string): QuestionEntry {
     paths.includes(enabledPath),
   )
   if (dedicatedSwitch) return dedicatedSwitch
-  // The form shows the other features in its table of synced kinds. This stand-in is never shown, so it needs
-  // no texts. It has the same ID as the switch in that table, which can therefore restore the saved settings.
+  // The form shows the switches of the other features in its table of synced kinds. We build a stand-in with
+  // the same ID as the switch in that table, so that the real switch can later restore the saved settings.
+  // The stand-in is never shown, so it needs no texts.
   return defineFeatureSwitch({
     questionId: `synced/${enabledPath}`,
     title: '',

@@ -56,6 +56,7 @@ const storageQuestion: QuestionEntry = {
   paths: [manifestsPath],
   title: 'Scheduled backups',
   help: 'Saves etcd, but not the volumes of workloads.',
+  // The job needs a host cluster, so Standalone and Docker do not get this question.
   when: (config, view) => hasEtcdPods(config, view) && !resolveDeploymentMode(config),
   answers: () => [
     { value: 'off', title: t`Off` },
@@ -120,7 +121,7 @@ const scheduleField = defineJobField({
   title: 'Backup schedule',
   help: 'A cron expression: 0 3 * * * is daily at 03:00.',
   example: '0 */6 * * *',
-  // The pattern alone does not prove that the text is a valid cron expression.
+  // `isValidSetting` only matches a regular expression, so the cron syntax is checked separately.
   findValidationError: (text) =>
     explainInvalidCron(text) ??
     (isValidSetting('schedule', text) ? null : t`Enter a cron expression such as 0 3 * * *.`),
@@ -196,8 +197,10 @@ function adaptJobToPlatform(values: JsonObject, platform: Platform | null): Json
 }
 
 /**
+ * Copies a change of the schedule or of the number of backups into a saved job.
+ *
  * The wizard saves the job of each answer, and restores it when the user returns to that answer. For example,
- * the user switches from Volume to S3, changes the schedule, and switches back: the saved Volume job then
+ * the user switches from Volume to S3, changes the schedule, and switches back. The saved Volume job then
  * gets the new schedule. The last two parameters are the S3 job before and after that change.
  */
 function carryOverScheduleAndKeepCount(
