@@ -39,8 +39,8 @@ export function useClustersInFilesOrRunning(
 }
 
 /**
- * Gives a cluster back the label that it had before the merge, which may change labels when it joins two
- * rows. The code that later edits the user's files finds the cluster by its original label.
+ * Gives a cluster back the label that it has in `clustersInFiles`. Merging with the running clusters may
+ * change a label, but the code that edits the user's files looks a cluster up by its original label.
  */
 function restoreLabel(
   cluster: AssessedCluster,
@@ -58,5 +58,6 @@ function restoreLabel(
 function rankUrgency({ runningHealth, driftDescription }: AssessedCluster): number {
   if (runningHealth?.state === 'down') return urgencyRanks.down
   if (runningHealth?.state === 'partly') return urgencyRanks.partlyWorking
-  return driftDescription === null ? urgencyRanks.other : urgencyRanks.differsFromGit
+  const differsFromGit = driftDescription !== null
+  return differsFromGit ? urgencyRanks.differsFromGit : urgencyRanks.other
 }

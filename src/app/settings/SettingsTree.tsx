@@ -33,8 +33,8 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
   const selectedRowId = formatFullPath(selectedPath)
   const tabStopRowId = chooseTabStopRowId(rows, [focusedRowId, selectedRowId])
 
-  // The state is read from the DOM and not from `rows`, so that the callback stays the same and the memoised
-  // rows need not render again.
+  // Whether the row is expanded is read from the DOM and not from `rows`. That keeps the callback the same,
+  // so the memoised rows need not render again.
   const toggleRow = useCallback(
     (rowId: string) => {
       const wasExpanded = findRowElement(treeRef.current, rowId)?.getAttribute('aria-expanded') === 'true'
@@ -62,6 +62,7 @@ export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): Rea
 
   function handleKeyDown(event: React.KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return
+    // While the tree has the focus, the focused row is the tab stop.
     const focusedIndex = rows.findIndex((row) => row.id === tabStopRowId)
     const action = findTreeKeyboardAction(event.key, rows, focusedIndex)
     if (!action) return

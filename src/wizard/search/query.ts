@@ -22,8 +22,8 @@ const pluralRules = [
 ]
 
 /** Matches singular words that end in s, such as ingress, status and redis. */
-const singularEndingPattern = /(?:[su]s|is)$/
-const pluralsWithSingularEnding: ReadonlySet<string> = new Set(['cpus', 'gpus'])
+const singularWithFinalSPattern = /(?:[su]s|is)$/
+const pluralsThatLookSingular: ReadonlySet<string> = new Set(['cpus', 'gpus'])
 
 /** Shorter words, such as `dns`, are left as they are. */
 const minPluralLength = 4
@@ -31,7 +31,7 @@ const minPluralLength = 4
 /** Normalises a word to the singular: `policies` to `policy`. */
 export function toSingular(word: string): string {
   if (word.length < minPluralLength) return word
-  const isSingular = singularEndingPattern.test(word) && !pluralsWithSingularEnding.has(word)
+  const isSingular = singularWithFinalSPattern.test(word) && !pluralsThatLookSingular.has(word)
   if (isSingular) return word
   const rule = pluralRules.find(({ pluralEnding }) => pluralEnding.test(word))
   return rule ? word.replace(rule.pluralEnding, rule.singularEnding) : word

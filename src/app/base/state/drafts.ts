@@ -59,12 +59,14 @@ function parseDraft(id: string, text: string): Draft | null {
  */
 export function readTabConfig(stored: Json): Config | null {
   if (!isObject(stored)) return null
+  // `unread` is the stored name of `invalidText`.
   const { overrides, text, unread: invalidText, ...otherFields } = stored
   // The values and texts are kept out of this validation, which would limit their size.
   const config = readConfig({ ...otherFields, overrides: {} })
   const hasValidTextFields =
     typeof text === 'string' && (typeof invalidText === 'string' || invalidText === null)
   if (!config || !hasValidTextFields || !isObject(overrides)) return null
+  // A stored "Not a secret" mark may lack the text that it applies to, which is looked up in the overrides.
   return completeNotSecretMarks({ ...config, overrides, text, invalidText })
 }
 
@@ -84,6 +86,7 @@ export function listRecentDrafts(): readonly Draft[] {
     .toSorted((a, b) => (b.savedAtMs ?? 0) - (a.savedAtMs ?? 0))
 }
 
+/** Removes a draft, and the page URL that is stored with it. */
 export function removeDraft(id: string): void {
   removeFromLocalStorage(buildDraftStorageKey(id))
   removeFromLocalStorage(buildDraftUrlStorageKey(id))

@@ -11,8 +11,8 @@ import { isSameJson } from '../../text/values/tree.ts'
 import type { RuleContext } from './rule.ts'
 import { removeSchemaViolations } from './schema-valid-edits.ts'
 
-// Predicts what edits of the values would do to a running virtual cluster. It renders the chart with and
-// without the edits, and compares the risks of the two upgrades.
+// Predicts what the edits of a fix would do to a running virtual cluster. It compares the risks of two
+// upgrades: to the user's values as they are, and to those values with the edits.
 
 export type UpgradeOutcome =
   | 'harmless' // The edits add no risk.
@@ -29,8 +29,8 @@ interface UpgradeRisks {
 }
 
 /**
- * If the user makes such a change, these effects are only warnings. But a fix must not cause them without
- * asking, so they count as risks here.
+ * These effects cannot be undone. Their severity is below `error`, because a user may want them. But a fix
+ * must not cause them without asking, so they count as risks here.
  */
 const irreversibleEffects: ReadonlySet<EffectId> = new Set([
   'address-lost',
@@ -47,17 +47,17 @@ const irreversibleEffects: ReadonlySet<EffectId> = new Set([
 
 /**
  * Creates a function that tells what a list of edits would do to the running virtual cluster. Returns null
- * for a new installation, whose context has no render function.
+ * for a new installation.
  */
 export function createUpgradeSimulator(context: RuleContext): SimulateUpgrade | null {
-  // `changes` compares the file with the running values. If these are unknown, `renderRelease` is used
-  // instead.
+  // The context has `changes` only if the values of the running release are known. It has `renderRelease`
+  // whenever a release may be running.
   const render = context.changes?.render ?? context.renderRelease
   if (!render) return null
   const renderValidValues = (values: JsonObject): RenderedRelease =>
     render(removeSchemaViolations(context, values))
   const uneditedRelease = renderValidValues(context.overrides)
-  // If the running values are unknown, assume that they are those of the file.
+  // If the running values are unknown, assume that they are the user's values without the edits.
   const runningRelease = context.changes?.runningRelease ?? uneditedRelease
   const risksWithoutEdits = findUpgradeRisks(runningRelease, uneditedRelease)
   return (edits) => {
@@ -98,7 +98,10 @@ function isSameEffect(first: ChangeEffect, second: ChangeEffect): boolean {
   )
 }
 
-/** Checks whether Kubernetes rejects the change only as an update, while the new value itself is valid. */
+/**
+ * Checks whether Kubernetes rejects only the update of the existing object, as for an immutable field. If the
+ * new value itself is wrong and needs a correction, no manual step helps.
+ */
 function canBeMadeByHand(effect: ChangeEffect): boolean {
   const isRejectedByKubernetes = getEffectGroup(effect.name) === 'refused'
   return isRejectedByKubernetes && !needsValueCorrection(effect)

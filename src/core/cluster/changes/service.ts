@@ -38,8 +38,8 @@ export function listServiceChangeEffects(
   const oldService = findReleaseObjects(oldRelease).service
   const newService = findReleaseObjects(newRelease).service
   if (!oldService) return []
-  // The Service owns all synced objects, so Kubernetes deletes them with it (pkg/util/translate of
-  // loft-sh/vcluster).
+  // vCluster names this Service in the `ownerReferences` of all objects that it syncs to the host cluster. So
+  // Kubernetes deletes them together with the Service. Source: pkg/util/translate of loft-sh/vcluster.
   if (!newService) return [createEffect('service-removed', [splitDottedPath(`${serviceSection}.enabled`)])]
 
   const oldType = readSpecField(oldService, 'type')

@@ -123,9 +123,9 @@ const isArgument = (part: CommandPart): part is ShellWord =>
   !isOption(part) && !isInnerCommand(part) && !isRedirection(part)
 
 /**
- * Formats a part. An option and its value become one word, `--a=b`. As two words, an option whose value is
- * optional would take none: `kubectl delete --cascade orphan` deletes an object called "orphan", and all
- * pods.
+ * Formats a part. An option and its value become one word, `--a=b`, because some options accept a value only
+ * in this form. For example, `kubectl delete --cascade orphan` reads "orphan" as the name of an object, and
+ * deletes the pods too.
  */
 const formatPart = (part: ShellWord | ShellOption): string => {
   if (!isOption(part)) return formatShellWord(part)
@@ -155,6 +155,7 @@ function formatParts(parts: readonly CommandPart[]): readonly string[] {
   const args = argsAndOptions.filter(isArgument)
   if (args.some(looksLikeOption)) {
     const options = argsAndOptions.filter(isOption)
+    // The same `--` also serves the inner command, as in `kubectl exec -- -pod ls`.
     return [...options.map(formatPart), '--', ...args.map(formatPart), ...innerTexts, ...redirections]
   }
   const texts = argsAndOptions.map(formatPart)

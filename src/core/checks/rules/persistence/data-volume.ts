@@ -16,6 +16,12 @@ import { editValue, editList, fix, buildSingleReplicaEdits } from '../../engine/
 
 // These rules check the setting `dataVolume`: a volume that the user provides for the control plane's folder
 // `/data`, instead of the volume claim that the chart would create.
+//
+// `topology.dataVolumeKind` says what provides `/data`: 'claim' is a claim template of the StatefulSet,
+// 'volume' is the setting `dataVolume`, and 'emptyDir' is the fallback without either.
+//
+// With `hiddenIfSeveralEnabled: 'store'`, a rule reports nothing while several backing stores are enabled,
+// because it must know which one is used.
 
 const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const chartValuesSource = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
@@ -159,8 +165,8 @@ export const dataVolumeRules: readonly Rule[] = [
     check(context) {
       const controlPlane = findRenderedControlPlane(context)
       if (!controlPlane) return []
-      const doOldAndNewPodShareVolume = competesForVolume(controlPlane, context.topology.store)
-      if (!doOldAndNewPodShareVolume) return []
+      const isVolumeSharedDuringRollout = competesForVolume(controlPlane, context.topology.store)
+      if (!isVolumeSharedDuringRollout) return []
       const message = t`An upgrade starts the new pod while the old one still uses the volume.`
       return [{ paths: [valuePaths.dataVolume], message }]
     },
@@ -231,13 +237,11 @@ export const dataVolumeRules: readonly Rule[] = [
   },
 ]
 
-/**
- * Returns where the control plane keeps its files. If the chart does not render, the result is null, unless
- * the values give the control plane no volume at all.
- */
+/** Returns where the control plane keeps its files, or null if that is unknown. */
 export function findControlPlaneDataLocation(context: RuleContext): DataLocation | null {
   const controlPlane = findRenderedControlPlane(context)
   if (controlPlane) return findDataLocation(controlPlane)
+  // If the chart does not render, only an emptyDir can be recognised from the values.
   return context.topology.dataVolumeKind === 'emptyDir' ? { kind: 'emptyDir' } : null
 }
 
@@ -251,8 +255,8 @@ function findRenderedControlPlane({ renderedChart, topology, release }: RuleCont
 function checkIgnoredVolume(context: RuleContext): readonly RawFinding[] {
   const { values, topology, release } = context
   const volumes = readDataVolumes(context)
-  const doesChartCreateClaim = topology.dataVolumeKind === 'claim'
-  if (volumes.length === 0 || !doesChartCreateClaim) return []
+  const usesClaimTemplate = topology.dataVolumeKind === 'claim'
+  if (volumes.length === 0 || !usesClaimTemplate) return []
 
   const ignoredVolume = volumes.find(isNamedData) ?? volumes[0]
   const claimName = readClaimName(ignoredVolume)

@@ -25,10 +25,10 @@ export interface SourceFile {
 /** Templates by name: those that a file defines, and the file itself under its own name. */
 export type TemplateSet = ReadonlyMap<string, Template>
 
-function parseText(text: string, extraFunctions: GoFunctionTable = {}): TemplateProgram {
+function parseText(templateText: string, extraFunctions: GoFunctionTable = {}): TemplateProgram {
   const isKnownFunction = (name: string): boolean =>
     templateFunctions.has(name) || Object.hasOwn(extraFunctions, name)
-  return parseGoTemplate(text, isKnownFunction)
+  return parseGoTemplate(templateText, isKnownFunction)
 }
 
 /** Parses files into one set; of two templates with the same name, the later one wins, unless it is blank. */
@@ -55,10 +55,13 @@ function addTemplate(templates: Map<string, Template>, name: string, template: T
   if (!isBlankTemplate(template.body) || !templates.has(name)) templates.set(name, template)
 }
 
-/** Errors that already contain their location. */
+/** The errors that `addLocation` has created. */
 const locatedErrors = new WeakSet<HelmError>()
 
-/** A message from the chart's `fail` stays unchanged, and any other gets only its innermost location. */
+/**
+ * Checks whether a file name or line should be added to an error. An error that passes through several
+ * includes gets only the first, innermost location. A message from the chart's `fail` gets none.
+ */
 function needsLocation(error: unknown): error is HelmError {
   return error instanceof HelmError && error.kind !== 'fail' && !locatedErrors.has(error)
 }
@@ -100,7 +103,7 @@ export interface RunContext {
   renderUnknownTemplate?(name: string, data: GoValue): string | undefined
 }
 
-/** State shared by all executions of one run. */
+/** What a `TemplateRun` shares with the copies that `copyWithTemplates` makes of it. */
 interface SharedState {
   readonly budget: WorkBudget
   readonly context: RunContext
@@ -109,9 +112,15 @@ interface SharedState {
   includeDepth: number
 }
 
-/** One run of templates, which implements `include` and `tpl`. */
+/**
+ * Renders the templates of a set, and implements Helm's `include` and `tpl`. The statements of each template
+ * are run by an `Evaluator`, which calls back into this class for nested templates.
+ */
 export class TemplateRun implements EvaluatorEnvironment {
-  /** The offset of the current statement, for messages. */
+  /**
+   * The offset of the current statement in its file, for error messages. The evaluator sets it for each
+   * statement.
+   */
   statementOffset = 0
   private readonly templates: TemplateSet
   private readonly shared: SharedState
@@ -156,7 +165,7 @@ export class TemplateRun implements EvaluatorEnvironment {
     return text
   }
 
-  /** Helm's `tpl`: the string can use all templates; its own definitions are not visible to others. */
+  /** Implements Helm's `tpl`. The text can include every template of the set. */
   renderString(text: string, data: GoValue): string {
     return removeMissingValuePlaceholders(this.renderKeepingPlaceholders(text, data))
   }
@@ -165,11 +174,13 @@ export class TemplateRun implements EvaluatorEnvironment {
   renderKeepingPlaceholders(text: string, data: GoValue): string {
     if (!text.includes('{{')) return text
     const { body, definedTemplates } = this.parseCached(text)
-    const run = definedTemplates.size === 0 ? this : this.extendTemplates(definedTemplates)
+    // A template that the text defines must be visible only to that text, so it is added to a copy of this
+    // run.
+    const run = definedTemplates.size === 0 ? this : this.copyWithTemplates(definedTemplates)
     return run.execute({ body, file: null }, data)
   }
 
-  private extendTemplates(definedTemplates: TemplateProgram['definedTemplates']): TemplateRun {
+  private copyWithTemplates(definedTemplates: TemplateProgram['definedTemplates']): TemplateRun {
     const templates = new Map(this.templates)
     for (const [name, body] of definedTemplates) addTemplate(templates, name, { body, file: null })
     return new TemplateRun(templates, this.shared)
@@ -185,7 +196,9 @@ export class TemplateRun implements EvaluatorEnvironment {
     return program
   }
 
-  /** Returns the output of a template. It tracks the depth of includes, and restores the caller's offset. */
+  /**
+   * Returns the output of a template. Afterwards, `statementOffset` points to the calling statement again.
+   */
   private execute(template: Template, data: GoValue): string {
     this.shared.includeDepth++
     if (this.shared.includeDepth > maxIncludeDepth)
