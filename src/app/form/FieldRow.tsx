@@ -17,7 +17,7 @@ import { useTextAreaAfterTyping } from './use-text-area-after-typing.ts'
 // Renders the control for a setting, such as a switch or a text field, depending on its type in the chart's
 // schema. A value that is too complex for that control gets a text area instead.
 
-/** This control is loaded on demand, because it needs the YAML parser, which the first step does not. */
+/** This control is loaded on demand, so that the first step of the form can load without the YAML parser. */
 const YamlField = lazy(() => import('./YamlField.tsx'))
 
 const controlsByKind: Readonly<Record<ControlKind, React.ComponentType<ControlProps>>> = {
@@ -64,6 +64,7 @@ function FieldControl({ entry, setting }: Omit<ControlProps, 'ids'>): React.JSX.
     if (editsOnlyPartOfValue) return null
     return chooseFallbackTextArea(usualKind, setting, getAtPath(view.minimalOverrides, setting.path))
   })
+  // The change to a text area, and back, waits until the user has stopped typing.
   const shownKind = useTextAreaAfterTyping(neededTextArea, controlId) ?? usualKind
   const ids = useMemo(() => buildFieldIds(controlId), [controlId])
   const Control = controlsByKind[shownKind]

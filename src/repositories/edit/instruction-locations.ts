@@ -7,8 +7,9 @@ import { findPlaceOfSetting, listValuesFiles } from './values-places.ts'
 // When we cannot write a change ourselves, the user gets an instruction such as "values.yaml:12: Set x to 1".
 // This module finds the location in such an instruction: `FILE:LINE`, only `FILE`, or null if we know none.
 //
-// In a "traced" cluster, each value knows the line that sets it. But where the tracing failed, that is merely
-// the first line of the installer. So we look at the text of a line before we send the user there.
+// In a "traced" cluster, each value knows the line that sets it. If that line could not be determined, the
+// value points to the first line of the installer instead. So we check the text of a line before we send the
+// user there.
 
 /** Matches the name in `$NAME`, `${NAME}`, `.Values.name` and `var.name`. */
 const variableNamePattern = /(?<=\$\{?|\w\.)\w+/g
@@ -120,8 +121,8 @@ function findConfirmedLine(cluster: TracedClusterWithFiles, path: Path): FileLin
   const setting = getTracedValue(cluster.values, path)
   if (lastKey === undefined || !setting) return null
   const lineText = readLineText(cluster, setting.location)
-  // In a YAML file, the parser confirms the key. Elsewhere, as in `--set a.b=1`, the text of the line must
-  // do.
+  // In a YAML file, the parser confirms the key. Elsewhere, as in `--set a.b=1`, we search the line for the
+  // key.
   const isWrittenAsYamlKey = findPlaceOfSetting(cluster, path) !== null
   const showsKey = isWrittenAsYamlKey || lineText.includes(lastKey)
   const showsValue = setting.kind === 'scalar' && lineText.includes(String(setting.value))
@@ -140,8 +141,8 @@ function findParentLine(cluster: TracedClusterWithFiles, path: Path): FileLine |
 }
 
 /**
- * Returns `repo/` if the file that has the path `apps/a.yaml` in its repository was opened under the name
- * `repo/apps/a.yaml`.
+ * Returns the folder under which the repository was opened. For example, if its file `apps/a.yaml` was opened
+ * as `repo/apps/a.yaml`, the result is `repo/`.
  */
 function getRootFolderPrefix({ getFile, file: filePathInRepository }: TracedClusterWithFiles): string {
   const openedName = getFile(filePathInRepository).name

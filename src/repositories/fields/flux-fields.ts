@@ -8,6 +8,7 @@ import { type InstallerChange, locateField, type Verdict } from './installer-rep
 
 // Helpers for the checks that compare the Flux objects of a release before and after a change. They read
 // fields of these objects, and turn the verdict about a field into an entry of the report.
+// In the `objects` of a Flux installer, the HelmRelease always comes first.
 
 /** A field of a HelmRelease, of one of its sources, or of a Kustomization that applies it. */
 export interface FluxField {

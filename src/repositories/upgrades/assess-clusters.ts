@@ -46,6 +46,7 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   /** The chart version, if only a comment at the top of the values file gives it. */
   readonly versionFromComment?: string | undefined
   readonly support: SupportStatus | null
+  /** Whether any blocker needs a decision by a person. */
   readonly needsDecision: boolean
   /** The objects of other files from which the cluster takes values. */
   readonly valuesSourceObjects: readonly JsonObject[]
@@ -61,7 +62,9 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
 }
 
 export interface ClustersAssessment extends Omit<ImportBatch, 'clusters' | 'filesRead'> {
-  /** Blocked clusters come first, then the oldest. Clusters whose `isInstallerFound` is false come last. */
+  /**
+   * Blocked clusters come first, then the oldest. Clusters for which the files have no installer come last.
+   */
   readonly clusters: readonly AssessedCluster[]
 }
 
@@ -96,12 +99,14 @@ export async function assessClusters(
     fileOutcomes: [],
     unrelatedGapCount: 0,
   }
-  const versionFilesByValuesFile = mapValuesFilesToVersionScripts(files)
+  // A values file has no chart version. If a script names the file and mentions a version, we can point the
+  // user to that script.
+  const versionScriptsByValuesFile = mapValuesFilesToVersionScripts(files)
   for await (const batch of importClustersInBatches(files)) {
     let { clusters } = assessment
     for (const cluster of batch.clusters) {
-      const versionFile = versionFilesByValuesFile.get(cluster.file)
-      clusters = insertSorted(clusters, await assessCluster(cluster, options, { files, versionFile }))
+      const versionScript = versionScriptsByValuesFile.get(cluster.file)
+      clusters = insertSorted(clusters, await assessCluster(cluster, options, { files, versionScript }))
     }
     assessment = {
       clusters,
@@ -137,6 +142,7 @@ const statesByUrgency: readonly AssessedCluster['upgradeState'][] = ['blocked', 
  * with the oldest first, and by name.
  */
 function compareByUrgency(a: AssessedCluster, b: AssessedCluster): number {
+  // `isInstallerFound` is null if we cannot tell, which does not count as missing.
   const isInstallerMissing = (cluster: AssessedCluster): boolean => cluster.isInstallerFound === false
   if (isInstallerMissing(a) !== isInstallerMissing(b)) return isInstallerMissing(a) ? 1 : -1
   const stateOrder = statesByUrgency.indexOf(a.upgradeState) - statesByUrgency.indexOf(b.upgradeState)
@@ -170,20 +176,21 @@ export function findRunningCluster(
 }
 
 interface SurroundingFiles {
+  /** All files of the repository. */
   readonly files?: readonly NamedFile[]
-  /** A script or module that may have the chart version. */
-  readonly versionFile?: NamedFile | undefined
+  /** A script or module that names the cluster's values file, and may have the chart version. */
+  readonly versionScript?: NamedFile | undefined
 }
 
 /** Finds the next safe upgrade of one virtual cluster, and everything that blocks it. */
 export async function assessCluster(
   importedCluster: ImportedCluster,
   options: AssessmentOptions,
-  { files = [importedCluster.file], versionFile }: SurroundingFiles = {},
+  { files = [importedCluster.file], versionScript }: SurroundingFiles = {},
 ): Promise<AssessedCluster> {
   const cluster = resolveNameAndVersion(importedCluster, options)
   const { importedRelease, chartMinor } = cluster
-  const outlook = await assessUpgrade(cluster, options, versionFile)
+  const outlook = await assessUpgrade(cluster, options, versionScript)
   const installerReport = checkInstallerFields(cluster, outlook.nextUpgrade, files)
   const blockers = [
     ...outlook.blockers,
@@ -220,6 +227,7 @@ export async function assessCluster(
 
 /** An imported cluster whose name and current chart version have been determined. */
 interface ResolvedCluster extends ImportedCluster, Pick<AssessedCluster, 'name' | 'namespace' | 'version'> {
+  /** Null if the version is missing, or is an exact version that this program does not know. */
   readonly chartMinor: string | null
 }
 
@@ -230,9 +238,9 @@ function resolveNameAndVersion(
   const { release, installer } = cluster.importedRelease
   const name = release.name ?? installer?.name ?? guessClusterName(cluster.file.name)
   const namespace = release.namespace ?? null
-  const versionOutsideFiles =
-    findRunningCluster(runningClusters, { name, namespace })?.chart ?? fallbackChartVersion
-  // A version that runs, or that the user has given, replaces the version in a header comment.
+  const runningVersion = findRunningCluster(runningClusters, { name, namespace })?.chart
+  const versionOutsideFiles = runningVersion ?? fallbackChartVersion
+  // Such a version replaces one that only the comment at the top of the values file gives.
   const importedRelease =
     versionOutsideFiles === undefined ? cluster.importedRelease : dropHeaderVersion(cluster.importedRelease)
   return {
@@ -252,12 +260,12 @@ function decideVersion(
   { declaredChart, unsupportedMinor, exactChartVersion }: ImportedRelease,
   versionOutsideFiles: string | undefined,
 ): Pick<ResolvedCluster, 'version' | 'chartMinor'> {
-  // The files have a supported version, or an unsupported range such as `0.19.*`.
+  // The files have a version that this program knows, or a range that it does not know, such as `0.19.*`.
   const minorInFiles = declaredChart?.minor ?? unsupportedMinor
   if (minorInFiles !== undefined) {
     return { version: exactChartVersion ?? minorInFiles, chartMinor: toMinorVersion(minorInFiles) }
   }
-  // The files have an exact version that is not supported, such as `0.19.3`. No upgrade is planned from it.
+  // The files have an exact version that this program does not know, such as `0.19.3`.
   if (exactChartVersion !== null) return { version: exactChartVersion, chartMinor: null }
   // The files have no version.
   if (versionOutsideFiles === undefined) return { version: null, chartMinor: null }
@@ -277,21 +285,26 @@ function buildSupportContext({ kind, values }: ImportedRelease, { today }: Asses
   }
 }
 
-/** Plans the next upgrade. If the current version is unknown or unsupported, a blocker says so instead. */
+/**
+ * Plans the next upgrade. If the current version is missing or not known to this program, or the values are
+ * from a chart before 0.20, a blocker says so instead.
+ */
 async function assessUpgrade(
   { file, importedRelease, tracedCluster, name, namespace, version, chartMinor }: ResolvedCluster,
   options: AssessmentOptions,
-  versionFile: NamedFile | undefined,
+  versionScript: NamedFile | undefined,
 ): Promise<UpgradeOutlook> {
-  const hasUnsupportedMinor = importedRelease.unsupportedMinor !== undefined
+  // A range such as `0.19.*` has a `chartMinor`, although we have no chart for it.
+  const hasChartForVersion = chartMinor !== null && importedRelease.unsupportedMinor === undefined
   const hasLegacyValues = importedRelease.convertedFromDistro !== null
-  if (chartMinor === null || hasUnsupportedMinor || hasLegacyValues) {
+  if (!hasChartForVersion || hasLegacyValues) {
     return {
-      blockers: [createNoUpgradePlanBlocker(importedRelease, versionFile, tracedCluster)],
+      blockers: [createNoUpgradePlanBlocker(importedRelease, versionScript, tracedCluster)],
       nextUpgrade: null,
       laterUpgradeNotes: [],
     }
   }
+  // Without an exact version, `version` is the minor version too, such as `0.35`.
   const isOnlyMinorKnown = version === chartMinor
   const runningRelease = {
     importedRelease: { ...importedRelease, exactChartVersion: isOnlyMinorKnown ? null : version },
@@ -314,10 +327,10 @@ function checkInstallerFields(
 ): InstallerReport {
   const definition = findInstallerOfCluster({ file, importedRelease, tracedCluster }, files)
   if (!nextUpgrade) return emptyInstallerReport
-  return compareInstallers(
-    { definition, version, values: importedRelease.values },
-    { ...nextUpgrade, definition },
-  )
+  // The installer is the same on both sides. Only the version and the values change.
+  const before = { definition, version, values: importedRelease.values }
+  const after = { ...nextUpgrade, definition }
+  return compareInstallers(before, after)
 }
 
 function chooseUpgradeState(
@@ -333,7 +346,7 @@ function chooseUpgradeState(
  */
 function createNoUpgradePlanBlocker(
   importedRelease: ImportedRelease,
-  versionFile: NamedFile | undefined,
+  versionScript: NamedFile | undefined,
   tracedCluster: TracedClusterWithFiles | null,
 ): Blocker {
   const version = importedRelease.exactChartVersion ?? importedRelease.unsupportedMinor ?? null
@@ -347,21 +360,21 @@ function createNoUpgradePlanBlocker(
     return { title: t`Unknown version`, text: t`Chart ${version} is not known here.`, needsDecision: true }
   return {
     title: t`Version unknown`,
-    text: explainMissingVersion(versionFile, tracedCluster),
+    text: explainMissingVersion(versionScript, tracedCluster),
     needsDecision: true,
   }
 }
 
 function explainMissingVersion(
-  versionFile: NamedFile | undefined,
+  versionScript: NamedFile | undefined,
   cluster: TracedClusterWithFiles | null,
 ): string {
   const computingFileName =
     cluster?.computedVersionLocation && cluster.getFile(cluster.computedVersionLocation.file).name
   if (computingFileName)
     return t`The chart version is computed in ${computingFileName}, which is not evaluated, so the next step is unknown.`
-  if (versionFile)
-    return t`The chart version may be in ${versionFile.name}. Without it, the next step is unknown.`
+  if (versionScript)
+    return t`The chart version may be in ${versionScript.name}. Without it, the next step is unknown.`
   return t`The file does not contain the chart version, so the next step is unknown.`
 }
 

@@ -125,7 +125,8 @@ export const alertDefinitions = {
     severity: 'warning',
     summary: 'Prometheus does not get the size of etcd, so a full etcd goes unnoticed.',
   },
-  // Only embedded etcd reports its limit, through the chart's ServiceMonitor since 0.34.
+  // Only embedded etcd reports its limit, through the chart's ServiceMonitor since 0.34. Without that metric,
+  // `$sizeLimit` is used.
   VClusterEtcdNearSizeLimit: {
     renderCondition: '$hasEtcd',
     expression: excludePausedCluster(
@@ -135,6 +136,8 @@ export const alertDefinitions = {
     severity: 'warning',
     summary: `etcd has reached ${valueAsPercentage} of its size limit.`,
   },
+  // Before the first backup, the time counts from the creation of the CronJob. Without a CronJob, it counts
+  // from 0, so the alert fires.
   VClusterBackupOverdue: {
     renderCondition: '$backupPeriod',
     expression: excludePausedCluster(

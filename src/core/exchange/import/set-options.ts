@@ -35,11 +35,12 @@ export const formatSetList = (items: readonly Json[]): string => `{${items.map(S
 const escapeSetValue = (value: string): string => value.replaceAll(specialCharacterPattern, String.raw`\$&`)
 
 /**
- * Builds the option `name=value` without escaping, as most tools do. Only a placeholder is escaped, because
- * its commas are not separators.
+ * Builds the option `name=value` without escaping, as most tools do. The exception is a value with a
+ * placeholder, such as `${Secret db, key dsn}`, whose comma must not start another assignment.
  */
 export function buildSetOption(name: string, value: Json, kind: SetOptionKind = 'auto'): SetOption {
   const valueText = stringifyValue(value)
+  // `--set-literal` has no special characters, and so no escapes.
   const shouldEscape = hasExternalPlaceholder(valueText) && kind !== 'literal'
   return { kind, text: `${name}=${shouldEscape ? escapeSetValue(valueText) : valueText}` }
 }

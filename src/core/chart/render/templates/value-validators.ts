@@ -42,6 +42,7 @@ function hasSingleExportSecret(context: TemplateContext): boolean {
   if (!isTruthyInGo(context.getValue('exportKubeConfig.secret'))) return false
   for (const key of ['name', 'namespace']) {
     const value = context.getValue(`exportKubeConfig.secret.${key}`)
+    // `getValue` also returns undefined for null.
     if (value === undefined) {
       throw new HelmError('render', 'invalid value; expected string', ['exportKubeConfig', 'secret', key])
     }
@@ -65,6 +66,7 @@ export function validateKubeVirtStorage(context: TemplateContext): void {
   if (!isTruthy('privateNodes.enabled')) {
     throw new HelmError('fail', 'KubeVirt storage requires private nodes', kubeVirtPath)
   }
+  // The section is tested before its keys, because reading a key of a missing section is an error.
   const createsDefaultClass =
     isTruthy('deploy.csi.kubeVirt.storageClass') &&
     isTruthy('deploy.csi.kubeVirt.storageClass.enabled') &&

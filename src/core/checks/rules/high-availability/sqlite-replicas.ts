@@ -6,8 +6,13 @@ import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
 
 // This rule reports several control-plane replicas on SQLite, the default store, whose file they cannot
-// share. A special case is an "undeclared" external store: `backingStore` selects SQLite, but a data source
-// or a k3s flag points to an external store.
+// share.
+//
+// A special case is an "undeclared" external store: `backingStore` selects SQLite, but a data source or a k3s
+// flag points to an external store. Whether several replicas can use such a store depends on the chart:
+// - Before 0.20, they can. We convert the values of such an old chart, and warn that an upgrade will fail.
+// - In 0.20, they can, and there is no finding.
+// - Since 0.21, they exit at startup, because the control plane looks only at `backingStore`.
 
 /** Later charts exit at startup if there are several replicas and `backingStore` selects SQLite. */
 const lastMinorWithoutReplicaCheck = 20
@@ -15,7 +20,8 @@ const lastMinorWithoutReplicaCheck = 20
 export const sqliteReplicasRule: Rule = {
   id: 'ha-sqlite-replicas',
   alsoInDeploymentModes: ['standalone', 'docker'],
-  severity: (context) => (hasLegacyExternalStore(context) ? 'warning' : 'error'),
+  severity: (context) => (hasExternalStoreFromOldChart(context) ? 'warning' : 'error'),
+  // If several backing stores are enabled, it is unclear which is used, so the rule does not apply.
   hiddenIfSeveralEnabled: 'store',
   hidesAllFindingsOf: [
     'coredns-single',
@@ -38,12 +44,12 @@ export const sqliteReplicasRule: Rule = {
     const { topology, chartMinor, deploymentMode } = context
     const { declaredStore, controlPlaneReplicas } = topology
     if (declaredStore !== 'sqlite' || controlPlaneReplicas <= 1) return []
-    // Chart 0.20 does not look at `backingStore` at startup, so its replicas can use the undeclared store.
     const canShareExternalStore =
       hasUndeclaredExternalStore(context) && chartMinor === lastMinorWithoutReplicaCheck
     if (canShareExternalStore) return []
-    if (hasLegacyExternalStore(context)) return [reportLegacyExternalStore(controlPlaneReplicas)]
-    if (deploymentMode) return [reportReplicasWithoutPods(controlPlaneReplicas)]
+    if (hasExternalStoreFromOldChart(context)) return [reportExternalStoreFromOldChart(controlPlaneReplicas)]
+    const isHostless = Boolean(deploymentMode)
+    if (isHostless) return [reportReplicasWithoutPods(controlPlaneReplicas)]
     const message = describeSqliteReplicas(context)
     return [{ paths: [valuePaths.controlPlaneReplicas], message, ...buildStoreOrReplicaFixes(context) }]
   },
@@ -76,20 +82,20 @@ export const sqliteReplicasRule: Rule = {
   },
 }
 
-/** `topology.store` is the store that is really used, whereas `declaredStore` is what `backingStore` says. */
+/**
+ * Checks whether the store that is really used is not SQLite. Call this only if `backingStore` selects
+ * SQLite.
+ */
 function hasUndeclaredExternalStore({ topology }: RuleContext): boolean {
   return topology.store !== 'sqlite'
 }
 
-/**
- * Checks for an undeclared external store in values that were converted from a chart before 0.20. Several
- * replicas work with that old chart, and fail only after an upgrade.
- */
-function hasLegacyExternalStore(context: RuleContext): boolean {
+/** Checks for an undeclared external store in values that were converted from a chart before 0.20. */
+function hasExternalStoreFromOldChart(context: RuleContext): boolean {
   return Boolean(context.convertedFromDistro) && hasUndeclaredExternalStore(context)
 }
 
-function reportLegacyExternalStore(replicas: number): RawFinding {
+function reportExternalStoreFromOldChart(replicas: number): RawFinding {
   return {
     paths: [valuePaths.controlPlaneReplicas],
     message: t`Before an upgrade to 0.21, the store of k3s must be in backingStore. Otherwise, all ${replicas} replicas exit at startup.`,
@@ -138,6 +144,8 @@ function buildStoreOrReplicaFixes(context: RuleContext): Pick<RawFinding, 'fix' 
   )
   const oneReplicaFix = fix.toConfirm(t`Use 1 replica`, ...buildSingleReplicaEdits(values))
 
+  // A running virtual cluster has its data in SQLite, and a user who has enabled SQLite has chosen it on
+  // purpose.
   const isSqliteExplicit = topology.enabledStores.length > 0
   const shouldKeepSqlite = runningCluster !== null || isSqliteExplicit
   if (shouldKeepSqlite) return { fix: oneReplicaFix, alternatives: [embeddedEtcdFix, deployedEtcdFix] }

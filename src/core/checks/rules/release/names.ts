@@ -11,10 +11,10 @@ import { toValidObjectName } from '../../engine/fixes.ts'
 
 /** The ClusterRole is called `vc-RELEASE-v-NAMESPACE`, which leaves this many characters for both names. */
 const maxCombinedLength = maxNameLengths.clusterRole - 'vc--v-'.length
-const minShortenedNameLength = 8
 
 /**
- * A release with deployed etcd has the strictest limit, so a name of this length fits every configuration.
+ * A release name of this length fits every configuration. It is the limit with deployed etcd, which is the
+ * lowest.
  */
 const alwaysValidNameLength = maxNameLengths.releaseWithEtcdStatefulSet
 
@@ -245,11 +245,8 @@ function checkNamespaceSpelling({ release }: RuleContext): readonly RawFinding[]
     ? t`The namespace has ${namespace.length} characters, but only 63 are possible.`
     : t`"${namespace}" is not a valid namespace name.`
   if (namespace === '') return reportNamespace(message, buildOwnNamespaceFix(release.name))
-  const prefixIfNoLeadingLetter = 'vcluster-'
-  const validNamespace = truncateName(
-    toValidObjectName(namespace, prefixIfNoLeadingLetter),
-    maxNameLengths.namespace,
-  )
+  // The prefix is added only if the name does not start with a letter.
+  const validNamespace = truncateName(toValidObjectName(namespace, 'vcluster-'), maxNameLengths.namespace)
   return reportNamespace(message, buildSetNamespaceFix(validNamespace))
 }
 
@@ -270,6 +267,8 @@ function reportNamespace(message: string, fix: Fix): readonly RawFinding[] {
 function reportReleaseName(message: string, fix: Fix): readonly RawFinding[] {
   return [{ paths: [], configField: 'release.name', message, fix }]
 }
+
+const minShortenedNameLength = 8
 
 /** Shortens the release name, or the namespace if too little of the name would remain. */
 function buildShortenFix({ release }: RuleContext): Fix {

@@ -45,7 +45,8 @@ export const formatKeepValuesFileNote = (): string =>
 
 /**
  * Returns all steps from a computer that has only Docker to a reachable cluster. The `result` of a step is
- * the output that the user should expect, and `machines` are the containers that act as nodes.
+ * the output that the user should expect.
+ * @param input.machines the containers that act as nodes
  */
 export const buildDockerInstallSteps = ({
   name,
@@ -79,10 +80,10 @@ export const buildDockerUpgradeCommand = (
 export const dockerOperations: InstallerOperations = {
   pauseAndResume: null,
   takesValuesFile: true,
-  apply: ({ release, chart, file, overridingValuesFiles = [] }) => [
+  apply: ({ release, chart, file: valuesFile, overridingValuesFiles = [] }) => [
     {
       text: t`Apply the changed values.`,
-      commands: [buildDockerUpgradeCommand(release.name, chart, file, ...overridingValuesFiles)],
+      commands: [buildDockerUpgradeCommand(release.name, chart, valuesFile, ...overridingValuesFiles)],
       note: t`Workers that are not in this file are deleted, with their volumes.`,
     },
   ],
