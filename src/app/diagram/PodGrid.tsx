@@ -223,7 +223,8 @@ function describeRecovery(pods: readonly Pod[], installation: InstallationModel,
   if ('disks' in failure) return labels.volumeLost()
   if ('restart' in failure) return labels.restarts()
   const { back: recoveriesByPodName } = predictFailureOutcome(installation, failure)
-  // A pod comes back by `itself`, after a step by `hand`, or only when something else is available again.
+  // `until` says what a failed pod waits for: `itself` if it needs no help, `hand` if it needs a manual step.
+  // Any other value means that something else must be available again.
   const waysOfRecovery = pods.map(({ name }) =>
     Object.hasOwn(recoveriesByPodName, name) ? recoveriesByPodName[name]?.until : undefined,
   )

@@ -5,9 +5,10 @@ import type { FormTableCell, QuestionEntry, StepEntry, FieldGroup, FormRow } fro
 import type { WizardState } from '../base/state/store.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'
 
-// Decides which parts of a form step are shown, and which fields differ from the chart defaults. A step has
-// groups. The rows, collapsible sections and table cells of a group are all field sets, which have entries:
-// fields and questions. Groups, field sets and entries may each have a condition, `when`.
+// Decides which parts of a form step are shown, and which fields differ from the chart defaults.
+//
+// A step consists of groups. A group consists of "field sets": rows, collapsible sections and table cells. A
+// field set consists of "entries": fields and questions. Each of these parts may have a condition, `when`.
 
 export { isEntryShown, isFormLocationShown } from '../base/state/visible-entries.ts'
 

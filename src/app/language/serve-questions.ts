@@ -88,11 +88,11 @@ export function createEditorMessageHandler(
  * loaded.
  */
 export async function loadEditorData(catalog: Catalog, userLanguageId: LanguageId): Promise<EditorChartData> {
-  // A lifetime says in which chart versions a setting exists. Loading the language only activates the
-  // translations, so it has no result.
   const [findLifetime, knownSettings] = await Promise.all([
+    // A lifetime says in which chart versions a setting exists.
     loadLifetimeLookup(),
     loadKnownSettingsTree(),
+    // This only activates the translations, so it has no result.
     loadLanguageInWorker(userLanguageId),
   ])
   return { catalog, findLifetime, knownSettings, findHelpText }

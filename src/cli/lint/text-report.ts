@@ -61,8 +61,8 @@ export function formatLintTextReport(
   if (uncheckedPartsText !== null) summaryParts.push(uncheckedPartsText)
 
   // The hint names options, such as `--nodes`, that would make findings more precise. If all findings are
-  // printed, it gets its own section below them. Otherwise it may concern hidden findings, so it goes into
-  // the summary line, which counts them.
+  // printed, the hint gets a section below them. Otherwise the hint may be about a hidden finding, so it goes
+  // into the summary, next to the number of hidden findings.
   const missingFlagsHint = formatMissingFlagsHint(configurations)
   if (missingFlagsHint !== null) {
     if (hiddenCount === 0) sections.push(`${missingFlagsHint}\n`)
@@ -91,9 +91,9 @@ function selectFindingsToPrint(
 }
 
 /**
- * If the user has not said whether there is a licence, each setting that needs one has an `info` finding.
- * This merges them into one, which is always printed, because most such control planes exit without a
- * licence.
+ * Merges the `info` findings about settings that need a licence into one finding. They appear if the user has
+ * not said whether there is a licence. The merged finding is always printed, because without a licence, most
+ * of these settings make the control plane exit.
  */
 function mergeLicenceFindings(locatedFindings: readonly LocatedFinding[]): LocatedFinding | null {
   const licenceFindings = locatedFindings.filter(

@@ -43,11 +43,13 @@ export function toPlanJson(details: ChangeDetails): PlanJson {
     // `toReplacementJson` instead.
     identity: [],
     warnings: details.warnings,
+    // `isUnknown` says that a change of the installer has an effect that we cannot predict.
     isUnknown: installerReport.changes.some((fieldChange) => fieldChange.isUnknown),
     ...toInstallerReportJson(installerReport),
     effects: addInstallerEffects(details.effects, installerReport).map(toEffectJson),
     changes: details.rows.map(toChangedValueJson),
     hangsOnHost: plan.dependsOnHostVersion,
+    // `conditions` lists what the host cluster must newly provide, with the commands that check it.
     conditions: plan.newHostChecks.map(({ id, requiredObject, title, command }) => ({
       id,
       needs: requiredObject,

@@ -170,8 +170,8 @@ const rowShapes: readonly RowShape[] = [
         emptyOptionLabel: () => t`Any effect`,
       },
     ],
-    // A toleration without a value gets the operator Exists. Kubernetes would assume Equal, which then
-    // matches only taints without a value.
+    // The operator has no column, because it follows from the value. A toleration without a value gets
+    // Exists. Kubernetes would assume Equal, which then matches only taints without a value.
     derivedProperties: {
       properties: ['operator'],
       add: (item) => ('value' in item ? item : { ...item, operator: 'Exists' }),
@@ -189,8 +189,8 @@ const rowShapes: readonly RowShape[] = [
       { title: () => t`target port`, property: 'targetPort', isNumeric: true },
       { title: () => t`node port`, property: 'nodePort', format: 'port', isNumeric: true },
     ],
-    // Listing `protocol` here lets a port that has one still fit into a row. `add` adds no protocol, because
-    // the API is served over TCP, which is the default.
+    // An item with a property that has no column is edited as YAML, unless the property is listed here. `add`
+    // adds no protocol, because the API is served over TCP, which is the default.
     derivedProperties: { properties: ['protocol'], add: (item) => item },
   },
   {
@@ -214,7 +214,7 @@ export const findRowShape = (
   setting: Pick<ChartSetting, 'path' | 'type' | 'itemType'>,
 ): RowShape | undefined =>
   rowShapes.find(({ type, pathPattern, itemType, sectionConverter }) => {
-    // A section is always a map in the schema, whatever its rows are.
+    // With a converter, `type` is that of the converted rows. The section itself is always a map.
     const schemaType = sectionConverter ? 'object' : type
     if (schemaType !== setting.type) return false
     return pathPattern ? pathPattern.test(setting.path.join('.')) : itemType === setting.itemType

@@ -42,6 +42,7 @@ export function convertOverrides(
   targetCatalog: Catalog,
   runningValues: JsonObject = {},
 ): JsonObject {
+  // Start from the settings as the running release has them, wherever the user has not edited them.
   let values = undoUneditedMoves(overrides, runningValues, currentCatalog)
   // These two steps act on settings that are too new for the target chart.
   values = restoreOlderPaths(values, targetCatalog)

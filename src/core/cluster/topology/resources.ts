@@ -64,8 +64,9 @@ export function readResourceAmount(
 }
 
 /**
- * Whether the chart renders the ResourceQuota or the LimitRange, given one of `policyEnabledPaths`. Each is
- * also rendered if the other is enabled, unless it is disabled itself.
+ * Checks whether the chart renders a policy: the ResourceQuota or the LimitRange. `enabledPath` is one of
+ * `policyEnabledPaths`. Enabling one policy also renders the second, unless the second is explicitly
+ * disabled.
  */
 export function isPolicyRendered({ values }: Pick<ValuesContext, 'values'>, enabledPath: Path): boolean {
   // Each switch is `true`, `false` or `auto`, as a boolean or a string.

@@ -17,22 +17,23 @@ import { formatPlanEdit } from './upgrades.ts'
 // The first steps of an upgrade plan, in which the user corrects the new values before anything changes in
 // the cluster. A plan may pass through intermediate chart versions. Its last upgrade is the one to the new
 // values.
+//
+// A "version error" is an error that comes with the new chart version, and not with the user's edits.
 
 export interface CorrectedValues {
   /** One step for each correction. */
   readonly correctionSteps: readonly PlanStep[]
-  /**
-   * The release with the corrected values, the effects of the upgrade to it, and the corrections of harmful
-   * effects.
-   */
+  /** The result of the last upgrade, once all corrections are made. */
   readonly lastUpgrade: CorrectedRelease
-  /** The errors that come with the new chart version, and that no correction removes. */
+  /** The version errors that no correction removes. */
   readonly remainingErrors: readonly Finding[]
 }
 
 /**
- * Corrects the new values in three ways: it updates a pinned image tag, removes the errors that come with the
- * new chart version, and avoids each harmful effect of the upgrade that a setting can avoid.
+ * Corrects the new values in three ways:
+ * 1. It updates an image tag that is pinned to the running version.
+ * 2. It removes the version errors.
+ * 3. It avoids each harmful effect of the upgrade that a setting can avoid.
  * @param precedingRelease the last intermediate version, or the running release if there is none
  */
 export function correctNewValues(input: PlanInput, precedingRelease: RenderedRelease): CorrectedValues {
@@ -50,6 +51,7 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
   const releaseForNewVersion = renderWithCorrections(input, versionCorrections)
 
   const lastUpgrade = correctHarmfulEffects(precedingRelease, releaseForNewVersion, renderNewChart)
+  // `lastUpgrade.corrections` has only the corrections of harmful effects.
   const effectCorrections = lastUpgrade.corrections.map((correction) => ({
     ...correction,
     reason: summariseEffect(correction.effect.name),
@@ -65,8 +67,8 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
 }
 
 /**
- * Returns the IDs of the rules for which the new chart has errors even with the running values. These errors
- * come from the version, and not from the user's edits.
+ * Returns the IDs of the rules that report version errors. To find them, the new chart is checked with the
+ * running values, which have none of the user's edits.
  */
 function findVersionErrorRuleIds(input: PlanInput): ReadonlySet<string> {
   const { runningRelease, newRelease } = input
@@ -108,9 +110,10 @@ function buildCorrectionStep(
 }
 
 /**
- * Returns the step that lists the values that had to be migrated for the new chart; empty if there are none.
- * @param migratedFileName a file that already has the migrated values. The step then only names this file,
- *   because the later upgrade steps of the plan list the changes themselves
+ * Returns the step that tells the user how to migrate the new values to the new chart. The list is empty if
+ * nothing has to be migrated.
+ * @param migratedFileName a file that already has the migrated values. If it is given, the step names this
+ *   file instead of listing each change.
  */
 export function buildMigrationSteps(
   { migrationMessages = [], newRelease }: PlanInput,
@@ -129,29 +132,36 @@ export function buildMigrationSteps(
 }
 
 /**
- * Returns the step that lists the errors in the new values which no correction removes. There is no such step
- * if other effects of the upgrade already report all the invalid settings.
+ * Returns the step that asks the user to fix the errors in the new values by hand. The list is empty if the
+ * corrections remove all errors, or if the plan already reports every invalid setting elsewhere.
  */
 export function buildInvalidValuesSteps(
-  {
-    from: oldRelease,
-    to: uncorrectedRelease,
-  }: { readonly from: RenderedRelease; readonly to: RenderedRelease },
+  uncorrectedUpgrade: { readonly from: RenderedRelease; readonly to: RenderedRelease },
   errors: readonly Finding[],
   correctionSteps: readonly PlanStep[],
 ): readonly PlanStep[] {
   const correctedPaths = correctionSteps.flatMap(({ edits = [] }) => edits.map(({ path }) => path))
   const isCorrected = (error: Finding): boolean =>
     error.paths.some((path) => correctedPaths.some((correctedPath) => isPathPrefix(correctedPath, path)))
-  const remainingErrors = errors.filter((error) => !isCorrected(error))
-  if (remainingErrors.length === 0) return []
-  // The analysed release does not have the corrections yet, so it gets all errors, not only the remaining
-  // ones. The first path of an error is its main setting.
-  const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
-  const { effects } = analyseUpgrade(oldRelease, uncorrectedRelease, invalidPaths)
-  // An invalid setting gets the effect `value-invalid` only if no other effect reports an error for it.
-  const hasOtherwiseUnreportedError = effects.some(({ name }) => name === 'value-invalid')
-  if (!hasOtherwiseUnreportedError) return []
-  const blocks = runbookBlock.list(remainingErrors.map(({ message }) => message))
+  const uncorrectedErrors = errors.filter((error) => !isCorrected(error))
+  if (uncorrectedErrors.length === 0) return []
+  if (areAllErrorsReportedAsEffects(uncorrectedUpgrade.from, uncorrectedUpgrade.to, errors)) return []
+  const blocks = runbookBlock.list(uncorrectedErrors.map(({ message }) => message))
   return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
+}
+
+/**
+ * Checks whether the setting of each error also causes a specific effect of the upgrade, such as a refused
+ * store.
+ */
+function areAllErrorsReportedAsEffects(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  errors: readonly Finding[],
+): boolean {
+  // The first path of an error is its main setting.
+  const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
+  const { effects } = analyseUpgrade(from, to, invalidPaths)
+  // An invalid setting without a specific effect gets the general effect `value-invalid`.
+  return effects.every(({ name }) => name !== 'value-invalid')
 }
