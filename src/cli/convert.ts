@@ -110,13 +110,16 @@ async function resolveRequestedMinor(
 
 /** Returns a line such as `values.yaml:3:1: The message. Choose one with --name a|b.` */
 function describeFailure(fileName: string, failure: ImportFailure): string {
-  // The position and the request to choose are removed, because they are printed in a form for the command
-  // line.
+  // The position is printed after the file name instead, and the request is replaced by one that names the
+  // flag.
   const message = toPrintableLine(failure.message.replace(positionOrRequestPattern, ''))
   return `${fileName}:${failure.line}:${failure.column}: ${message}${formatChoiceHint(failure)}\n`
 }
 
-/** If the user must choose a distribution or one of several virtual clusters, says how. */
+/**
+ * Names the flag and its possible values if the import needs a choice: of a distribution (the reason
+ * `ambiguous`), or of one of several virtual clusters. Only these two failures have `options`.
+ */
 function formatChoiceHint(failure: ImportFailure): string {
   if (!('options' in failure)) return ''
   const isDistroUnclear = failure.reason === 'ambiguous'

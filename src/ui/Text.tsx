@@ -59,6 +59,7 @@ interface FindingCountBadgeProps {
   readonly count: number
 }
 
+/** A count such as `2<hidden> errors</hidden>` shows only the number. The word is for screen readers. */
 const countRenderers = { hidden: (content: string) => <VisuallyHidden>{content}</VisuallyHidden> }
 
 /** Number of findings of a severity. Renders nothing for zero. */

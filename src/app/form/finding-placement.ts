@@ -7,8 +7,8 @@ import type { WizardState } from '../base/state/store.ts'
 // dotted path of its setting.
 
 /**
- * The anchor for findings whose field is hidden. They are shown at the end of the step, where they move no
- * control.
+ * The anchor for findings whose field is hidden. They are shown at the end of the step, so that they do not
+ * push other fields down when they appear.
  */
 export const endOfStepAnchor = 'end'
 
@@ -100,8 +100,8 @@ function isShownElsewhere(finding: Finding, stepId: string, { view }: WizardStat
   // A field whose value must still be filled in shows its own hint.
   if (finding.isValueToFill) return true
   // If adding nodes would help, the row "Available nodes" already reports the missing nodes.
-  const neededNodeCount = view.nodeShortage?.neededNodeCount
-  const wouldMoreNodesHelp = typeof neededNodeCount === 'number'
+  // `neededNodeCount` is null if no number of nodes would help.
+  const wouldMoreNodesHelp = typeof view.nodeShortage?.neededNodeCount === 'number'
   const hasAvailableNodesRow = stepId === 'high-availability' && wouldMoreNodesHelp
   return hasAvailableNodesRow && finding.rule === missingNodesRuleId
 }

@@ -4,8 +4,8 @@ import { readRowHealth } from './row-health.ts'
 import { createPastedObject, type PastedObject } from './seen-object.ts'
 import { isTableHeading } from './table-rows.ts'
 
-// Recognises the lines with which a new part of pasted terminal output begins: a command, a description (the
-// output of `kubectl describe`), or the status of a Helm release.
+// Recognises the lines with which a new section of pasted terminal output begins: a command, a table, a
+// description (the output of `kubectl describe`), or the status of a Helm release.
 
 const maxContinuationLines = 50
 
@@ -52,7 +52,7 @@ export function isStartOfDescription(lines: readonly string[], lineIndex: number
   return measureIndent(line) === 0 || secondDescribedFieldPattern.test(lines[lineIndex + 1] ?? '')
 }
 
-/** Returns the index of the line at which the next part of the text begins. */
+/** Returns the index of the line at which the next section begins. */
 export function findEndOfDescription(lines: readonly string[], start: number): number {
   const descriptionIndent = measureIndent(lines[start] ?? '')
   for (let lineIndex = start + 1; lineIndex < lines.length; lineIndex++) {

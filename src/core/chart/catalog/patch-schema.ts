@@ -19,9 +19,9 @@ interface AddedSetting {
 const registryPath = 'privateNodes.joinNode.containerd.registry'
 
 /**
- * This table covers only the patch versions whose chart we have read. Settings of later patch versions are
- * reported by a lint rule, and not by the schema. Source: chart/values.schema.json at every tag of
- * loft-sh/vcluster from v0.20.0 to v0.36.1.
+ * The settings that a stored schema has, but an earlier patch version lacks. Settings that are newer than the
+ * stored schema are not listed here: a lint rule reports them. Source: chart/values.schema.json at every tag
+ * of loft-sh/vcluster from v0.20.0 to v0.36.1.
  */
 const addedSettings: readonly AddedSetting[] = [
   // These three rows also affect `controlPlane.standalone.joinNode`, which shares their part of the schema.
@@ -38,7 +38,8 @@ const schemaKeywordsByWildcard: Readonly<Record<string, string>> = {
 }
 
 /**
- * Returns the schema of the catalog's exact chart version. It is the stored object if the two do not differ.
+ * Returns the schema of the catalog's exact chart version. If nothing has to change, the result is the same
+ * object as `catalog.schema`.
  */
 export const getSchemaOfExactVersion = /* @__PURE__ */ memoizePerObject((catalog: Catalog): JsonObject => {
   // A chart that the user supplied brings its own schema.

@@ -24,7 +24,13 @@ import { dropUnsupportedDataSource } from './volumes.ts'
 
 /** One reason why the API server rejects an object. */
 export interface ApiServerRejection {
-  /** Tells what fails: decoding, server-side apply, validation, or only the creation of pods. */
+  /**
+   * Tells what fails:
+   * - `decode`: a value has the wrong type.
+   * - `apply`: server-side apply, which Helm 4 uses and Helm 3 does not.
+   * - `invalid`: the validation of the fields.
+   * - `pod`: the object is accepted, but its pods are not created.
+   */
   readonly stage: RejectionStage
   readonly object: JsonObject
   /** The path of the faulty field. List items are given by their index. */
@@ -54,8 +60,8 @@ const maxCachedResults = 300
 const listIndexPattern = /^\d+$/
 
 /**
- * Lists what the API server of a Kubernetes version rejects. As in its own messages, earlier faults of an
- * object hide later ones.
+ * Lists what the API server of a Kubernetes version rejects. An object that fails in one step is not checked
+ * in the later steps. Admission is simulated only if no object has failed before.
  */
 export function validateObjects(
   objects: readonly JsonObject[],
@@ -69,7 +75,7 @@ export function validateObjects(
     for (const rejection of objectRejections) rejections.push(rejection)
     if (!decodedObject) continue
     decodedObjects.push(decodedObject)
-    // The cache returns the same decoded object for equal objects. Its rejections then name the first object.
+    // The cache returns the same decoded object for equal objects. Rejections then name the first of them.
     if (!originalsByDecodedObject.has(decodedObject)) originalsByDecodedObject.set(decodedObject, object)
   }
   if (rejections.length > 0) return rejections
@@ -128,10 +134,10 @@ function rejectAsUndecodable(object: JsonObject, path: Path, reason: string): Ob
   return { rejections: [{ stage: 'decode', object, path, reason }], decodedObject: null }
 }
 
-/** Of a kind whose fields we do not know, only the metadata can be validated. */
+/** Validates only the metadata, because we do not know the other fields of this kind. */
 function validateUnknownKind(object: JsonObject, kind: string, context: ValidationContext): ObjectResult {
   const rejections: ApiServerRejection[] = []
-  const addRejection = createCollector(object, rejections)
+  const addRejection = createRejectionAppender(object, rejections)
   const metadata = decodeKubernetesValue('ObjectMeta', object['metadata'] ?? {}, ['metadata'], addRejection)
   if (rejections.length === 0) {
     validateMetadata(metadata as DecodedMetadata, kind, new FaultReporter(addRejection), context)
@@ -141,43 +147,52 @@ function validateUnknownKind(object: JsonObject, kind: string, context: Validati
 
 function validateKnownKind(object: JsonObject, kind: string, context: ValidationContext): ObjectResult {
   const decodingRejections: ApiServerRejection[] = []
-  const struct = decodeKubernetesValue(kind, object, [], createCollector(object, decodingRejections))
-  // Stop at a wrong type or an unknown field: that is usually a typo, which explains a missing field best. Go
-  // on after a duplicate list item, which only Helm 4 rejects, because the object may also have a fault that
-  // stops Helm 3.
-  const applyRejections = decodingRejections.filter(isListItemRejectedByApply)
-  const hasWrongTypeOrField = applyRejections.length < decodingRejections.length
+  const struct = decodeKubernetesValue(kind, object, [], createRejectionAppender(object, decodingRejections))
+  // A wrong type or an unknown field ends the checks. It is usually a typo, which would also be reported as a
+  // missing field.
+  const hasWrongTypeOrField = decodingRejections.some((rejection) => !isAmbiguousListItem(rejection))
   if (hasWrongTypeOrField) return { rejections: decodingRejections, decodedObject: null }
 
+  // What remains are ambiguous list items. They stop only Helm 4, so we go on to look for faults that also
+  // stop Helm 3.
+  const listItemRejections = decodingRejections
   const decodedObject = prepareForValidation(struct as UntypedStruct, kind)
   const fieldRejections: ApiServerRejection[] = []
-  validateFields(decodedObject, kind, new FaultReporter(createCollector(object, fieldRejections)), context)
-  return { rejections: selectMostSeriousRejections(applyRejections, fieldRejections), decodedObject }
+  validateFields(
+    decodedObject,
+    kind,
+    new FaultReporter(createRejectionAppender(object, fieldRejections)),
+    context,
+  )
+  return { rejections: selectMostSeriousRejections(listItemRejections, fieldRejections), decodedObject }
 }
 
 /** Returns a function that appends the rejections of an object to the given list. */
-function createCollector(object: JsonObject, rejections: ApiServerRejection[]): ReportRejection {
+function createRejectionAppender(object: JsonObject, rejections: ApiServerRejection[]): ReportRejection {
   return (stage, path, reason) => {
     rejections.push({ stage, object, path, reason })
   }
 }
 
-/** Server-side apply rejects list items that it cannot tell apart, such as duplicates. */
-function isListItemRejectedByApply({ stage, path }: ApiServerRejection): boolean {
+/**
+ * Checks whether server-side apply rejects a list item that it cannot tell apart from another, such as a
+ * duplicate.
+ */
+function isAmbiguousListItem({ stage, path }: ApiServerRejection): boolean {
   return stage === 'apply' && listIndexPattern.test(path.at(-1) ?? '')
 }
 
 /**
- * Invalid fields are the most serious rejections. Server-side apply comes next, and the creation of pods
- * last.
+ * Returns the first of these groups that is not empty: invalid fields, ambiguous list items, and the
+ * remaining field rejections, which only prevent the creation of pods.
  */
 function selectMostSeriousRejections(
-  applyRejections: readonly ApiServerRejection[],
+  listItemRejections: readonly ApiServerRejection[],
   fieldRejections: readonly ApiServerRejection[],
 ): readonly ApiServerRejection[] {
   const invalidFields = fieldRejections.filter(({ stage }) => stage === 'invalid')
   if (invalidFields.length > 0) return invalidFields
-  return applyRejections.length > 0 ? applyRejections : fieldRejections
+  return listItemRejections.length > 0 ? listItemRejections : fieldRejections
 }
 
 /**

@@ -111,6 +111,7 @@ function evaluateSource(context: SourceContext): InstalledContent {
   const chartName = findRegistryChartName(context.source)
   if (chartName) return evaluateRegistryChart(context, chartName)
   const pathField = getTracedString(context.source, ['path'])
+  // A source without a chart or a path only supplies values files to other sources, through its `ref`.
   if (!pathField) return nothingInstalled
   const folder = resolveSourceFolder(context, pathField)
   return evaluateFolder(applyOverrideFiles(context, folder), folder)
@@ -142,12 +143,7 @@ function evaluateRegistryChart(context: SourceContext, chartName: TracedString):
 function resolveSourceFolder({ source, repository }: SourceContext, pathField: TracedString): string {
   const repoUrl = getTracedString(source, ['repoURL'])
   const folder = repoUrl?.value.startsWith(idpBuilderScheme)
-    ? toNormalizedPath(
-        repoUrl.location.file,
-        '..',
-        repoUrl.value.slice(idpBuilderScheme.length),
-        pathField.value,
-      )
+    ? toNormalizedPath(resolveIdpBuilderFolder(repoUrl), pathField.value)
     : toNormalizedPath(pathField.value)
   if (repository.listFolder(folder).length > 0) return folder
   throw new EvaluatorLimitationError(
@@ -155,6 +151,11 @@ function resolveSourceFolder({ source, repository }: SourceContext, pathField: T
     pathField.location,
     repoUrl?.value,
   )
+}
+
+/** For example, `cnoe://manifests` in the file `apps/shop.yaml` gives `apps/manifests`. */
+function resolveIdpBuilderFolder(repoUrl: TracedString): string {
+  return toNormalizedPath(repoUrl.location.file, '..', repoUrl.value.slice(idpBuilderScheme.length))
 }
 
 /** Files such as `.argocd-source.yaml` in the folder change the settings of the source. */
@@ -219,7 +220,10 @@ function buildKustomizeSource(
   return buildFolder(repository, folder, { addedFields: createTracedMap(source.location, addedEntries) })
 }
 
-/** Describes the Helm release that a source installs, with its merged values. */
+/**
+ * Describes the Helm release that a source installs, with its merged values. For a chart in the repository,
+ * the result is only the template for the virtual clusters that the chart may contain.
+ */
 function createCluster(context: SourceContext, origin: ChartOrigin): TracedCluster {
   const { application, repository } = context
   const chartSource = toChartSource(context, origin)

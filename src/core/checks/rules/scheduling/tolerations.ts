@@ -127,7 +127,7 @@ function repairByQuoting(context: RuleContext, { path, toleration }: TolerationE
     const fieldValue = toleration[field] ?? null
     const isMapOrList = typeof fieldValue === 'object'
     if (isMapOrList) return null
-    // Only the file tells `1.10` from `1.1`.
+    // YAML reads `1.10` as the number 1.1, so the spelling in the file is preferred.
     const spellingInFile = context.findScalarSpelling?.([...path, field], fieldValue)
     quotedToleration[field] = spellingInFile ?? String(fieldValue)
   }

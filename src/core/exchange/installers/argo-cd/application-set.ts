@@ -86,8 +86,9 @@ export function formatApplicationSet(name: string, spec: JsonObject): string {
 }
 
 /**
- * With secret values, the ApplicationSet is a private file: Argo CD cannot read Helm values from a Secret,
- * but this file is applied by hand, so it can contain them and stay out of Git.
+ * Returns the file of the ApplicationSet. Argo CD cannot read Helm values from a Secret, so secret values are
+ * written into this file. The file then goes into the folder that Git ignores. That works because the user
+ * applies the file by hand.
  */
 export function buildApplicationSetFile(input: FleetInput, text: string): DownloadFile {
   const hasSecretValues = input.getSecretValues !== null
