@@ -9,6 +9,9 @@ import { isRankedBefore } from '../symptoms/precedence-groups.ts'
 
 // A symptom in the pasted text can have several causes. This file collects the details from the text that
 // help to choose between them.
+//
+// A "problem" is a symptom of one Kubernetes object. That object is the `subject` of the problem, and has the
+// type `ObjectOfLine`. `evidence` is the parsed text.
 
 /** The details of one problem. */
 export interface ProblemDetails {
@@ -39,31 +42,7 @@ interface PodName {
   readonly namespace: string | undefined
 }
 
-/** Longer texts are logs, of which only the lines around the problem count. */
-const maxFullySearchedLines = 3000
-const nearbyLineCount = 60
-/** Only a text with fewer lines can be the user's description of the problem in their own words. */
-const handwrittenTextLineLimit = 200
-
 const schemaErrorPattern = /[Aa]dditional propert/
-/**
- * Matches the names of vCluster and its vendor, or one of its roles and service accounts, such as
- * `role "vc-a"`.
- */
-const vclusterMentionPattern = /vcluster|loft\.sh|(?:roles?|accounts?)\S* "vc-/i
-/** Matches "pod web-0 in namespace shop", also without the namespace. */
-const podMentionPattern =
-  /\b[Pp]od (?:is |called )?"?(?<name>[a-z0-9][a-z0-9-]*-\d+)\b(?:.*\bnamespace "?(?<namespace>[a-z0-9-]+))?/
-/** Matches `lookup a.b.svc on 10.96.0.10:53: no such host`. */
-const failedLookupPattern = /lookup (?<hostname>[^\s:]+?)\.?(?: on (?<server>\S+?):53)?: no such host/
-/** Matches the DNS name of a Service, such as `a.b.svc` or `a.vcluster-a`. */
-const serviceHostnamePattern = /\.svc(?:\.|$)|\.cluster\.local$|^[a-z0-9-]+\.vcluster-[a-z0-9-]+$/
-/** Matches the usual addresses of a cluster's DNS server, such as `10.96.0.10`. */
-const clusterDnsServerPattern = /\.0\.10$|^169\.254\.20\.10$/
-/** Matches an address of the computer itself or of a home network. */
-const localAddressPattern = /^(?:127|192\.168)\./
-/** Argo CD and Flux run in a cluster, and an unknown program may do so. */
-const inClusterLogSources = ['argo-cd', 'flux', 'unknown'] as const
 
 export function collectProblemDetails(
   foundProblem: ObservedProblem,
@@ -74,6 +53,7 @@ export function collectProblemDetails(
   const { evidence } = outputWithClusters
   const problem = { ...foundProblem, subject: completeSubject(foundProblem, outputWithClusters) }
   const { symptom, logSources, lineIndex } = problem
+  // `faultCandidateLines` has all lines of the text, but those that cannot report a fault are blank.
   const message = evidence.faultCandidateLines[lineIndex] ?? ''
   const nearbyText = extractNearbyText(evidence, lineIndex)
   // Helm's schema errors span several lines, so the setting may be on another line than the message.
@@ -96,10 +76,20 @@ export function collectProblemDetails(
   }
 }
 
+/** A text with more lines is a log, of which only the lines around the problem count. */
+const maxFullySearchedLines = 3000
+const nearbyLineCount = 60
+
 function extractNearbyText({ allLines }: ParsedOutput, lineIndex: number): string {
   if (allLines.length <= maxFullySearchedLines) return allLines.join('\n')
   return allLines.slice(Math.max(0, lineIndex - nearbyLineCount), lineIndex + nearbyLineCount).join('\n')
 }
+
+/**
+ * Matches the names of vCluster and its vendor, or one of its roles and service accounts, such as
+ * `role "vc-a"`.
+ */
+const vclusterMentionPattern = /vcluster|loft\.sh|(?:roles?|accounts?)\S* "vc-/i
 
 function hasLinkToVirtualCluster(
   { subject, logSources }: ObservedProblem,
@@ -107,14 +97,14 @@ function hasLinkToVirtualCluster(
   nearbyText: string,
 ): boolean {
   if (subject.cluster !== undefined || logSources.has('syncer')) return true
-  // Hints elsewhere in the text count only if the problem names no object.
+  // Hints elsewhere in the text count only if the subject is unknown.
   if (subject.name !== undefined) return false
   return knownClusters.size > 0 || deploymentMode !== null || vclusterMentionPattern.test(nearbyText)
 }
 
 /**
- * Finds the object of events and logs that were copied without its name: it is the only pod that is not
- * ready, or the one that the user mentions.
+ * Returns the subject of a problem. If the user pasted a log without the name of its pod, the pod is guessed:
+ * it is the only pod that is not ready, or else the only pod that the user mentions.
  */
 function completeSubject(
   { symptom, subject }: ObservedProblem,
@@ -125,15 +115,17 @@ function completeSubject(
     const membership = findClusterMembership(name, namespace, evidence, knownClusters)
     return { ...subject, name, namespace: namespace ?? membership.cluster?.namespace, ...membership }
   }
-  // Symptoms are ranked in the order in which an installation can fail. Only one that comes after
-  // `rejected-object`, where Kubernetes refuses to admit an object, can be about a pod that exists.
-  const isAfterAdmission = isRankedBefore('rejected-object', symptom.rankedAs)
-  const unreadyPod = isAfterAdmission ? findOnlyUnreadyPod(evidence) : undefined
+  // Symptoms are ranked in the order in which an installation can fail. Up to the rank `rejected-object`,
+  // Kubernetes has not created a pod yet.
+  const canPodExist = isRankedBefore('rejected-object', symptom.rankedAs)
+  const unreadyPod = canPodExist ? findOnlyUnreadyPod(evidence) : undefined
   if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
-  // If any Kubernetes cluster can write the message, the pod's name may show whether it is about vCluster.
-  if (!symptom.alsoOccursWithoutVcluster) return subject
-  const mentionedPod = findOnlyMentionedPod(evidence.faultCandidateLines)
-  if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
+
+  if (symptom.alsoOccursWithoutVcluster) {
+    // The name of the pod may then show whether the message is about vCluster at all.
+    const mentionedPod = findOnlyMentionedPod(evidence.faultCandidateLines)
+    if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
+  }
   return subject
 }
 
@@ -141,6 +133,12 @@ function findOnlyUnreadyPod({ objects }: ParsedOutput): ParsedOutput['objects'][
   const unreadyPods = objects.filter((object) => object.kind === 'pod' && object.isReady === false)
   return unreadyPods.length === 1 ? unreadyPods[0] : undefined
 }
+
+/** Only a text with fewer lines can be the user's description of the problem in their own words. */
+const handwrittenTextLineLimit = 200
+/** Matches "pod web-0 in namespace shop", also without the namespace. */
+const podMentionPattern =
+  /\b[Pp]od (?:is |called )?"?(?<name>[a-z0-9][a-z0-9-]*-\d+)\b(?:.*\bnamespace "?(?<namespace>[a-z0-9-]+))?/
 
 /** Finds the pod in a person's own description, if all mentions name the same one. */
 function findOnlyMentionedPod(lines: readonly string[]): PodName | undefined {
@@ -155,6 +153,11 @@ function findOnlyMentionedPod(lines: readonly string[]): PodName | undefined {
   return firstMention
 }
 
+/** Matches `lookup a.b.svc on 10.96.0.10:53: no such host`. */
+const failedLookupPattern = /lookup (?<hostname>[^\s:]+?)\.?(?: on (?<server>\S+?):53)?: no such host/
+/** Matches the DNS name of a Service, such as `a.b.svc` or `a.vcluster-a`. */
+const serviceHostnamePattern = /\.svc(?:\.|$)|\.cluster\.local$|^[a-z0-9-]+\.vcluster-[a-z0-9-]+$/
+
 function parseFailedLookup(line: string, logSources: ObservedProblem['logSources']): FailedDnsLookup | null {
   const { hostname, server } = failedLookupPattern.exec(line)?.groups ?? {}
   if (hostname === undefined) return null
@@ -162,6 +165,13 @@ function parseFailedLookup(line: string, logSources: ObservedProblem['logSources
   const isFromInside = server !== undefined && isLookupFromCluster(server, logSources)
   return { hostname, clientLocation: isFromInside ? 'inside' : 'outside' }
 }
+
+/** Matches the usual addresses of a cluster's DNS server, such as `10.96.0.10`. */
+const clusterDnsServerPattern = /\.0\.10$|^169\.254\.20\.10$/
+/** Matches an address of the computer itself or of a home network. */
+const localAddressPattern = /^(?:127|192\.168)\./
+/** Argo CD and Flux run in a cluster, and an unknown program may do so. */
+const inClusterLogSources = ['argo-cd', 'flux', 'unknown'] as const
 
 function isLookupFromCluster(dnsServer: string, logSources: ObservedProblem['logSources']): boolean {
   if (clusterDnsServerPattern.test(dnsServer)) return true

@@ -28,6 +28,9 @@ import type { Fleet } from '../../core/index.ts'
 // Builds the install guide for one virtual cluster or for a fleet: the files for an installer such as Helm or
 // Flux, and the steps to apply them. A fleet is a group of virtual clusters with shared values: either a list
 // of names, or one for each pull request.
+//
+// The user can have secrets moved into the "secrets folder", which Git ignores. Some installers split the
+// secrets off into a file of their own there. With other installers, all files move into that folder.
 
 /** Files, and how to install them. */
 export interface InstallGuide {
@@ -57,7 +60,7 @@ export function buildFailedGuide(problem: string): InstallGuide {
 export function buildSingleClusterGuide(
   request: DeliveryRequest,
   fileInput: DownloadInput,
-  { hasSecrets: hasSecretValues }: { readonly hasSecrets: boolean },
+  { hasSecrets }: { readonly hasSecrets: boolean },
 ): InstallGuide {
   const { config, catalog, view, shell } = request
   const result = buildDownloadFiles(request.installerId, fileInput)
@@ -71,33 +74,29 @@ export function buildSingleClusterGuide(
   if (isRunning) return guideWithoutSteps
 
   const downloadFormat = getDownloadFormat(request.installerId)
-  // The steps need to know only about secrets that were not moved into a file of their own.
-  const areSecretsInInstalledFiles = hasSecretValues && !hasSplitOffSecrets(fileInput, files)
   const stepInput = {
     ...view,
     config,
     chart: catalog,
     files: listFilesToInstall(files),
-    hasSecrets: areSecretsInInstalledFiles,
+    hasSecrets: hasSecrets && !hasSplitOffSecrets(fileInput, files),
     setUps,
   }
-  if (!downloadFormat.valuesSource) {
+  // `valuesSource` says how an install command reads the values. It is unset if the installer's own files
+  // contain them.
+  const { valuesSource } = downloadFormat
+  if (!valuesSource) {
     return { ...guideWithoutSteps, steps: buildInstallSteps(downloadFormat, stepInput, shell) }
   }
 
-  // This installer is a command, which gets the values either directly or from a file.
-  const valuesDelivery = chooseValuesDelivery(
-    downloadFormat.valuesSource,
-    buildDownloadValues(fileInput),
-    hasSecretValues,
-  )
+  const valuesDelivery = chooseValuesDelivery(valuesSource, buildDownloadValues(fileInput), hasSecrets)
   const steps = buildInstallSteps(downloadFormat, { ...stepInput, delivery: valuesDelivery }, shell)
   return { ...guideWithoutSteps, steps, valuesFileReason: valuesDelivery.reasonForFile }
 }
 
 /**
- * Checks whether the secrets were moved into the folder that Git ignores, while other files remain outside
- * it. With some installers, all files move there instead.
+ * Checks whether the secrets are in a file of their own. The install steps then treat the other files as free
+ * of secrets.
  */
 function hasSplitOffSecrets(fileInput: DownloadInput, files: readonly DownloadFile[]): boolean {
   const areSecretsMoved = fileInput.secrets !== null
@@ -105,8 +104,8 @@ function hasSplitOffSecrets(fileInput: DownloadInput, files: readonly DownloadFi
 }
 
 /**
- * Lists the file names for the install commands. If all files are in the folder that Git ignores, an earlier
- * step changes into that folder, so its prefix is removed.
+ * Lists the file names for the install commands. If all files are in the secrets folder, the user runs the
+ * commands in that folder, so the names lack its prefix.
  */
 function listFilesToInstall(files: readonly DownloadFile[]): readonly string[] {
   // The `.gitignore` of that folder is plain text, and is not installed.
@@ -121,8 +120,8 @@ export function buildFleetGuide(
   { config, catalog, view, secrets }: DownloadInput,
   operations: ConfigOperations,
 ): InstallGuide {
-  // Renaming the release to a made-up name reveals the values that depend on the name, and therefore differ
-  // between the virtual clusters.
+  // The release is renamed to a placeholder name. Each value that then contains this name differs between the
+  // members of the fleet.
   const placeholderConfig = operations.performAction(config, {
     type: 'edit',
     patch: { release: placeholderRelease },
@@ -162,18 +161,15 @@ function hasListOfNames(fleet: Fleet): boolean {
   return fleet.kind === 'several'
 }
 
-/**
- * Builds the install steps for one member of a fleet, from a request whose config has the made-up release
- * name.
- */
+/** Builds the install steps for one member of a fleet. The config of the request has the placeholder name. */
 function buildMemberSteps(
   fleet: Fleet,
   request: DeliveryRequest,
   operations: ConfigOperations,
 ): readonly InstallStep[] {
   const { config, catalog, shell } = request
-  // The user may also have typed `each-vcluster` in the values, to stand for the name of each member. That
-  // text is replaced by the made-up name too.
+  // In the values, the user can write `each-vcluster` for the name of the member. That word becomes the
+  // placeholder name too.
   const memberConfig = { ...config, overrides: insertPlaceholderReleaseName(config.overrides) }
   const mayOverwriteExistingRelease =
     hasListOfNames(fleet) && !findFleetSupport(request.installerId)?.failsIfReleaseExists
@@ -184,7 +180,7 @@ function buildMemberSteps(
     files: ['values.yaml'],
     hasSecrets: false,
     setUps,
-    // With this flag, the steps ask the user to check for each name that nothing is installed under it yet.
+    // This makes the steps ask the user to check that no release exists yet under any of the names.
     isOneOfSeveral: mayOverwriteExistingRelease,
   }
   // The steps before and after the installation are the same for all installers, so Helm's are used.

@@ -53,6 +53,7 @@ function hasSecretInComments(valuesYaml: string, redactedConfig: Config): boolea
  */
 export function isCommittedToGit(config: Config, installerId: DownloadFormatId): boolean {
   const isFleet = getFleetIfSupported(config.cluster) !== null
+  // `commitEffect` says what a commit of the installer's files does. It is null if they are not committed.
   const areFilesMeantForGit = getDownloadFormat(installerId).commitEffect !== null
   return isFleet || areFilesMeantForGit
 }

@@ -23,8 +23,10 @@ interface WorkerScript {
 
 /**
  * Returns the function that starts a script as a worker. It creates a Trusted Types policy, so call it only
- * once per policy name. Messages between threads are not type-checked: with `unknown` and `never`, the result
- * fits a client with any message and reply types.
+ * once per policy name.
+ *
+ * Messages between threads are not type-checked. The type arguments `unknown` and `never` let any
+ * `WorkerClient` use the result.
  */
 export function createWorkerConnector({
   policyName,

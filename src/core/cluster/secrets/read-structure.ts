@@ -47,6 +47,7 @@ export function parseStructure(source: string): ParsedStructure | null {
   }
   const yamlRoots = parseYamlRoots(maskTemplateActions(source))
   const roots = yamlRoots.map((yamlRoot) => convertNode(yamlRoot, '', conversion))
+  // Only a scalar has a `text`.
   const hasScalarRoot = roots.some((root) => root.text !== null)
   if (roots.length === 0 || hasScalarRoot) return null
   return { roots, keys: conversion.keyPositions }
@@ -102,7 +103,8 @@ function convertScalar(yamlNode: YamlNode, key: string, source: string): Positio
 
 function convertBlockScalar(yamlNode: YamlNode, key: string, source: string): PositionedNode {
   const { startAfterAnchorAndTag: indicatorOffset, unquotedStart, end } = yamlNode
-  // `unquotedStart` is -1 in an empty block, so it is clamped to the extent of the block.
+  // `unquotedStart` is the start of the text after the `|` or `>`. In an empty block it is -1, so it is
+  // clamped.
   const contentStart = Math.min(Math.max(unquotedStart, indicatorOffset), end)
   return {
     ...createScalarNode(source, key, { start: contentStart, end }),

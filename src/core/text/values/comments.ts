@@ -21,7 +21,7 @@ interface CommentBlock {
   readonly isOnOwnLines: boolean
 }
 
-/** One or more comment lines, with the path of the key or list item below them. */
+/** Comment lines that the wizard may have generated, with the path of the key or list item below them. */
 interface CommentCandidate {
   readonly comment: YamlComment
   readonly path: Path

@@ -127,6 +127,8 @@ function findLegacySecretConflict(context: RuleContext): RawFinding | null {
   const hasAdditionalSecrets = read.list(context.values, additionalSecretsPath).length > 0
   if (!hasLegacySecret || !hasAdditionalSecrets) return null
 
+  // The fix turns the legacy Secret into an additional one, which needs its own copy of the inherited
+  // settings.
   const movedSecret: Record<string, Json> = {}
   if (name !== '') movedSecret['name'] = name
   if (namespace !== '') movedSecret['namespace'] = namespace

@@ -83,6 +83,7 @@ const templateInManifestsRule: Rule = {
     ],
     good: [
       manifestsExample(exampleConfigMapYaml('"{{ $labels.instance }} is down"')),
+      // The action in the Ingress host shows that another tool renders the whole file.
       buildInitManifestExample(
         { manifests: exampleConfigMapYaml('"{{ .Release.Name }}"') },
         { controlPlane: { ingress: { host: '{{ .Values.host }}' } } },
@@ -171,8 +172,8 @@ function checkUnrenderedActions(context: RuleContext, manifestsPath: Path): read
 function buildMoveToTemplateFix(context: RuleContext, manifestsPath: Path, text: string): Fix {
   const sectionPath = manifestsPath.slice(0, -1)
   const templatePath = [...sectionPath, 'manifestsTemplate']
-  // The existing template may be a placeholder that another tool fills in, such as `${MANIFESTS}`. `values`
-  // leaves placeholders out, so reading the template from there would make the fix delete it.
+  // The existing template may be a placeholder that another tool fills in, such as `${MANIFESTS}`.
+  // `context.values` leaves placeholders out, but `overridesAsWritten` has them, so the fix keeps them.
   const existingTemplate = read.string(context.overridesAsWritten ?? context.values, templatePath)
   const newTemplate = existingTemplate ? `${text.trimEnd()}\n---\n${existingTemplate}` : text
   const edits = [editValue.unset(manifestsPath), editValue.set(templatePath, newTemplate)]
