@@ -30,8 +30,9 @@ const finishedPodStatusPattern = /^(?:Completed|Succeeded)$/
 const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
 
 /**
- * The result is "healthy" only if a control plane is ready and nothing else is down. Otherwise, it is
+ * Returns "healthy" if a control plane is ready and nothing else is down. Otherwise, the result is
  * inconclusive.
+ * @param symptomMatches the known messages in the output; none of them reports a failure
  */
 export function diagnoseWithoutFailure(
   symptomMatches: readonly SymptomMatch[],
@@ -45,13 +46,20 @@ export function diagnoseWithoutFailure(
   const objects = listObjectsWithClusters(evidence, knownClusters).filter(({ cluster }) =>
     fitsRequestedCluster(cluster, parsedOutput),
   )
+  // These sentences summarise the objects in the output, such as how many pods are running.
   const stateSentences = summariseClusterState(parsedOutput, { shouldListAllGroups: true })
-  const proofSentences = [...listReadinessProof(objects, stateSentences)]
+  // The summary already counts running pods and the rows of `vcluster list`, so it can serve as the proof. A
+  // ready StatefulSet or Deployment needs a sentence of its own.
+  const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
+  const isProvenByState = controlPlanes.some(isRunningPod) || controlPlanes.some(isReadyInVclusterList)
+  const proofSentences = isProvenByState
+    ? [...stateSentences]
+    : controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
   if (hasSuccessfulStartInLog(symptomMatches, parsedOutput)) {
     proofSentences.push(t`The control plane has started, and no line reports a failure.`)
   }
   if (proofSentences.length > 0 && isEverythingUp(objects, input.values)) {
-    // The state of the cluster is always shown, but only once if it is the proof already.
+    // The summary is always shown. The set keeps it from appearing twice.
     const uniqueSentences = new Set([...proofSentences, ...stateSentences])
     return { kind: 'healthy', proofSentences: [...uniqueSentences], harmlessSymptoms }
   }
@@ -98,19 +106,6 @@ function fitsRequestedCluster(
   return cluster?.name === requestedCluster.name && mayBeInNamespace(requestedCluster, cluster.namespace)
 }
 
-/** Returns the sentences that prove that a control plane is ready; empty if none is. */
-function listReadinessProof(
-  objects: readonly ObjectWithCluster[],
-  stateSentences: readonly string[],
-): readonly string[] {
-  const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
-  // The state sentences already count running pods and the rows of `vcluster list`. A StatefulSet or
-  // Deployment needs a sentence of its own.
-  const isProvenByState = controlPlanes.some(isRunningPod) || controlPlanes.some(isRunningVirtualCluster)
-  if (isProvenByState) return stateSentences
-  return controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
-}
-
 /** Describes a ready StatefulSet or Deployment of a control plane; null for any other object. */
 function describeReadyReplicas({ object, cluster }: ObjectWithCluster): string | null {
   const { isReady, replicas } = object
@@ -124,7 +119,7 @@ function isRunningPod({ object: { kind, isReady, status } }: ObjectWithCluster):
   return kind === 'pod' && isReady === true && !finishedPodStatusPattern.test(status ?? '')
 }
 
-function isRunningVirtualCluster({ object }: ObjectWithCluster): boolean {
+function isReadyInVclusterList({ object }: ObjectWithCluster): boolean {
   return object.kind === 'vcluster' && object.isReady === true
 }
 
@@ -137,7 +132,8 @@ function hasSuccessfulStartInLog(
   const lines = parsedOutput.evidence.faultCandidateLines
   const successLineIndex = lines.findLastIndex((line) => startupFinishedPattern.test(line))
   if (successLineIndex < 0) return false
-  // A symptom that escalates after some time is a message about waiting.
+  // Only messages about waiting have an `escalation`, which turns them into a failure if they repeat for too
+  // long.
   const waitingMatches = symptomMatches.filter(({ symptom }) => symptom.escalation)
   const isWaitingAgain = waitingMatches.some(({ lastLineIndex }) => lastLineIndex > successLineIndex)
   const isStartingAgain = lines.findLastIndex((line) => line.includes(firstStartupLogText)) > successLineIndex

@@ -49,6 +49,7 @@ export function listRemarksOnCause(
   const respondingClusterRemark = describeRespondingCluster(investigation)
   // Both remarks are about which cluster the message is from, so only one of them is shown.
   const allPodsRemark = respondingClusterRemark === null ? askForLabelsOfAllPods(report) : null
+  // `proofNote` is a fact from elsewhere in the pasted text that proves the problem.
   const proofRemark = investigation.problemDetails.problem.proofNote ?? null
   const remarks = [
     proofRemark,
@@ -121,7 +122,8 @@ function describeRespondingCluster(investigation: ProblemInvestigation): string 
   if (parsedOutput.deploymentMode || !symptom.mayComeFromEitherApiServer) return null
   const line = parsedOutput.evidence.faultCandidateLines[lineIndex] ?? ''
   const isFromSyncer = logSources.has('syncer')
-  // On the host cluster, a synced Service has another name.
+  // The syncer renames Services on the host cluster, so for the syncer, the Service "kubernetes" is in the
+  // virtual cluster.
   if (isFromSyncer && kubernetesServicePattern.test(line)) return t`The virtual cluster answered.`
   const { clusterKind } = patchedObjectPattern.exec(line)?.groups ?? {}
   if (clusterKind === 'host') return t`The host cluster answered.`
@@ -137,7 +139,8 @@ function describeRespondingCluster(investigation: ProblemInvestigation): string 
 function doesTextIdentifyCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
   const { subject, logSources } = problemDetails.problem
   const hasVirtualCluster = problemDetails.involvesVirtualCluster || diagnosedCluster.cluster !== null
-  // CoreDNS runs in both clusters.
+  // A known role, such as `control-plane`, tells which cluster the subject is in. CoreDNS does not, because
+  // both clusters have one.
   const doesRoleIdentifyCluster = subject.role !== 'unknown' && subject.role !== 'coredns'
   const hasKubeContext = diagnosedCluster.kubeContext !== undefined
   if (hasVirtualCluster || diagnosedCluster.isObjectOutsideVcluster || doesRoleIdentifyCluster) return true

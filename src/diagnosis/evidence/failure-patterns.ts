@@ -41,7 +41,7 @@ const lowSeverityPattern = /^\s*Normal\s|"level":"(?:info|debug)"/i
 /** Matches texts that may contain a failure word, but report no failure. */
 const harmlessTextPattern = combineAlternatives(
   [
-    /\b(?:0 (?:errors|failed)|no errors?|without errors?)/, // denials
+    /\b(?:0 (?:errors|failed)|no errors?|without errors?)/, // statements that nothing failed
     /\b(?:errors?: (?:0|null|<nil>|none)|error: "")/, // empty error fields
     /\b(?:Restart Count|Found errors\? )/, // labels in front of a value
     /--[\w-]+/, // flags such as `--fail-swap-on`

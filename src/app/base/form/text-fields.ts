@@ -30,8 +30,7 @@ import { getWizardState, type WizardState } from '../state/store.ts'
 import { type FormField, createParserSchema } from './field.ts'
 
 // Defines the text fields of the form that do not map to a single chart setting, such as the release name or
-// the proxy address. A "set-up" is a feature that takes several settings; a "fleet" describes the virtual
-// clusters that are installed from one configuration.
+// the proxy address.
 
 const hasHostCluster = ({ config }: WizardState): boolean => resolveDeploymentMode(config) === null
 const isReleaseRunning = ({ config }: WizardState): boolean => config.cluster.previous !== null
@@ -49,7 +48,10 @@ interface SetUpFieldOptions {
   readonly isShown?: (state: WizardState) => boolean
 }
 
-/** Defines a field for an input of a set-up, which parses the text and maps it to several settings. */
+/**
+ * Defines a field for an input of a set-up, which parses the text and maps it to several settings. The input
+ * can have a condition of its own, `when`, that hides the field.
+ */
 const defineSetUpField = (
   input: MultiSettingTextInput,
   { step, title, isShown = hasHostCluster }: SetUpFieldOptions,
@@ -69,6 +71,7 @@ const defineSetUpField = (
 export const createFleetUpdater =
   (changes: Partial<Fleet>) =>
   ({ cluster }: Config): ConfigPatch => {
+    // The kind `one` stands for a single virtual cluster, which means that the fleet is turned off.
     const fleet: Fleet = { kind: 'one', names: [], repository: '', ...cluster.fleet, ...changes }
     const isEmpty = fleet.kind === 'one' && fleet.names.length === 0 && fleet.repository === ''
     return { cluster: { fleet: isEmpty ? undefined : fleet } }

@@ -89,17 +89,18 @@ export function runTemplates(
   chart: ParsedChart,
   { Values, Release }: { readonly Values: GoMap; readonly Release: GoMap },
   kubeVersion: string,
-  { budget, ...context }: RunContext & { readonly budget: WorkBudget },
+  { budget, ...runContext }: RunContext & { readonly budget: WorkBudget },
 ): TemplateOutput[] {
   const parsedKubeVersion = parseKubeVersion(kubeVersion)
   if (!parsedKubeVersion) throw new ChartRejection(`${kubeVersion} is not a valid Kubernetes version`)
   const sharedData = { Release, Capabilities: buildCapabilitiesObject(parsedKubeVersion.version) }
   const { files } = prepareTemplateFiles(chart, { parentFolder: null, values: Values, sharedData })
   files.sort(compareDeepestFirst)
-  const run = TemplateRun.start(parseTemplatesCached(chart, files), budget, context)
+  const run = TemplateRun.start(parseTemplatesCached(chart, files), budget, runContext)
   const outputs: TemplateOutput[] = []
   for (const file of files) {
     if (partialPattern.test(file.name)) continue
+    // All files of a chart share one `dot`, so `.Template` is set anew for each file.
     file.dot['Template'] = { Name: file.name, BasePath: file.basePath }
     const text = removeMissingValuePlaceholders(run.include(file.name, file.dot))
     // The notes are no manifest, but they must run too, because they can fail.
@@ -193,7 +194,7 @@ function parseManifests(outputs: readonly TemplateOutput[], budget: WorkBudget):
     .flatMap(({ source, text }) => splitManifests(text).map((document) => ({ source, document })))
     .map(({ source, document }) => {
       const object = previousObjectsByDocument.get(document) ?? (fromYaml(document) as Manifest['object'])
-      // A few lines with aliases can expand beyond the available memory.
+      // A few lines with YAML aliases (`*name`) can expand beyond the available memory.
       budget.chargeForValue(object)
       currentObjectsByDocument.set(document, object)
       return { source, object }

@@ -38,11 +38,14 @@ export interface UpgradeCharts {
   readonly listRuleCorrections?: (release: RenderedRelease) => readonly ValueCorrection[]
 }
 
-/** An intermediate chart, rendered with the running values after their migration to it. */
-interface IntermediateVersion {
+/**
+ * A chart to install on the way to the target, with the running values migrated to it. The values are not
+ * corrected yet.
+ */
+interface UpgradeDraft {
   readonly chart: LoadedChart
   readonly release: RenderedRelease
-  /** Set if this is a patch release of the running chart that is installed to update etcd. */
+  /** Set if the chart is the latest patch of the running minor version, and is installed to update etcd. */
   readonly isEtcdPatch?: boolean
 }
 
@@ -83,19 +86,17 @@ export function planIntermediateUpgrades(
   targetRelease: RenderedRelease,
   charts: UpgradeCharts,
 ): readonly IntermediateUpgrade[] {
-  const versions = listIntermediateVersions(runningRelease, targetRelease, charts)
-  // What an upgrade does to the backing store depends on the chart of the first installation. Only the
-  // running release allows an estimate of that chart, so each release hands the estimate on to the next.
+  const drafts = listUpgradeDrafts(runningRelease, targetRelease, charts)
+  // What an upgrade does to the backing store depends on the chart with which the virtual cluster was first
+  // installed. Only the running release allows an estimate of that chart, so all intermediate releases get
+  // this same estimate.
   const firstInstalledMinor = estimateFirstInstalledMinor(runningRelease)
   const upgrades: IntermediateUpgrade[] = []
   let precedingRelease: RenderedRelease = { ...runningRelease, firstInstalledMinor }
-  for (const [index, version] of versions.entries()) {
-    const followingRelease = versions[index + 1]?.release ?? targetRelease
-    const upgrade = planUpgrade(
-      version,
-      { runningRelease, precedingRelease, followingRelease, targetRelease },
-      charts,
-    )
+  for (const [index, draft] of drafts.entries()) {
+    const followingRelease = drafts[index + 1]?.release ?? targetRelease
+    const surroundings = { runningRelease, precedingRelease, followingRelease, targetRelease }
+    const upgrade = planUpgrade(draft, surroundings, charts)
     upgrades.push(upgrade)
     precedingRelease = upgrade.to
   }
@@ -103,8 +104,7 @@ export function planIntermediateUpgrades(
 }
 
 /**
- * Combines the effects of the intermediate upgrades and the final one. Stops at the first upgrade that is not
- * possible, unless Helm rejects the target values: only the final upgrade would report that.
+ * Combines the effects of the intermediate upgrades and the final one.
  * @param invalidPaths new settings that the rules report as errors
  */
 export function combineEffectsOfUpgradePath(
@@ -114,6 +114,8 @@ export function combineEffectsOfUpgradePath(
   invalidPaths: readonly Path[] = [],
 ): readonly ChangeEffect[] {
   const impossibleUpgradeIndex = upgrades.findIndex((upgrade) => upgrade.unavoidableEffects.length > 0)
+  // The upgrades after an impossible one never happen, so their effects are left out. But if Helm rejects the
+  // target values, the user must learn that too, and only the final upgrade reports it.
   const areTargetValuesAccepted = targetRelease.helmRejections.length === 0
   if (impossibleUpgradeIndex >= 0 && areTargetValuesAccepted)
     return combineUpgradeEffects(upgrades.slice(0, impossibleUpgradeIndex + 1))
@@ -125,8 +127,8 @@ export function combineEffectsOfUpgradePath(
 }
 
 /**
- * Migrates the running overrides to a later chart. Once that is the last chart that can convert k3s to k8s,
- * or a newer one, the k3s settings are removed.
+ * Migrates the running overrides to a later chart. For chart 0.32 or later, it also removes the k3s settings,
+ * because 0.32 is the last chart that can convert k3s to k8s.
  */
 export function migrateRunningOverrides(overrides: JsonObject, catalog: Catalog): Migration {
   const mustLeaveK3s = isMinorAtLeast(catalog.minor, lastMinorConvertingK3s)
@@ -148,56 +150,54 @@ export function buildIntermediateCacheKey(target: RenderedRelease): string {
 }
 
 /**
- * Lists the charts to install on the way: each minor version in between, and before them a patch release if
- * one is needed.
+ * Lists the charts to install on the way: each minor version in between. If necessary, the latest patch of
+ * the running minor version comes first.
  */
-function listIntermediateVersions(
+function listUpgradeDrafts(
   runningRelease: RenderedRelease,
   targetRelease: RenderedRelease,
   charts: UpgradeCharts,
-): readonly IntermediateVersion[] {
-  const renderVersion = (chart: LoadedChart): IntermediateVersion => {
+): readonly UpgradeDraft[] {
+  const createDraft = (chart: LoadedChart): UpgradeDraft => {
     const migration = migrateRunningOverrides(runningRelease.overrides, chart.catalog)
     return { chart, release: charts.render(chart, migration.values) }
   }
   const { runningChart, intermediateCharts } = charts.targetChart
-  const minorVersions = (intermediateCharts ?? []).map(renderVersion)
+  const minorDrafts = (intermediateCharts ?? []).map(createDraft)
   const hasOfficialChart = runningChart && !runningChart.catalog.userChart
-  if (!hasOfficialChart) return minorVersions
+  if (!hasOfficialChart) return minorDrafts
 
-  // Updating etcd and converting k3s are both done with the latest patch release of the running chart.
-  const firstRelease = minorVersions[0]?.release ?? targetRelease
-  const needsEtcdPatch = isEtcdTooOld(runningRelease, firstRelease)
-  const needsK3sConversion = listDistroChangeEffects(runningRelease, firstRelease).some(
+  // Two things may have to happen before the next minor version: updating etcd, and converting k3s to k8s.
+  // Both are done with the latest patch of the running minor version.
+  const nextRelease = minorDrafts[0]?.release ?? targetRelease
+  const needsEtcdPatch = isEtcdTooOld(runningRelease, nextRelease)
+  const wouldConvertK3sTooLate = listDistroChangeEffects(runningRelease, nextRelease).some(
     ({ name }) => name === 'distro-converted-late',
   )
-  if (!needsEtcdPatch && !needsK3sConversion) return minorVersions
-  const patchVersion = renderVersion({
-    ...runningChart,
-    catalog: getLatestPatchCatalog(runningChart.catalog),
-  })
-  return [{ ...patchVersion, isEtcdPatch: needsEtcdPatch }, ...minorVersions]
+  if (!needsEtcdPatch && !wouldConvertK3sTooLate) return minorDrafts
+  const patchDraft = createDraft({ ...runningChart, catalog: getLatestPatchCatalog(runningChart.catalog) })
+  return [{ ...patchDraft, isEtcdPatch: needsEtcdPatch }, ...minorDrafts]
 }
 
-/** Corrects the values of one intermediate version, and lists the effects of upgrading to them. */
+/** Corrects the values of a draft, and lists the effects of upgrading to them. */
 function planUpgrade(
-  version: IntermediateVersion,
+  draft: UpgradeDraft,
   surroundings: SurroundingReleases,
   charts: UpgradeCharts,
 ): IntermediateUpgrade {
   const { precedingRelease } = surroundings
-  const render: RenderOverrides = (overrides) => charts.render(version.chart, overrides)
+  const render: RenderOverrides = (overrides) => charts.render(draft.chart, overrides)
 
   // Each round of corrections starts from the result of the one before: image versions, findings of the
   // rules, and what would damage the cluster.
-  const imageCorrections = listImageCorrections(version.release, surroundings)
-  const releaseWithRightImages = renderWithCorrections(version.release, imageCorrections, render)
+  const imageCorrections = listImageCorrections(draft.release, surroundings)
+  const releaseWithRightImages = renderWithCorrections(draft.release, imageCorrections, render)
   const ruleCorrections = charts.listRuleCorrections?.(releaseWithRightImages) ?? []
   const releaseAfterRuleCorrections = renderWithCorrections(releaseWithRightImages, ruleCorrections, render)
   const damagePrevention = correctHarmfulEffects(precedingRelease, releaseAfterRuleCorrections, render)
 
   const upgrade = analyseUpgrade(precedingRelease, damagePrevention.release)
-  const effects = [...listIntermediateOnlyEffects(version, precedingRelease), ...upgrade.effects]
+  const effects = [...listIntermediateOnlyEffects(draft, precedingRelease), ...upgrade.effects]
   const helmRejectionEffects = effects.filter(({ name }) => name === 'chart-refuses')
   return {
     ...upgrade,
@@ -209,16 +209,16 @@ function planUpgrade(
 }
 
 /**
- * Lists the effects that only an intermediate version has: it is an extra patch release, or it lacks some
- * settings.
+ * Lists the effects that only an intermediate upgrade can have. `patch-first` says that it is an extra
+ * upgrade to update etcd. `setting-dropped` says that its chart lacks some of the settings.
  */
 function listIntermediateOnlyEffects(
-  version: IntermediateVersion,
+  draft: UpgradeDraft,
   precedingRelease: RenderedRelease,
 ): readonly ChangeEffect[] {
   const effects: ChangeEffect[] = []
-  if (version.isEtcdPatch) effects.push(createEffect('patch-first'))
-  const droppedPaths = migrateRunningOverrides(precedingRelease.overrides, version.chart.catalog).droppedPaths
+  if (draft.isEtcdPatch) effects.push(createEffect('patch-first'))
+  const { droppedPaths } = migrateRunningOverrides(precedingRelease.overrides, draft.chart.catalog)
   if (droppedPaths.length > 0) effects.push(createEffect('setting-dropped', droppedPaths))
   return effects
 }
@@ -252,9 +252,9 @@ function toCorrections(title: string, edit: Edit | null): readonly ValueCorrecti
 }
 
 /**
- * Moves an image tag that was pinned to the running chart along with each later chart, because the image is
- * vCluster itself: `0.33.4-fips` becomes `0.34.7-fips`. A digest belongs to the old image, so it is dropped,
- * and the plan asks for the new one.
+ * Updates the tag of the vCluster image if the user has pinned it to the running chart version. The image
+ * must match the chart, so for chart 0.34.7, `0.33.4-fips` becomes `0.34.7-fips`. A digest belongs to the old
+ * image, so it is dropped.
  */
 export function correctPinnedImageTag(
   runningRelease: RenderedRelease,

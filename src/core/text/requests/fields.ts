@@ -6,7 +6,7 @@ import { readValues } from '../values/yaml.ts'
 // Building blocks for the zod schemas of JSON requests, such as the lines of a batch. Each schema has an
 // expectation such as "a string", which completes the error message "release.name must be ...".
 
-/** The schema of a request or of one of its fields. A field that may be missing may also be null. */
+/** The schema of a request or of one of its fields. */
 export type RequestSchema<Value = unknown> = z.ZodMiniType<Value>
 
 /** The type of a parsed value, after defaults are added. */
@@ -53,6 +53,7 @@ export const createObjectSchema = <Fields extends z.core.$ZodLooseShape>(
   expectation = `an object with fields such as ${Object.keys(fields)[0]}`,
 ) => z.object(fields, expectation)
 
+/** Makes a field optional: it gets `defaultValue` if it is missing or null. */
 export function withDefaultValue<Type extends z.ZodMiniType>(schema: Type, defaultValue: z.input<Type>) {
   // The default is parsed once, when the first request needs it.
   let parsedDefault: z.output<Type> | undefined

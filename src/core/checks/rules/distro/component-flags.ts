@@ -102,6 +102,7 @@ export const componentFlagRules: readonly Rule[] = [
 /** Reports flags that a later flag overrides, and flags that replace one that the control plane generates. */
 function checkDuplicateFlags(context: RuleContext, component: KubernetesComponent): readonly RawFinding[] {
   const listPath = buildExtraArgsPath(component)
+  // The two items `--v` and `2` become one argument, whose `joinedArgument` is `--v=2`.
   const args = joinFlagsWithValues(read.list(context.values, listPath))
   const lastArgByName = new Map(args.map((arg) => [parseDashedFlagName(arg.joinedArgument), arg]))
   // With a custom command, the control plane generates no flags.
