@@ -11,7 +11,7 @@ import { createUnmountedSettingField } from './setting-field.ts'
 const savedInputSchema = z.object({
   /** What the user typed: a text, or rows of cells. */
   content: z.union([z.string(), z.array(z.looseObject({ cells: z.array(z.string()) }))]),
-  /** The value that the config had at the time, and kept because the input was invalid. */
+  /** The value of the field in the config at that time. The invalid input did not replace it. */
   value: z.optional(z.custom<Json>()),
   /** Reminds the user of the invalid input: the error `message`, and the title and place of the field. */
   reminder: z.object({
@@ -30,6 +30,7 @@ export function restoreInvalidInputs(savedInputsByFieldName: JsonObject): void {
     const parseResult = savedInputSchema.safeParse(savedJson)
     if (parseResult.success) restoreInput(fieldName, parseResult.data)
   }
+  // A saved input is outdated if the value of its field has changed since it was saved.
   discardOutdatedInputs()
 }
 

@@ -10,8 +10,8 @@ import type { RowColumn, RowShape } from '../../wizard/form/row-shape.ts'
 export interface EditableRow extends InputRow {
   /**
    * The original cells and value of the row; unset for a new row. A cell that still has its original text is
-   * "untouched", and keeps its value with its type. The name `given` must stay, because invalid rows are
-   * stored for the browser tab.
+   * "untouched", and keeps its value with its type. Do not rename `given`: the browser saves invalid rows
+   * with this name, to restore them after a reload.
    */
   readonly given?: { readonly cells: readonly string[]; readonly value: Json }
 }
@@ -56,9 +56,8 @@ export function splitCellsAtSeparators({ columns }: RowShape, row: EditableRow):
       const isEdited = cell !== originalCells?.[index]
       return isEdited && cell.includes(separator)
     })
-    const sourceText = earlierCells[sourceIndex]
-    const isSeparatorTyped = sourceText !== undefined
-    if (!isSeparatorTyped) continue
+    if (sourceIndex === -1) continue
+    const sourceText = earlierCells[sourceIndex] ?? ''
 
     const [keptText = '', ...laterPieces] = sourceText.split(separator)
     const movedText = laterPieces.join(separator).trim()
@@ -81,7 +80,7 @@ export function normaliseCellText({ columns }: RowShape, row: EditableRow, colum
   if (parseResult?.ok) return parseResult.value
   // Spaces around a free text may be intended, but not around a key, a required cell or a value with a
   // format.
-  const isKeyColumn = columnIndex === 0 && columns.length > 1
+  const isKeyColumn = columnIndex === mapKeyColumnIndex && columns.length > 1
   const shouldTrim = isKeyColumn || column?.isRequired || column?.format
   return shouldTrim ? text.trim() : text
 }

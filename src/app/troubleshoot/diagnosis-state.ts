@@ -12,8 +12,12 @@ import { diagnosisClient } from './ask-diagnosis.ts'
 import { buildDiagnosisInput, type EnteredNames } from './diagnosis-input.ts'
 
 // The state and actions of the Troubleshoot page. The user pastes a text or chooses a symptom, and a worker
-// diagnoses it. A recognised message has several possible causes, which are shown one by one. To narrow them
-// down, the user can add the output of further commands.
+// diagnoses it. The result has one of these kinds:
+// - `found`: the text has a recognised error message. Its possible causes are shown one by one.
+// - `healthy`: the text shows no fault.
+// - `unknown`: the result is inconclusive, because no message was recognised.
+//
+// To narrow down the causes, the user can add an "output": what a further command has printed.
 
 /** A recognised message. Its possible causes are in the inherited field `answers`. */
 export interface ExplainedMessage extends DiagnosedMessage {
@@ -54,11 +58,13 @@ interface ResultState {
 /** This state exists only in memory, and is never part of the configuration, a draft or a link. */
 interface DiagnosisState extends ResultState {
   /**
-   * `ask`: nothing was diagnosed yet. `answer`: a cause is shown. `healthy`: the text shows no fault. `more`:
-   * another output is needed.
+   * - `ask`: nothing was diagnosed yet.
+   * - `answer`: a cause is shown.
+   * - `healthy`: the text shows no fault.
+   * - `more`: the page asks for another output.
    */
   readonly stage: 'ask' | 'answer' | 'healthy' | 'more'
-  /** Everything that was added so far. */
+  /** The first text, followed by all outputs that were added to it. */
   readonly text: string
   readonly enteredNames: EnteredNames
   /** Increases with each result that is shown, so that the page can move the focus to it. */
@@ -105,6 +111,8 @@ export function startDiagnosis(text: string): void {
   // A blank text has nothing to diagnose, so it only replaces the content of the text field.
   if (text.trim() === '') return setTypedDiagnosisText(text)
   const startUpdate: StateUpdate = { isDiagnosing: true, inputError: null }
+  // At the stage `ask`, the text field shows `text` at once. At later stages, `text` changes only with the
+  // result.
   setState(getState().stage === 'ask' ? { ...startUpdate, text } : startUpdate)
   void runTask(async () => {
     const result = await diagnose(text, { symptomId: null })
@@ -117,7 +125,7 @@ export function addDiagnosisOutput(output: string): void {
   // A blank output has nothing to diagnose, so it only replaces the content of the text field.
   if (output.trim() === '') return setTypedDiagnosisText(output)
   setState({ isDiagnosing: true, inputError: null })
-  void runTask(() => diagnoseWithOutput(output))
+  void runTask(() => diagnoseTextWithOutput(output))
 }
 
 /** Shows the cause with this index, or asks for another output after the last cause. */
@@ -202,8 +210,12 @@ function cancelDiagnosis(): void {
   diagnosisClient.cancel()
 }
 
-async function diagnoseWithOutput(output: string): Promise<StateUpdate | null> {
-  const { text, recognisedMessage: shownMessage, choice: symptomId, causeIndex, stage } = getState()
+/**
+ * Diagnoses the text together with an added output. A new message is shown at once. For the same message as
+ * before, the next step depends on the stage.
+ */
+async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | null> {
+  const { text, recognisedMessage: oldMessage, choice: symptomId, causeIndex, stage } = getState()
   const combinedText = text.trim() === '' ? output : `${text}\n${output}`
   const combinedResult = await diagnose(combinedText, { symptomId })
   if (!combinedResult) return null
@@ -214,38 +226,20 @@ async function diagnoseWithOutput(output: string): Promise<StateUpdate | null> {
     ...buildResultUpdate(combinedResult, combinedText),
     choice: symptomId,
   }
-  if (!shownMessage || !hasSameFirstCause(combinedResult, shownMessage)) return combinedUpdate
-  // While a cause is shown, the output may prove it. The same cause stays on screen, then with more steps.
+  const isSameMessage = oldMessage !== null && hasSameFirstCause(combinedResult, oldMessage)
+  if (!isSameMessage) return combinedUpdate
+
+  // While a cause is shown, the output may prove it. So that cause stays on screen, possibly with more steps.
   if (stage === 'answer')
-    return { ...combinedUpdate, causeIndex: findSameCauseIndex(combinedResult, shownMessage, causeIndex) }
+    return { ...combinedUpdate, causeIndex: findSameCauseIndex(combinedResult, oldMessage, causeIndex) }
 
-  return diagnoseOutputAlone({ output, combinedText, shownMessage, symptomId, causeIndex })
-}
-
-/** An output that the user has added, with the state of the page at that time. */
-interface AddedOutput {
-  readonly output: string
-  readonly combinedText: string
-  readonly shownMessage: ExplainedMessage
-  readonly symptomId: string | null
-  readonly causeIndex: number
-}
-
-/**
- * Looks for a new message in the added output, which the shown message outranks in the combined text. If
- * there is none, the page moves on to the next cause of the shown message.
- */
-async function diagnoseOutputAlone({
-  output,
-  combinedText,
-  shownMessage,
-  symptomId,
-  causeIndex,
-}: AddedOutput): Promise<StateUpdate | null> {
+  // A diagnosis has only one main message, so the old message may hide a new one in the output.
   const outputResult = await diagnose(output, { symptomId })
   if (!outputResult) return null
-  const hasNewMessage = outputResult.kind === 'found' && !hasSameFirstCause(outputResult, shownMessage)
+  const hasNewMessage = outputResult.kind === 'found' && !hasSameFirstCause(outputResult, oldMessage)
   if (hasNewMessage) return { ...buildResultUpdate(outputResult, combinedText, output), choice: symptomId }
+
+  // The output has nothing new, so the page moves on to the next cause of the old message.
   return { ...buildCauseUpdate(causeIndex + 1), text: combinedText }
 }
 
@@ -281,14 +275,15 @@ async function diagnose(
 ): Promise<DiagnosisResult | null> {
   const input = buildDiagnosisInput(text, { symptomId, enteredNames: getState().enteredNames })
   const diagnosis = await diagnosisClient.diagnose(input)
-  return diagnosis && toResult(diagnosis)
+  return diagnosis && toDiagnosisResult(diagnosis)
 }
 
 /**
- * Two kinds of diagnosis can have a recognised message: `cause`, and `unknown` if the message is only the
- * consequence of an unknown cause. Both become an `ExplainedMessage`.
+ * Converts the diagnosis of the worker to a result. The worker reports a recognised message as `cause`, or as
+ * `unknown` if the message is only the consequence of an unknown cause. Both become a result of the kind
+ * `found`.
  */
-function toResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
+function toDiagnosisResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
   if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
   const explain = (message: DiagnosedMessage, nextCommand: string | null): ExplainedMessage => ({
     ...message,
@@ -305,10 +300,10 @@ function toResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
 function buildResultUpdate(result: DiagnosisResult, text: string, recognisedText = text): StateUpdate {
   const resetState: StateUpdate = { ...emptyResultState, text, resultCount: getState().resultCount + 1 }
   if (result.kind === 'found') {
-    const needsMoreOutput = result.next !== null
+    const isOnlyConsequence = result.next !== null
     return {
       ...resetState,
-      stage: needsMoreOutput ? 'more' : 'answer',
+      stage: isOnlyConsequence ? 'more' : 'answer',
       recognisedMessage: result,
       recognisedText,
     }
@@ -318,11 +313,15 @@ function buildResultUpdate(result: DiagnosisResult, text: string, recognisedText
   return { inputError: result.kind }
 }
 
+/**
+ * Returns the update that shows the cause with this index. If there is no such cause, or the message is only
+ * a consequence, the update asks for another output.
+ */
 function buildCauseUpdate(causeIndex: number): StateUpdate {
   const { recognisedMessage: message, resultCount } = getState()
   const causes = message?.answers ?? []
-  const needsMoreOutput = message?.next !== null
-  const canShowCause = causes[causeIndex] !== undefined && !needsMoreOutput
+  const isOnlyConsequence = message !== null && message.next !== null
+  const canShowCause = causes[causeIndex] !== undefined && !isOnlyConsequence
   return {
     stage: canShowCause ? 'answer' : 'more',
     causeIndex: Math.min(causeIndex, causes.length),

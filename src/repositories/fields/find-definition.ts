@@ -16,8 +16,11 @@ import { convertReleaseObjectAndOwners, convertObjectInDocument } from './kubern
 import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.ts'
 
 // Collects the objects that install a release, such as its HelmRelease with its sources and the
-// Kustomizations that apply it. The result is an `InstallerDefinition`, which has the same form for Flux,
-// Argo CD, Terraform and Helmfile.
+// Kustomizations that apply it. The result is called an "installer" here (`InstallerDefinition`), and has the
+// same form for Flux, Argo CD, Terraform and Helmfile.
+//
+// The search starts at the "declaration" of the release (`ReleaseDefinition`): a Terraform block, a Helmfile
+// entry or a Kubernetes object.
 
 /** Where a release is declared, and which other files may belong to its installer. */
 interface ReleaseFiles {
@@ -32,10 +35,11 @@ interface ReleaseFiles {
 }
 
 /**
- * The fields of an `InstallerDefinition` for files that were read one by one, and not evaluated as a folder.
- * Each value then already knows the name of its opened file, so `getFileName` has nothing to convert.
+ * What an installer says about its files if they were read one by one, without evaluating their folder.
+ * `getFileName` turns the file of a traced value into the name that the user knows. These files are parsed
+ * under that name, so it stays as it is.
  */
-const factsWithoutFolderEvaluation = {
+const unevaluatedFileFacts = {
   isWholeFolderEvaluated: false,
   getFileName: (fileName: string): string => fileName,
 }
@@ -44,8 +48,11 @@ const indexFilesByPath = memoizePerObject(
   (files: readonly NamedFile[]) => new Map(files.map((file) => [toNormalizedPath(file.name), file])),
 )
 
-/** Parses one YAML document of a file. The list is empty unless the document is a valid map. */
-const parseDocumentAsMaps = memoizePerObject(
+/**
+ * Parses one YAML document of a file. Returns a list with the map, or an empty list if the document is not a
+ * valid map.
+ */
+const parseDocumentIfMap = memoizePerObject(
   ({ text, linesBefore }: SourceDocument, fileName: string): readonly TracedMap[] => {
     const result = parseTracedYaml(text, (lineInDocument) => ({
       file: fileName,
@@ -56,12 +63,12 @@ const parseDocumentAsMaps = memoizePerObject(
 )
 
 /**
- * Parses the documents of a file that are maps. `readDocuments` first puts quotes around templates such as
- * `{{ .name }}`, so that they count as text.
+ * Parses all documents of a file, and returns those that are maps. `readDocuments` first puts quotes around
+ * templates such as `{{ .name }}`, so that they count as text.
  */
 const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly TracedMap[] => {
   const { parsedDocuments } = readDocuments(splitDocuments(text, inputLimits.documents))
-  return parsedDocuments.flatMap(({ document }) => parseDocumentAsMaps(document, name))
+  return parsedDocuments.flatMap(({ document }) => parseDocumentIfMap(document, name))
 })
 
 /**
@@ -78,9 +85,9 @@ export function findInstallerOfCluster(
 ): InstallerDefinition | null {
   if (tracedCluster) return findInstallerInEvaluatedFolder(tracedCluster, allFiles)
   // The cluster was read from a single file, so only that file can have its Flux sources.
-  const releaseDefinition = importedRelease.definition
-  if (!releaseDefinition) return null
-  return readInstaller(releaseDefinition, { declaringFile: file, allFiles, fluxSourceFiles: [file] })
+  const declaration = importedRelease.definition
+  if (!declaration) return null
+  return readInstaller(declaration, { declaringFile: file, allFiles, fluxSourceFiles: [file] })
 }
 
 /**
@@ -90,12 +97,12 @@ export function findInstallerOfImportedRelease(
   importedRelease: Pick<ImportedRelease, 'definition'>,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
-  const releaseDefinition = importedRelease.definition
-  if (!releaseDefinition) return null
-  // The definition names its file only if several files were imported.
-  const declaringFile = allFiles.find(({ name }) => name === releaseDefinition.file) ?? allFiles[0]
+  const declaration = importedRelease.definition
+  if (!declaration) return null
+  // The declaration names its file only if several files were imported.
+  const declaringFile = allFiles.find(({ name }) => name === declaration.file) ?? allFiles[0]
   if (!declaringFile) return null
-  return readInstaller(releaseDefinition, { declaringFile, allFiles, fluxSourceFiles: allFiles })
+  return readInstaller(declaration, { declaringFile, allFiles, fluxSourceFiles: allFiles })
 }
 
 function findInstallerInEvaluatedFolder(
@@ -103,7 +110,8 @@ function findInstallerInEvaluatedFolder(
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
   // `installingBlock` is the Terraform block or Helmfile entry that installs the release. Flux and Argo CD
-  // have none, and the evaluation has already collected their objects.
+  // have no such block. For them, `tracedOwnerObjects` already has the release's object and the objects that
+  // apply it.
   if (!installingBlock) {
     return createGitOpsInstaller(convertReleaseObjectAndOwners(tracedOwnerObjects), {
       isWholeFolderEvaluated: true,
@@ -118,32 +126,30 @@ function findInstallerInEvaluatedFolder(
     fluxSourceFiles: [],
     moduleCall,
   })
+  // `readInstaller` reads the files one by one, and does not know that their folder was evaluated.
   return installer && { ...installer, isWholeFolderEvaluated: true }
 }
 
-/**
- * Reads an installer, starting from the Terraform block, Helmfile entry or Kubernetes object that declares
- * its release.
- */
+/** Reads an installer, starting from the declaration of its release. */
 function readInstaller(
-  releaseDefinition: ReleaseDefinition,
+  declaration: ReleaseDefinition,
   releaseFiles: ReleaseFiles,
 ): InstallerDefinition | null {
   const { declaringFile, allFiles, fluxSourceFiles, moduleCall = null } = releaseFiles
-  if (releaseDefinition.format === 'hcl') {
-    const blocks = collectTerraformBlocks(releaseDefinition, declaringFile, moduleCall, allFiles)
-    return { ...blocks, tool: 'Terraform', ...factsWithoutFolderEvaluation }
+  if (declaration.format === 'hcl') {
+    const blocks = collectTerraformBlocks(declaration, declaringFile, moduleCall, allFiles)
+    return { ...blocks, tool: 'Terraform', ...unevaluatedFileFacts }
   }
 
-  const [document] = parseDocumentAsMaps(releaseDefinition.source, declaringFile.name)
+  const [document] = parseDocumentIfMap(declaration.source, declaringFile.name)
   if (!document) return null
-  const releasePath = releaseDefinition.objectPath
+  const releasePath = declaration.objectPath
   const isHelmfile = !document.entries.has('kind') && releasePath[0] === 'releases'
   if (isHelmfile) return readHelmfileInstaller(document, releasePath, allFiles)
 
   const possibleFluxSources = fluxSourceFiles.flatMap(parseFileAsMaps)
   const objects = convertObjectInDocument(document, releasePath, possibleFluxSources)
-  return createGitOpsInstaller(objects, factsWithoutFolderEvaluation)
+  return createGitOpsInstaller(objects, unevaluatedFileFacts)
 }
 
 function readHelmfileInstaller(
@@ -158,7 +164,7 @@ function readHelmfileInstaller(
   }
   const [release, ...otherSections] = collectHelmfileSections(document, releasePath, readMapsOfFile)
   if (!release) return null
-  return { tool: 'Helmfile', objects: [release, ...otherSections], ...factsWithoutFolderEvaluation }
+  return { tool: 'Helmfile', objects: [release, ...otherSections], ...unevaluatedFileFacts }
 }
 
 /**

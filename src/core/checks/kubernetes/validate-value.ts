@@ -145,8 +145,8 @@ function validateFieldFormat(
 
 function shouldValidateNestedValues(structName: string, field: StructField): boolean {
   if (typeof field.value !== 'object') return false
-  // Only the metadata of a pod template is validated here. That of the object itself is validated separately,
-  // and that of a StatefulSet's claims only when they are created.
+  // Only the metadata of a pod template is validated here. The metadata of the object itself has a separate
+  // check. Kubernetes validates the metadata of a StatefulSet's claims only when it creates the claims.
   if (field.name === 'metadata') return structName === 'PodTemplateSpec'
   return true
 }
@@ -165,6 +165,7 @@ function extendContext(
     const { metadata } = struct as ApiServerDecoded<PodTemplateSpec>
     return { ...context, podTemplateLabels: metadata?.labels ?? {} }
   }
+  // In a preferred node affinity, Kubernetes does not check the format of label values.
   if (structName === 'PreferredSchedulingTerm') return { ...context, allowsFreeTextAffinityValues: true }
   return context
 }

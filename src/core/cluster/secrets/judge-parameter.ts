@@ -2,8 +2,11 @@ import { splitOnWhitespace } from './safe-value-patterns.ts'
 import { isFilePath, isSmallNumberOrDuration, doesNameSuggestSecret, couldBeLiteralSecret } from './names.ts'
 
 // Judges from its name and value whether one parameter of a URL (`?token=abc`) or of a connection string
-// (`Pwd=abc`) may be a secret. The lists of names have only lowercase letters: `datasource` stands for
-// `Data Source` and `data_source`.
+// (`Pwd=abc`) may be a secret. A parameter can be known to be harmless, can look like a secret, or can be
+// neither.
+//
+// The two lists of names and `urlCredentialNamePattern` have normalised names, with only lowercase letters:
+// `datasource` stands for `Data Source` and `data_source`.
 
 /** These parameters say where to connect, and as whom. A text with one of them is a connection string. */
 export const connectionParameterNames = splitOnWhitespace(`

@@ -12,7 +12,10 @@ import { findReleasesInDocument } from './generic-release.ts'
 // Finds the places in a file of a repository that install vCluster, so that their values files can be checked
 // and upgraded.
 
-/** A release of vCluster, with the files that it takes values from. */
+/**
+ * A release of vCluster. Its `unmergedInputs` are the values files and `--set` options that it takes values
+ * from.
+ */
 export type Installation = FoundRelease & { readonly unmergedInputs: ReleaseInputs }
 
 type FileOptions = TerraformOptions & { readonly path: string }
@@ -28,7 +31,8 @@ const helmfileReleasesKeyPattern = /^releases:/m
 export function findInstallationsInFile(text: string, options: FileOptions): readonly Installation[] {
   if (text.length > inputLimits.textCharacters) return []
   const vclusterReleases = findReleasesOfAnyChart(text, options).filter(isVclusterRelease)
-  // Without an explicit version, it may come from a default, or from a name such as `vcluster-0.36.1.tgz`.
+  // A version may also come from a default, as in `${VERSION:-0.33.1}`, or from a name such as
+  // `vcluster-0.36.1.tgz`.
   const versionedReleases = vclusterReleases.map(applyDefaultChartVersion).map(resolveChartOfArchive)
   return versionedReleases.filter(hasUnmergedInputs)
 }
@@ -51,7 +55,7 @@ function findHelmfileReleases(text: string): readonly FoundRelease[] {
   const releasesOrFailures = parsedDocuments.flatMap((document) =>
     findReleasesInDocument(document, noReferencedObjects),
   )
-  // A failure is reported when the file is imported by itself.
+  // Failures are dropped here. The separate import of the whole file reports them.
   return releasesOrFailures.every((result) => result.ok) ? releasesOrFailures : []
 }
 

@@ -5,19 +5,24 @@ import { findSourceLine, type YamlNode } from './nodes.ts'
 import type { YamlComment } from './read-document.ts'
 
 // Rewrites a whole value in a YAML text, where it cannot be edited child by child. "Flow" style uses braces
-// and brackets, and "block" style uses indentation.
+// and brackets, and "block" style uses indentation. A "block scalar" is a multi-line string that starts with
+// `|` or `>`.
+//
+// A `ValuePlace` is the old value (`node`) with its surroundings, such as the `column` of its key or dash.
+// `state.valuesByAnchor` records the new value of each changed anchor (`&name`), so that its aliases
+// (`*name`) can be checked afterwards.
 
-/** Matches `|` and `|-`, which start a multi-line string. */
+/** Matches `|` and `|-`, with which a new block scalar starts. */
 const blockScalarHeaderPattern = /^\|-?$/
 const onlySpacesPattern = /^ +$/
 
 /**
- * Adds the text replacement for a new value to `state`. Comments on their own lines and the comment after the
- * value are kept, and so is its anchor where possible.
+ * Adds the text replacement for a new value to `state`. It keeps comments that have their own lines, the
+ * comment after the value, and where possible the value's anchor.
  */
 export function replaceWholeValue(state: PatchState, place: ValuePlace, newValue: Json): void {
-  // All anchors of the old value first count as removed. If the new text keeps the value's own anchor,
-  // `replaceInline` or `replaceLines` records the new value for that anchor in `state.valuesByAnchor`.
+  // Record all anchors in the old value as removed. If the value's own anchor is kept, it is recorded again
+  // below.
   dropAnchors(state, place.node)
   if (place.depth === 0) replaceRoot(state, place.node, newValue)
   else if (place.isInFlow) replaceInFlow(state, place, newValue)
@@ -55,7 +60,10 @@ function replaceInFlow(state: PatchState, place: ValuePlace, newValue: Json): vo
   replacements.push({ start: node.start, end: node.end, text: commentLines.join('') + valueText })
 }
 
-/** Replaces a value after the key or dash of a block. */
+/**
+ * Replaces a value after the key or dash of a block. If the old and the new value both follow the key or dash
+ * directly, only the text of the value changes. Otherwise, all its lines are rewritten.
+ */
 function replaceInBlock(state: PatchState, place: ValuePlace, newValue: Json): void {
   const { node } = place
   const position = place.isItem ? 'after-dash' : 'after-key'
@@ -63,15 +71,15 @@ function replaceInBlock(state: PatchState, place: ValuePlace, newValue: Json): v
   const areBothInline = !isBlockStyle(node) && node.kind !== 'empty' && formattedValue.linesBelow.length === 0
   const canReplaceInline =
     areBothInline && findCommentsInRange(state, node.startAfterAnchorAndTag, node.end).length === 0
-  if (canReplaceInline) replaceInline(state, node, newValue, formattedValue.inlineText)
-  else replaceLines(state, place, newValue, formattedValue)
+  if (canReplaceInline) replaceOnlyValueText(state, node, newValue, formattedValue.inlineText)
+  else replaceValueLines(state, place, newValue, formattedValue)
 }
 
 /**
- * Replaces only the value itself. Its anchor stays, unless it has a tag: then both are dropped, because the
- * tag could change the type of the new value.
+ * Replaces only the value itself, and keeps its anchor. If the value has a tag such as `!!str`, the tag and
+ * the anchor are dropped, because the tag could change the type of the new value.
  */
-function replaceInline(state: PatchState, node: YamlNode, newValue: Json, text: string): void {
+function replaceOnlyValueText(state: PatchState, node: YamlNode, newValue: Json, text: string): void {
   const start = node.isTagged ? node.start : node.startAfterAnchorAndTag
   state.replacements.push({ start, end: node.end, text })
   const keptAnchor = node.isTagged ? null : getDefinedAnchor(node)
@@ -79,7 +87,7 @@ function replaceInline(state: PatchState, node: YamlNode, newValue: Json, text: 
 }
 
 /** Replaces everything from the colon or dash to the end of the old value's last line. */
-function replaceLines(
+function replaceValueLines(
   state: PatchState,
   place: ValuePlace,
   newValue: Json,
@@ -97,12 +105,15 @@ function replaceLines(
 
   const firstLine =
     formatFirstLine(source, place, formattedValue, keptAnchor) +
-    extractTrailingComment(source, place, oldComments)
-  const laterLines = formatLaterLines(source, place, formattedValue, oldComments)
-  state.replacements.push({ start, end, text: [firstLine, ...laterLines].join(eol) })
+    findTrailingCommentText(source, place, oldComments)
+  const linesBelow = formatLinesBelow(source, place, formattedValue, oldComments)
+  state.replacements.push({ start, end, text: [firstLine, ...linesBelow].join(eol) })
 }
 
-/** Formats the text after the colon or dash. For a value on one line, it keeps the old spaces before it. */
+/**
+ * Formats the text after the colon or dash. If the new value has only one line, the old spaces before the
+ * value are kept.
+ */
 function formatFirstLine(
   source: string,
   place: ValuePlace,
@@ -122,7 +133,7 @@ function formatFirstLine(
  * Returns the comment for the end of the new first line, with the spaces before it, or else an empty string.
  * That is the comment on the old first line, or else the one after a closing bracket or quote.
  */
-function extractTrailingComment(
+function findTrailingCommentText(
   source: string,
   place: ValuePlace,
   oldComments: readonly YamlComment[],
@@ -138,9 +149,9 @@ function extractTrailingComment(
 
 /**
  * Returns the lines below the key or dash: the rest of the new value, and the old comments that had lines of
- * their own. The comments come first if the whole value is below the key.
+ * their own.
  */
-function formatLaterLines(
+function formatLinesBelow(
   source: string,
   place: ValuePlace,
   formattedValue: BlockValueLines,
@@ -150,32 +161,34 @@ function formatLaterLines(
   const ownLineComments = oldComments.filter((comment) => comment.isOnOwnLine)
   const startsBelowKey = formattedValue.inlineText === ''
   const isOnlyOnFirstLine = valueLines.length === 0
-  // In both cases, no comment follows a line of the value, so the comments can keep their indentation.
   if (startsBelowKey || isOnlyOnFirstLine) {
+    // The comments can come directly below the key or dash, so they keep their indentation.
     const commentLines = ownLineComments.map(({ lineStart, end }) => source.slice(lineStart, end))
     return [...commentLines, ...valueLines]
   }
-  // The comments move to the column of the key or dash, so that they do not become part of a multi-line
-  // string.
+  // The value starts on the first line and continues below, so the comments must follow it. They move to the
+  // column of the key or dash, so that they do not become part of a block scalar.
   const indentation = ' '.repeat(place.column)
   return [...valueLines, ...ownLineComments.map(({ start, end }) => indentation + source.slice(start, end))]
 }
 
 /**
- * Indents the lines below the key or dash to match it. A multi-line string that replaces another one keeps
- * the old column.
+ * Indents the lines of the new value relative to its key or dash. If a block scalar replaces another block
+ * scalar, its text stays in the old column.
  */
 function indentValueLines(
-  { node, column }: ValuePlace,
+  { node: oldNode, column: keyColumn }: ValuePlace,
   { inlineText, linesBelow }: BlockValueLines,
 ): readonly string[] {
   const isNewValueBlockScalar = blockScalarHeaderPattern.test(inlineText)
-  // The column is -1 unless the old value is a block scalar.
-  const hasIndentedOldBlockScalar = node.blockScalarColumn > column
-  if (!isNewValueBlockScalar || !hasIndentedOldBlockScalar) return shiftLines(linesBelow, column)
-  const firstTextLine = linesBelow.find((line) => line !== '')
-  const currentIndent = firstTextLine?.search(/[^ ]/) ?? 0
-  return shiftLines(linesBelow, node.blockScalarColumn - currentIndent)
+  // `blockScalarColumn` is the column of the text of a block scalar, and -1 for any other value.
+  const isOldValueIndentedBlockScalar = oldNode.blockScalarColumn > keyColumn
+  if (isNewValueBlockScalar && isOldValueIndentedBlockScalar) {
+    const firstTextLine = linesBelow.find((line) => line !== '')
+    const currentIndent = firstTextLine?.search(/[^ ]/) ?? 0
+    return shiftLines(linesBelow, oldNode.blockScalarColumn - currentIndent)
+  }
+  return shiftLines(linesBelow, keyColumn)
 }
 
 /** Moves the lines that are not empty to the right, or to the left if `columnCount` is negative. */

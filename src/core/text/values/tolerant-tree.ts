@@ -25,7 +25,7 @@ export interface TolerantNode {
   /** The offsets of the key with its quotes, or of an item's dash. */
   readonly start: number
   readonly end: number
-  /** The offsets of the value on its lines, without comments. They are equal if there is none. */
+  /** The offsets of the value, without comments. Both offsets are equal if the node has no value. */
   valueStart: number
   valueEnd: number
   valueKind: TolerantValueKind
@@ -44,8 +44,8 @@ export interface TolerantLine {
   /** The offset of the `#`, or the end of the line if there is no comment. */
   readonly commentStart: number
   /**
-   * The dashes and the key on the line, from left to right. For `text` and `flow`, the node whose value
-   * continues here.
+   * The dashes and the key on the line, from left to right. If the line continues a string or a flow value,
+   * this is the node to which that value belongs.
    */
   readonly nodes: readonly TolerantNode[]
 }

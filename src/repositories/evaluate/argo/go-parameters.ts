@@ -64,6 +64,7 @@ function startTemplateRun(context: RunContext): TemplateRun {
 
 function renderOrThrow(run: TemplateRun, template: TracedScalar, data: GoValue): string {
   try {
+    // Go prints the placeholder `<no value>` for a missing value. Unlike Helm, Argo CD keeps it.
     return run.renderKeepingPlaceholders(String(template.value), data)
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
@@ -77,8 +78,8 @@ function mayRenderSeveralValues(templateText: string): boolean {
 
 /**
  * Returns a function that maps a position in the output to the line of the user's files that determines it.
- * For that, the template runs again, with an invisible marker character on each parameter and on each of its
- * own lines. Returns undefined if that run fails or gives another output.
+ * For that, the template runs again, with an invisible marker character on each parameter and on each line of
+ * the template. Returns undefined if that run fails or gives another output.
  */
 function createOutputLocator(
   template: TracedScalar,
