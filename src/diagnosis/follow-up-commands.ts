@@ -129,13 +129,15 @@ const waitingMessagePattern =
   /timed out waiting|deadline exceeded|not ready|is waiting|[Ww]aiting for|critical status/
 
 /** Lists the command templates for the message in one line of the pasted text, the most specific first. */
-export function listTemplatesForMessage(lineIndex: number, evidence: ParsedOutput): readonly string[] {
-  const message = evidence.faultCandidateLines[lineIndex] ?? ''
-  const section = evidence.findSection(lineIndex)
+export function listTemplatesForMessage(lineIndex: number, parsedOutput: ParsedOutput): readonly string[] {
+  // `faultCandidateLines` has an entry for each pasted line. The entry is empty if the line cannot report a
+  // fault.
+  const message = parsedOutput.faultCandidateLines[lineIndex] ?? ''
+  const section = parsedOutput.findSection(lineIndex)
   // A line of `kubectl describe` or a table row is better explained by commands about its object.
-  const isStateOfObject = section.describedObject !== null || evidence.rowObjectsByLine.has(lineIndex)
+  const isStateOfObject = section.describedObject !== null || parsedOutput.rowObjectsByLine.has(lineIndex)
   if (isStateOfObject) return []
-  if (isCrashOfPlatform(message, evidence)) return [followUpTemplates.platformLog]
+  if (isCrashOfPlatform(message, parsedOutput)) return [followUpTemplates.platformLog]
 
   const logSource = identifyLogSource(message, section)
   const topics = messageTopics.filter((topic) => fitsTopic(topic, message, logSource))

@@ -49,23 +49,6 @@ interface CheckOptions extends TeamAndValuesFiles {
 }
 
 /**
- * Rules whose errors become warnings for values converted from the format before 0.20. They concern only the
- * new chart: its schema, the settings that the conversion writes, and the probes of its etcd.
- */
-const newChartRuleIds = new Set([
-  'value-key-unknown',
-  'sync-namespaces',
-  'volume-snapshot-pair',
-  'etcd-image-too-old',
-])
-
-/** The patch is empty because the values stay the same: saving the file again is what repairs it. */
-const resaveFix: Fix = { kind: 'safe', title: 'Save the file in a form that Helm can read', patch: {} }
-
-/** Matches the end of a chart version, such as `.1` in `0.36.1`. */
-const patchNumberPattern = /\.\d+$/
-
-/**
  * Checks the values of a file and returns the findings, errors first. Unreadable text is a finding as well.
  */
 export function checkValues(
@@ -85,15 +68,15 @@ export function checkValues(
   }
   const config = buildConfig(importResult, configWithoutValues)
   const exactChart = selectExactChartVersion(chart, importResult.exactChartVersion)
-  const environment = buildRuleEnvironment(importResult, options)
+  const deriveOptions = buildDeriveOptions(importResult, options)
   const ruleResults = runRulesHidingAssumedNamespace(
     config,
     exactChart,
-    environment,
+    deriveOptions,
     options.assumedNames ?? null,
   )
   const valueFindings = ruleResults.findings.map((finding) =>
-    downgradeIfPossiblySet(finding, importResult, environment.unreadablePaths ?? []),
+    downgradeIfPossiblySet(finding, importResult, deriveOptions.unreadablePaths ?? []),
   )
   return {
     config,
@@ -136,22 +119,25 @@ export function isProbablyInstalled({ kind, installer, valuesOrigin }: ImportedR
   return installer !== null || !isValuesFile || isInWrapperChart
 }
 
+/** Matches the end of a chart version, such as `.1` in `0.36.1`. */
+const patchNumberPattern = /\.\d+$/
+
 /**
- * Switches to the exact version that the file states, such as `0.36.0`, because some settings and defects
- * depend on it. It keeps the given chart if the user has asked for another minor version, or for a patch
- * release other than the latest.
+ * Switches to the patch release that the file states, such as `0.36.0`, because some settings and defects
+ * depend on it. If the user has asked for a different version, that version wins.
  */
 function selectExactChartVersion(chart: LoadedChart, statedVersion: string | null): LoadedChart {
   if (statedVersion === null) return chart
   const statedMinor = statedVersion.replace(patchNumberPattern, '')
-  if (statedMinor !== chart.catalog.minor) return chart
-  const isLatestOfMinor = chart.catalog === getLatestPatchCatalog(chart.catalog)
-  if (!isLatestOfMinor) return chart
+  const hasUserChosenOtherMinor = statedMinor !== chart.catalog.minor
+  // The loaded chart is the latest patch release, unless the user has asked for an earlier one.
+  const hasUserChosenPatchRelease = chart.catalog !== getLatestPatchCatalog(chart.catalog)
+  if (hasUserChosenOtherMinor || hasUserChosenPatchRelease) return chart
   return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, statedVersion) }
 }
 
 /** Collects what the rules need to know about the files, beyond the values in them. */
-function buildRuleEnvironment(
+function buildDeriveOptions(
   importedRelease: ImportedRelease,
   teamAndFiles: TeamAndValuesFiles,
 ): DeriveOptions {
@@ -201,8 +187,9 @@ function downgradeIfPossiblySet(
 }
 
 /**
- * Adds findings about the files themselves, such as text that Helm cannot read, to the findings about their
- * values. Errors come first, and some are downgraded if the values were converted from the old format.
+ * Returns the final list of findings, errors first. It joins the findings about the values with those about
+ * the files themselves, such as text that Helm cannot read. If the values were converted from the format
+ * before 0.20, some errors become warnings.
  */
 export function addFileFindings(
   importedRelease: ImportedRelease,
@@ -219,13 +206,16 @@ export function sortErrorsFirst(findings: readonly Finding[]): readonly Finding[
   return severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity))
 }
 
+/** The patch is empty because the values stay the same: saving the file again is what repairs it. */
+const resaveFix: Fix = { kind: 'safe', title: 'Save the file in a form that Helm can read', patch: {} }
+
 function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] {
   const findings: Finding[] = []
   for (const remark of listFileRemarks(importedRelease)) {
     const isOnlyInformation = remark.kind === 'note'
     if (isOnlyInformation) continue
     const finding = toFileFinding(remark)
-    // The import has succeeded, so an error can only be a syntax defect that the import has repaired.
+    // The only errors here are syntax defects that Helm rejects, but that our import was able to read past.
     const isRepairedBySaving = finding.severity === 'error'
     findings.push(isRepairedBySaving ? { ...finding, fix: resaveFix } : finding)
   }
@@ -247,6 +237,18 @@ function toFileFinding(remark: FileRemark & { readonly column?: number }): Findi
     filePosition: file === undefined ? { line, column } : { line, column, file },
   }
 }
+
+/**
+ * The rules whose errors become warnings if the values were converted from the format before 0.20. Such an
+ * error concerns only the converted values on the new chart, and not the file as the user wrote it for the
+ * old chart.
+ */
+const newChartRuleIds = new Set([
+  'value-key-unknown',
+  'sync-namespaces',
+  'volume-snapshot-pair',
+  'etcd-image-too-old',
+])
 
 function downgradeAfterConversion(finding: Finding): Finding {
   const isErrorOfNewChart = isBuiltInError(finding) && newChartRuleIds.has(finding.rule)

@@ -59,6 +59,7 @@ export function rewriteManifestsAsDescriptions(pastedLines: PastedLines): Rewrit
   while (lineIndex < cleanLines.length) {
     const manifest = readManifest(lineIndex)
     if (manifest) {
+      // An empty line separates the description from the text before it.
       const descriptionLines = ['', ...formatAsDescription(manifest.object)]
       for (const line of descriptionLines) addLine(line, lineIndex)
       lineIndex = manifest.end

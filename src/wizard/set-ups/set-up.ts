@@ -51,11 +51,12 @@ export interface SetUp extends OwnedValues, InstallContributions {
    */
   readonly updateAfterChange?: (before: FormState, after: FormState) => JsonObject
   /**
-   * Applies the change from `beforeChange` to `afterChange`, such as a new backup schedule, to `manifest`.
-   * All three are versions of a manifest that the set-up owns. Without this function, a saved manifest is
-   * restored exactly as it was saved.
+   * Brings a manifest up to date that was saved with an earlier answer. `beforeChange` and `afterChange` are
+   * the set-up's current manifest before and after a change, such as a new backup schedule. The result is
+   * `savedManifest` with the same change. Without this function, a manifest is restored exactly as it was
+   * saved.
    */
-  readonly mergeManifestChange?: (manifest: string, beforeChange: string, afterChange: string) => string
+  readonly mergeManifestChange?: (savedManifest: string, beforeChange: string, afterChange: string) => string
   /**
    * Adapts the set-up's values when the host platform changes, such as from EKS to GKE. It is also called for
    * the values that are saved for earlier answers.

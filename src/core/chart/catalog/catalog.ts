@@ -97,8 +97,9 @@ export async function loadCatalog(minor: string): Promise<Catalog | null> {
 }
 
 /**
- * Only the catalog of each minor version's latest patch release is stored. These caches link it with the
- * catalogs that are derived from it, in both directions.
+ * Only the catalog of each minor version's latest patch release is stored, such as that of 0.36.1. The
+ * catalog of an earlier patch release, such as 0.36.0, is derived from it on demand. These caches link the
+ * two in both directions.
  */
 const derivedCatalogsByLatest = new WeakMap<Catalog, Map<string, Catalog>>()
 const latestCatalogByDerived = new WeakMap<Catalog, Catalog>()

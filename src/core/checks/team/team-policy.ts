@@ -65,7 +65,7 @@ interface CommentInFile extends AcceptComment {
 }
 
 /** The parts of a team's file that change findings, with defaults for those that it omits. */
-type TeamSettings = Required<Pick<TeamConfig, 'title' | 'severities' | 'accept' | 'neverAccept'>>
+type TeamOptions = Required<Pick<TeamConfig, 'title' | 'severities' | 'accept' | 'neverAccept'>>
 
 /**
  * Prepares a team's file for use. Without a team, the result still applies the comments in values files. If
@@ -73,22 +73,23 @@ type TeamSettings = Required<Pick<TeamConfig, 'title' | 'severities' | 'accept' 
  */
 export function buildTeamPolicy(team: TeamConfig | null, origin?: ValuesOrigin): TeamPolicy {
   const { title = t`Your team`, rules = [], severities = {}, accept = [], neverAccept = [] } = team ?? {}
-  const settings: TeamSettings = { title, severities, accept, neverAccept }
-  // The rules of the team share one budget of validation steps for each run, and use it up while they check
-  // the values. `applyToFindings` is called after each run, so it refills the budget for the next one.
+  const teamOptions: TeamOptions = { title, severities, accept, neverAccept }
+  // The work of the team's rules is limited: together, they may take only so many validation steps in one
+  // run.
   const ruleBudget: TeamRuleBudget = { remainingSteps: maxTeamRuleSteps }
   return {
     rules: rules.map((rule) => convertTeamRule(rule, title, ruleBudget)),
     applyToFindings(findings, valuesText, today) {
+      // This method is called after each run of the rules, so it refills the budget for the next run.
       ruleBudget.remainingSteps = maxTeamRuleSteps
       const valuesOrigin: ValuesOrigin = origin ?? {
         files: [{ text: valuesText }],
         locateSetting: createYamlLocator(valuesText),
       }
       return separateAcceptedFindings(
-        applySeveritiesAndEnforcement(findings, settings),
+        applySeveritiesAndEnforcement(findings, teamOptions),
         valuesOrigin,
-        settings,
+        teamOptions,
         today,
       )
     },
@@ -101,24 +102,24 @@ export function buildTeamPolicy(team: TeamConfig | null, origin?: ValuesOrigin):
  */
 function applySeveritiesAndEnforcement(
   findings: readonly Finding[],
-  settings: TeamSettings,
+  teamOptions: TeamOptions,
 ): readonly Finding[] {
-  const severityEntries = Object.entries(settings.severities)
+  const severityEntries = Object.entries(teamOptions.severities)
   const keptFindings: Finding[] = []
   for (const finding of findings) {
     const matchingEntry = severityEntries.find(([ruleId]) => doesRuleIdCoverFinding(ruleId, finding))
     const [, teamSeverity] = matchingEntry ?? []
     if (teamSeverity === 'ignore') continue
-    const markedFinding = markIfEnforced(finding, settings)
+    const markedFinding = markIfEnforced(finding, teamOptions)
     keptFindings.push(
-      teamSeverity ? overrideSeverity(markedFinding, teamSeverity, settings.title) : markedFinding,
+      teamSeverity ? overrideSeverity(markedFinding, teamSeverity, teamOptions.title) : markedFinding,
     )
   }
   return keptFindings
 }
 
 /** Marks a finding that nobody may accept. */
-function markIfEnforced(finding: Finding, { neverAccept }: TeamSettings): Finding {
+function markIfEnforced(finding: Finding, { neverAccept }: TeamOptions): Finding {
   const isEnforcedByTeam = neverAccept.some((ruleId) => doesRuleIdCoverFinding(ruleId, finding))
   return isEnforcedByTeam ? { ...finding, isEnforcedByTeam } : finding
 }
@@ -141,7 +142,7 @@ function overrideSeverity(finding: Finding, severity: Finding['severity'], teamN
 function separateAcceptedFindings(
   findings: readonly Finding[],
   origin: ValuesOrigin,
-  settings: TeamSettings,
+  teamOptions: TeamOptions,
   today: string,
 ): TeamFindings {
   const comments = origin.files.flatMap(findCommentsInFile)
@@ -159,14 +160,17 @@ function separateAcceptedFindings(
       accepted.push({ finding, reason: comment.reason, until: comment.until, line: comment.lineNumber })
       continue
     }
-    const teamAcceptance = findTeamAcceptance(finding, settings, today)
+    const teamAcceptance = findTeamAcceptance(finding, teamOptions, today)
     if (teamAcceptance) accepted.push(teamAcceptance)
     else remainingFindings.push(finding)
   }
   const commentFindings = [...unusedComments].map((comment) =>
-    buildUnusedCommentFinding(comment, settings, today),
+    buildUnusedCommentFinding(comment, teamOptions, today),
   )
-  const reportedFindings = [...remainingFindings, ...applySeveritiesAndEnforcement(commentFindings, settings)]
+  const reportedFindings = [
+    ...remainingFindings,
+    ...applySeveritiesAndEnforcement(commentFindings, teamOptions),
+  ]
   return { findings: reportedFindings.toSorted(compareSeverity), accepted }
 }
 
@@ -199,7 +203,7 @@ function hasExpired(lastDay: string | null, today: string): boolean {
 /** Looks for an entry under `accept` in the team's file that covers the finding. */
 function findTeamAcceptance(
   finding: Finding,
-  { accept }: TeamSettings,
+  { accept }: TeamOptions,
   today: string,
 ): AcceptedFinding | null {
   for (const { rule, path, reason, until = null } of accept) {
@@ -214,7 +218,7 @@ function isFindingInSection(finding: Finding, sectionPathText: string): boolean 
   return finding.paths.some((findingPath) => isPathPrefix(sectionPath, findingPath))
 }
 
-function buildUnusedCommentFinding(comment: CommentInFile, settings: TeamSettings, today: string): Finding {
+function buildUnusedCommentFinding(comment: CommentInFile, teamOptions: TeamOptions, today: string): Finding {
   const position = { line: comment.lineNumber, column: 1 }
   return {
     rule: unusedCommentRuleId,
@@ -223,13 +227,13 @@ function buildUnusedCommentFinding(comment: CommentInFile, settings: TeamSetting
     docs: [],
     paths: [],
     filePosition: comment.fileName === undefined ? position : { ...position, file: comment.fileName },
-    message: explainUnusedComment(comment, settings, today),
+    message: explainUnusedComment(comment, teamOptions, today),
   }
 }
 
 function explainUnusedComment(
   { rule, reason, until }: AcceptComment,
-  { neverAccept }: TeamSettings,
+  { neverAccept }: TeamOptions,
   today: string,
 ): string {
   if (hasExpired(until, today)) {

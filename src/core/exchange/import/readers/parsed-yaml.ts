@@ -9,12 +9,14 @@ import { mergeVclusterMapsIntoRelease } from '../values-file.ts'
 import { memoizeRecent } from '../../../text/memoize-recent.ts'
 import { chooseRelease } from '../choose-release.ts'
 
-// Parses a text as YAML once for all import readers, and picks the vCluster release among its Kubernetes
-// objects and plain values.
+// Parses a text as YAML once for all import readers, and selects the vCluster release in it.
+//
+// A release can come from a Kubernetes object, such as a HelmRelease, or from "plain values". Plain values
+// are maps with vCluster settings that are not inside a Kubernetes object, as in a values file.
 
 /**
- * The maps in the YAML documents of a text, sorted into Kubernetes objects and plain maps, and the first
- * syntax error.
+ * The maps in the YAML documents of a text, and the first syntax error. The maps are sorted into
+ * `kubernetesObjects` and all others, the `plainMaps`.
  */
 type DocumentContents = ReturnType<typeof readDocuments>
 
@@ -25,11 +27,11 @@ export interface ParsedYaml extends DocumentContents {
   /** The releases in Kubernetes objects, and a failure for each object whose values cannot be read. */
   readonly releasesInObjects: readonly (FoundRelease | ImportFailure)[]
   /**
-   * The vCluster release among the objects and the plain values. It is a failure if none of the candidates
-   * can be selected, and null if there are no candidates.
+   * The selected release. It is null if the text has no release, and a failure if none of its releases can be
+   * selected.
    */
   readonly selectedRelease: FoundRelease | ImportFailure | null
-  /** The selected release if it consists of plain values without an object around them; otherwise null. */
+  /** The selected release if it comes from plain values; otherwise null. */
   readonly selectedPlainValuesRelease: FoundRelease | null
 }
 
@@ -55,6 +57,7 @@ export function parseYamlReleases(
 ): ParsedYaml {
   const { contents, releasesInObjects } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
   const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstFailure === null
+  // All plain values of the text together form one release.
   const possibleValues = { documents, plainMaps: contents.plainMaps, canBeValuesFile }
   const plainValuesRelease = mergeVclusterMapsIntoRelease(text, possibleValues, knownSettings)
 
@@ -73,8 +76,11 @@ export function parseYamlReleases(
 }
 
 /**
- * Leaves out each template of vCluster Platform from which another release takes its values, because it is
- * part of that release. A template stays if the user has asked for it by its title.
+ * Leaves out the templates of vCluster Platform that another release uses.
+ *
+ * A VirtualClusterTemplate contains values, so it is found as a release of its own. But if another release
+ * takes its values from that template, the template is only a part of that other release. It still stays if
+ * the user has asked for it by its title.
  */
 function omitUsedTemplates(
   releases: readonly FoundRelease[],

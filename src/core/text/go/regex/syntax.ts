@@ -100,8 +100,8 @@ class RegexParser {
   }
 
   /**
-   * Parses sequences that are separated by `|`. If they change the flags, that change lasts until the end of
-   * the last sequence.
+   * Parses sequences that are separated by `|`. A change of flags such as `(?i)` also applies to the later
+   * sequences, and ends when this method returns.
    */
   private parseChoice(): RegexNode {
     this.depth++
@@ -272,6 +272,8 @@ class RegexParser {
   private parseBracketClass(): CodePointTest {
     const isNegated = this.tryConsume('^')
     const tests: CodePointTest[] = []
+    // The first member is parsed before we look for the closing bracket, because a leading `]` is an ordinary
+    // character.
     do {
       if (this.peek() === '') throw this.createError('missing closing ]')
       tests.push(this.parseClassMember())
