@@ -79,8 +79,8 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
 }
 
 /**
- * Says if it is uncertain that the cluster is installed, if its version was only read from a comment in its
- * file, and how it runs.
+ * Shows up to three notes: the cluster may not be installed, its version is known only from a comment, and
+ * the state in which it runs.
  */
 function NotesBelowName({ cluster }: ClusterProps): React.JSX.Element {
   const { versionFromComment } = cluster

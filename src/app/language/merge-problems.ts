@@ -24,10 +24,10 @@ export function omitProblemsCoveredByFindings(
   problems: readonly TextProblem[],
   findings: readonly Finding[],
 ): readonly TextProblem[] {
-  const underlinedFindings = findings.filter(
+  const coveringFindings = findings.filter(
     (finding) => finding.severity !== 'info' && !isSchemaFinding(finding),
   )
-  const coveredPathKeys = new Set(underlinedFindings.flatMap(({ paths }) => paths.map(toPathKey)))
+  const coveredPathKeys = new Set(coveringFindings.flatMap(({ paths }) => paths.map(toPathKey)))
   return problems.filter(({ code, path }) => {
     // The rules see only parsed values, so no finding can explain a duplicate key.
     if (code === 'duplicate-key') return true

@@ -68,15 +68,16 @@ function readIdentity(side: PlanSide): ReleaseIdentity {
 function readNewIdentity({ options, runningSide, newSideAsWritten }: LoadedChange): ReleaseIdentity {
   const identityInFile = readIdentity(newSideAsWritten)
   if (isLiveClusterOutput(runningSide)) {
-    // Output from the cluster has the real names, but an overlay may change those in the new file. So
-    // `--name` and `--namespace` win over the new file.
+    // Output from the cluster has the real name and namespace. The new file may have others, which a
+    // Kustomize overlay replaces later. So `--name` and `--namespace` win over the new file.
     return {
       ...identityInFile,
       name: options.name ?? newSideAsWritten.release.name,
       namespace: options.namespace ?? newSideAsWritten.release.namespace,
     }
   }
-  // A plain values file has the names only in a comment, which does not rename the release.
+  // A plain values file has the names only in a comment, which does not rename the release. Undefined fields
+  // are not compared.
   if (newSideAsWritten.kind === 'values') return { ...identityInFile, name: undefined, namespace: undefined }
   return identityInFile
 }

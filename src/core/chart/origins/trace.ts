@@ -17,6 +17,12 @@ import { markScalars } from './scalar-marks.ts'
 // Finds out which setting produces which part of the rendered manifests, so that the page and
 // `render --explain` can show it. It changes one setting at a time, renders again (a "trial"), and records
 // what differs (a "trace").
+//
+// Each difference between a trial and the real manifests has one of these kinds:
+// - `changed`: both have the field, with different values.
+// - `gone`: only the real manifests have it.
+// - `added`: only the trial has it.
+// - `ambiguous`: the trial lacks one of several equal list items, and we cannot tell which.
 
 /** How one setting affects one field or block of the manifests. */
 export interface SettingTrace {
@@ -62,8 +68,10 @@ interface LazyTraces {
 }
 
 /**
- * The traces of one step, or a marker. `yours` says that the user's settings are done, and `all` that the
- * chart defaults are done too. `too-large` says that the values exceed `tracingLimits`.
+ * The traces of one step, or a message about the progress:
+ * - `yours`: the user's settings are done.
+ * - `all`: the chart defaults are done too.
+ * - `too-large`: the values exceed `tracingLimits`, so nothing is traced.
  */
 export type TraceProgress = readonly SettingTrace[] | 'yours' | 'all' | 'too-large'
 
@@ -78,9 +86,6 @@ interface Tracer {
  * has about 470 settings.
  */
 export const tracingLimits = { settings: 1000, characters: 100_000 }
-
-/** No template reads this key, so it changes only what depends on the values as a whole. */
-const meaninglessOverride = { trial: true }
 
 /**
  * Traces all settings. It knows nothing about the templates, so it works for any chart. Returns null if the
@@ -136,8 +141,9 @@ function createTrialRunner(loadedChart: LoadedChart, { overrides, ...input }: Tr
     return result.ok ? result.manifests : null
   }
   const realManifests = render(overrides) ?? []
-  // `config.yaml`, checksums and random passwords change with every setting, so their changes are ignored.
-  const equivalentManifests = render({ ...overrides, ...meaninglessOverride }) ?? realManifests
+  // `config.yaml`, checksums and random passwords change with every setting, so their changes are ignored. To
+  // find those fields, we render once with a key that no template reads.
+  const equivalentManifests = render({ ...overrides, trial: true }) ?? realManifests
   const volatilePaths = new PathSet(compareTrial(realManifests, equivalentManifests).map(({ path }) => path))
   const isVolatileChange = ({ kind, path }: TrialDifference): boolean =>
     kind === 'changed' && volatilePaths.hasPathAncestorOrDescendant(path)
@@ -174,13 +180,18 @@ function traceByChanging(
 ): readonly SettingTrace[] {
   const isFilledListOrMap = typeof setting.value === 'object' && !isOffOrEmptyValue(setting.value)
   if (isFilledListOrMap) return traceByMarking(tracer, setting, source)
+  // Each group gives one trial. For example, `3` has one group: try 4, or 2 if the chart rejects 4. `auto`
+  // has two groups, because both true and false must be tried.
   const groupsOfAlternatives = listTrialValueGroups(setting.value)
   return groupsOfAlternatives.flatMap((alternatives) =>
     traceFirstAcceptedValue(tracer, setting.path, alternatives, source),
   )
 }
 
-/** Gives each scalar in a list or map a unique mark, and looks where the marks appear in the manifests. */
+/**
+ * Gives each scalar in a list or map a unique number as a "mark", such as `gpu700001` for `gpu`. Then it
+ * looks where the marks appear in the manifests.
+ */
 function traceByMarking(
   { runTrial, overrides }: Tracer,
   setting: TracedSetting,
@@ -190,9 +201,8 @@ function traceByMarking(
   const differences = runTrial(setAtPath(overrides, setting.path, markedValue)) ?? []
   const traces: SettingTrace[] = []
   for (const { kind, path: manifestPath, realValue, trialValue } of differences) {
-    // If the real value already looks like a mark, as the number 700001 does, a mark in the trial proves
-    // nothing.
     if (kind !== 'changed') continue
+    // If the real value already looks like a mark, a mark in the trial proves nothing.
     const hasAccidentalMark = findMarkedPaths(realValue).length > 0
     if (hasAccidentalMark) continue
     for (const settingPath of findMarkedPaths(trialValue)) {
@@ -209,15 +219,15 @@ function traceFirstAcceptedValue(
   alternatives: readonly Json[],
   source: SettingTrace['source'],
 ): readonly SettingTrace[] {
-  for (const trialValue of alternatives) {
-    const differences = runTrial(setAtPath(overrides, settingPath, trialValue))
+  for (const triedSettingValue of alternatives) {
+    const differences = runTrial(setAtPath(overrides, settingPath, triedSettingValue))
     if (!differences) continue
     return differences
       .filter((difference) => isUsefulDifference(difference, source))
       .map((difference) => ({
         settingPath,
         manifestPath: difference.path,
-        role: deduceRole(difference, trialValue),
+        role: deduceRole(difference, triedSettingValue),
         source,
       }))
   }
@@ -225,7 +235,6 @@ function traceFirstAcceptedValue(
 }
 
 function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['source']): boolean {
-  // One of several equal list items is gone, and the trial does not show which.
   if (kind === 'ambiguous') return false
   // Turning on a switch such as private nodes removes many lines. But "this switch is off" would be no useful
   // explanation of why those lines exist.
@@ -241,9 +250,10 @@ function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['sou
 function deduceRole(difference: TrialDifference, triedSettingValue?: Json): SettingTrace['role'] {
   if (difference.kind === 'changed') return 'value'
   if (difference.kind !== 'added') return 'presence'
-  const addedManifestValue = difference.trialValue
-  const wasTrialValueAdded = isSameJson(addedManifestValue, triedSettingValue)
-  return wasTrialValueAdded ? 'extension' : 'absence'
+  // The trial has added something. If that is exactly the tried value, the chart copies the setting to this
+  // place.
+  const isCopyOfTriedValue = isSameJson(difference.trialValue, triedSettingValue)
+  return isCopyOfTriedValue ? 'extension' : 'absence'
 }
 
 /**
@@ -257,8 +267,7 @@ function traceByRemoving(
 ): readonly SettingTrace[] {
   // `traceByChanging` has already tried the opposite of a boolean, which here is the default.
   if (typeof value === 'boolean' && defaultValue === !value) return []
-  // A difference is ambiguous if one of several equal list items is gone. It counts only for the item whose
-  // value this setting is known to decide.
+  // An ambiguous difference counts only for the list item whose value this setting is known to decide.
   const decidedPaths = new PathSet(
     changeTraces.filter(({ role }) => role === 'value').map((trace) => trace.manifestPath),
   )

@@ -26,12 +26,6 @@ const rootPointer = '#'
 /** The charts' schemas are about 10 levels deep; a recursive reference would never end. */
 const maxSchemaDepth = 25
 
-/**
- * The charts mark this whole section as Pro, but only its central mapper needs a licence. Source:
- * vcluster-docs manage/logging.mdx.
- */
-const hostPathMapperPath = 'controlPlane.hostPathMapper'
-
 /** Charts mention deprecation only in descriptions, with phrases such as "Do not use this option". */
 const deprecationPattern = /\bdeprecated\b|\bdo not use (?:this|that) option\b/i
 
@@ -67,6 +61,13 @@ export function buildPackageCatalog(
   }
 }
 
+/**
+ * The charts mark this whole section as needing a licence, but only its central mapper does. Source:
+ * vcluster-docs manage/logging.mdx.
+ */
+const hostPathMapperPath = 'controlPlane.hostPathMapper'
+
+/** Finds the settings that need a licence, which the charts call "Pro". */
 function findProPaths(catalog: Catalog): string[] {
   const markedPaths = findTopmostPaths(catalog, isMarkedAsPro)
   return markedPaths.map((path) => (path === hostPathMapperPath ? `${hostPathMapperPath}.central` : path))
@@ -159,8 +160,8 @@ function relocateReferences(node: Json, schemaPointer: string): Json {
 }
 
 /**
- * Infers the schema of a chart without one from its default values. Every map allows further keys, and a null
- * allows any type.
+ * Infers a schema from default values, for a chart that has no schema. Every map allows further keys, and a
+ * null allows any type.
  */
 function inferSchema(value: Json): JsonObject {
   if (value === null) return {}

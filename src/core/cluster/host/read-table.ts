@@ -40,8 +40,8 @@ const missingValuePattern = /^<(?:none|unset|unknown)>$/
 export function readTable(lines: readonly string[], cutWidth: number): PrintedTable {
   const grid = splitIntoCells(joinWrappedLines(lines), cutWidth)
   if (grid === null) return emptyTable
-  // Only the commands that the wizard suggests print KIND first. `joinWrappedLines` uses that column to join
-  // their lines, so no broken rows are expected.
+  // Only the commands that the wizard suggests print KIND first. With that column, `joinWrappedLines` can
+  // tell where each row starts, so such a table has no broken rows.
   const isWizardTable = grid.titles[0] === 'KIND'
   if (!isWizardTable && hasBrokenRow(grid)) return emptyTable
   return { columns: new Set(grid.titles), rows: iterateRows(grid) }
@@ -68,11 +68,10 @@ function splitIntoCells(lines: readonly string[], cutWidth: number): CellGrid | 
   if (!hasMultipleSpacesBetweenWords(headingLine)) return { titles, rows, minCellCount: 1 }
 
   const grid = { titles, rows, minCellCount: titles.length }
-  const wereLinesCut = cutWidth > 0
-  const hasCutLine = wereLinesCut && [headingLine, ...rowLines].some((line) => line.length === cutWidth)
-  // A cut may leave half a word in the last column. A line's length reveals the cut only if the table still
-  // has its original spacing.
+  // The terminal may have cut a word of the last column in half, so that column is dropped if any line is as
+  // long as `cutWidth`. The length of a line shows this only if the table still has its original spacing.
   const hasOriginalSpacing = cellSeparation === 'aligned'
+  const hasCutLine = cutWidth > 0 && [headingLine, ...rowLines].some((line) => line.length === cutWidth)
   return hasOriginalSpacing && hasCutLine ? dropLastColumn(grid) : grid
 }
 

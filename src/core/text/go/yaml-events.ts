@@ -1,9 +1,12 @@
 import { type Event, parseEvents, YAMLException } from 'js-yaml'
 
-// Go's YAML parser, which Helm uses, accepts two things that js-yaml rejects: brackets and quotes that
-// continue with less indentation than their parent (formatters write a closing bracket so), and a comment
-// directly after a quote or bracket. This file repairs such texts by inserting spaces until js-yaml can parse
-// them, and then converts the offsets in the result back to the original text.
+// Go's YAML parser, which Helm uses, accepts two things that js-yaml rejects:
+// - Text in brackets or quotes continues on a line with less indentation than its parent. Formatters often
+//   write a closing bracket like that.
+// - A comment follows a quote or bracket without a space.
+//
+// This file repairs such texts by inserting spaces until js-yaml can parse them. Then it converts the offsets
+// in the result back to the original text.
 
 type ParserOptions = Parameters<typeof parseEvents>[1]
 
@@ -62,20 +65,20 @@ export function readYamlEvents(text: string, options: ParserOptions = {}): Event
 function parseWithRepairs(originalText: string, options: ParserOptions, firstError: YAMLException): Event[] {
   const repairLimit = Math.min(maxRepairs, maxReparsedCharacters / originalText.length)
   let repairedText: RepairedText = { text: originalText, insertions: [] }
-  let errorToRepair = firstError
+  let latestError = firstError
   let errorToReport = locateError(firstError, repairedText)
   for (let repairCount = 0; repairCount < repairLimit; repairCount++) {
-    const nextText = repairError(repairedText, errorToRepair)
+    const nextText = repairError(repairedText, latestError)
     if (!nextText) break
     repairedText = nextText
     try {
       return parseRepairedText(repairedText, options)
     } catch (error) {
       if (!(error instanceof YAMLException)) throw error
-      errorToRepair = error
+      latestError = error
     }
     // Another error in the same line only shows that the repair did not help, so the earlier one is reported.
-    const locatedError = locateError(errorToRepair, repairedText)
+    const locatedError = locateError(latestError, repairedText)
     if (locatedError.line > errorToReport.line) errorToReport = locatedError
   }
   const errorOffset = Math.min(errorToReport.originalOffset, originalText.length)
@@ -109,32 +112,38 @@ function repairError(repairedText: RepairedText, { mark, reason }: YAMLException
   return isAttachedComment ? insertSpaces(repairedText, [errorOffset], ' ') : null
 }
 
-/** Indents the line of the error. Spaces are inserted unless replacing tabs is enough. */
+/** Repairs a line that js-yaml finds too little indented, in the first of three ways that applies. */
 function repairIndentation(repairedText: RepairedText, errorOffset: number): RepairedText {
   const { text, insertions } = repairedText
   const lineStart = text.lastIndexOf('\n', errorOffset - 1) + 1
   const lineBeforeError = text.slice(lineStart, errorOffset)
   const hasTab = lineBeforeError.includes('\t')
+
+  // 1. The error is in the middle of a line with tabs. Within brackets, a tab separates like a space, but
+  //    js-yaml does not count it as indentation. Replacing the tabs with spaces moves no offset.
   const isErrorAfterText = lineBeforeError.trim() !== ''
   if (hasTab && isErrorAfterText) {
-    // Within brackets, tabs separate like spaces, but js-yaml does not count them as indentation.
     const lineWithSpaces = lineBeforeError.replaceAll('\t', ' ')
     return { text: text.slice(0, lineStart) + lineWithSpaces + text.slice(errorOffset), insertions }
   }
-  const isFirstInsertion = insertions.length === 0
-  const textWithIndentedBrackets = isFirstInsertion
-    ? indentAllClosingBrackets(repairedText, errorOffset)
-    : null
-  if (textWithIndentedBrackets) return textWithIndentedBrackets
-  // A tab does not count as indentation, so the spaces must come before it.
+
+  // 2. Indent all closing brackets of the file at once. This is tried only before any other insertion, so
+  //    that it happens at most once.
+  if (insertions.length === 0) {
+    const textWithIndentedBrackets = indentAllClosingBrackets(repairedText, errorOffset)
+    if (textWithIndentedBrackets) return textWithIndentedBrackets
+  }
+
+  // 3. Indent only this line. A tab does not count as indentation, so the spaces must come before it.
   const insertionOffset = hasTab ? lineStart : errorOffset
   return insertSpaces(repairedText, [insertionOffset], deepIndentation)
 }
 
 /**
- * A formatter writes all closing brackets of a file alike, and each repair costs a parse. So if the error is
- * at a closing bracket, this indents all lines that start with one. That is harmless for a line within a
- * string, because the value is read from the original text. Returns null for an error elsewhere.
+ * Indents all lines that start with a closing bracket. Returns null if the error is not at such a bracket.
+ *
+ * A formatter writes all closing brackets of a file alike, so this saves one parse for each bracket. It is
+ * harmless for a line within a string, because values are read from the original text.
  */
 function indentAllClosingBrackets(repairedText: RepairedText, errorOffset: number): RepairedText | null {
   const bracketLines = findClosingBracketLines(repairedText.text)

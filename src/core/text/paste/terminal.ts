@@ -36,25 +36,13 @@ const pagerStatusPattern = new RegExp(String.raw`^(?:${joinAlternatives(pagerSta
 /** Matches the `~` that a pager shows on each line after the end of the text. */
 const pagerFillerPattern = /^~[ \t]*$/
 
-/** Matches the call of a program that prints a file or the values of a release, such as `cat values.yaml`. */
-const printingCommandPattern =
-  /^(?:sudo )?(?:cat|less|more|bat|batcat|head|tail|nl|type|Get-Content|gc|vim?|nano|yq|sed|awk|grep|curl|wget|ssh|docker|kubectl|k|oc|helm|helmfile|git|argocd|flux|vcluster)[ \t]+[^\s:]/
-const colonAndSpacePattern = /:[ \t]/
-/** Matches a final backslash, or the backtick of PowerShell, which continues a command on the next line. */
-const lineContinuationPattern = /[\\`]$/
 /** Matches `<<EOF`, or the `@'` of PowerShell. */
 const hereDocumentPattern = /<<-?[ \t]*\\?["']?\w|@["'][ \t]*$/
-const helmCallPattern = /\bhelm[ \t]/
-const helmInstallVerbPattern = /\b(?:install|upgrade|template)\b/
-const vclusterCreatePattern = /\bvcluster[ \t]+create\b/
-
-const escapeCharacter = '\u001b'
-// eslint-disable-next-line no-control-regex -- the start of an escape sequence
-const colourCodePattern = /\u001b\[[\d;?]*[A-Za-z]/g
 
 /**
- * Empties the command lines around copied output. If the commands contain values themselves, or the output
- * has no settings, the commands are kept, and only lose their prompt.
+ * Empties the command lines around copied output. But the commands themselves may be what the user wants to
+ * import: they may contain values, or the output may have no settings. The commands then only lose their
+ * prompt.
  */
 export function removeTerminalCommands(lines: readonly string[]): PasteRepairResult | null {
   const commandIndexes = findCommandLineIndexes(lines)
@@ -68,6 +56,9 @@ export function removeTerminalCommands(lines: readonly string[]): PasteRepairRes
     (line, index) => (commandIndexes.has(index) ? '' : line),
   )
 }
+
+/** Matches a final backslash, or the backtick of PowerShell, which continues a command on the next line. */
+const lineContinuationPattern = /[\\`]$/
 
 /**
  * Finds the lines with a prompt and their continuation lines. The first line may also be a command whose
@@ -89,10 +80,19 @@ export function startsWithPrompt(line: string): boolean {
   return promptPattern.test(line)
 }
 
+/** Matches the call of a program that prints a file or the values of a release, such as `cat values.yaml`. */
+const printingCommandPattern =
+  /^(?:sudo )?(?:cat|less|more|bat|batcat|head|tail|nl|type|Get-Content|gc|vim?|nano|yq|sed|awk|grep|curl|wget|ssh|docker|kubectl|k|oc|helm|helmfile|git|argocd|flux|vcluster)[ \t]+[^\s:]/
+const colonAndSpacePattern = /:[ \t]/
+
 function isPrintingCommand(line: string): boolean {
   const looksLikeYaml = isKeyLine(line) || colonAndSpacePattern.test(line)
   return printingCommandPattern.test(line) && !looksLikeYaml
 }
+
+const helmCallPattern = /\bhelm[ \t]/
+const helmInstallVerbPattern = /\b(?:install|upgrade|template)\b/
+const vclusterCreatePattern = /\bvcluster[ \t]+create\b/
 
 function isInstallCommand(line: string): boolean {
   return helmCallPattern.test(line) ? helmInstallVerbPattern.test(line) : vclusterCreatePattern.test(line)
@@ -116,6 +116,10 @@ export function removePagerLines(lines: readonly string[]): PasteRepairResult | 
     (line) => (pagerStatusPattern.test(line) || pagerFillerPattern.test(line) ? '' : line),
   )
 }
+
+const escapeCharacter = '\u001b'
+// eslint-disable-next-line no-control-regex -- the start of an escape sequence
+const colourCodePattern = /\u001b\[[\d;?]*[A-Za-z]/g
 
 export function removeColourCodes(lines: readonly string[]): PasteRepairResult | null {
   return repairMatchingLines(

@@ -65,14 +65,14 @@ function checkRemovedSettings({ values, chartMinor }: RuleContext): readonly Raw
   const removedPaths = isChart036
     ? [...pathsRejectedOnlyBy036, snapshotControllerPath]
     : [snapshotControllerPath]
-  const rejectedPaths = removedPaths.filter((path) => getAtPath(values, path) !== undefined)
-  if (rejectedPaths.length === 0) return []
-  const settingNames = rejectedPaths.map((path) => path.join('.')).join(', ')
+  const removedPathsInUse = removedPaths.filter((path) => getAtPath(values, path) !== undefined)
+  if (removedPathsInUse.length === 0) return []
+  const settingNames = removedPathsInUse.map((path) => path.join('.')).join(', ')
   return [
     {
-      paths: rejectedPaths,
+      paths: removedPathsInUse,
       message: t`This version of the chart rejects ${settingNames}, whatever the value.`,
-      fix: fix.safe(t`Remove the settings`, ...rejectedPaths.map(editValue.unset)),
+      fix: fix.safe(t`Remove the settings`, ...removedPathsInUse.map(editValue.unset)),
     },
   ]
 }
