@@ -84,6 +84,7 @@ async function runExample(rule: DocumentedRule, example: RuleExample): Promise<r
   if (!chart) return []
   // The date is left out, so that every build has the same result.
   const { today: _, ...environment } = createCliDeriveOptions()
+  // Running only this rule saves time.
   const rulesToRun = rules.filter(({ id }) => id === rule.id)
   const { findings } = derive(config, chart, { ...environment, rulesToRun })
   return findings.filter((finding) => finding.rule === rule.id)

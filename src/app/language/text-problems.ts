@@ -6,8 +6,8 @@ import { stripBomAndCrlf } from '../../editor/text.ts'
 import { type WizardState, getWizardState, subscribe } from '../base/state/store.ts'
 import { queryEditorWorker } from './query-editor-worker.ts'
 
-// Has a worker check the text of the values editor for problems, such as syntax errors and unknown keys, and
-// keeps the latest result.
+// Checks the text of the values editor for problems, such as syntax errors and unknown keys, and keeps the
+// latest result. The check runs in a web worker.
 
 /** A text, and the catalog of the chart version against which it is checked. */
 interface TextCheckInput {

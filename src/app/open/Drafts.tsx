@@ -96,8 +96,8 @@ function openDraft({ config }: Draft): void {
     navigate('start')
     return
   }
-  // The draft is merged into the current config. Without the empty default, a draft that has no confirmed
-  // facts would inherit the current ones.
+  // The draft is merged into the current config. `confirmed: []` keeps a draft without confirmed facts from
+  // inheriting those of the current config.
   openConfiguration({ ...config, cluster: { confirmed: [], ...config.cluster } })
 }
 

@@ -26,8 +26,8 @@ export function buildDiagnosisInput(text: string, { symptomId, enteredNames }: U
   const { config, view, areOutputsReady } = getWizardState()
   const { previous: runningRelease } = config.cluster
   const hasValuesFile = hasOpenValuesFile()
-  // During an upgrade, the findings and manifests of the page are those of another chart than the running
-  // one.
+  // The view has the findings and manifests for the chart version in the form. If the user is preparing an
+  // upgrade, they do not describe the running cluster.
   const formMinor = config.chart
   const runningMinor = runningRelease?.chart ?? formMinor
   const canUseView = hasValuesFile && areOutputsReady && runningMinor === formMinor

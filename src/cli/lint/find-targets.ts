@@ -23,8 +23,8 @@ const argoSourcesKeyPattern = /\bsources"?:/
 const topLevelKeyPattern = /^[\w-]+:/gm
 
 /**
- * In a folder, files that are not about vCluster are skipped, and a values file that another file refers to
- * is checked together with that file.
+ * Returns the targets in all given files and folders. In a folder, files that are not about vCluster are
+ * skipped, and a values file that another file refers to is checked together with that file.
  * @param shouldSkipOtherFiles `--skip-other-files`: also skip individually named files that are not about
  *   vCluster
  */
@@ -64,8 +64,8 @@ function mergeResults(results: readonly LintTargets[]): LintTargets {
 }
 
 /**
- * The import is dynamic, because it loads the evaluators of all GitOps tools, which a single file rarely
- * needs.
+ * Finds the targets in files that may refer to each other. The module is loaded on demand, because it has the
+ * evaluators of all GitOps tools, which a single file rarely needs.
  */
 async function evaluateAsFolder(files: readonly NamedFile[]) {
   const { findFolderTargets } = await import('./folder-targets.ts')
@@ -80,20 +80,25 @@ async function findFileTargets(
   // Standard input can be read only once, so that is left to the check itself.
   if (pathOrText === '-') return [{ filePath: pathOrText }]
   const file = await readPathOrText(io, pathOrText)
-  // Normally, the user's choice of a file counts as a sign that it is about vCluster. With
-  // `--skip-other-files` it does not, but a chart beside the file can be such a sign.
+  // Normally, a file is presumed to be about vCluster, because the user has named it. With
+  // `--skip-other-files`, only the file itself and a Chart.yaml beside it decide.
   const importResult = shouldSkipOtherFiles
     ? await importIfAboutVcluster(file, { chartYamlText: await readSiblingFile(io, file.name, 'Chart.yaml') })
     : await importIfAboutVcluster(file, { isNamedByUser: true })
   if (importResult) return listReleaseTargets(file, importResult)
 
-  // A values file with a syntax error may not be recognised as being about vCluster. Skipping it would hide
-  // the error.
-  const isSkipped = shouldSkipOtherFiles && !(await isBrokenValuesFile(io, file))
-  return isSkipped ? [] : [{ filePath: file.name, alreadyReadFile: file }]
+  // The file was not recognised as being about vCluster. It is still checked unless the user asked to skip
+  // such files.
+  const wholeFileTarget = { filePath: file.name, alreadyReadFile: file }
+  if (!shouldSkipOtherFiles) return [wholeFileTarget]
+  // A syntax error may be why a values file was not recognised. Skipping the file would hide that error.
+  return (await isBrokenValuesFile(io, file)) ? [wholeFileTarget] : []
 }
 
-/** Returns one target for each virtual cluster that a file installs. */
+/**
+ * Returns one target for each virtual cluster that a file installs. The targets normally come from
+ * `importResult`. In two special cases, the file is evaluated as if it were a folder.
+ */
 async function listReleaseTargets(
   file: NamedText,
   importResult: ImportResult,
@@ -102,16 +107,16 @@ async function listReleaseTargets(
   const hasSeveralReleases = !importResult.ok && importResult.reason === 'several'
   const releaseCount = hasSeveralReleases ? importResult.options.length : 1
 
-  // An Argo CD Application may install vCluster from several `sources`, of which the import reads only one.
-  // Evaluating the file as a folder reads all sources, so that result is used if it has more releases.
+  // Special case 1: an Argo CD Application may install vCluster from several `sources`. The import reads only
+  // one source, but the evaluation of a folder reads all.
   if (hasSeveralVclusterSources(file.text)) {
     const targets = await findGaplessTargetsAsFolder(file)
     if (targets && targets.length > releaseCount) return targets
   }
   if (!hasSeveralReleases) return [{ filePath: file.name, alreadyReadFile: file }]
 
-  // For many releases, evaluating the file as a folder is faster. That result is used if it has the same
-  // number of releases.
+  // Special case 2: with many releases, the evaluation of a folder is faster. Its targets are used only if it
+  // finds just as many releases.
   if (releaseCount > maxSeparateReleases) {
     const targets = await findGaplessTargetsAsFolder(file)
     if (targets?.length === releaseCount) return targets

@@ -31,6 +31,7 @@ export interface DocumentLintResult {
  */
 export async function lintDocument(io: Io, filePath: string, text: string): Promise<DocumentLintResult> {
   const document = { name: filePath, text }
+  // `lint` gets only the means to read files, such as the rules of the team, and none to print.
   const fileAccess = { readFile: (path: string) => io.readFile(path) }
   const lintIo = io.folder === undefined ? fileAccess : { ...fileAccess, folder: io.folder }
   // With `skipOtherFiles`, a document that is not about vCluster gives an empty result instead of an error.
@@ -80,12 +81,12 @@ export async function applyFixToText(documentFinding: DocumentFinding, fix: Fix)
   const hasChanges = fixedValues !== config.overrides || importResult.syntaxDefects.length > 0
   if (!hasChanges) return null
 
-  const rewrittenInput = await loadedRelease.rewriteValuesInFile(importResult, fixedValues)
+  const rewrittenDocument = await loadedRelease.rewriteValuesInFile(importResult, fixedValues)
   // If the values cannot be replaced in place, the result has only the values, without the HelmRelease or
   // other text around them.
-  const canReplaceInput = rewrittenInput !== null && rewrittenInput.isWholeFile
-  if (!canReplaceInput) return null
-  // If vCluster is a subchart, the input was only the vCluster section, which goes back between the other
-  // values.
-  return loadedRelease.insertIntoWrapperValues(rewrittenInput.text)
+  const canReplaceDocument = rewrittenDocument !== null && rewrittenDocument.isWholeFile
+  if (!canReplaceDocument) return null
+  // If the document has the values of a wrapper chart, only its vCluster section was rewritten. That section
+  // is put back into the document here.
+  return loadedRelease.insertIntoWrapperValues(rewrittenDocument.text)
 }

@@ -5,6 +5,9 @@ import { HclScanner, type Heredoc } from './hcl-scanner.ts'
 // Parses blocks of Terraform's language (HCL) into JSON. It reads literal values and keeps all other
 // expressions as `${...}` strings. The `read…` functions return undefined if they fail, because null is a
 // valid value. Source: HCL native syntax specification.
+//
+// The offsets of all attributes and map entries are stored with `rememberHclOffsets`, so that a value can
+// later be located in the text.
 
 /**
  * The body of a block: its attributes (`name = value`), and nested blocks, of which several may have the same

@@ -50,6 +50,7 @@ export function getInstallerOperations(
 
 /** Checks whether an installer undoes manual changes, as Flux and Argo CD do. */
 export function isGitOps({ tool }: Pick<InstallerDetails, 'tool'>): boolean {
+  // Only such an installer has commands to pause it.
   return installerSupportById[tool].operations.pauseAndResume !== null
 }
 
@@ -63,7 +64,8 @@ export function findHelmRecordNamespace(
 ): string | null {
   const support = installerSupportById[installer.tool]
   const { operations } = support
-  // Argo CD never does more than render the chart. With another installer, Kustomize may render this release.
+  // Helm has no record if the installer only renders charts, as Argo CD does, or if Kustomize renders this
+  // release (`isRendered`).
   const isOnlyRendered = support.traits.onlyRenders || installer.isRendered
   if (isOnlyRendered) return null
   const defaultNamespace = operations.storesHelmRecordInObjectNamespace

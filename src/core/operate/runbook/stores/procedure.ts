@@ -45,11 +45,10 @@ export interface BackupProcedures {
   readonly restore: (context: RunbookContext) => readonly RunbookBlock[]
 }
 
-/**
- * The name of the backup to restore, which the user sets in the shell. Shell variables are case-sensitive, so
- * this is not the variable of `newBackupVariable`.
- */
+// Two shell variables hold the name of a backup. The user sets the uppercase `$BACKUP` to choose the backup
+// to restore. A backup script sets the lowercase `$backup` to name the backup that it creates.
 export const backupToRestoreVariable = wordWithShellVariables('$BACKUP')
+export const newBackupVariable = wordWithShellVariables('$backup')
 
 export const buildBackupNamePrompt = (): RunbookBlock =>
   runbookBlock.command(
@@ -57,15 +56,11 @@ export const buildBackupNamePrompt = (): RunbookBlock =>
     t`Replace NAME with the name that the backup printed.`,
   )
 
-/**
- * The name of a new backup, which the script sets. It has the time in it, so it is never that of an earlier
- * one.
- */
-export const newBackupVariable = wordWithShellVariables('$backup')
-
 const currentTimeWord = wordWithShellVariables('$(date +%Y%m%d-%H%M%S)')
 
-/** Sets `$backup` to a new name: the prefix, the current time, and the suffix. */
+/**
+ * Sets `$backup` to the prefix, the current time, and the suffix. The time keeps the names of backups apart.
+ */
 export function buildSetBackupNameCommand(prefix: ShellWord, suffix: ShellWord = ''): PrintedCommand {
   const nameParts: ShellWord[] = [prefix, currentTimeWord]
   if (suffix !== '') nameParts.push(suffix)
@@ -85,14 +80,18 @@ export const removeWorkFolder = shellCode`rm -rf "$work"`
 export const runWithWorkFolder = (...commands: readonly PrintedCommand[]): PrintedCommand =>
   buildFailFastSubshell(createWorkFolder, buildExitTrap(removeWorkFolder), ...commands)
 
-/** Gives a verified file of the work folder its final name. Until then, nothing looks like a backup. */
+/**
+ * Moves a verified file out of the work folder, and names it as a backup. This comes last, so that a failed
+ * run leaves no file that could be mistaken for a backup.
+ */
 export const buildRenameToBackupCommands = (
   { config }: CommandTarget,
   file: ShellWord,
   extension: string,
 ): readonly PrintedCommand[] => [
   buildSetBackupNameCommand(`${config.release.name}-`, extension),
-  // `mv -n` may succeed without moving, and the older file would be announced as this backup.
+  // If the name is taken, `mv -n` does nothing but may still succeed. The script would then print the older
+  // file as the new backup.
   buildShellAssertion(
     shellCode`test ! -e ${newBackupVariable}`,
     'a backup of this name exists. Run the block again.',
@@ -125,7 +124,10 @@ export const buildSaveValuesCommands = (
 export const incompleteBackupMessage =
   'the backup is empty or incomplete. Restoring it would remove workloads.'
 
-/** The C locale lets grep read binary data on macOS. */
+/**
+ * Counts the lines with the key of the namespace kube-system. The C locale lets grep read binary data on
+ * macOS.
+ */
 const buildCountSystemKeysCommand = (...files: readonly ShellWord[]): PrintedCommand =>
   shellCode`LC_ALL=C ${buildShellCommand('grep -c', '/namespaces/kube-system', ...files.map(toInputFileArgument))}`
 
@@ -150,8 +152,8 @@ export const formatRestoreRetryNote = (): string =>
   t`After an error or an interruption, the control plane may be stopped. Do not start it: remove the cause, and run the block again.`
 
 /**
- * Waits until a workload has no pods left. Succeeds if there are none, measured with kubectl 1.23.6, 1.30.3
- * and 1.34.3.
+ * Waits until a workload has no pods left. The command also succeeds if the pods are already gone. This was
+ * tested with kubectl 1.23.6, 1.30.3 and 1.34.3.
  */
 export const buildWaitForNoPodsCommand = (
   target: CommandTarget,
@@ -187,10 +189,12 @@ export const buildStartWorkloadCommands = (
 ]
 
 /**
- * Marks a control plane whose restore has not finished, and which must not start on half-restored data. If
- * the mark is set, the backup script fails, and `diagnose` does not advise starting the control plane. We
- * cannot use vCluster's own `loft.sh/restoring`, which is missing after an error, and in restores without its
- * CLI.
+ * This annotation marks a control plane whose restore has not finished, so that nobody starts it on
+ * half-restored data. While it is set, the backup script fails, and `diagnose` does not advise starting the
+ * control plane.
+ *
+ * vCluster's own annotation `loft.sh/restoring` is no substitute: it is missing after an error, and in a
+ * restore without the vcluster CLI.
  */
 export const restoringAnnotation = 'vcluster-wizard/restoring'
 
