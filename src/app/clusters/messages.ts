@@ -7,7 +7,7 @@ const millisecondsPerDay = 24 * 60 * 60 * 1000
 const maxDaysWithoutYear = 300
 
 export const messages = {
-  // These are the title of the browser tab, and the headings of which the page shows one.
+  // The title of the browser tab, and the possible headings of the page.
   pageTitle: (heading: string) => t`${heading} - vCluster Wizard`,
   readingProgress: (readCount: number, total: number) => t`${readCount} of ${total} files read`,
   clustersDown: (count: number, firstClusterName: string) =>

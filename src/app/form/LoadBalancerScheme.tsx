@@ -41,6 +41,7 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
   const ids = buildFieldIds(radioGroupName)
   const platform = useWizard(({ config }) => config.cluster.platform)
   const appliedScheme = useWizard(({ view }) => readLoadBalancerScheme(view.effectiveValues, platform))
+  // An answer that the user has clicked, but that still waits to be applied.
   const queuedScheme = useQueuedAnswer(loadBalancerSchemeEntry)
   // This is set if the annotations ask for an internal load balancer, but on another platform than the
   // selected one.

@@ -107,8 +107,8 @@ function isInsideList(values: JsonObject, path: Path): boolean {
 }
 
 /**
- * Groups the fixes into batches in which no two fixes edit the same setting. Most batches are harmless, so a
- * single render can then clear all their fixes.
+ * Groups the fixes into batches in which no two fixes edit the same setting. Most batches are harmless, and a
+ * single render then shows that for all their fixes.
  */
 function groupIndependentFixes(fixes: readonly Fix[]): readonly FixBatch[] {
   const batches: FixBatch[] = []
@@ -150,9 +150,10 @@ function findFixesThatHarmObjects(batch: readonly Fix[], context: RuleContext): 
 function renderWithFixes(fixes: readonly Fix[], context: RuleContext): readonly JsonObject[] {
   const fixedOverrides = fixes.flatMap(listEdits).reduce(applyEditToValues, context.overrides)
   if (context.renderObjectsForOverrides) return context.renderObjectsForOverrides(fixedOverrides)
+
+  // The function above is missing if the values are invalid, for example with an unknown key. We then remove
+  // the settings that the schema rejects, and render with `renderRelease`, if the context has it.
   if (!context.renderRelease) return []
-  // The context lacks `renderObjectsForOverrides` if the values are invalid, for example with an unknown key.
-  // The chart then renders only once the settings that its schema rejects are removed.
   const { manifests } = context.renderRelease(removeSchemaViolations(context, fixedOverrides))
   const objects: JsonObject[] = []
   for (const { object } of manifests) {
@@ -210,6 +211,7 @@ function isDuplicate(
     )
 }
 
+/** The chart renders `newObject`, so it is taken to be in the namespace of the release. */
 function hasSameNameAndNamespace(
   newObject: JsonObject,
   existingObject: JsonObject,

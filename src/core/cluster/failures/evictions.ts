@@ -15,11 +15,12 @@ export interface EvictionForecast {
    * does so if all nodes of the cluster are unreachable, or most nodes of a small zone.
    */
   readonly zonesWithoutEvictions: ReadonlySet<string | null>
-  /** The seconds until the unreachable nodes are treated as failed, which happens to one after the other. */
+  /** The seconds until the unreachable nodes are treated as failed. Kubernetes handles one node at a time. */
   readonly detectionSeconds: SecondsRange
 }
 
 interface ZoneHealth {
+  /** Null for the nodes that have no zone. */
   readonly name: string | null
   readonly nodeCount: number
   readonly unreachableCount: number

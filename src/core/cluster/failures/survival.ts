@@ -13,7 +13,8 @@ import {
 import { countPodsNeededToServe } from '../topology/availability.ts'
 
 // Judges whether the API of a virtual cluster survives the failure of a node or zone of the host cluster, and
-// whether that is certain. A placement rule is a pod anti-affinity or a topology spread constraint.
+// whether that is certain. A "domain" is a node or a zone. A placement rule is a pod anti-affinity or a
+// topology spread constraint.
 
 /**
  * Whether the API survives the failure of any one node or zone. These values appear in the JSON output.
@@ -34,6 +35,7 @@ export function judgeApiSurvival(
   pods = placePods(installation.nodes, installation.workloads),
 ): ApiSurvival {
   const { nodes, workloads } = installation
+  // The API does not depend on CoreDNS.
   const apiWorkloads = workloads.filter(({ component }) => component !== 'coredns')
   const apiPods = pods.filter(({ workload }) => workload.component !== 'coredns')
   if (!isApiUpAfterEachFailure(domainKind, installation, apiPods)) return 'no'
@@ -61,8 +63,8 @@ export function canApiSurviveFailure(
 }
 
 /**
- * The API must be up without any failure, and after the failure of each node or zone that has one of its
- * pods.
+ * Checks whether the API is up without any failure, and after the failure of each domain that has one of the
+ * API's pods.
  */
 function isApiUpAfterEachFailure(
   domainKind: FailureDomainKind,
@@ -72,6 +74,7 @@ function isApiUpAfterEachFailure(
   const isApiUp = (failedNodes: readonly SchedulableNode[]): boolean => {
     const failure = { nodes: failedNodes.map(({ name }) => name) }
     const { api } = predictFailureOutcome(installation, failure, apiPods)
+    // `partly` means that some calls fail, while the API is still up.
     return api.state === 'works' || api.state === 'partly'
   }
   if (!isApiUp([])) return false
@@ -89,9 +92,11 @@ function isApiUpAfterEachFailure(
 }
 
 /**
- * Checks whether nothing spreads the pods over zones, so that the largest zone can get so many of them that
- * its failure takes the API down. A spread constraint of any kind replaces the default constraints of
- * Kubernetes, which include the zones (kubernetes pkg/scheduler/framework/plugins/podtopologyspread).
+ * Checks whether the API is at risk because nothing spreads the pods over zones. The largest zone may then
+ * get so many pods that its failure takes the API down.
+ *
+ * Kubernetes spreads pods over zones by default, but only if they have no spread constraint of their own
+ * (kubernetes pkg/scheduler/framework/plugins/podtopologyspread).
  */
 export function isZoneSpreadLeftToChance(
   workload: SimulatedWorkload,
@@ -129,43 +134,50 @@ export function areEnoughPodsCertainToSurvive(
 }
 
 /**
- * Lists the placement rules that also hold while the nodes are upgraded. Only these give a guarantee, because
- * pods that crowd together during an upgrade stay there until a later failure hits them.
+ * Lists the placement rules that also hold while the nodes are drained and replaced for an upgrade. Only
+ * these rules give a guarantee, because pods that move together during an upgrade stay together afterwards.
  */
 function listRulesHoldingDuringUpgrades(
   { placementRules, persistentVolumeScope, replicaCount }: SimulatedWorkload,
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): readonly PlacementRule[] {
-  // A constraint that honours taints does not count a drained node, and lets its pod join the other pods.
+  // A drained node has a taint. With `nodeTaintsPolicy: Honor`, a spread constraint ignores that node, so the
+  // evicted pod may join another pod on its node.
   const rulesHoldingDuringDrain = placementRules.filter(({ honorsTaints }) => !honorsTaints)
   if (domainKind !== 'zone') return rulesHoldingDuringDrain
 
-  // While the only node of a zone is replaced, the scheduler does not count that zone. The pod then moves to
-  // another zone, unless its volume or a high enough minDomains makes it wait.
+  // A zone with a single node disappears while that node is replaced. Its pod then moves to another zone,
+  // unless a volume ties the pod to its zone.
   const nodeCountsOfZones = countNodesPerZone(nodes)
-  const hasZoneWithOneNode = nodeCountsOfZones.includes(1)
+  const canZoneDisappear = nodeCountsOfZones.includes(1)
   const isTiedToZoneByVolume = persistentVolumeScope === 'zone' || persistentVolumeScope === 'node'
-  if (!hasZoneWithOneNode || isTiedToZoneByVolume) return rulesHoldingDuringDrain
+  if (!canZoneDisappear || isTiedToZoneByVolume) return rulesHoldingDuringDrain
+
+  // A spread constraint prevents that move only with a high enough `minDomains`. For example, with 3 pods in
+  // 3 zones, `minDomains: 3` makes the pod wait until the third zone is back.
   const usedZoneCount = Math.min(nodeCountsOfZones.length, replicaCount)
-  const isSatisfiedByFewerZones = (rule: PlacementRule): boolean =>
-    rule.kind === 'spread' && rule.domainKind === 'zone' && rule.minDomains < usedZoneCount
-  return rulesHoldingDuringDrain.filter((rule) => !isSatisfiedByFewerZones(rule))
+  return rulesHoldingDuringDrain.filter((rule) => {
+    const isZoneSpread = rule.kind === 'spread' && rule.domainKind === 'zone'
+    const allowsMove = isZoneSpread && rule.minDomains < usedZoneCount
+    return !allowsMove
+  })
 }
 
 /**
- * Checks whether some pods would stay Pending if the host cluster has a tainted node. A strict spread
- * constraint counts such a node as empty, although no pod can go there.
+ * Checks whether some pods would stay Pending if the host cluster has a tainted node besides `nodes`. No pod
+ * can run on that node, but a required spread constraint still counts it as a node with 0 pods. Every other
+ * node may then have at most `skew` pods.
  */
 export function isBlockedByTaintedNodes(
   { placementRules, replicaCount, mayBeAffectedByTaintedNodes }: SimulatedWorkload,
   nodes: readonly SchedulableNode[],
 ): boolean {
+  // This is false if the host cluster has no tainted node, or if the pods exclude such nodes.
   if (!mayBeAffectedByTaintedNodes) return false
   return placementRules.some(({ kind, domainKind, isRequired, skew, honorsTaints }) => {
-    const isStrictNodeSpread = kind === 'spread' && domainKind === 'node' && isRequired
-    // Beside an empty node, each usable node can take only `skew` pods.
+    const isRequiredNodeSpread = kind === 'spread' && domainKind === 'node' && isRequired
     const maxPodCount = skew * nodes.length
-    return isStrictNodeSpread && !honorsTaints && replicaCount > maxPodCount
+    return isRequiredNodeSpread && !honorsTaints && replicaCount > maxPodCount
   })
 }

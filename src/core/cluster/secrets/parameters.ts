@@ -72,6 +72,7 @@ const connectionNameRegexSource = connectionParameterNames
   .map((name) => name.split('').join('[ _]?'))
   .join('|')
 
+/** Matches a text that is typical of a connection string with semicolons. */
 const semicolonFormatPattern = new RegExp(
   [
     `(?:^|;) ?(?:${connectionNameRegexSource}) ?=`, // Server=
@@ -189,7 +190,8 @@ function createUnquotedSecretSpan(
   const span = createUrlPasswordSpan(first.valueStart, last.valueEnd)
   const isCertain = [first, ...continuingParameters].some(({ name }) => isCredentialParameterName(name))
   if (isCertain) return span
-  // A guessed secret is redacted elsewhere only if it follows the same text there, such as `&magic=`.
+  // For a guessed secret such as `abc` in `&magic=abc`, other occurrences of `abc` are redacted only if they
+  // also follow `&magic=`.
   const separatorAndName = text.slice(first.start, first.valueStart)
   return { ...span, prefixOfGuessedSecret: separatorAndName }
 }

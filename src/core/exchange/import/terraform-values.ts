@@ -75,7 +75,7 @@ export function readTerraformValuesList(
 
 /**
  * Parses an item that is a YAML text. For a heredoc, a failure has the line of the error in the Terraform
- * file.
+ * file. The position of a quoted string is unknown, so there the failure has the line within the string.
  */
 function parseYamlItem(
   yamlText: string,

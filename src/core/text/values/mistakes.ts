@@ -54,7 +54,7 @@ export function findYamlMistake(text: string, errorLineNumber: number): YamlMist
 function findTabIndentation(tree: TolerantTree, errorLineNumber: number): YamlMistake | null {
   const edits: TextFix['edits'][number][] = []
   for (const [lineIndex, line] of tree.lines.entries()) {
-    // Tabs are allowed within a multi-line string and before a comment.
+    // Tabs are allowed within a multi-line string (the kind `text`) and before a comment.
     if (line.kind === 'text' || line.kind === 'comment') continue
     const indent = indentWithTabPattern.exec(tree.text.slice(line.start, line.end))?.[0]
     if (indent === undefined) continue
@@ -102,6 +102,7 @@ function describeUnclosedValue(openingCharacter: string): string {
  * the error, the later one first.
  */
 function findMalformedSetting(tree: TolerantTree, errorLineNumber: number): YamlMistake | null {
+  // A marker is a line such as `---`.
   const contentLines = tree.lines
     .slice(0, errorLineNumber)
     .filter(({ kind }) => kind !== 'blank' && kind !== 'comment' && kind !== 'marker')
