@@ -20,8 +20,10 @@ import { messages } from './messages.ts'
 import { summariseAndCompareSides, SummaryChanges } from './SummaryChanges.tsx'
 import type { RenderedSides, RenderedSide } from './render-sides.ts'
 
-// The two bodies of the tab "Compare": `ManifestsDiff` for the Kubernetes objects, and `ValuesDiff` for the
-// settings.
+// The tab "Compare" compares two configurations, called sides. It has two bodies: `ManifestsDiff` for the
+// Kubernetes objects, and `ValuesDiff` for the settings.
+//
+// The "chart label" of an object contains the chart version, so it changes with every upgrade.
 
 const DiffPane = lazy(() => loadEditor(() => import('../../editor/DiffPane.tsx')))
 

@@ -15,8 +15,8 @@ import { hostRequirementMessages as messages } from './host-messages.ts'
 // meet them.
 
 /**
- * A requirement, with a command that checks it. `isMet` is null unless pasted kubectl output shows the
- * result.
+ * A requirement. Its `command` checks it, and its `help` is a command that adds what is missing. `isMet` is
+ * null unless pasted kubectl output shows the result.
  */
 type Requirement = DerivedView['hostCheckResults'][number]
 

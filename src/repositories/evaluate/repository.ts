@@ -22,7 +22,7 @@ export interface Repository {
   readonly files: ReadonlyMap<string, string>
   /**
    * Returns the YAML documents of a file. Returns none if it does not exist or cannot be parsed, which is
-   * reported.
+   * reported. `dialect` says whether words such as `yes` are read as Helm or as Kustomize reads them.
    */
   readonly readDocuments: (path: string, dialect?: YamlDialect) => readonly TracedValue[]
   /** Unlike `readDocuments`, this reports no gap. */
@@ -33,7 +33,7 @@ export interface Repository {
    * empty path.
    */
   readonly listFolder: (folder: string) => readonly string[]
-  /** Resolves the symbolic links in a path. Traced values use such paths. */
+  /** Resolves the symbolic links in a path. The location of a traced value is always a resolved path. */
   readonly resolveLinks: (path: string) => string
   /** Explains why a file was not loaded into `files`. Returns null for a path that was not skipped. */
   readonly explainSkippedFile: (path: string) => string | null
@@ -235,6 +235,7 @@ export const readFileObjects = (
 
 function expandList(document: TracedValue): readonly TracedMap[] {
   const kubernetesKind = getTracedString(document, ['kind'])?.value
+  // `document.kind` is the type of the YAML node.
   if (document.kind !== 'map' || kubernetesKind === undefined) return []
   const isObjectList = kubernetesKind.endsWith('List') && document.entries.has('items')
   return isObjectList ? getTracedItems(document, ['items']).flatMap(expandList) : [document]

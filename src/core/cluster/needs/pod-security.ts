@@ -82,7 +82,8 @@ function findRestrictedContextFaults(
   const areAllAccepted = (fieldValues: readonly unknown[], isAllowed: (value: unknown) => boolean): boolean =>
     fieldValues.every((value) => isFilledByPlatform(value) || isAllowed(value))
 
-  // Each list has one item for each container, which is undefined if the container lacks the field.
+  // Each list has one item for each container. A missing field must stay undefined, because the platform may
+  // fill it.
   const nonRootSwitches = readWithPodFallback('runAsNonRoot')
   const escalationSwitches = containerContexts.map((context) => context['allowPrivilegeEscalation'])
   const seccompTypes = readWithPodFallback('seccompProfile').map(

@@ -33,9 +33,12 @@ import {
   adaptBackupScratchSpace,
 } from '../../../chart/generators/backup-settings.ts'
 
-// This tool can add a CronJob that backs up etcd to the "host manifests", the extra objects that the chart
-// creates in the host cluster. This rule checks that such a job will work, including jobs that older versions
-// of this tool wrote.
+// The wizard can add a CronJob that backs up etcd to the host manifests. This rule checks that such a job
+// will work. Jobs from older versions of the wizard have two faults:
+// - A job from 1.1.0 makes a trial restore with etcdutl, which not every image of etcd contains. Later jobs
+//   call only etcdctl.
+// - An S3 job from 1.1.0 to 1.4.0 has one faulty line in its script. The line uses shell variables such as
+//   `${BUCKET}`, and Flux can substitute them as if they were its own.
 
 /** The backup job in the user's values. */
 interface ConfiguredJob {
@@ -43,9 +46,6 @@ interface ConfiguredJob {
   /** The YAML text of the CronJob. */
   readonly manifest: string
 }
-
-/** Matches an image of etcd 3.4 or 3.5, such as `etcd:v3.5.21`. Their etcdctl can do the work of etcdutl. */
-const etcd34Or35ImagePattern = /:v?3\.[45]\b/
 
 const manifestsPath = valuePaths.hostManifestsTemplate
 
@@ -86,15 +86,20 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
     return [{ paths: [manifestsPath], severity: 'warning', message }]
   }
   const job = { settings, manifest: listHostManifestTexts(values).find(isBackupJob) ?? '' }
-  // A job from version 1.1.0 of this tool makes a trial restore, and calls etcdutl for that.
-  const callsEtcdutl = isBackupJobWithTrialRestore(job.manifest)
+  const imageFindings = callsEtcdutl(job)
+    ? checkTrialRestoreJob(context, job)
+    : checkImageIsKnown(values, job)
   return [
     ...checkBucket(values),
     ...checkFluxSubstitution(context, job),
-    ...(callsEtcdutl ? checkEtcdutlJob(context, job) : checkEtcdctlImage(values, job)),
+    ...imageFindings,
     ...checkSchedule(values),
     ...checkKeepCount(values),
   ]
+}
+
+function callsEtcdutl({ manifest }: ConfiguredJob): boolean {
+  return isBackupJobWithTrialRestore(manifest)
 }
 
 function checkBucket(values: JsonObject): readonly RawFinding[] {
@@ -118,8 +123,7 @@ function checkKeepCount(values: JsonObject): readonly RawFinding[] {
 }
 
 /**
- * Up to version 1.4.0 of this tool, the script of an S3 job computed its folder in the bucket with shell
- * variables that Flux mistakes for its own. Reports a job in which Flux has replaced them, or may do so.
+ * Reports an old S3 job in which Flux has substituted the variables of the faulty line, or may still do so.
  */
 function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
   const lines = job.manifest.split('\n')
@@ -133,6 +137,7 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
     const message = t`Flux's postBuild replaces the shell variables of this backup job, so no backup reaches the bucket. Newer versions of Flux reject the whole Kustomization instead.`
     return [attachFix({ paths: [manifestsPath], message }, substitutionFix)]
   }
+  // With such variables, Flux is set up to substitute, so the failure is more likely.
   const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
   const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
   return [attachFix(buildPossibleFailureFinding(severity, message), substitutionFix)]
@@ -160,11 +165,8 @@ function hasOptionalFluxVariables({ findObjectsInFolder }: RuleContext): boolean
   return !isSubstitutionDisabled && variableSources.some((source) => read.isTrue(source, ['optional']))
 }
 
-/**
- * Reports an unknown image. The job that this tool writes today calls only etcdctl, which is in all images
- * that we know.
- */
-function checkEtcdctlImage(values: JsonObject, job: ConfiguredJob): readonly RawFinding[] {
+/** Reports an image that we do not know, because it may lack etcdctl. All images that we know have it. */
+function checkImageIsKnown(values: JsonObject, job: ConfiguredJob): readonly RawFinding[] {
   const image = resolveJobImage(values, job)
   const isKnownImage = Boolean(listImagePrograms(image))
   if (isKnownImage) return []
@@ -177,29 +179,36 @@ function checkEtcdctlImage(values: JsonObject, job: ConfiguredJob): readonly Raw
 }
 
 /**
- * Checks a job that version 1.1.0 of this tool wrote, which calls etcdutl for a trial restore. The fix
- * replaces it by the job that this tool writes today.
+ * Checks a job from version 1.1.0 of the wizard. The fix replaces it with the job that the wizard writes
+ * today.
  */
-function checkEtcdutlJob(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
-  const finding = findEtcdutlJobFailure(job, resolveJobImage(context.values, job))
+function checkTrialRestoreJob(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
+  const image = resolveJobImage(context.values, job)
+  const finding = findMissingEtcdutl(image) ?? findS3UploadWeakness(job)
   return finding ? [attachFix(finding, buildReplaceJobFix(context, job))] : []
 }
 
-function findEtcdutlJobFailure({ settings }: ConfiguredJob, image: string): RawFinding | null {
-  const knownPrograms = listImagePrograms(image)
-  const canRunInImage = knownPrograms?.includes('etcdutl') || etcd34Or35ImagePattern.test(image)
-  if (canRunInImage) {
-    // The only remaining weakness of this job is how it uploads to S3.
-    if (settings.storage !== 's3') return null
-    const message = t`This backup job fails if the bucket is encrypted with KMS, or forbids reading or deleting.`
-    return buildPossibleFailureFinding('info', message)
-  }
-  if (!knownPrograms) {
+/** Matches an image of etcd 3.4 or 3.5, such as `etcd:v3.5.21`. Their etcdctl can do the work of etcdutl. */
+const etcd34Or35ImagePattern = /:v?3\.[45]\b/
+
+function findMissingEtcdutl(image: string): RawFinding | null {
+  if (etcd34Or35ImagePattern.test(image)) return null
+  const programs = listImagePrograms(image)
+  const isUnknownImage = programs === null
+  if (isUnknownImage) {
     const message = t`The backup job stores nothing unless ${image} contains /usr/local/bin/etcdutl.`
     return buildPossibleFailureFinding('warning', message)
   }
+  if (programs.includes('etcdutl')) return null
   const message = t`The backup job calls etcdutl, which ${image} does not contain, so it never stores a backup.`
   return { paths: [manifestsPath], message }
+}
+
+/** A job from 1.1.0 also uploads to S3 in a way that some buckets do not allow. */
+function findS3UploadWeakness({ settings }: ConfiguredJob): RawFinding | null {
+  if (settings.storage !== 's3') return null
+  const message = t`This backup job fails if the bucket is encrypted with KMS, or forbids reading or deleting.`
+  return buildPossibleFailureFinding('info', message)
 }
 
 /** The job takes its snapshots with the image of etcd, unless the user has chosen another. */
@@ -211,8 +220,7 @@ function resolveJobImage(values: JsonObject, { manifest }: ConfiguredJob): strin
 
 /** Repairs the S3 script. A job that calls etcdutl is outdated in other ways too, so it is replaced. */
 function buildSubstitutionFix(context: RuleContext, job: ConfiguredJob): Fix | null {
-  const callsEtcdutl = isBackupJobWithTrialRestore(job.manifest)
-  if (callsEtcdutl) return buildReplaceJobFix(context, job)
+  if (callsEtcdutl(job)) return buildReplaceJobFix(context, job)
   const edit = buildManifestReplacementEdit(context.values, job.manifest, repairS3Script(job.manifest))
   return fix.safe(t`Update the backup script`, edit)
 }

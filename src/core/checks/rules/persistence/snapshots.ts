@@ -11,7 +11,8 @@ import { checkSnapshotDirectory, checkSnapshotStorage } from './snapshot-storage
 import { isValidSnapshotTimeZone } from './go-time-zones.ts'
 
 // vCluster Platform can take snapshots of a virtual cluster on a schedule. The chart accepts any such
-// settings, so these rules check the store, the schedule, the storage and the retention.
+// settings, so these rules check them: the backing store, the schedule, where snapshots are kept, and for how
+// long.
 
 const snapshotManual = 'loft-sh/vcluster-docs configure/vcluster-yaml/snapshots.mdx'
 const validationSource =
@@ -86,6 +87,7 @@ export const snapshotRules: readonly Rule[] = [
       good: [
         snapshotExample({ schedule: '@daily', timezone: 'America/New_York' }),
         legacySnapshotExample({ ...validSettings, enabled: false }),
+        // Chart 0.32 no longer reads the legacy section.
         legacySnapshotExample(validSettings, '0.32'),
         ...['UTC', 'Asia/Kolkata', 'Etc/GMT+2', 'US/Pacific'].map((timezone) =>
           snapshotExample({ timezone }),

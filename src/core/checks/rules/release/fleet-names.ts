@@ -28,9 +28,9 @@ const addressSettingPattern =
   /^(?:exportKubeConfig|controlPlane\.(?:ingress|tlsRoute|service|proxy|endpoint|backingStore))\b/
 
 /**
- * Matches the database of a data source: `kine` in `postgres://host/kine?sslmode=require`. The name follows a
- * single slash, and only a query may follow the name. If that query had an `@`, the supposed name would
- * really be a part of the password.
+ * Matches the database name of a data source: `kine` in `postgres://host/kine?sslmode=require`. The name
+ * follows a single slash, and only a query may follow the name. That query must have no `@`, so that a part
+ * of the password in `postgres://user:a/b?c@host` is not taken for the name.
  */
 const databaseNamePattern = /(?<=[^/]\/)[-\w]+(?=(?:\?[^@]*)?$)/
 
@@ -130,6 +130,8 @@ function listApiAddressPaths(values: JsonObject): readonly Path[] {
   for (const secretPath of listAdditionalSecretPaths(values)) {
     addressPaths.push([...secretPath, 'server'])
   }
+  // The first extra name in the certificate counts only if it is the DNS name under which clients reach the
+  // API.
   const isCertificateNameOfApi =
     findApiDnsName(values)?.name === read.string(values, firstCertificateNamePath)
   if (isCertificateNameOfApi) addressPaths.push(firstCertificateNamePath)
