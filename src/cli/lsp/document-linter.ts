@@ -79,8 +79,10 @@ export class DocumentLinter {
     const text = document.getText()
     const filePath = toRelativeFilePath(document.uri)
     if (filePath === null) return null
+    // `valuesInfo` exists once linting has found values of vCluster in the document.
     const valuesInfo = this.#resultsByUri.get(document.uri)?.valuesInfo
     if (valuesInfo) {
+      // Values can be located in a plain values file, and in an object such as a HelmRelease.
       const canLocateValues = valuesInfo.isPlainValuesFile || isKubernetesObject(text)
       return canLocateValues ? { text, chartMinor: valuesInfo.chartMinor } : null
     }

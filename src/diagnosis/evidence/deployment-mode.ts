@@ -49,7 +49,8 @@ export function findDeploymentMode(
   output: ParsedOutput,
   clustersInText: VirtualClusters,
 ): DeploymentMode | null {
-  // A Standalone cluster is often the host of other virtual clusters, which the text may be about.
+  // A control plane in a pod proves that there is a host cluster. Signs of Standalone may then come from that
+  // host cluster, which can be a Standalone cluster itself.
   const hasHostCluster = output.objects.some((object) => isControlPlaneOnHost(object, clustersInText))
   if (hasHostCluster) return null
 

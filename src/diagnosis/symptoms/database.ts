@@ -2,12 +2,12 @@ import { buildSyncerLogCommand } from './commands.ts'
 import { settingEquals, settingIsEmpty } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known messages that appear when an SQL database fails, or kine, which lets the API server use it in
-// place of etcd. Each has its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
-// namespace of the virtual cluster.
+// The known messages about a failing SQL database or a failing kine. Kine is the adapter that lets the API
+// server use an SQL database in place of etcd. Each message has its possible causes and their repair. `$VC`
+// and `$NS` are replaced by the name and namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// `rankedAs` names the group of a symptom. If several symptoms match, their groups decide which one is the
+// main symptom.
 
 /** Shows the log of the control plane before its last restart. */
 const crashLogCommand = buildSyncerLogCommand('--previous --tail=50')

@@ -51,8 +51,9 @@ export function listNewerSavedAnswers(
 }
 
 /**
- * Checks whether a saved answer has anything to restore: facts about the host cluster, or values of the user
- * that simply giving the answer again would not write.
+ * Checks whether a saved answer has anything to restore: facts about the host cluster, or values that the
+ * user had customised. `plain` has the values that the answer itself writes, such as 3 replicas. `wanted` has
+ * those that the user really had, such as 5 replicas.
  */
 export function hasSavedValues({
   plain: writtenValues,

@@ -32,7 +32,7 @@ const chartVersionEntryId = 'set-up/chart'
  */
 const maxOrdinaryWordMatches = 3
 
-/** Finds settings by path, title, help, synonym or goal, best first. */
+/** Finds settings by path, title, help, synonym or goal, best first. `isIncluded` limits the results. */
 export function searchSettings(
   indexes: readonly SearchIndex[],
   typedQuery: string,
@@ -48,13 +48,18 @@ export function searchSettings(
 
   const hits = findFullTextHits(indexes, removeFillerWords(query))
   const hitEntries = hits.map(({ entry }) => entry)
-  const exactPathEntries = hitEntries.filter(({ pathText }) => pathText.toLowerCase() === lowerCaseQuery)
-  // Only a few of these entries may be picked, so excluded entries must not take their places.
-  const pathEndEntries = pickBestPathEndMatches(hitEntries.filter(isIncluded), query)
-  const { wholeQueryEntries, partialQueryEntries } = findEntriesOfGoals(indexes, query)
-  const directMatches = [...exactPathEntries, ...pathEndEntries, ...wholeQueryEntries].map(markAsDirectMatch)
-  const rankedResults = [...directMatches, ...rankPartialGoals(partialQueryEntries, hits), ...hitEntries]
-  return removeRepeats(rankedResults.filter(isIncluded), hits)
+  const goalEntries = findEntriesOfGoals(indexes, query)
+  // The direct matches come first: by the whole path, by the end of the path, and by a goal.
+  const directMatches = [
+    ...hitEntries.filter(({ pathText }) => pathText.toLowerCase() === lowerCaseQuery),
+    // `pickBestPathEndMatches` may keep only the first few entries, so excluded ones are removed beforehand.
+    ...pickBestPathEndMatches(hitEntries.filter(isIncluded), query),
+    ...goalEntries.wholeQueryEntries,
+  ].map(markAsDirectMatch)
+  // Then come the goals that only a part of the query describes, and last all full-text hits.
+  const partialGoalResults = rankPartialGoals(goalEntries.partialQueryEntries, hits)
+  const rankedResults = [...directMatches, ...partialGoalResults, ...hitEntries].filter(isIncluded)
+  return removeRepeats(rankedResults, hits)
 }
 
 function markAsDirectMatch(entry: SearchEntry): FoundSetting {
@@ -130,8 +135,9 @@ function findEntriesOfGoals(indexes: readonly SearchIndex[], query: string): Goa
 }
 
 /**
- * Ranks the entries for goals that only a part of the query describes. Settings that have the whole query in
- * their names go before these entries. If there are no such settings, the entries count as direct matches.
+ * Ranks the entries for goals that only a part of the query describes. A setting is better than these entries
+ * if its path, title or synonyms contain every word of the query. If there is no better setting, the entries
+ * count as direct matches.
  */
 function rankPartialGoals(
   goalEntries: readonly SearchEntry[],
@@ -146,9 +152,10 @@ function rankPartialGoals(
 }
 
 /**
- * Keeps the first result for each path. It also drops the items of a list that is itself a result, and
- * settings that match only because they are below a better result. A direct match is never dropped for these
- * two reasons.
+ * Keeps the first result for each path. It also drops two kinds of results, unless they are direct matches:
+ * - The items of a list that is itself a result.
+ * - A setting below a better result, if the query matches neither its own last key nor its synonyms. For the
+ *   query "ingress", `ingress.host` adds nothing to `ingress`.
  */
 function removeRepeats(
   rankedResults: readonly FoundSetting[],
@@ -177,7 +184,8 @@ function removeRepeats(
 function replaceSwitchesBySections(results: readonly FoundSetting[]): readonly FoundSetting[] {
   const sectionsBySwitchPath = new Map<string, FoundSetting>()
   for (const result of results) {
-    // For the section `telemetry`, the edited path is that of its switch, `telemetry.enabled`.
+    // `editedPath` is the value that a result edits. For the section `telemetry`, that is its switch,
+    // `telemetry.enabled`.
     const isSectionWithSwitch = result.editedPath.length > result.path.length
     if (isSectionWithSwitch) sectionsBySwitchPath.set(formatFullPath(result.editedPath), result)
   }

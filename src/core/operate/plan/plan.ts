@@ -56,8 +56,15 @@ export type { FilePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep 
 export { describeVersionChange } from './main-step.ts'
 
 // Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values (a
-// `RenderedRelease`), and an "upgrade" leads from one state to the next. The "last upgrade" is the one that
-// reaches the new chart; only upgrades of Kubernetes can follow it.
+// `RenderedRelease`), and an "upgrade" leads from one state to the next. The upgrades of a plan are, in
+// order:
+// 1. The intermediate upgrades, one for each chart version on the way.
+// 2. The last chart upgrade (`lastUpgrade`), which applies the new chart and the new values.
+// 3. Upgrades of Kubernetes alone, one for each of its minor versions.
+//
+// A "correction" is an edit of the new values that the plan asks for, because the last chart upgrade would
+// otherwise fail or do harm. For example, if the new values skip a minor version of Kubernetes, a correction
+// holds Kubernetes back, and the upgrades in 3 catch up.
 
 /** The instructions that take a running virtual cluster to a new configuration or chart version. */
 export interface Plan {
@@ -73,7 +80,9 @@ export interface Plan {
   readonly files: readonly PlanFile[]
   /** The new state after all corrections. */
   readonly to: RenderedRelease
-  /** The effects of the last upgrade after all corrections, or those that make the change impossible. */
+  /**
+   * The effects of the last chart upgrade after all corrections, or those that make the change impossible.
+   */
   readonly effects: readonly ChangeEffect[]
   /** What the new configuration needs on the host cluster and the running one does not. */
   readonly newHostChecks: readonly HostCheck[]
@@ -88,39 +97,37 @@ export interface Plan {
 type PlanWithoutSteps = Omit<Plan, 'steps' | 'stepsForDisplay'>
 
 /**
- * Plans the change from the running to the new configuration.
- *
- * The plan passes through a list of states (a chart version with its values), and assesses each upgrade
- * between two of them like any other change. Its steps are, in order: corrections of the values, checks, the
- * upgrades, rollback and restore, and optional upgrades. If a state has an error that no setting can fix, the
- * plan has no commands.
+ * Plans the change from the running to the new configuration. If a problem remains that no correction
+ * removes, the plan only explains it, and has no upgrades.
  */
 export function buildPlan(input: PlanInput): Plan {
   const draft = draftPlan(input)
-  const blockedPlan = findBlockedPlan(input, draft)
+  const blockedPlan = findPlanBlockedBeforeCorrections(input, draft)
   if (blockedPlan) return blockedPlan
 
   const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, draft.intermediateUpgrades)
-  const correctedValues = correctNewValues(input, stateBeforeLastUpgrade)
-  const { correctionSteps, lastUpgrade, remainingErrors } = correctedValues
-  const { release: correctedState, unavoidableEffects } = lastUpgrade
-  const correctedDraft = { ...draft, to: correctedState, effects: lastUpgrade.effects }
+  const corrections = correctNewValues(input, stateBeforeLastUpgrade)
+  const { correctionSteps, lastUpgrade, remainingErrors } = corrections
+  const { release: correctedState, effects, unavoidableEffects } = lastUpgrade
+  const correctedDraft = { ...draft, to: correctedState, effects }
+  // These steps list the errors in the new values that the user must fix by hand.
   const invalidValuesSteps = buildInvalidValuesSteps(
     { from: stateBeforeLastUpgrade, to: input.newRelease },
     draft.findings.errors,
     correctionSteps,
   )
 
-  const hasUnfixableProblems = unavoidableEffects.length > 0 || remainingErrors.length > 0
-  if (!hasUnfixableProblems)
-    return completePlanWithUpgrades(input, correctedDraft, correctedValues, invalidValuesSteps)
-  return completePlanWithoutUpgrades(correctedDraft, [
-    ...buildMigrationSteps(input),
-    ...invalidValuesSteps,
-    ...correctionSteps,
-    ...buildDigestReplacementSteps(input, [correctedState]),
-    ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, remainingErrors),
-  ])
+  const isBlockedDespiteCorrections = unavoidableEffects.length > 0 || remainingErrors.length > 0
+  if (isBlockedDespiteCorrections) {
+    return completePlanWithoutUpgrades(correctedDraft, [
+      ...buildMigrationSteps(input),
+      ...invalidValuesSteps,
+      ...correctionSteps,
+      ...buildDigestReplacementSteps(input, [correctedState]),
+      ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, remainingErrors),
+    ])
+  }
+  return completePlanWithUpgrades(input, correctedDraft, corrections, invalidValuesSteps)
 }
 
 /**
@@ -155,14 +162,14 @@ const getStateBeforeLastUpgrade = (
 function completePlanWithUpgrades(
   input: PlanInput,
   draft: PlanWithoutSteps,
-  correctedValues: CorrectedValues,
+  corrections: CorrectedValues,
   invalidValuesSteps: readonly PlanStep[],
 ): Plan {
-  const { correctionSteps } = correctedValues
-  const { upgrades, files, isLastUpgradeEmpty } = planUpgrades(
+  const { correctionSteps } = corrections
+  const { upgrades, files, isLastChartUpgradeEmpty } = planUpgrades(
     input,
     draft.intermediateUpgrades,
-    correctedValues,
+    corrections,
   )
   if (upgrades.length === 0)
     return completePlanWithoutUpgrades(draft, [...buildMigrationSteps(input), ...correctionSteps])
@@ -171,10 +178,10 @@ function completePlanWithUpgrades(
   const newHostChecks = hasHostCluster ? findNewHostChecks(input, draft.to) : []
   const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
-  // If the user changes only Kubernetes, and by several minor versions, the correction undoes that change, so
-  // the last upgrade is empty. Asking for that edit is pointless, because the first Kubernetes upgrade
-  // replaces it.
-  const neededCorrectionSteps = isLastUpgradeEmpty ? [] : correctionSteps
+  // For example, the user changes nothing but Kubernetes, from 1.31 to 1.34. The correction sets it back to
+  // 1.31, so the last chart upgrade is empty. The user need not make that correction, because the first
+  // upgrade of Kubernetes sets the version anyway.
+  const neededCorrectionSteps = isLastChartUpgradeEmpty ? [] : correctionSteps
   const allSteps = [
     // The files to create are derived from the user's own file, so they are saved before that file changes.
     ...buildSaveFilesSteps(input, files.filesToCreate),
@@ -189,6 +196,7 @@ function completePlanWithUpgrades(
   // patch.
   const hasPatchForEachUpgrade = input.patchesByUpgradeId !== undefined
   const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
+  // A "guard" is a check before a command that kubectl points to the right cluster.
   return {
     ...draft,
     upgrades,
@@ -205,7 +213,7 @@ interface UpgradesWithFiles {
   /**
    * After their corrections, the new values change nothing, so that at most Kubernetes is left to upgrade.
    */
-  readonly isLastUpgradeEmpty: boolean
+  readonly isLastChartUpgradeEmpty: boolean
 }
 
 /** Lists the upgrades of the chart and then of Kubernetes, and chooses the file that each one applies. */
@@ -216,21 +224,23 @@ function planUpgrades(
 ): UpgradesWithFiles {
   const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, intermediateUpgrades)
   const correctedState = lastUpgrade.release
-  const isLastUpgradeEmpty = isSameRenderedRelease(stateBeforeLastUpgrade, correctedState)
+  const isLastChartUpgradeEmpty = isSameRenderedRelease(stateBeforeLastUpgrade, correctedState)
   const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
-  if (!isLastUpgradeEmpty) statesToApply.push(correctedState)
+  if (!isLastChartUpgradeEmpty) statesToApply.push(correctedState)
   const hasCorrections = correctionSteps.length > 0
   const files = chooseStateFiles(input, statesToApply, { hasCorrections })
 
-  const lastChartUpgrade = isLastUpgradeEmpty ? null : analyseUpgrade(stateBeforeLastUpgrade, correctedState)
+  const lastChartUpgrade = isLastChartUpgradeEmpty
+    ? null
+    : analyseUpgrade(stateBeforeLastUpgrade, correctedState)
   const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, lastChartUpgrade, files)
   const kubernetesUpgrades = planLaterKubernetesUpgrades(
     input,
     lastUpgrade,
-    isLastUpgradeEmpty,
+    isLastChartUpgradeEmpty,
     chartUpgrades.at(-1)?.file,
   )
-  return { upgrades: [...chartUpgrades, ...kubernetesUpgrades], files, isLastUpgradeEmpty }
+  return { upgrades: [...chartUpgrades, ...kubernetesUpgrades], files, isLastChartUpgradeEmpty }
 }
 
 /**
@@ -244,7 +254,8 @@ const completePlanWithoutUpgrades = (plan: PlanWithoutSteps, steps: readonly Pla
 })
 
 /**
- * Lists the upgrades before the last one. A release before 0.20 is first upgraded to its converted values.
+ * Lists the upgrades before the last chart upgrade. Charts before 0.20 have another format of values. For
+ * such a release, the first upgrade only switches to the new format.
  */
 function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrade[] {
   const conversion = input.hasLegacyValuesFormat ? [planLegacyConversion(input.runningRelease)] : []
@@ -257,9 +268,9 @@ function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrad
 }
 
 /**
- * Returns the upgrade of a release before 0.20 to its converted values. The old chart is not known, so the
- * converted state stands for both sides, and the only certain effect is that the API is away during the
- * restart.
+ * Returns the upgrade that switches to the values format of 0.20. `state` already has the converted values.
+ * We cannot render the old chart, so `state` stands for both sides. The only certain effect is that the API
+ * is away during the restart.
  */
 const planLegacyConversion = (state: RenderedRelease): IntermediateUpgrade => ({
   from: state,
@@ -269,8 +280,11 @@ const planLegacyConversion = (state: RenderedRelease): IntermediateUpgrade => ({
   unavoidableEffects: [],
 })
 
-/** Returns a plan that only explains why the change cannot be made, or null if nothing blocks it so far. */
-function findBlockedPlan(input: PlanInput, draft: PlanWithoutSteps): Plan | null {
+/**
+ * Returns a plan that only explains why the change cannot be made, for problems that no correction of the new
+ * values could remove. Returns null if there are none.
+ */
+function findPlanBlockedBeforeCorrections(input: PlanInput, draft: PlanWithoutSteps): Plan | null {
   if (input.newRelease.helmRejections.length > 0)
     return completePlanWithoutUpgrades(draft, [buildRejectedValuesStep(input.newRelease)])
   if (input.harmfulFileEffects?.length)
@@ -294,7 +308,7 @@ function findBlockedPlan(input: PlanInput, draft: PlanWithoutSteps): Plan | null
 function planLaterKubernetesUpgrades(
   input: PlanInput,
   lastUpgrade: CorrectedValues['lastUpgrade'],
-  isLastUpgradeEmpty: boolean,
+  isLastChartUpgradeEmpty: boolean,
   file = getNewStateFile(input),
 ): readonly PlannedUpgrade[] {
   const { runningRelease, newRelease } = input
@@ -315,11 +329,11 @@ function planLaterKubernetesUpgrades(
   // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
   // changed its pinned version, or changed nothing else.
   const didUserAskForUpgrades =
-    isHeldBack && (isLastUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
+    isHeldBack && (isLastChartUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
   return didUserAskForUpgrades ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
 }
 
-/** Returns the name of the file that has the values of the last upgrade, migrated to the new chart. */
+/** Returns the name of the file that has the values of the last chart upgrade, migrated to the new chart. */
 function findMigratedFile(input: PlanInput, files: StateFiles): string | undefined {
   // A command such as `helm upgrade` passes that file itself.
   if (canPlanPassValuesFile(input)) return files.perUpgrade.at(-1)?.file

@@ -20,13 +20,13 @@ const controlPlaneOutageEffects: readonly EffectId[] = [
   'api-away', // The API is unavailable during a restart.
   'api-down', // The new pods do not start.
   'workload-replaced',
-  'service-restarts', // The service of Standalone restarts.
+  'service-restarts', // The service restarts on the only machine of Standalone.
   'container-replaced',
 ]
 
 /**
  * Describes the worst restart in any of the plans, which may be for several virtual clusters. The result is
- * empty if a control plane is stopped for good, because the headline of the change says that.
+ * empty if a control plane is paused with 0 replicas, because the headline of the change says that.
  */
 export function describePlanRestarts(plans: readonly PlanToDescribe[]): string {
   const requiredUpgrades = plans.flatMap(({ upgrades }) => upgrades).filter(({ isOptional }) => !isOptional)

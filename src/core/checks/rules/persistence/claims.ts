@@ -140,7 +140,8 @@ function checkControlPlaneSize(context: RuleContext): readonly RawFinding[] {
 
 function reportSmallForProduction({ path, bytes }: ClaimSize, message: string): RawFinding {
   const finding = { paths: [path], message, fix: buildSizeFix(path, recommendedSize) }
-  // The chart's default holds the largest etcd database with its write-ahead log, so more is only advice.
+  // The chart's default of 5Gi has room for the largest etcd database and its write-ahead log. From that size
+  // on, the finding is only advice.
   const isAtLeastDefault = bytes >= chartDefaultGibibytes * bytesPerGibibyte
   return isAtLeastDefault ? { ...finding, severity: 'info' } : finding
 }

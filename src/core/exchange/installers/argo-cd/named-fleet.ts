@@ -36,6 +36,8 @@ export function buildArgoNamedFleet(input: FleetInput): FleetOutput {
   const applicationSetFile = buildApplicationSetFile(input, applicationSetYaml)
   const clusterFiles = input.fleet.names.map((name) => buildClusterFile(input, name))
   const addLaterNote = t`To add a virtual cluster later, add a file to the folder clusters. Deleting or renaming a file does not remove its virtual cluster.`
+  // With several etcd members, the note first advises to start with one, which is set below
+  // `clusterValuesKey`.
   const applyNote = prependEtcdStartAdvice(input, clusterValuesKey, addLaterNote)
   return {
     files: [applicationSetFile, createFleetFile('values.yaml', input.sharedValuesYaml), ...clusterFiles],

@@ -21,9 +21,11 @@ export function findOwningApplicationSet(application: InstallerDetails): Release
 }
 
 /**
- * Builds commands that reconcile the owners which apply the Application or its ApplicationSet from Git, the
- * topmost first. A parent Application syncs only that one child (`--resource`), so that none of its other
- * pending changes is deployed.
+ * Builds the commands that make each owner apply the latest commit, the topmost owner first:
+ * - A parent Application syncs only its child Application or ApplicationSet (`--resource`), so that none of
+ *   its other pending changes is deployed.
+ * - A Flux object is reconciled.
+ * - An ApplicationSet gets no command here.
  */
 export function buildReconcileOwnersCommands(application: InstallerDetails): readonly PrintedCommand[] {
   const commands: PrintedCommand[] = []
