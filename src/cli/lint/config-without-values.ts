@@ -23,8 +23,8 @@ export type ConfigWithoutValues = Pick<Config, 'chart' | 'release' | 'cluster'> 
 type HostAndUpgradeOptions = HostOptionValues & { readonly upgrade?: boolean | undefined }
 
 /**
- * Builds these parts from the options. The host facts fill in what the options do not say about the host
- * cluster.
+ * Builds a configuration without values from the options. The host facts fill in what the options do not say
+ * about the host cluster.
  * @throws UsageError if the Kubernetes version is not valid
  */
 export function buildConfigWithoutValues(

@@ -28,7 +28,8 @@ export function buildMachinesReport(plan: MachinePlan, options: NodeFailureOptio
   const resilience = summariseMachineResilience(plan)
   // The summary is positive only if the API survives the failure of any one machine.
   const survivesAnyMachineFailure = resilience.tone === 'ok'
-  // `no` means "not assured". That always holds for zones, because the zones of machines are not known.
+  // Says whether the API survives the loss of a node or of a zone. The value `no` also covers "we cannot
+  // tell". We never know the zones of machines, so `zone` is always `no`.
   const apiSurvival = { node: survivesAnyMachineFailure ? 'always' : 'no', zone: 'no' } as const
   const requestedFailure = failedMachineNames ? reportRequestedFailure(plan, failedMachineNames) : null
   return {

@@ -32,12 +32,13 @@ export interface OutputWithClusters {
   readonly evidence: ParsedOutput
   /** Virtual clusters that the text itself names. */
   readonly clustersNamedInText: VirtualClusters
-  /**
-   * `clustersNamedInText`, plus `requestedCluster` if the text shows its objects or names no other cluster.
-   */
-  readonly knownClusters: VirtualClusters
   /** The cluster that the user's file and options name; null if they name none. */
   readonly requestedCluster: VirtualCluster | null
+  /**
+   * The clusters to which objects can be assigned. These are the clusters that the text names. The requested
+   * cluster is added if the text shows its objects, or names no other cluster.
+   */
+  readonly knownClusters: VirtualClusters
   /** Null if the control plane runs in a host cluster, or if that is unknown. */
   readonly deploymentMode: DeploymentMode | null
 }
@@ -69,26 +70,12 @@ interface RankedProblem extends ObservedProblem {
   readonly matchLength: number
 }
 
-/** Only the last lines of a symptom are examined. */
-const maxExaminedLines = 200
-
 /** Matches the lines that vCluster and etcd log when they start. */
 const programStartPattern = /\tvCluster version\t|"msg":"starting an etcd server"/
-/** Matches a failed request to the Kubernetes API at an IP address. */
-const failedApiCallPattern =
-  /Get "https:\/\/\d+\.\d+\.\d+\.\d+:443\/api\/v1\/.*(?:no route to host|i\/o timeout|refused)/
-/**
- * Matches a line of vCluster's own log, which has a `"component"`, or of its CLI, such as `12:00:00 fatal …`.
- */
-const vclusterLogLinePattern = /"component"|^\S* ?\S* (?:fatal|debug)/
-const ipAddressStartPattern = /^\d+\./
-/** Matches the names of the Services that the chart creates besides that of the control plane. */
-const extraServicePattern = /-(?:headless|lb|etcd)$/
 
 /**
- * Lists all problems, with causes before their consequences. `stateProblems` were concluded from the state of
- * objects instead of from a message. If a pod calls the API at an outdated address, that problem is added at
- * the front, because the text proves it.
+ * Lists all problems, with causes before their consequences.
+ * @param stateProblems problems that were concluded from the state of objects instead of from a message
  */
 export function findProblems(
   symptomMatches: readonly SymptomMatch[],
@@ -110,6 +97,7 @@ export function findProblems(
   const problems = [...matchedProblems, ...rankedStateProblems].toSorted((a, b) =>
     compareProblems(a, b, latestRestartLineIndex),
   )
+  // The text proves this problem, so it comes before all others.
   const oldAddressProblem = findOldAddressProblem(output)
   return oldAddressProblem ? [oldAddressProblem, ...problems] : problems
 }
@@ -117,12 +105,13 @@ export function findProblems(
 /** Puts the more likely root cause first. */
 function compareProblems(a: RankedProblem, b: RankedProblem, latestRestartLineIndex: number): number {
   const relevantFirst = Number(isRelevant(b)) - Number(isRelevant(a))
-  const newestRunFirst =
-    Number(b.lastLineIndex >= latestRestartLineIndex) - Number(a.lastLineIndex >= latestRestartLineIndex)
+  // A problem that has not appeared since the latest restart of the program may be solved already.
+  const appearsSinceRestart = ({ lastLineIndex }: RankedProblem) => lastLineIndex >= latestRestartLineIndex
+  const currentFirst = Number(appearsSinceRestart(b)) - Number(appearsSinceRestart(a))
   const earlierGroupFirst = comparePrecedenceGroups(a.symptom.rankedAs, b.symptom.rankedAs)
   const closerFirst = compareDistances(a.distance, b.distance)
   const longerMatchFirst = b.matchLength - a.matchLength
-  const order = relevantFirst || newestRunFirst || earlierGroupFirst || closerFirst || longerMatchFirst
+  const order = relevantFirst || currentFirst || earlierGroupFirst || closerFirst || longerMatchFirst
   // Among equals, the order of the list of symptoms decides.
   return order || symptoms.indexOf(a.symptom) - symptoms.indexOf(b.symptom)
 }
@@ -135,12 +124,17 @@ function compareDistances(a: Distance, b: Distance): number {
   return distances.indexOf(a) - distances.indexOf(b)
 }
 
+/** Only the last lines of a symptom are examined. */
+const maxExaminedLines = 200
+
 /**
  * Turns a matched symptom into a problem. Of the objects that show the symptom, it picks the one that is
  * closest to the virtual cluster; among equals, the last one in the text.
  */
 function toRankedProblem(symptomMatch: SymptomMatch, output: OutputWithClusters): RankedProblem {
   const { symptom, logSources, lineIndices, lastLineIndex, longestMatchLength } = symptomMatch
+  // A node that is not ready matters only if an affected pod runs on it. Null means that no node is ruled
+  // out.
   const relevantNodes = symptom.id === 'node-not-ready' ? findRelevantNodes(output) : null
   const examineLine = (lineIndex: number): Occurrence => {
     const subject = findObjectOfLine(lineIndex, output.evidence, output.knownClusters)
@@ -169,8 +163,8 @@ function measureDistance(
   if (objectOnLine?.isReady === true && objectOnLine.kind !== 'event') return 'recovered'
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return 'foreign'
-  // From the rank `effect-of-another-fault` on, symptoms name no fault of their own: a pod waits, for
-  // example.
+  // Symptoms with the rank `effect-of-another-fault` or a later rank are unspecific. For example, they only
+  // say that a pod is waiting.
   const isUnspecificSymptom = !isRankedBefore(rankedAs, 'effect-of-another-fault')
   const belongsToNoNamedCluster = role === 'unknown' && clustersNamedInText.size > 0
   if (isUnspecificSymptom && belongsToNoNamedCluster) return 'unrelated'
@@ -178,8 +172,9 @@ function measureDistance(
 }
 
 /**
- * Returns the nodes of broken pods and of control planes, whose pods still look ready on a dead node. Other
- * nodes explain nothing. Returns null if the text shows no such node.
+ * Returns the nodes whose failure could explain a problem, or null if the text shows no such node. These are
+ * the nodes of all unready pods. The nodes of the control plane and of etcd always count, because a pod on a
+ * dead node can still look ready.
  */
 function findRelevantNodes({ evidence, knownClusters }: OutputWithClusters): ReadonlySet<string> | null {
   const nodeNames = new Set<string>()
@@ -230,11 +225,23 @@ function findOldAddressProblem(output: OutputWithClusters): ObservedProblem | nu
   return null
 }
 
+const ipAddressStartPattern = /^\d+\./
+/** Matches the names of the Services that the chart creates besides that of the control plane. */
+const extraServicePattern = /-(?:headless|lb|etcd)$/
+
 function isControlPlaneService({ kind, name, cellsByColumn }: PastedObject): boolean {
   if (kind !== 'service') return false
   const hasIpAddress = ipAddressStartPattern.test(cellsByColumn['CLUSTER-IP'] ?? '')
   return hasIpAddress && !extraServicePattern.test(name)
 }
+
+/** Matches a failed request to the Kubernetes API at an IP address. */
+const failedApiCallPattern =
+  /Get "https:\/\/\d+\.\d+\.\d+\.\d+:443\/api\/v1\/.*(?:no route to host|i\/o timeout|refused)/
+/**
+ * Matches a line of vCluster's own log, which has a `"component"`, or of its CLI, such as `12:00:00 fatal …`.
+ */
+const vclusterLogLinePattern = /"component"|^\S* ?\S* (?:fatal|debug)/
 
 function isFailedCallOfPod(lineText: string): boolean {
   return !vclusterLogLinePattern.test(lineText) && failedApiCallPattern.test(lineText)

@@ -5,15 +5,20 @@ import type { RepositoryGap } from './traced-cluster.ts'
 import type { TracedMap } from './traced.ts'
 
 // An entry point is a folder or file at which an installation may start, such as the bootstrap folder of Flux
-// or an Argo CD Application. This module simulates applying each one, and drops those that another one
-// installs.
+// or an Argo CD Application. This module simulates applying each entry point, which is called a "run". It
+// drops the entry points that are installed by another entry point.
+//
+// An entry point consists of "sources". A source is a file, a chart's folder or a single object.
 
 /** The simulation of one entry point, with everything that applying it installs. */
 export interface EntryPointRun extends ApplyResult {
   readonly entryPoint: EntryPoint
   /** The objects of the entry point itself. */
   readonly initialObjects: readonly TracedMap[]
-  /** These are not reported yet, because the run may be dropped. */
+  /**
+   * The gaps that the run has met. They are kept here instead of being reported, because the run may still be
+   * dropped.
+   */
   readonly gaps: readonly RepositoryGap[]
 }
 
@@ -21,9 +26,6 @@ interface RunContext {
   readonly repository: Repository
   readonly runCache: Map<EntryPoint, EntryPointRun>
 }
-
-/** Matches the end of a source ID such as `clusters/prod/sync.yaml:12`. */
-const lineNumberSuffixPattern = /:\d+$/
 
 /**
  * Runs the entry points that no other entry point installs. For example, if the folder `clusters/prod`
@@ -33,31 +35,34 @@ const lineNumberSuffixPattern = /:\d+$/
 export function runIndependentEntryPoints(repository: Repository): readonly EntryPointRun[] {
   const entryPoints = findEntryPoints(repository)
   const context: RunContext = { repository, runCache: new Map() }
-  // A source is a file, a chart's folder or a single object. Each pass skips the sources in this set, and
-  // adds those that it installs.
+  // Each pass skips the sources in this set, and adds the sources that its runs install.
   const installedSourceIds = new Set<string>()
 
-  // The bootstrap of Flux always counts, so it comes first.
+  // Pass 1: the bootstrap of Flux always counts, so it comes first.
   const bootstrapEntryPoints = entryPoints.filter(({ kind }) => kind === 'flux-bootstrap')
   const bootstrapRuns = runAndMarkAsInstalled(bootstrapEntryPoints, installedSourceIds, context)
 
-  // A trial pass drops the entry points that an earlier one installs. Its runs are not final, so it works on
-  // a copy of the set.
-  const trialSourceIds = new Set(installedSourceIds)
-  const trialRuns = runAndMarkAsInstalled(entryPoints, trialSourceIds, context)
-  // A backward pass over the rest drops those that a later one installs.
-  const candidatesLastFirst = trialRuns.map(({ entryPoint }) => entryPoint).toReversed()
-  const independentRuns = runAndMarkAsInstalled(candidatesLastFirst, installedSourceIds, context).toReversed()
+  // Pass 2 goes forward through the list. For [A, B], it drops B if A installs B. This only selects
+  // candidates, so it works on a copy of the set.
+  const trialRuns = runAndMarkAsInstalled(entryPoints, new Set(installedSourceIds), context)
+  const candidates = trialRuns.map(({ entryPoint }) => entryPoint)
 
-  // Suppose that A installs B in the trial. The backward pass may drop A, or find it installed with other
-  // settings, so that nothing installs B any more. The last pass catches such a B.
+  // Pass 3 goes backward through the candidates. For [A, C], it drops A if C installs A.
+  const independentRuns = runAndMarkAsInstalled(
+    candidates.toReversed(),
+    installedSourceIds,
+    context,
+  ).toReversed()
+
+  // Pass 4 runs what is still not installed. For example, pass 2 dropped B because A installs it. But C
+  // installs A with other settings, with which A no longer installs B.
   const leftoverRuns = runAndMarkAsInstalled(entryPoints, installedSourceIds, context)
   return [...bootstrapRuns, ...independentRuns, ...leftoverRuns]
 }
 
 /**
- * Runs the entry points in order, without their sources that are in `installedSourceIds`. It adds to that set
- * what each run installs.
+ * Runs the entry points in order, and adds what each run installs to `installedSourceIds`. A source that is
+ * already in that set is left out. An entry point without remaining sources is skipped.
  */
 function runAndMarkAsInstalled(
   entryPoints: readonly EntryPoint[],
@@ -100,6 +105,9 @@ function runEntryPoint(entryPoint: EntryPoint, repository: Repository): EntryPoi
     return createAbortedRun(entryPoint, error.message)
   }
 }
+
+/** Matches the line number at the end of a source ID such as `clusters/prod/sync.yaml:12`. */
+const lineNumberSuffixPattern = /:\d+$/
 
 /** Creates a run that installs nothing, and has a gap for each source of the entry point. */
 function createAbortedRun(entryPoint: EntryPoint, reason: string): EntryPointRun {

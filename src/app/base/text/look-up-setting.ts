@@ -20,8 +20,8 @@ const maxCachedSettings = 5000
 const listIndexPattern = /^\d+$/
 
 /**
- * Returns null if the chart lacks the setting. Otherwise it returns the same object each time, as the form
- * requires.
+ * Returns the setting at a path, or null if the chart lacks it. Repeated calls return the same object,
+ * because the form calls this in store selectors, where a new object would cause another render.
  * @param pathText the key in the cache; pass it if it is already known
  */
 export function lookUpSetting(

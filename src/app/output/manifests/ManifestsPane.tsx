@@ -30,6 +30,8 @@ import { findPositionLines, useManifestPosition } from './use-manifest-position.
 // The output tab "Manifests". It shows the Kubernetes objects that Helm would create, with an "explanation":
 // the settings that their lines come from. It opens at the control plane, and scrolls along as the user works
 // in the form. The `objects` are the rendered manifests, prepared for display.
+//
+// The `position` is the place that the tab points at: a change, the lines of a setting, or a single line.
 
 /** The tab shows a list of the objects, all their lines, or only the lines from the user's values. */
 type ViewMode = 'objects' | 'all' | 'yours'
@@ -61,7 +63,8 @@ export default function ManifestsPane(): React.JSX.Element {
 
   function changeViewMode(newMode: ViewMode): void {
     setViewMode(newMode)
-    // The editor does not scroll to a `cursor` position, but the new view must show that line.
+    // If the user has put the cursor on a line, the editor does not scroll there by itself. The kind `line`
+    // makes the new view scroll to that line.
     if (position.kind === 'cursor') setPosition({ kind: 'line', lineNumber: position.lineNumber })
   }
 

@@ -56,7 +56,9 @@ export function findFolderCopiedToArtifact(
 
   const destination = readDestination(operation)
   const hasExclusions = getTracedItems(operation, ['exclude']).length > 0
-  if (hasExclusions || !containsFolder(destination, artifactFolder)) return null
+  // An operation that fills only a subfolder does not provide the whole folder.
+  const fillsWholeFolder = containsFolder(destination, artifactFolder)
+  if (hasExclusions || !fillsWholeFolder) return null
   const { sourceAlias, copiedFolder = '' } =
     wholeFolderPattern.exec(getStringOrEmpty(operation, ['from']))?.groups ?? {}
   if (sourceAlias === undefined) return null

@@ -25,6 +25,9 @@ import { dockerLayer, standaloneLayer, dockerWorkersLayer, standaloneHaLayer } f
 // layer of the generated values file, over which the user's options are merged. A layer has a function that
 // returns the values for the user's platform and chart version, and the comments for that file.
 
+/** The value of the label `app` on the pods of the control plane. */
+const controlPlaneAppLabel = 'vcluster'
+
 const tryOutLayer: PresetValuesLayer = {
   buildValues: ({ storageClass, hasUsableDefaultStorageClass }) => {
     const shouldSetStorageClass = storageClass !== null && !hasUsableDefaultStorageClass
@@ -41,7 +44,7 @@ const highlyAvailableLayer: PresetValuesLayer = {
       statefulSet: {
         highAvailability: { replicas: 3 },
         resources: buildProductionResources(presetInput.chartMinor),
-        scheduling: buildSpreadScheduling('vcluster', presetInput),
+        scheduling: buildSpreadScheduling(controlPlaneAppLabel, presetInput),
       },
       backingStore: buildDeployedEtcd(presetInput),
       coredns: buildDnsReplicas(2, presetInput),
@@ -88,7 +91,7 @@ const largeLayer: PresetValuesLayer = {
           { name: 'GOGC', value: '200' },
           { name: 'GOMEMLIMIT', value: '6000MiB' },
         ],
-        scheduling: buildSpreadScheduling('vcluster', presetInput),
+        scheduling: buildSpreadScheduling(controlPlaneAppLabel, presetInput),
       },
       distro: {
         k8s: {
@@ -98,6 +101,7 @@ const largeLayer: PresetValuesLayer = {
       coredns: buildDnsReplicas(3, presetInput),
       ...buildChartDisruptionBudgetValues(presetInput.chartMinor),
     },
+    // Embedded etcd has no pods of its own, so it needs no budget.
     ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
   }),
   comments: [...replicaAndEtcdComments, fileComments.garbageCollection, fileComments.apiRequestLimit],

@@ -58,8 +58,8 @@ export const buildValuesFileOptions = (...valuesFiles: readonly ShellWord[]): re
   valuesFiles.map((file) => ['--values', toInputFileArgument(file)] as const)
 
 /**
- * Builds the command of `buildHelmInstallOrUpgradeWithOptions` for values that are in files. Later files win,
- * and the default is `values.yaml`.
+ * Builds the command that installs or upgrades a release with values files. Later files win, and the default
+ * is `values.yaml`.
  */
 export function buildHelmInstallOrUpgrade(
   release: Release,
