@@ -24,6 +24,8 @@ export function ClusterSources(): React.JSX.Element {
 /** Says how many virtual clusters the pasted kubectl output lists, and how old that output is. */
 function HostClusterRow(): React.JSX.Element {
   const hostFacts = useWizard(({ config }) => config.host)
+  // Without pasted output, there is no time of reading. The age is then not shown, but the hook needs a
+  // number.
   const readAtTimestamp = hostFacts?.reading?.at ?? 0
   const outputAgeMs = useAgeMs(readAtTimestamp)
   const runningClusters = hostFacts?.virtualClusters

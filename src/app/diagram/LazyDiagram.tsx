@@ -6,49 +6,48 @@ import styles from './LazyDiagram.module.css'
 import { createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
 
 // Loads the diagram of the pods after the first paint. Until then, a new visitor sees static HTML of the
-// diagram, which the build has put into the page, with its buttons disabled.
+// diagram, with its buttons disabled.
+//
+// The page has two diagrams: the main one in the output pane, and one in the first step for narrow screens.
+// Each has a "slot", which is the element that holds its static HTML.
 
 /** The placeholder has the height of the diagram, to avoid a layout shift. */
 const placeholder = <div className={styles['frame']} aria-busy="true" />
 
-// The diagram draws the pods that the chart's templates render, so it is of no use before they have loaded.
+// The diagram needs the templates of the chart to know the pods. These load in the same chunks as the rules.
 const Diagram = createComponentLoadedAfterPaint(() => import('./Diagram.tsx'), {
   fallback: placeholder,
   waitBeforeImport: waitForRuleChunks,
 })
 export const preloadDiagram = Diagram.preload
 
-/**
- * A slot is an element that holds the static HTML. The page has two: one in the output pane, and one in the
- * first step for narrow screens. The build and a script find each slot by its marker, which is the value of
- * the attribute `data-first-verdict`.
- */
+/** The values of the attribute `data-first-verdict`, by which the code that fills a slot finds it. */
 const slotMarkers = {
-  /** During the build, `prerender.tsx` inserts the HTML into this slot. */
-  filledByBuild: 'picture',
-  /** In the browser, a script in `index.html` copies the HTML from the other slot into this one. */
-  filledByScript: 'copy',
+  /** The build inserts the HTML into the slot of the main diagram. */
+  mainDiagram: 'picture',
+  /** In the browser, a script in `index.html` copies that HTML into the slot for narrow screens. */
+  narrowScreenDiagram: 'copy',
 }
 
 interface LazyDiagramProps {
-  /** True for the second diagram on the page, which the first step shows only on narrow screens. */
+  /** True for the diagram in the first step, which is shown only on narrow screens. */
   readonly isOnlyForNarrowScreens?: boolean
 }
 
 export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps): React.ReactNode {
   const slotId = useId()
-  // The build always renders the slot. In a browser, only a diagram that hydrates the prerendered page finds
-  // its slot. One that is mounted later, such as after a change of tab, would get an empty slot, so it
-  // renders none.
-  const [hasSlot] = useState(() => import.meta.env.SSR || document.getElementById(slotId) !== null)
+  // Only a slot that came with the page has the static HTML. A diagram that is mounted later, such as after a
+  // change of tab, must not render a slot, because it would be empty. During the build (SSR), the slot is
+  // always rendered.
+  const [isSlotInPage] = useState(() => import.meta.env.SSR || document.getElementById(slotId) !== null)
   // The width of the screen is watched only if it matters.
   const isNarrowScreen = useIsNarrowScreen({ isEnabled: isOnlyForNarrowScreens })
-  // The static HTML shows results that the build has computed. They are valid until the page has computed its
-  // own results, or has other values.
+  // The static HTML shows results that the build has computed. These results are valid until the values
+  // change, or until the page has computed results itself.
   const areBuildResultsValid = usePrecomputedResults() !== undefined
 
-  if (areBuildResultsValid && hasSlot) {
-    const marker = isOnlyForNarrowScreens ? slotMarkers.filledByScript : slotMarkers.filledByBuild
+  if (areBuildResultsValid && isSlotInPage) {
+    const marker = isOnlyForNarrowScreens ? slotMarkers.narrowScreenDiagram : slotMarkers.mainDiagram
     return <StaticDiagramSlot id={slotId} marker={marker} />
   }
   if (isOnlyForNarrowScreens && !isNarrowScreen) return null

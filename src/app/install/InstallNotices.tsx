@@ -23,9 +23,9 @@ export function RemainingFindings(): React.JSX.Element | null {
   const findings = useDeepEqualSelector(({ view }) =>
     listActionableFindings(view).filter(({ severity }) => severity !== 'info'),
   )
-  // `ValuesToFillIn` reports the unfilled values.
-  const isLoadingOrUnfilled = readiness.state === 'loading' || readiness.state === 'unfilled'
-  const isBlocked = !readiness.isInstallable && !isLoadingOrUnfilled
+  // Loading is no problem to report, and `ValuesToFillIn` reports the unfilled values.
+  const canReportState = readiness.state !== 'loading' && readiness.state !== 'unfilled'
+  const isBlocked = canReportState && !readiness.isInstallable
   if (!isBlocked && findings.length === 0) return null
   const doesFindingRepeatDetail = findings.some(({ message }) => message === readiness.detail)
   const shouldShowDetail = isBlocked && Boolean(readiness.detail) && !doesFindingRepeatDetail
@@ -69,6 +69,7 @@ export function ClassesToCreate(): React.JSX.Element | null {
   const { shell } = useExportOptions()
   const checksForNewClasses = hostChecks.filter(({ help, requiredObject }) => {
     const canBeCreatedFromManifest = help?.kind === 'manifest'
+    // A class that the running virtual cluster already uses is assumed to exist.
     const isUsedByRunningCluster = (): boolean => isNameInValues(requiredObject.name, runningValues ?? {})
     return canBeCreatedFromManifest && !isUsedByRunningCluster()
   })

@@ -32,7 +32,7 @@ interface StepStatusProps {
 export default function StepStatus({ stepId, isCurrent }: StepStatusProps): React.JSX.Element {
   const allStatuses = useDeferredSelector(selectStepStatuses)
   const isUnlicensed = useReadiness().state === 'unlicensed'
-  const stepIdPerInvalidValue = useReportedInvalidInputs().map((invalidInput) => invalidInput.stepId)
+  const invalidInputs = useReportedInvalidInputs()
   const installSummary = useInstallSummary()
   const causedCounts = useCausedFindingCounts({ stepId, isCurrent })
 
@@ -41,7 +41,7 @@ export default function StepStatus({ stepId, isCurrent }: StepStatusProps): Reac
   const errorCount = countInStep(allStatuses.stepIdPerError) + causedCounts.errorCount
   const warningCount = countInStep(allStatuses.stepIdPerWarning) + causedCounts.warningCount
   const missingCount = countInStep(allStatuses.stepIdPerMissingValue)
-  const invalidCount = countInStep(stepIdPerInvalidValue)
+  const invalidCount = countInStep(invalidInputs.map((invalidInput) => invalidInput.stepId))
   const licenceCount = isUnlicensed ? countInStep(allStatuses.stepIdPerLicenceFinding) : 0
   const hasInstallSummary = stepId === 'install' && installSummary !== undefined
   const summary = hasInstallSummary ? installSummary : allStatuses.summaries[stepId]
@@ -79,7 +79,8 @@ function useInstallSummary(): string | undefined {
   const fleet = useWizard(({ config }) => getFleetIfSupported(config.cluster))
   const installProgram = installProgramByExportFormat[exportFormat]
   if (!fleet) return installProgram
-  if (fleet.kind !== 'several') return t`One for each pull request`
+  const isPullRequestFleet = fleet.kind !== 'several'
+  if (isPullRequestFleet) return t`One for each pull request`
   const clusterCount = fleet.names.length
   return clusterCount > 1 ? t`${clusterCount} virtual clusters` : installProgram
 }

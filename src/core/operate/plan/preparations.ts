@@ -36,6 +36,9 @@ import { buildHostlessCheckBlocks } from './without-host.ts'
 
 // The steps of an upgrade plan that come before the first change in the cluster: checks, copies of images,
 // permissions and a maintenance window.
+//
+// The plan may only assume the name or namespace of the release. Its commands then have the placeholders NAME
+// and NAMESPACE instead. The imported functions that end in `ForCommands` put in these placeholders.
 
 /** Returns all steps before the first change of the virtual cluster. */
 export function buildPreparationSteps(
@@ -44,7 +47,7 @@ export function buildPreparationSteps(
   hostChecks: readonly HostCheck[],
 ): readonly PlanStep[] {
   return [
-    buildRunningCheckStep(input),
+    buildCheckWhatRunsStep(input),
     ...buildHostCheckSteps(hostChecks),
     ...buildMirrorSteps(input, upgrades),
     ...buildPermissionSteps(input, upgrades),
@@ -53,7 +56,7 @@ export function buildPreparationSteps(
 }
 
 /** Returns the step in which the user confirms that the expected release runs. Its commands only read. */
-function buildRunningCheckStep(input: PlanInput): PlanStep {
+function buildCheckWhatRunsStep(input: PlanInput): PlanStep {
   const version = describeRunningVersion(input)
   // Only a release on a host cluster has a runbook context.
   const runbookContext = findRunbookContextOfState(input, input.runningRelease)
@@ -78,8 +81,8 @@ function describeRunningVersion({ hasLegacyValuesFormat, runningRelease: { catal
 }
 
 /**
- * Tells the user to replace NAME and NAMESPACE if the plan does not know them. Without a host cluster, there
- * is no namespace.
+ * Tells the user to replace NAME and NAMESPACE, as far as the plan only assumes them. Without a host cluster,
+ * there is no namespace to replace.
  */
 function buildPlaceholderHint({
   assumedReleaseFields = [],
@@ -124,7 +127,7 @@ function buildReleaseCheckBlocks(
 
 /**
  * Lists the checks of the host cluster, such as "this Secret exists", that the new release needs. Leaves out
- * those that the running release needs too, and those known to be met.
+ * the checks that the running release needs too, and the checks that are known to be met.
  */
 export function findNewHostChecks(input: PlanInput, newRelease: RenderedRelease): readonly HostCheck[] {
   const runningChecks = listHostChecksOfRelease(input, input.runningRelease)
@@ -133,25 +136,25 @@ export function findNewHostChecks(input: PlanInput, newRelease: RenderedRelease)
 }
 
 function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
-  // The checks have commands, so they need the placeholders for a name or namespace that is not known.
+  // Each check has a command, so it must use the same name and namespace as the other commands.
   const upgradeConfig = { ...input.config, release: { ...getReleaseForCommands(input), isUpgrade: true } }
   return listHostChecks(upgradeConfig, {
     ...renderStateForCommands(input, release),
     setUps: input.getLintEnvironment?.(release).setUps,
-    lacksClusterRole: needsDisabledClusterRole(release, (overrides) =>
-      renderObjectsWithOverrides(input, release, overrides),
-    ),
+    lacksClusterRole: lacksNeededClusterRole(input, release),
   })
 }
 
-/** Returns the Kubernetes objects that the chart of a release renders for other values. */
-function renderObjectsWithOverrides(
-  input: PlanInput,
-  release: RenderedRelease,
-  overrides: JsonObject,
-): readonly JsonObject[] {
-  const { manifests } = renderWithOverrides(input, release, overrides)
-  return manifests.map(({ object }) => object).filter((object) => !!object)
+/**
+ * Checks whether the values disable a ClusterRole that the release needs. To find out, the chart is rendered
+ * again without the override that disables the ClusterRole.
+ */
+function lacksNeededClusterRole(input: PlanInput, release: RenderedRelease): boolean {
+  const renderObjects = (overrides: JsonObject): readonly JsonObject[] => {
+    const { manifests } = renderWithOverrides(input, release, overrides)
+    return manifests.map(({ object }) => object).filter((object) => !!object)
+  }
+  return needsDisabledClusterRole(release, renderObjects)
 }
 
 function buildHostCheckSteps(hostChecks: readonly HostCheck[]): readonly PlanStep[] {
@@ -166,7 +169,10 @@ function buildHostCheckSteps(hostChecks: readonly HostCheck[]): readonly PlanSte
   return [{ id: 'check-host', title: t`Check the host cluster`, blocks }]
 }
 
-/** Returns nothing unless the check is about a Secret, and has a script that creates it. */
+/**
+ * Returns the command that creates a missing Secret. A help of the kind `preparation` has this command as its
+ * text. For any other check, the list is empty.
+ */
 function buildCreateSecretBlocks({ requiredObject, help }: HostCheck): readonly RunbookBlock[] {
   if (requiredObject.kind !== 'Secret' || help?.kind !== 'preparation') return []
   return [
@@ -180,11 +186,11 @@ function buildCreateSecretBlocks({ requiredObject, help }: HostCheck): readonly 
 /** Returns the step that asks for a maintenance window; empty if the API is known to stay available. */
 function buildMaintenanceWindowSteps(upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {
   const maintenanceWindowStepId = 'choose-the-time'
-  const requiredUpgrades = upgrades.filter(({ isOptional }) => !isOptional)
-  const outages = requiredUpgrades
-    .flatMap(({ effects }) => effects)
-    .filter(({ remedySteps }) => remedySteps.includes(maintenanceWindowStepId))
+  const effects = upgrades.filter(({ isOptional }) => !isOptional).flatMap((upgrade) => upgrade.effects)
+  // Each effect lists the IDs of the steps that prepare for it. An outage of the API lists this step.
+  const outages = effects.filter(({ remedySteps }) => remedySteps.includes(maintenanceWindowStepId))
   if (outages.length === 0) return []
+  // The effect `etcd-perhaps-away` means that the API goes down if etcd restarts, which is not certain.
   const dependsOnEtcdRestart = outages.every(({ name }) => name === 'etcd-perhaps-away')
   const text = dependsOnEtcdRestart
     ? t`The API is unavailable if etcd restarts. Workloads keep running.`

@@ -71,7 +71,10 @@ const unsupportedFields: Readonly<Record<string, () => string>> = {
   vars: () => t`Variables (vars) are not evaluated. Use replacements instead.`,
 }
 
-/** Caches the build and the gaps of each folder, because many overlays share a base. */
+/**
+ * Returns the cache of a repository, which has the build and the gaps of each folder. Many overlays share a
+ * base.
+ */
 const getBuildCache = memoizePerObject(() => new Map<string, readonly [Build, readonly RepositoryGap[]]>())
 
 /**
@@ -118,6 +121,7 @@ function runBuildSteps(context: BuildContext, kustomization: TracedMap, initialB
   validateObjects(build)
 
   build = addGeneratedObjects(context, kustomization, build)
+  // We do not render the entries of `helmCharts`, and add one placeholder object for each instead.
   build = addChartPlaceholders(context, kustomization, build)
   for (const entry of getTracedStringList(kustomization, ['components'])) {
     build = applyComponent(context, entry, build)
@@ -268,10 +272,12 @@ function reportOrRejectAbsentEntry(
   const wasSkipped = skipReason !== null
   const isExternal = entryPath.startsWith('..') || remoteEntryPattern.test(entry.value)
   if (!wasSkipped && !isExternal) throw new BuildError(`${entry.value} does not exist`)
+  // A skipped file may also be broken, which is not our limitation.
+  const isOurLimitation = !wasSkipped || repository.isOutsideOrTooLarge(entryPath)
   repository.reportGap({
     file,
     line: entry.location.line,
     reason: skipReason ?? t`${entry.value} is not in this repository.`,
-    isOurLimitation: wasSkipped ? repository.isOutsideOrTooLarge(entryPath) : true,
+    isOurLimitation,
   })
 }

@@ -20,6 +20,10 @@ import {
 
 // Does the last steps of a Kustomize build. It appends a content hash to the names of generated objects, and
 // updates the fields that refer to a renamed object, such as the name of a ConfigMap in a HelmRelease.
+//
+// A "reference spec" has a kind of object, such as ConfigMap, and lists the fields that name such an object.
+// The "affixes" of a resource are the prefixes and suffixes that folders added to its name. They show through
+// which folders the resource came.
 
 /** Our hashes have as many characters as those of Kustomize. */
 const hashLength = 10
@@ -100,11 +104,7 @@ function formatNameAndAffixesKey(resource: Resource, name: string): string {
   return JSON.stringify([formatNameKey(resource, name), resource.prefixes, resource.suffixes])
 }
 
-/**
- * Returns the object of `referrer` with the final names of the objects that it refers to.
- * @param referenceSpecs each has a kind of object, such as ConfigMap, and lists the fields that name such an
- *   object
- */
+/** Returns the object of `referrer` with the final names of the objects that it refers to. */
 function updateReferences(
   referrer: Resource,
   referenceSpecs: readonly NameReference[],

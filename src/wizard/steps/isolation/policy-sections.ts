@@ -77,6 +77,8 @@ export const isolationPolicySections: readonly FormRow[] = [
     title: 'All network rules',
     when: hasNetworkIsolation,
     entries: [
+      // The two `extra…Rules` are the egress rules of charts 0.25 to 0.30. The form hides a field whose
+      // setting the chart lacks.
       defineIngressRulesField('workload.ingress', 'Workload ingress rules', ingressHelp),
       defineEgressRulesField('workload.egress', 'Workload egress rules', egressHelp),
       defineEgressRulesField('extraWorkloadRules', 'Extra workload rules', egressHelp),

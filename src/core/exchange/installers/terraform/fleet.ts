@@ -34,13 +34,17 @@ const clusterNameExpression = '${each.key}'
 /** The values file of one virtual cluster. Its first line is a comment with the chart version. */
 const clusterFileName = `clusters/${clusterNameExpression}.yaml`
 
-/** The HCL expression that reads the chart version from the comment in the file of a virtual cluster. */
+/**
+ * The HCL expression that reads the chart version from the comment in the file of a virtual cluster. The
+ * backslash of `\S+` is escaped twice, for TypeScript and for HCL.
+ */
 const chartVersionExpression = `regex("${chartVersionCommentPrefix}(\\\\S+)", file("\${path.module}/${clusterFileName}"))[0]`
 
 /**
  * Returns the text of `main.tf`. `prevent_destroy` also protects a release whose file was deleted, as long as
- * the resource block remains (Terraform manual, "lifecycle"). `file-loops.ts` parses this `for_each`, so keep
- * both in step.
+ * the resource block remains (Terraform manual, "lifecycle").
+ *
+ * If you change the `for_each` line below, also change `file-loops.ts`, which parses that line.
  */
 function formatMainFile(input: FleetInput): string {
   const valuesFileNames = [
