@@ -58,13 +58,17 @@ function matchesSearch(texts: readonly string[], searchText: string): boolean {
 function UrgentProblems({ clusters, importProblems }: TableContent): React.JSX.Element {
   const endOfLifeCount = clusters.filter(({ support }) => support?.state === 'ended').length
   const blockedCount = clusters.filter(({ upgradeState }) => upgradeState === 'blocked').length
-  // An unreadable file is urgent only if it may install a virtual cluster.
-  const unreadableCount = importProblems.filter(({ hidesNoCluster }) => !hidesNoCluster).length
+  const unreadableCount = importProblems.filter(mayHideCluster).length
   const phrases: string[] = []
   if (endOfLifeCount > 0) phrases.push(messages.pastEndOfLife(endOfLifeCount))
   if (blockedCount > 0) phrases.push(messages.needChangeFirst(blockedCount))
   if (unreadableCount > 0) phrases.push(messages.unreadableFiles(unreadableCount))
   return <p>{phrases.length > 0 && <StatusText tone="error">{phrases.join(', ')}</StatusText>}</p>
+}
+
+/** An unreadable file may hide a virtual cluster, unless it is a template or a copy of the chart. */
+function mayHideCluster(problem: ImportProblem): boolean {
+  return !problem.hidesNoCluster
 }
 
 interface StateFilterButtonsProps {

@@ -24,8 +24,8 @@ export interface SplitConfig {
   readonly safeConfig: Config
   readonly possibleSecrets: readonly PossibleSecret[]
   /**
-   * The settings that the safe config lacks in whole or in part, as dotted paths without user-chosen keys. An
-   * unknown setting gives `''`.
+   * The dotted paths of the settings that the safe config lacks in whole or in part. The paths end before any
+   * key that the user chose, because such a key could be a secret too. An unknown setting is listed as `''`.
    */
   readonly omittedSettings: readonly string[]
 }
@@ -33,8 +33,8 @@ export interface SplitConfig {
 /** Each `filter…` function returns the safe part of its input, and records the rest here. */
 interface FilterState {
   /**
-   * The keys and values in the wizard's starting point, which are safe. Each is stored as a signature, which
-   * is its path and value as JSON.
+   * The paths and values that the wizard itself wrote, and that are therefore safe. A "signature" is a text
+   * that identifies either a path, or a value at a path.
    */
   readonly wizardSignatures: ReadonlySet<string>
   readonly possibleSecrets: PossibleSecret[]
@@ -54,12 +54,11 @@ interface ValueContext {
   readonly pathWithoutIndices: Path
   /** What the chart's schema or Kubernetes says about this path. It is null if neither knows the path. */
   readonly place: KnownPlace | null
-  /** The setting to report if the value is omitted, such as `controlPlane.statefulSet.env`. */
+  /** What is added to `omittedSettings` if the value is unsafe, such as `controlPlane.statefulSet.env`. */
   readonly settingName: string
   /**
-   * Whether the value is part of the content of a setting, and not a setting itself. That is so once the path
-   * has entered a list or a key that the schema does not name. Deeper keys are then not added to
-   * `settingName`.
+   * Whether the value is inside a list, or below a key that the schema does not name. From there on,
+   * `settingName` stays the same for all deeper values.
    */
   readonly isInsideSetting: boolean
 }
@@ -77,6 +76,7 @@ const versionNumbersPattern = /^v?\d{1,2}\.\d{1,3}(?:\.\d{1,3})?/
  * variable, is not.
  */
 export function separatePossibleSecrets(config: Config): SplitConfig {
+  // The wizard wrote the starting values if the user chose a preset or one of its options.
   const startingPoint = config.start
   const isWrittenByWizard = startingPoint.presetId !== null || startingPoint.presetOptions.length > 0
   const wizardText = isWrittenByWizard ? startingPoint.text : ''
@@ -110,14 +110,14 @@ function filterConfig(config: Config, state: FilterState): Config {
       kubeVersion: filterKubeVersion(cluster.kubeVersion, state),
       previous: cluster.previous && filterRunningRelease(cluster.previous, state),
     },
-    // The remaining fields may hold any text, so they are emptied. This includes `aside`, the answers that
-    // the user has switched away from. `mutes` maps the rule ID of each accepted finding to the user's
-    // reason, and only the IDs are kept.
+    // The remaining fields may hold any text, so they are emptied.
     host: null,
     text: '',
     invalidText: null,
+    // `mutes` maps the rule ID of each accepted finding to the user's reason. Only the IDs are kept.
     mutes: Object.fromEntries(Object.keys(config.mutes).map((ruleId) => [ruleId, ''])),
     confirmedChecks: [],
+    // `aside` has the answers that the user has switched away from.
     aside: [],
     start: emptyStartingPoint,
   }
@@ -139,12 +139,14 @@ function listTextsOutsideValues(config: Config, wizardText: string): readonly Po
   return [...comments, ...acceptanceReasons, invalidYaml].filter(({ text }) => text !== '')
 }
 
+/** Filters the release that runs now. Its `installer` is dropped as a whole if any name in it is unsafe. */
 function filterRunningRelease(runningRelease: RunningReleaseState, state: FilterState): RunningReleaseState {
-  // The user's own file is never put into a link, so `file` and `label` are dropped without being recorded.
+  // `file` and `label` describe the file from which the user installs the release. No link ever includes
+  // them, so they need not be listed as possible secrets.
   const { file: _file, label: _label, installer, ...otherFields } = runningRelease
   const path = ['cluster', 'previous']
-  // `omittedSettings` names only settings of the overrides. The running values therefore get a set of their
-  // own, which nobody reads. Their possible secrets still go into the shared list.
+  // `omittedSettings` is only about the overrides, so settings omitted from the running values go into a set
+  // that is thrown away.
   const runningValuesState: FilterState = { ...state, omittedSettings: new Set() }
   const values = filterValues(otherFields.values, [...path, 'values'], runningValuesState)
   if (!installer) return { ...otherFields, values }
@@ -233,25 +235,25 @@ function buildChildContext(parent: ValueContext, key: string): ValueContext {
 }
 
 /**
- * Works out to which setting a key of a map belongs. A key that the user chose never becomes part of the
- * name.
+ * Returns the name under which a key of a map would be listed in `omittedSettings`. The name of the parent
+ * grows by the key only if the schema names that key.
  */
 function findSettingOfChild(
   parent: ValueContext,
   key: string,
 ): Pick<ValueContext, 'settingName' | 'isInsideSetting'> {
-  const parentSetting = { settingName: parent.settingName, isInsideSetting: true }
-  if (parent.isInsideSetting || parent.place === null) return parentSetting
+  const sameNameAsParent = { settingName: parent.settingName, isInsideSetting: true }
+  if (parent.isInsideSetting || parent.place === null) return sameNameAsParent
 
-  // The schema names keys such as `statefulSet` in `controlPlane`.
+  // For example, the schema names the key `statefulSet` in `controlPlane`.
   const isKeyInSchema = key !== wildcardKey && parent.place.schemaNode?.children.has(key) === true
   if (isKeyInSchema) {
     return { settingName: [...parent.pathWithoutIndices, key].join('.'), isInsideSetting: false }
   }
-  // Any other key is a mistake if the schema fixes the keys, as in `controlPlane`. In a map such as `labels`,
-  // it is the user's choice.
+  // `controlPlane` has fixed keys, so any other key is an unknown setting. In a map such as `labels`, the
+  // user chooses the keys.
   const isUnknownSetting = areKeysFixedBySchema(parent.place)
-  return isUnknownSetting ? { settingName: unknownSettingName, isInsideSetting: true } : parentSetting
+  return isUnknownSetting ? { settingName: unknownSettingName, isInsideSetting: true } : sameNameAsParent
 }
 
 function isSafeLeaf(
@@ -263,7 +265,8 @@ function isSafeLeaf(
     const isSafeBySchema = place !== null && isValueSafeInPlace(place, value)
     return isSafeBySchema || wizardSignatures.has(toSignature(pathWithoutIndices, value))
   }
-  // A boolean, null, or an empty list or map is no secret, but a key that the user chose for it could be one.
+  // A boolean, null, or an empty list or map is no secret. Only its key could be one, so only the path is
+  // checked.
   const isKeyKnown = place !== null && place.isUserKey !== true
   return isKeyKnown || wizardSignatures.has(toSignature(pathWithoutIndices))
 }

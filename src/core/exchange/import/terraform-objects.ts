@@ -28,7 +28,8 @@ export function findReleasesInTerraformManifests(
   getVariablesAndLocals: () => TerraformValuesByName,
 ): readonly FoundRelease[] {
   if (!text.includes('resource')) return []
-  // The readers expect objects in YAML documents, so each object is presented as the root of one.
+  // `findReleasesInObjects` expects objects from YAML documents, so each object is presented as the root of
+  // such a document.
   const document = { text, linesBefore: 0 }
   const objects = listKubernetesObjects(text, getVariablesAndLocals)
   const objectsInDocuments = objects.map((object) => ({ object, path: [], document, documentValue: object }))

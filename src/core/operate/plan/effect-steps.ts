@@ -27,8 +27,8 @@ import { buildDeleteCopiesBlocks } from './synced-copies.ts'
 // each step.
 
 /**
- * Input for the steps of one upgrade, which leads from the installation `before` to the inherited
- * `contextAfterChange`.
+ * Input for the steps of one upgrade. `ChangeToApply` adds `contextAfterChange`, the installation after the
+ * upgrade.
  */
 export interface UpgradeContext extends ChangeToApply {
   /** The installation that runs before the upgrade. */
@@ -280,7 +280,8 @@ function buildStopControlPlaneBlock(installation: RunbookContext): RunbookBlock 
 function buildMoveDataBlocks({ before }: UpgradeContext): readonly RunbookBlock[] {
   const blocks = [buildStopControlPlaneBlock(before)]
   if (before.topology.store === 'external-database') {
-    // This step saves only the database, and not the Helm values.
+    // A backup can also save the Helm values. This step needs only the database, so it passes no commands for
+    // that.
     const saveValuesCommands: readonly PrintedCommand[] = []
     blocks.push(...databaseProcedures.backUp(before, saveValuesCommands))
   }

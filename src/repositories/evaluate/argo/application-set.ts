@@ -183,10 +183,11 @@ function alwaysInstallsSameRelease(applicationSet: TracedMap): boolean {
   const namespace = getTracedString(template, ['spec', 'destination', 'namespace'])
   if (!isConstant(namespace)) return false
   return listApplicationSources(template).every((source) => {
+    if (!isConstant(source)) return false
+    if (isReferenceOnlySource(source)) return true
     const releaseName =
       getTracedString(source, ['helm', 'releaseName']) ?? getTracedString(template, metadataNamePath)
-    if (!isConstant(source)) return false
-    return isReferenceOnlySource(source) || isConstant(releaseName)
+    return isConstant(releaseName)
   })
 }
 
@@ -194,6 +195,7 @@ function alwaysInstallsSameRelease(applicationSet: TracedMap): boolean {
 function isConstant(value: TracedValue | null): boolean {
   if (value === null) return false
   for (const [dottedPath, leaf] of walkTracedLeaves(value)) {
+    // The empty path stands for the leaf itself.
     const leafText = getTracedString(leaf, [])?.value ?? ''
     if (dottedPath.includes('{{') || leafText.includes('{{')) return false
   }

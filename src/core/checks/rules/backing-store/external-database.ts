@@ -275,8 +275,8 @@ export const externalDatabaseRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.24.2'],
     check: checkSqliteFile,
     examples: {
-      bad: [dataSourceExample('sqlite:///data/state.db'), sqliteFileExample(2)],
-      good: [dataSourceExample(postgresUrl), sqliteFileExample(1)],
+      bad: [dataSourceExample('sqlite:///data/state.db'), sqliteOnVolumeExample(2)],
+      good: [dataSourceExample(postgresUrl), sqliteOnVolumeExample(1)],
     },
   },
 ]
@@ -308,7 +308,7 @@ function dataSourceExample(dataSource: string, otherSettings: JsonObject = {}): 
   return ruleExample.externalDatabase({ dataSource, ...otherSettings })
 }
 
-function sqliteFileExample(replicas: number): RuleExample {
+function sqliteOnVolumeExample(replicas: number): RuleExample {
   return ruleExample.externalDatabase(
     { dataSource: 'sqlite:///data/state.db' },
     { highAvailability: { replicas }, persistence: { volumeClaim: { enabled: true } } },

@@ -43,7 +43,8 @@ export const alertsOutdatedRule: Rule = {
   examples: {
     bad: [
       backupScheduleExample('0 3 * * 0'),
-      // Without the alert for an unknown size, these alerts look like those of version 1.2.0 of this tool.
+      // Version 1.2.0 of this tool wrote no alert for an unknown size of etcd. Renaming that alert imitates
+      // this.
       backupScheduleExample('@daily', dailyAlerts.replaceAll('EtcdSizeUnknown', 'Other')),
     ],
     good: [backupScheduleExample('0 5 * * *'), backupScheduleExample('{{ print `@weekly` }}'), {}],

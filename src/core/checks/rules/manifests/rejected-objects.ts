@@ -81,7 +81,8 @@ export const rejectedObjectRules: readonly Rule[] = [
 ]
 
 /**
- * Reports each rejection of these stages at the setting that causes it, or else at the name of the release.
+ * Reports each rejection of these stages at the setting that causes it. If no setting causes it, the finding
+ * points to the release name, which also goes into the objects.
  */
 function reportRejections(
   context: RuleContext,

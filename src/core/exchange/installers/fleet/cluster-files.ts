@@ -10,8 +10,11 @@ import type { DownloadFile } from '../shared/target.ts'
 import { createFleetFile, fleetFolder, type FleetInput, type FleetMember } from './writer.ts'
 
 // Builds and names the values files of a fleet: several virtual clusters that share one values file, and have
-// one small file each. Secret values go into a private folder. They share one file there, unless a secret
-// contains the name of its virtual cluster, as a connection string may.
+// one small file each.
+//
+// Secret values go into a private folder. Usually all virtual clusters share one secret file. If a secret
+// contains the name of its virtual cluster, as a connection string may, each virtual cluster gets its own
+// secret file.
 
 /**
  * Returns the file of shared values, a file for each virtual cluster, and the files of secret values. Helm,
@@ -30,6 +33,7 @@ export function buildFleetValuesFiles(input: FleetInput): readonly DownloadFile[
  * is empty if there are no secrets. `name` may be an expression, such as `$name`.
  */
 export function listRelativeSecretFilePaths(input: FleetInput, name: string): readonly string[] {
+  // A fleet without secrets has no function to compute them.
   const hasSecretValues = input.getSecretValues !== null
   return hasSecretValues ? [`../${getSecretFilePath(input, name)}`] : []
 }
@@ -49,13 +53,13 @@ export function getFleetValuesFilesField({
   kind,
   secrets,
 }: FleetMember): Pick<InstallerDetails, 'valuesFiles'> {
-  // A fleet either lists `several` virtual clusters by name, or has one for each pull request, whose names
-  // are not known in advance.
+  // The kind `several` is a fleet with a list of names. The other kind has a virtual cluster for each pull
+  // request, and no files are written for those, because their names are not known in advance.
   const hasFileForEachName = kind === 'several'
   const valuesFiles = [`${fleetFolder}/values.yaml`]
   if (secrets) {
-    const hasUnsharedSecrets = hasFileForEachName && containsClusterName(secrets, name)
-    valuesFiles.push(hasUnsharedSecrets ? getUnsharedSecretFilePath(name) : secretValuesFile)
+    const hasOwnSecretFile = hasFileForEachName && containsClusterName(secrets, name)
+    valuesFiles.push(hasOwnSecretFile ? getOwnSecretFilePath(name) : secretValuesFile)
   }
   if (hasFileForEachName) valuesFiles.push(`${fleetFolder}/clusters/${name}.yaml`)
   return { valuesFiles }
@@ -74,7 +78,7 @@ function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, nam
 function buildSecretFiles(input: FleetInput): readonly DownloadFile[] {
   const { fleet, getSecretValues } = input
   if (!getSecretValues) return []
-  // The map keeps a file that all virtual clusters share only once.
+  // If the secrets are shared, every name gives the same path, so the map gets only one entry.
   const secretsByFilePath = new Map<string, JsonObject>()
   for (const name of fleet.names) secretsByFilePath.set(getSecretFilePath(input, name), getSecretValues(name))
   return Array.from(secretsByFilePath, ([filePath, secrets]) =>
@@ -83,21 +87,25 @@ function buildSecretFiles(input: FleetInput): readonly DownloadFile[] {
 }
 
 function getSecretFilePath(input: FleetInput, name: string): string {
-  return areSecretsShared(input) ? secretValuesFile : getUnsharedSecretFilePath(name)
+  return areSecretsShared(input) ? secretValuesFile : getOwnSecretFilePath(name)
 }
 
-function getUnsharedSecretFilePath(name: string): string {
+function getOwnSecretFilePath(name: string): string {
   return `${secretsFolder}/${name}.values.yaml`
 }
 
-/** Checks a whole fleet: if two arbitrary names give the same secret values, no secret contains the name. */
+/**
+ * Checks whether all virtual clusters have the same secret values, by computing the values for two arbitrary
+ * names.
+ */
 function areSecretsShared({ getSecretValues }: FleetInput): boolean {
   return isSameJson(getSecretValues?.('a'), getSecretValues?.('b'))
 }
 
 /**
- * Checks one member of a fleet, whose secrets cannot be computed for other names as in `areSecretsShared`.
- * They are searched for its name instead, and for the placeholder that the user can type for the name.
+ * Checks whether the secret values of one virtual cluster contain its name, or the placeholder that the user
+ * can type for the name. This search is used where the secrets of only one virtual cluster are known, so that
+ * none can be compared.
  */
 function containsClusterName(secrets: JsonObject, name: string): boolean {
   const secretsJson = JSON.stringify(secrets)
