@@ -65,7 +65,8 @@ async function chooseAndRunSimulation(
   input: WhatifInput,
   io: ReadingIo,
 ): Promise<WhatifSuccess | { readonly ok: false }> {
-  // The fields are named after the repeatable flags `--file` and `--cluster`, so each holds a list of files.
+  // `file` and `cluster` are named after the repeatable flags `--file` and `--cluster`, so each holds a list
+  // of files.
   const firstValuesFile = input.file?.[0]
   const teamFile = await loadTeamFile(io, input, firstValuesFile)
   const options = addTeamDefaults(input, 'whatif', teamFile)
@@ -102,11 +103,11 @@ async function loadAndRenderRelease(
 
 function simulateMachines(
   { loadedRelease }: SimulatedRelease,
-  machines: MachinePlan,
+  machinePlan: MachinePlan,
   options: WhatifInput,
 ): WhatifSuccess {
-  const report = addHeaderVersion(buildMachinesReport(machines, options), loadedRelease)
-  return { ok: true, kind: 'machines', report, machines }
+  const report = addHeaderVersion(buildMachinesReport(machinePlan, options), loadedRelease)
+  return { ok: true, kind: 'machines', report, machines: machinePlan }
 }
 
 function simulatePods(

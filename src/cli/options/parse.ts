@@ -9,7 +9,7 @@ import { toFlag, type OptionDeclaration, toOptionName, type OptionTable, type Op
 /** The declaration of an option in the form that Node's `parseArgs` takes. */
 type NodeOption = NonNullable<ParseArgsConfig['options']>[string]
 
-/** An option under its current or its former key. */
+/** An option under one of its keys. An option that we have renamed is still accepted under its former key. */
 interface AcceptedOption {
   readonly declaration: OptionDeclaration
   readonly currentKey: string
@@ -54,6 +54,7 @@ export function parseOptionsObject<Table extends OptionTable>(
   passedOptions: object,
 ): OptionValues<Table> {
   const acceptedOptions = indexAcceptedOptions(table)
+  // Undefined, null and false all mean that the option is not passed.
   const passedValuesByKey = new Map<string, unknown>(
     Object.entries(passedOptions).filter(
       ([, value]) => value !== undefined && value !== null && value !== false,

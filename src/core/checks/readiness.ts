@@ -191,7 +191,10 @@ function summariseMissingInput(
   return { state: 'unfilled', tone: 'warning', title: parts.join(' · '), shortTitle: lastPart }
 }
 
-/** If there are both warnings and waiting pods, the short title names the warnings. */
+/**
+ * Reports warnings, and waiting pods that the user has accepted. If there are both, the short title names the
+ * warnings.
+ */
 function summariseWarnings({ nodeShortage }: DerivedView, warningCount: number): ReadinessSummary | null {
   const pendingPodCount = nodeShortage?.pendingPods.length ?? 0
   const parts: string[] = []
@@ -221,6 +224,7 @@ function summariseUnlicensedFeatures({ licenceFindings }: DerivedView): Readines
 function summariseHostChecks(view: DerivedView, config: Config): ReadinessSummary {
   const uncheckedSummary = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const
   const runsOnHostCluster = resolveDeploymentMode(config) === null
+  // `isVirtual` means that kubectl was connected to a virtual cluster by mistake.
   const hasFactsOfRealHost = config.host && !config.host.isVirtual
   if (!runsOnHostCluster || !hasFactsOfRealHost) return uncheckedSummary
 

@@ -56,9 +56,10 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
   const singleFiles = await importSingleFiles(files, repository)
   const clustersToImport = listClustersToImport(repository, singleFiles.clusters)
   const labels = createUniqueLabels(clustersToImport.map(({ labelParts }) => labelParts))
-  // Progress assumes that all clusters, and the final batch, each take the same share of the files.
+  // For the progress, we divide the files evenly among the batches: one for each cluster, and the final one.
+  const batchCount = clustersToImport.length + 1
   const estimateFilesRead = (clusterIndex: number): number =>
-    Math.floor((files.length * (clusterIndex + 1)) / (labels.length + 1))
+    Math.floor((files.length * (clusterIndex + 1)) / batchCount)
 
   const fileProblems = collapseTemplateProblems([...listGapProblems(repository), ...singleFiles.problems])
   yield {
@@ -104,6 +105,13 @@ interface ClusterToImport {
   readonly runImport: () => ClusterOrProblem | Promise<ClusterOrProblem>
 }
 
+interface ClusterReference {
+  /**
+   * Whether something that we have evaluated, such as a Flux Kustomization, refers to the cluster's files.
+   */
+  readonly isReferenced: boolean
+}
+
 function listClustersToImport(
   repository: RepositoryWithFiles,
   singleFileClusters: readonly ClusterWithoutLabel[],
@@ -120,13 +128,6 @@ function listClustersToImport(
       runImport: () => ({ cluster }),
     })),
   ]
-}
-
-interface ClusterReference {
-  /**
-   * Whether something that we have evaluated, such as a Flux Kustomization, refers to the cluster's files.
-   */
-  readonly isReferenced: boolean
 }
 
 async function importRepositoryCluster(

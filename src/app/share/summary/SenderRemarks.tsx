@@ -24,8 +24,8 @@ const sameLineExplanation = ', .*'
 const wrappedExplanation = String.raw`,(?:\r?\n *# {3}\w[^:\r\n]*$)+`
 
 /**
- * Matches the wizard's comment for a missing database connection string. The link has taken its text for a
- * secret, and replaced it with `REPLACE-ME`.
+ * Matches the wizard's comment for a missing database connection string. When the link was created,
+ * `TO FILL IN` was mistaken for a secret and replaced with `REPLACE-ME`.
  */
 const redactedDataSourceComment = '^ *# dataSource: REPLACE-ME$'
 
@@ -72,6 +72,7 @@ function useSenderComments() {
   const { text: valuesText, start: startingPoint } = useWizard((state) => state.config)
   return useMemo(() => {
     const textWithoutWizardComments = valuesText.replaceAll(wizardCommentPattern, '')
+    // Comments that the text of the starting point also has are left out.
     return findSettingComments(textWithoutWizardComments, startingPoint.text)
   }, [valuesText, startingPoint])
 }

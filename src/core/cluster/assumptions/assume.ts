@@ -27,9 +27,6 @@ type NameAndNamespace = Pick<Release, 'name' | 'namespace'>
 const maxNamespaceLength = 63
 const trailingHyphensPattern = /-+$/
 
-/** The installers that we assume if the user names none: Helm and the vCluster CLI. */
-const assumedInstallers: readonly InstallerId[] = ['helm', 'vcluster']
-
 export function isConfirmed({ cluster }: Pick<Config, 'cluster'>, assumption: AssumedFactId): boolean {
   return cluster.confirmed?.includes(assumption) === true
 }
@@ -97,8 +94,8 @@ export function pickStatedReleaseFields(config: InstallationConfig): Partial<Nam
 }
 
 /**
- * Returns the release under the name that the label selectors in `overrides` use, or unchanged if they use
- * none. Call it only for a release that the user has not named.
+ * Renames the release to the name that the label selectors in `overrides` use, if they use one. Call this
+ * only for a release that the user has not named.
  */
 export function inferReleaseNameFromSelectors<AnyRelease extends NameAndNamespace>(
   overrides: JsonObject,
@@ -152,6 +149,7 @@ export function resolveDeploymentMode({
   overrides,
 }: Omit<InstallationConfig, 'release'>): DeploymentMode | null {
   const runningRelease = cluster.previous
+  // If the user has named no installer, we assume Helm or the vCluster CLI. Both give the same result here.
   const installerId = runningRelease?.installer?.tool ?? cluster.tool ?? defaultInstallerId
   // These two installers are deployment modes themselves.
   if (installerId === 'standalone' || installerId === 'docker') return installerId
@@ -160,11 +158,14 @@ export function resolveDeploymentMode({
     const isStandalone = detectDeploymentModeFromValues(runningRelease?.values ?? overrides) === 'standalone'
     return isStandalone ? 'standalone' : null
   }
-  // Any other installer that the user has named needs a host cluster.
-  if (!assumedInstallers.includes(installerId)) return null
-  return runningRelease
-    ? detectRunningMode(runningRelease.values, overrides)
-    : detectDeploymentModeFromValues(overrides)
+  // Helm and the vCluster CLI may only be our assumption, so with them the values decide.
+  if (installerId === 'helm' || installerId === 'vcluster') {
+    return runningRelease
+      ? detectRunningMode(runningRelease.values, overrides)
+      : detectDeploymentModeFromValues(overrides)
+  }
+  // All other installers, such as Flux, need a host cluster.
+  return null
 }
 
 /**
@@ -199,6 +200,7 @@ export function resolveInstaller(config: InstallationConfig): InstallerDetails {
  */
 function assumeInstallerId({ cluster, release }: InstallationConfig): InstallerId {
   const isNewInstallation = cluster.previous === null && !release.isUpgrade
-  const isLocalHostCluster = cluster.platform === 'kind' // kind runs Kubernetes in local containers.
+  // Here, `platform` is the type of the host cluster. kind runs Kubernetes in local containers.
+  const isLocalHostCluster = cluster.platform === 'kind'
   return isNewInstallation && isLocalHostCluster ? 'vcluster' : defaultInstallerId
 }

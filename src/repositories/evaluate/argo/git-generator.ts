@@ -22,6 +22,9 @@ import { listPathsMatchingGlob } from './glob-patterns.ts'
 // Runs the git generator of an Argo CD ApplicationSet. It yields parameters for each folder that matches its
 // `directories`, or for each file that matches its `files`. Parameters that no file contains have the
 // location `noFileLine`.
+//
+// An ApplicationSet with Go templates gets nested parameters, such as `{ path: { basename } }`. Any other
+// gets flat keys, such as `path.basename`.
 
 /** A folder or file that the generator has found. */
 interface MatchedPath {

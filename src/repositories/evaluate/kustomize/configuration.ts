@@ -24,7 +24,10 @@ export interface FieldSpec extends TypePattern {
   readonly createsIfMissing: boolean
 }
 
-/** Fields that contain the name of another object. */
+/**
+ * The fields that refer by name to objects of one type. The group, version and kind are those of the named
+ * object.
+ */
 export interface NameReference extends TypePattern {
   readonly fields: readonly FieldSpec[]
 }
@@ -43,8 +46,6 @@ export const noConfiguration: TransformerConfiguration = {
   nameSuffixFields: [],
   namespaceFields: [],
 }
-
-const serializeOnce = memoizePerObject((item: object) => JSON.stringify(item))
 
 /** Reads one of the files under `configurations`. */
 export function readConfiguration(document: TracedValue): TransformerConfiguration {
@@ -93,8 +94,10 @@ export function mergeConfigurations(
   }
 }
 
+const serializeOnce = memoizePerObject((item: object) => JSON.stringify(item))
+
 /**
- * Joins two lists without duplicates, because each tenant may bring its own copy of the same configuration.
+ * Joins two lists without duplicates, because many folders may each have a copy of the same configuration.
  */
 function concatUnique<T extends object>(firstList: readonly T[], secondList: readonly T[]): readonly T[] {
   const itemsByJson = new Map<string, T>()

@@ -60,6 +60,7 @@ export const featureGateRules: readonly Rule[] = [
     id: 'feature-gate-locked',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
+    // If several distributions are enabled, the Kubernetes version is unclear, so the rule does not apply.
     hiddenIfSeveralEnabled: 'distro',
     title: 'Feature gate can no longer be changed',
     why: 'When a feature is stable, Kubernetes locks its gate, and later removes it. A component that gets the other value exits at startup.',
@@ -85,6 +86,8 @@ export const featureGateRules: readonly Rule[] = [
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity(context) {
       const kubeMinor = resolveTenantKubernetesVersion(context).kubeMinor
+      // Our table of gates covers only some Kubernetes versions. Any other version may have a gate that we do
+      // not know.
       return isTableCompleteForVersion(getFeatureGates(), kubeMinor) ? 'error' : 'warning'
     },
     hiddenIfSeveralEnabled: 'distro',
@@ -149,13 +152,13 @@ function checkLockedGatesInFlag(
 }
 
 /**
- * Returns the minor version since which the gate is locked to the opposite value, or null if a component that
- * behaves like `effectiveMinor` accepts the value.
+ * Returns the minor version since which the gate is locked to the opposite value. Returns null if a component
+ * that behaves like the version `emulatedMinor` accepts the value.
  */
-function findConflictingLockMinor({ name, value }: Gate, effectiveMinor: number): number | null {
+function findConflictingLockMinor({ name, value }: Gate, emulatedMinor: number): number | null {
   const { lockedFrom: lockMinor = Infinity, lockedTo: lockedValue } = getFeatureGates().byName.get(name) ?? {}
   const isEnabled = trueSpellings.includes(value)
-  const hasConflict = lockMinor <= effectiveMinor && lockedValue !== isEnabled
+  const hasConflict = lockMinor <= emulatedMinor && lockedValue !== isEnabled
   return hasConflict ? lockMinor : null
 }
 
