@@ -38,8 +38,8 @@ export function applyPatch(config: Config, patch: ConfigPatch): Config {
   } = patch
   // Removing the last mark "Not a secret" removes the optional field, as if nothing had ever been marked.
   const hasNotSecretMarks = notSecretMarks !== undefined && notSecretMarks.length > 0
-  // `aside` holds the answers that the user has switched away from. Their content is not compared: a new list
-  // always counts as a change, unless it only clears a list that is already empty.
+  // The stored field `aside` holds saved answers, which the user has switched away from. Their content is not
+  // compared. A new list counts as the same only if both lists are empty.
   const savedAnswers = replaceUnlessSame(config.aside, patch.aside, areBothEmpty)
   const nextConfig: Config = {
     chart: patch.chart ?? config.chart,

@@ -35,7 +35,7 @@ interface RowsInputProps {
   readonly rowNoun: string
   readonly columns: readonly InputColumn[]
   readonly rows: readonly InputRow[]
-  /** The rows that it receives keep any further properties that the caller has put on `rows`. */
+  /** Receives the new rows. If the caller has put extra properties on a row, they are kept. */
   readonly onChange: (rows: readonly InputRow[]) => void
   /** Whether the rows show the default value of the whole map or list. */
   readonly isDefault: boolean

@@ -29,16 +29,22 @@ import {
   type TracedString,
 } from './traced.ts'
 
-// Simulates what happens after `kubectl apply`. Some objects install others: an Argo CD Application or
-// ApplicationSet, a Flux Kustomization, ResourceSet or HelmRelease, or a chart that Kustomize renders. We
-// evaluate each such installer, queue the installers that it creates, and collect the virtual clusters on the
-// way.
+// Simulates what happens after `kubectl apply`, and collects the virtual clusters that get installed.
+// - An "installer" is an object that installs others: an Argo CD Application or ApplicationSet, a Flux
+//   Kustomization, ResourceSet or HelmRelease, or a chart that Kustomize renders.
+// - A "task" is the evaluation of one installer for one host cluster. Each installer that a task creates is
+//   queued as a new task, with that task as its `parent`.
+// - The "owners" of an object are the installer that creates it, the installer that creates that one, and so
+//   on.
+// - A "host cluster ID" is empty for the cluster to which the first objects are applied. If an installer
+//   targets another cluster, a space and the address of that cluster are appended to the ID.
 
 /** Everything that gets installed, directly or indirectly, when some objects are applied. */
 export interface ApplyResult {
   readonly installations: readonly ClusterInstallation[]
   /**
-   * Each ID is the path of an installed file or chart, or the `FILE:LINE` of an applied Flux Kustomization.
+   * What was installed, in two forms: the path of a file or chart, or the `FILE:LINE` of a Flux
+   * Kustomization.
    */
   readonly installedSourceIds: ReadonlySet<string>
   /** The releases, Applications and Flux Kustomizations that other installers create. */
@@ -49,8 +55,9 @@ export interface ApplyResult {
 export interface ClusterInstallation {
   readonly cluster: TracedCluster
   readonly hostClusterId: string
+  /** The installer that creates the virtual cluster. */
   readonly directInstaller: TracedMap
-  /** The object passed to `simulateApply` that leads to it. */
+  /** The outermost owner, which is one of the objects passed to `simulateApply`. */
   readonly rootInstaller: TracedMap
 }
 
@@ -60,16 +67,9 @@ interface Destination {
   readonly defaultNamespace: TracedString | null
 }
 
-/**
- * A task is the evaluation of one installer for one host cluster. A queue has the waiting tasks, by their
- * key.
- */
+/** The waiting tasks, by their key. */
 type TaskQueue = Map<string, InstallerTask>
 
-/**
- * The ID of the cluster to which the first objects are applied. If an installer targets another cluster, its
- * address is appended to the ID after a space.
- */
 const firstHostClusterId = ''
 
 /**
@@ -120,7 +120,10 @@ class ApplySimulation {
   private readonly installedSourceIds = new Set<string>()
   private readonly nestedInstallers: TracedMap[] = []
   private readonly namespaceByHostAndName = new Map<string, TracedCluster['namespaceObject']>()
-  /** Several objects may create the same installer. Only one of them becomes the parent of its task. */
+  /**
+   * The installers that create the installer of a task. There are several if, for example, two Kustomizations
+   * apply the same folder.
+   */
   private readonly directOwnersByTaskKey = new Map<string, TracedMap[]>()
 
   constructor(repository: Repository, findOutsideObject: ClosestFolderObjectFinder | undefined) {
@@ -171,21 +174,25 @@ class ApplySimulation {
     }
   }
 
-  /** If an object is queued twice, the later one wins. */
+  /** Queues a task, unless it has already started. If the same task is queued twice, the later one wins. */
   private queueTask(task: InstallerTask): void {
     const { object, parent } = task
     const taskKey = formatInstallerTaskKey(task)
-    if (parent) {
-      const installsItself = taskKey === formatInstallerTaskKey(parent)
-      if (!installsItself) this.nestedInstallers.push(object)
-      const directOwners = this.directOwnersByTaskKey.get(taskKey) ?? []
-      // If the parent is an ApplicationSet, the owner is the Application that it has generated.
-      directOwners.push(parent.application ?? parent.object)
-      this.directOwnersByTaskKey.set(taskKey, directOwners)
-    }
+    if (parent) this.recordNestedInstaller(object, taskKey, parent)
     if (this.startedTaskKeys.has(taskKey)) return
     if (countRepetitions(task, this.repository) < maxRepetitions) this.chooseQueue(object).set(taskKey, task)
     else reportEndlessInstaller(object, this.repository)
+  }
+
+  /** Records an installer that the task `parent` has created, and its direct owner. */
+  private recordNestedInstaller(installer: TracedMap, taskKey: string, parent: InstallerTask): void {
+    const installsItself = taskKey === formatInstallerTaskKey(parent)
+    if (!installsItself) this.nestedInstallers.push(installer)
+    // A task for Argo CD has an `application`. For an ApplicationSet, that is a generated Application.
+    const directOwner = parent.application ?? parent.object
+    const directOwners = this.directOwnersByTaskKey.get(taskKey) ?? []
+    directOwners.push(directOwner)
+    this.directOwnersByTaskKey.set(taskKey, directOwners)
   }
 
   /**
@@ -305,7 +312,7 @@ class ApplySimulation {
     for (const cluster of content.clusters) {
       const clusterWithOwners = addClusterOwners(cluster, listTaskOwnerObjects(task))
       this.installations.push({
-        cluster: { ...clusterWithOwners, tracedOwnerObjects: this.listOwnersWithSources(task) },
+        cluster: { ...clusterWithOwners, tracedOwnerObjects: this.listOwnersWithFluxSources(task) },
         hostClusterId,
         directInstaller: task.object,
         rootInstaller: rootTask.object,
@@ -316,9 +323,10 @@ class ApplySimulation {
   }
 
   /**
-   * Lists the objects that lead to a task, the nearest first, each with the Flux sources that it refers to.
+   * Lists the owners of what a task installs, the nearest first. Each comes with the Flux sources that it
+   * refers to, such as a GitRepository.
    */
-  private listOwnersWithSources(task: InstallerTask): readonly AppliedObject[] {
+  private listOwnersWithFluxSources(task: InstallerTask): readonly AppliedObject[] {
     const owners: AppliedObject[] = []
     for (const ancestor of listTaskAndAncestors(task)) {
       const application = findGeneratedApplication(ancestor)

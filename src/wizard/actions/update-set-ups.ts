@@ -15,24 +15,24 @@ import { type ActionEnvironment, buildFormState } from './question-input.ts'
  * Adapts all set-ups to a change of the config, so that it does not matter whether the change or the set-up
  * came first.
  */
-export function updateSetUps(oldConfig: Config, newConfig: Config, charts: ActionEnvironment): Config {
+export function updateSetUps(oldConfig: Config, newConfig: Config, environment: ActionEnvironment): Config {
   if (newConfig === oldConfig) return newConfig
-  const oldState = buildFormState(oldConfig, charts)
-  let state = buildFormState(newConfig, charts)
+  const oldState = buildFormState(oldConfig, environment)
+  let state = buildFormState(newConfig, environment)
   for (const setUp of setUps) {
     const configAfterPrecondition = followPrecondition(setUp, oldState, state)
-    state = rebuildStateIfChanged(state, configAfterPrecondition, charts)
+    state = rebuildStateIfChanged(state, configAfterPrecondition, environment)
     if (!setUp.updateAfterChange) continue
 
     const overrides = setUp.updateAfterChange(oldState, state)
     const configAfterUpdate = applyPatch(state.config, { overrides })
-    state = rebuildStateIfChanged(state, configAfterUpdate, charts)
+    state = rebuildStateIfChanged(state, configAfterUpdate, environment)
   }
   return state.config
 }
 
-function rebuildStateIfChanged(state: FormState, config: Config, charts: ActionEnvironment): FormState {
-  return config === state.config ? state : buildFormState(config, charts)
+function rebuildStateIfChanged(state: FormState, config: Config, environment: ActionEnvironment): FormState {
+  return config === state.config ? state : buildFormState(config, environment)
 }
 
 /**

@@ -14,11 +14,12 @@ interface ValueTexts {
   readonly after: string
 }
 
+const backingStorePath = splitDottedPath('controlPlane.backingStore')
 /**
- * The cause of an effect if the backing store is replaced, such as SQLite by etcd. It is compared by
- * identity, to tell it from an ordinary change to the setting with the same path.
+ * A special cause of an effect: the backing store is replaced, such as SQLite by etcd. This array has the
+ * same keys as `backingStorePath`, so it must be recognised with `===`.
  */
-const storeChangePath = splitDottedPath('controlPlane.backingStore')
+const storeReplacedMarker: Path = [...backingStorePath]
 const maxValueLength = 48
 
 /** Describes an effect in a sentence, with the old and new value of the setting that causes it. */
@@ -60,7 +61,10 @@ export function isSetByUser({ overrides }: RenderedRelease, path: Path): boolean
   return node !== undefined
 }
 
-/** Returns the setting at which an effect is shown, or null if the user changed none that causes it. */
+/**
+ * Returns the path of the setting that causes an effect, or `storeReplacedMarker`. Returns null if the user
+ * changed no setting that causes it.
+ */
 export function findCauseOfEffect(
   effect: ChangeEffect,
   runningRelease: RenderedRelease,
@@ -71,13 +75,15 @@ export function findCauseOfEffect(
   // A rejected setting is the cause whether or not it has changed.
   if (effect.name === 'chart-refuses') return mainPath
 
-  // A new store takes several settings, which are shown as one change. Effects on the pods of etcd keep their
-  // own setting.
-  const isStoreChange =
+  // Replacing the store changes several settings, which count as one cause. An effect on the pods of etcd is
+  // the exception: its cause is a single setting, which is found below.
+  const isStoreReplaced =
     getReleaseStore(runningRelease) !== getReleaseStore(newRelease) &&
-    effect.paths.some((path) => isPathPrefix(storeChangePath, path))
-  if (isStoreChange && effect.affectedComponent !== 'etcd') return storeChangePath
+    effect.paths.some((path) => isPathPrefix(backingStorePath, path))
+  if (isStoreReplaced && effect.affectedComponent !== 'etcd') return storeReplacedMarker
 
+  // The effect lists its possible causes. If none of them has changed, any change in its fallback section
+  // counts.
   const suspectPaths = effect.fallbackSectionPath
     ? [...effect.paths, effect.fallbackSectionPath]
     : effect.paths
@@ -100,8 +106,7 @@ export function formatOldAndNewValue(
   if (isCausedByChart) {
     return { before: runningRelease.catalog.chartVersion, after: newRelease.catalog.chartVersion }
   }
-  const isStoreReplaced = path === storeChangePath
-  if (isStoreReplaced) {
+  if (path === storeReplacedMarker) {
     return {
       before: storeDisplayNames[getReleaseStore(runningRelease)],
       after: storeDisplayNames[getReleaseStore(newRelease)],
@@ -109,10 +114,12 @@ export function formatOldAndNewValue(
   }
   const before = formatRedactedSetting(runningRelease, path)
   const after = formatRedactedSetting(newRelease, path)
-  const areBothUnset = before === t`not set` && after === before
-  if (before !== after || areBothUnset) return { before, after }
-  // The two values look the same, but their types may differ. Only quotes tell the number 20 from the text
-  // "20".
+  if (before !== after) return { before, after }
+  const areBothUnset = before === t`not set`
+  if (areBothUnset) return { before, after }
+
+  // The two values look the same, but their types may differ, like the number 20 and the text "20". The text
+  // then gets quotes.
   const wasText = typeof getAtPath(runningRelease.effectiveValues, path) === 'string'
   const isText = typeof getAtPath(newRelease.effectiveValues, path) === 'string'
   if (wasText === isText) return { before, after }

@@ -60,7 +60,10 @@ const seriousConsequenceTitles: readonly EffectTitle[] = [
   },
 ]
 
-/** These effects only accompany a restart of the control plane, and say nothing certain about the API. */
+/**
+ * Side effects of a restart. They do not tell whether the API stays available, so none counts as the restart
+ * itself.
+ */
 const effectsAccompanyingRestart: ReadonlySet<EffectId> = new Set([
   'two-syncers',
   'etcd-perhaps-away',
@@ -160,8 +163,8 @@ function describeRejections(rejectedCount: number, effects: readonly ChangeEffec
 }
 
 /**
- * Checks whether every rejected setting can still be changed with manual steps. That is the case if the steps
- * that remedy its effect include the upgrade itself.
+ * Checks whether every rejected setting can still be changed with manual steps. Each effect lists the steps
+ * that remedy it. If `upgrade` is among them, those steps end with the setting applied.
  */
 function canApplyManually(effects: readonly ChangeEffect[]): boolean {
   const rejectedSettingEffects = effects.filter(

@@ -2,9 +2,11 @@ import type { OffsetRange } from '../../text/values/positions.ts'
 import { findSecretsInDocument } from './in-text.ts'
 import { type SecretSpan, findSecretsInJoinedParts, shiftSpans } from './spans.ts'
 
-// Finds the secrets in a text that may contain diffs or Markdown quotes, such as a bug report. The `+`, `-`
-// or `>` before their lines hides the structure of the YAML, so these lines are also searched without that
-// mark.
+// Finds the secrets in a text that may contain diffs or Markdown quotes, such as a bug report. A "block" is a
+// run of lines that each start with a mark: `+`, `-`, a space or `>`. The marks hide the structure of the
+// YAML, so two kinds of search are needed:
+// - Each diff and each quote is searched without its marks.
+// - The text around them is searched as it is.
 
 /**
  * Matches consecutive lines that start with a space, `+` or `-`, except the file names (`+++ b`, `--- a`).
@@ -17,15 +19,14 @@ const markedBlockPattern = new RegExp(`${diffLinesPattern.source}|${quoteLinesPa
 const linePattern = /.+(?:\r?\n|$)/gm
 const addedLinePattern = /^\+/m
 
-/** Matches a last line that is a hunk header (`@@ -1 +1 @@`) or a code fence for the language `diff`. */
-const strictDiffHeaderPattern = /(?:^|\n)(?:@@.*|`+diff)\r?\n$/
-/**
- * Matches a last line that contains `@@` or ends in `diff`. Besides the strict headers, that includes
- * `$ git diff`.
- */
-const looseDiffHeaderPattern = /(?:@@.*|diff)\r?\n$/
-/** How many characters before a block are tested against these two patterns. */
+/** How many characters before a block are searched for a line that announces a diff. */
 const maxHeaderLength = 200
+/**
+ * Matches a text that ends with a hunk header (`@@ -1 +1 @@`), or with a code fence for the language `diff`.
+ */
+const certainDiffHeaderPattern = /(?:^|\n)(?:@@.*|`+diff)\r?\n$/
+/** Matches a text whose last line contains `@@` or ends in `diff`, such as `$ git diff`. */
+const possibleDiffHeaderPattern = /(?:@@.*|diff)\r?\n$/
 
 interface MarkedLine {
   readonly mark: string
@@ -42,18 +43,16 @@ export function findSecretsInAnyText(text: string): readonly SecretSpan[] {
     const [block] = match
     const blockStart = match.index
     const textBefore = text.slice(Math.max(0, blockStart - maxHeaderLength), blockStart)
-    // Indented YAML and YAML lists also start with a space or `-`. So a block counts as a diff only with
-    // clear evidence: an added line, or a strict header.
-    const isDiff = addedLinePattern.test(block) || strictDiffHeaderPattern.test(textBefore)
+    // Lines of plain YAML also start with a space or `-`, so a diff needs an added line or a certain header.
+    const isDiff = addedLinePattern.test(block) || certainDiffHeaderPattern.test(textBefore)
     const isQuote = block.startsWith('>')
     if (!isDiff && !isQuote) continue
     const lines = splitMarkedLines(block, blockStart)
     spanLists.push(isDiff ? searchBothDiffSides(text, lines) : searchLines(text, lines))
 
-    // A block without even a loose header may still be plain YAML, so it also remains part of the surrounding
-    // text. A block with a header is cut out: we search the text up to the block, and resume after the block.
-    const hasLooseHeader = looseDiffHeaderPattern.test(textBefore)
-    if (hasLooseHeader) {
+    // Without any header, the block may still be plain YAML. It is then searched a second time, as a part of
+    // the text around it. With a header, that search skips the block.
+    if (possibleDiffHeaderPattern.test(textBefore)) {
       spanLists.push(searchRange(text, { start: unsearchedStart, end: blockStart }))
       unsearchedStart = blockStart + block.length
     }

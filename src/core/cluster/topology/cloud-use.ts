@@ -87,7 +87,7 @@ export function mayUseCloudIdentity(values: JsonObject): boolean {
   return listAnnotationKeys(values, 'workloadServiceAccount').length > 0
 }
 
-/** Checks whether a service account of the chart is bound to one of Google Cloud. */
+/** Checks whether a service account of the chart is bound to a Google Cloud service account. */
 export function doesAccountHaveGkeIdentity(values: JsonObject, accountKey: ServiceAccountKey): boolean {
   return listAnnotationKeys(values, accountKey).includes('iam.gke.io/gcp-service-account')
 }

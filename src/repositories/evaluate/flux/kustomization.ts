@@ -38,9 +38,6 @@ export interface FluxEvaluationContext extends EvaluationContext {
   readonly store: ObjectStore
 }
 
-/** This outweighs any number of missing ConfigMaps and Secrets. */
-const unmetDependencyScore = 1000
-
 /**
  * The fields of a Flux Kustomization that Flux copies into the kustomization.yaml, with their names there.
  */
@@ -53,9 +50,9 @@ const kustomizeFieldByFluxField = {
 }
 
 /**
- * Returns the objects that a Flux Kustomization applies, except itself, and adds the files that it builds to
- * `installedPaths`. A Kustomization that is among its own objects is built twice, and also adds objects to
- * the store.
+ * Returns the objects that a Flux Kustomization applies, and adds the files that it builds to
+ * `installedPaths`. A Kustomization may apply the folder that contains it. It is then left out of the result,
+ * and the other objects of that folder are added to the store, except for Kustomizations.
  */
 export function evaluateFluxKustomization(
   kustomization: TracedMap,
@@ -79,6 +76,9 @@ export function evaluateFluxKustomization(
   }
   return buildObjects(rebuiltKustomization, context).filter((object) => !isSameKustomization(object))
 }
+
+/** The score of an unmet `dependsOn`. It outweighs any number of missing ConfigMaps and Secrets. */
+const unmetDependencyScore = 1000
 
 /**
  * Scores what a Kustomization is still waiting for, so that those with lower scores can be evaluated first.
