@@ -28,6 +28,7 @@ export function chooseControlKind(setting: ChartSetting, entry: FieldEntry): Con
   // A field with a lens edits only a part of the value, so the type of the setting does not matter.
   if (entry.lens) return entry.lens.rowShape ? 'rows' : 'text'
   if (type === 'boolean') return 'switch'
+  // Such a setting has more than two states, such as true, false and `auto`.
   if (type === 'string|boolean') return 'options'
   if (type === 'integer' || type === 'number') return entry.hasStepper ? 'stepper' : 'text'
   if (type === 'string' || type === 'any') return chooseStringControlKind(setting, entry)

@@ -18,6 +18,10 @@ import type { RepositoryGap } from './traced-cluster.ts'
 // A gap is a part of the repository that we could not evaluate, such as a broken file or a remote chart. Most
 // gaps have nothing to do with vCluster. This module picks those that can hide or change a virtual cluster,
 // by following the references between files.
+//
+// A path "leads to" a virtual cluster if it refers to a file of that cluster, directly or through other
+// files. A gap is "our limitation" if nothing is known to be broken: the part only needs something that we do
+// not have or do not run.
 
 interface GapAssessment {
   /** Whether the gap can hide or change a virtual cluster. */
@@ -37,22 +41,19 @@ const remoteAddressPattern = /:\/\/|\bgit@|\bgithub\.com\/|\?ref=/
 
 const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/
 
-/** Replaces the URL of a gap that has no `expectedRepositoryUrl`, so that it matches no repository. */
-const urlMatchingNoRepository = '?'
-
 /**
  * Lists the gaps that lie on the way to a virtual cluster or can hide one, each with the files that belong to
  * it.
- * @param contributingFiles the files from which the successfully evaluated virtual clusters take their name,
- *   version or values
+ * @param filesOfEvaluatedClusters the files from which the successfully evaluated virtual clusters take their
+ *   name, version or values
  */
 export function findRelevantGaps(
   repository: Repository,
-  contributingFiles: ReadonlySet<string>,
+  filesOfEvaluatedClusters: ReadonlySet<string>,
 ): readonly RepositoryGap[] {
   const { gaps } = repository
   if (gaps.length === 0) return []
-  const index = indexRepositoryReferences(repository, contributingFiles)
+  const index = indexRepositoryReferences(repository, filesOfEvaluatedClusters)
   const relevantGaps: RepositoryGap[] = []
   for (const gap of gaps) {
     if (isWronglyMarkedAsVcluster(gap, index)) continue
@@ -64,22 +65,23 @@ export function findRelevantGaps(
 }
 
 /**
- * The code that reported a gap may have marked it as being about vCluster. That mark is wrong if the gap
- * lists its files, and none of those files could select the vCluster chart.
+ * Checks whether a gap has the mark `isAboutVcluster`, although none of the files that it uses could install
+ * vCluster.
  */
 function isWronglyMarkedAsVcluster(
   { isAboutVcluster, usedFiles }: RepositoryGap,
   index: RepositoryReferenceIndex,
 ): boolean {
   if (!isAboutVcluster || !usedFiles) return false
-  return !usedFiles.some((file) => maySelectVcluster(file, index))
+  return !usedFiles.some((file) => mayInstallVcluster(file, index))
 }
 
 /**
- * Any key in a values file may select the chart to install. In a template, the word "vcluster" alone is not
- * enough.
+ * Checks whether the text of a file suggests that it installs vCluster. In a Helm template, "vcluster" must
+ * be in a chart, path or URL field. In any other file, the word counts everywhere, because a template can
+ * take its chart from any key of a values file.
  */
-function maySelectVcluster(
+function mayInstallVcluster(
   file: string,
   { repository, filesWithVclusterChartOrValues }: RepositoryReferenceIndex,
 ): boolean {
@@ -95,7 +97,8 @@ function hasVclusterInSourceField(text: string): boolean {
 }
 
 /**
- * Checks whether a gap is marked as being about vCluster, or uses another file that has its chart or values.
+ * Checks whether a gap is marked as being about vCluster, or uses a file with the vCluster chart or its
+ * values. The gap's own file does not count here.
  */
 function isKnownToConcernVcluster(
   gap: RepositoryGap,
@@ -118,17 +121,18 @@ function assessGap(gap: RepositoryGap, index: RepositoryReferenceIndex): GapAsse
 }
 
 function isInBrokenFile({ file, isOurLimitation }: RepositoryGap, repository: Repository): boolean {
-  if (repository.isValidYaml(file)) return false
-  // A template is rarely valid YAML, so that alone does not show that it is broken.
+  // A template is rarely valid YAML. If we merely cannot run it, it does not count as broken.
   const isUnsupportedTemplate = isOurLimitation && isTemplateFile(repository, file)
-  return !isUnsupportedTemplate
+  if (isUnsupportedTemplate) return false
+  return !repository.isValidYaml(file)
 }
 
 /** A broken file makes the kustomizations that include it fail too. */
 function assessBrokenFile(file: string, index: RepositoryReferenceIndex): GapAssessment {
   const listIncludingKustomizations = (path: string): readonly string[] =>
     index.listReferrers(path).filter((referrer) => {
-      // One kustomization includes another through its folder, so that folder is a step on the way.
+      // A kustomization includes another one by naming its folder, so the search must pass through that
+      // folder.
       const isFolderOfKustomization = isFolderPath(referrer) && isKustomizationFile(path)
       return isKustomizationFile(referrer) || isFolderOfKustomization
     })
@@ -170,16 +174,17 @@ function assessObjectGap(gap: RepositoryGap, index: RepositoryReferenceIndex): G
   return { isRelevant, affectedPaths: references }
 }
 
+/** Lists the files and folders to which the object with the gap refers. */
 function listObjectReferences(
   gap: RepositoryGap,
   objectText: string,
   repository: Repository,
 ): readonly string[] {
   const references = listReferencedPaths(repository, gap.file, objectText)
-  // A Helm template refers to the Chart.yaml of its chart, because a broken template makes the whole chart
-  // fail. A template that we merely cannot run leaves the chart intact.
-  const isChartIntact = gap.isOurLimitation
-  return isChartIntact ? references.filter((path) => !path.endsWith('Chart.yaml')) : references
+  // The references of a Helm template include the Chart.yaml of its chart, because a broken template makes
+  // the whole chart fail. A template that we merely cannot run does not make the chart fail.
+  if (gap.isOurLimitation) return references.filter((path) => !path.endsWith('Chart.yaml'))
+  return references
 }
 
 /** Checks whether an object has "vcluster" in a place that hints at what it installs. */
@@ -196,29 +201,31 @@ function isNamedAfterVcluster(
     const isOwnUrl = installsLocalFolder || index.isOwnRepoUrlField(field)
     return isOwnUrl ? '' : field
   })
-  // The name of an Argo CD Application itself does not count, because it may be that of its destination.
+  // An Argo CD Application may be named after the virtual cluster into which it installs something else. So
+  // only its chart, path and URL count.
   const isArgoObject = objectText.includes('argoproj.io/')
   return isArgoObject ? hasVclusterInSourceField(textWithoutOwnUrl) : hasVclusterInName(textWithoutOwnUrl)
 }
 
 /**
- * Checks whether the object with the gap may hold values of a virtual cluster. The evaluation only looks into
- * a ConfigMap or Secret when a virtual cluster takes values from it, so a gap there always matters.
+ * Checks whether the object with the gap may hold values of a virtual cluster. That is so in two cases:
+ * - An evaluated virtual cluster takes something from the same file.
+ * - The object is a ConfigMap or Secret. We look into those only when a virtual cluster takes values from
+ *   them.
  */
 function mayHoldVclusterValues(
   file: string,
   objectText: string,
   { filesOfEvaluatedClusters }: RepositoryReferenceIndex,
 ): boolean {
-  // A Flux or Argo CD object may name a ConfigMap or Secret in `valuesFrom` without being one. Such an object
-  // is judged by its own text and references instead.
+  // In a Flux or Argo CD object, `kind: Secret` is only a reference, as in `valuesFrom`.
   if (hasFluxOrArgoApiGroup(objectText)) return false
   return filesOfEvaluatedClusters.has(file) || configMapOrSecretPattern.test(objectText)
 }
 
 /**
- * Returns the gap with all files that belong to it. If the gap is a folder that should be in this very
- * repository, the folder is really missing, so the gap no longer counts as a limitation of ours.
+ * Returns the gap with all files that belong to it in `usedFiles`. A gap about a folder that is missing from
+ * this repository also loses the mark `isOurLimitation`.
  */
 function completeGap(
   gap: RepositoryGap,
@@ -233,8 +240,13 @@ function completeGap(
   return { ...gap, usedFiles }
 }
 
+/**
+ * A gap has an `expectedRepositoryUrl` only if it is about a folder that we did not find. If that URL is the
+ * one of this repository, the folder is really missing.
+ */
 function isMissingFolderOfOwnRepository(gap: RepositoryGap, index: RepositoryReferenceIndex): boolean {
-  const expectedUrl = gap.expectedRepositoryUrl ?? urlMatchingNoRepository
+  const urlOfNoRepository = '?'
+  const expectedUrl = gap.expectedRepositoryUrl ?? urlOfNoRepository
   // The index compares whole YAML fields, so the URL is written as one.
   return index.isOwnRepoUrlField(`repoURL:${expectedUrl}`)
 }

@@ -81,7 +81,7 @@ function traceArguments(attributes: HclBody['attributes'], context: BlockContext
     const offset = findHclEntry(attributes, [name])?.offsets.start
     const lineIndex = offset === undefined ? context.lineIndex : findLineIndex(lineStarts, offset)
     const argument = traceJson(value, { file: context.fileName, line: lineIndex + 1 })
-    // The Helm values are evaluated separately, and can be long.
+    // Variables are not filled into the Helm values, which are evaluated separately and can be long.
     argumentsByName.set(name, name === 'values' ? argument : resolveScalars(argument, context.variables))
   }
   return argumentsByName

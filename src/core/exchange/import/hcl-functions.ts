@@ -55,6 +55,7 @@ export const hclFunctions: ReadonlyMap<string, HclFunction> = new Map(
   Object.entries<HclFunction>({
     toset: toHclSet,
     tomap: (map) => map,
+    // The copy is not marked as a set.
     tolist: (list) => (isList(list) ? [...list] : undefined),
     // `try(a, fallback)` is unknown if `a` is. We cannot use the fallback, because an attribute that seems to
     // be missing may get a default from the type of its variable.

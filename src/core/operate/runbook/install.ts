@@ -41,7 +41,7 @@ function buildInstallBlocks(context: RunbookContext): readonly RunbookBlock[] | 
   const { config, catalog, view } = context
   const installer = getConfiguredInstaller(config)
   const installMethod = installerSupportById[installer.tool].install
-  // Standalone and the Docker driver have a runbook of their own.
+  // Only Standalone and the Docker driver have a deployment mode. They have a runbook of their own.
   const isHostless = 'deploymentMode' in installMethod
   if (isHostless) return null
 
@@ -116,6 +116,7 @@ export function buildLicenceBlocks({ reason, note, commands }: PlatformConnectio
  */
 export function buildSecretFileWarning({ config }: RunbookContext): readonly RunbookBlock[] {
   const installer = getConfiguredInstaller(config)
+  // If the user's own values files are known, the commands pass all of them.
   const usesOwnValuesFiles = Boolean(installer.valuesFiles)
   if (usesOwnValuesFiles) return []
   const { redactedSecrets } = redact(config.overrides, config.notSecret)

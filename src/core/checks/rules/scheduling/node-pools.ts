@@ -143,10 +143,7 @@ function requiresNodePool({ key, operator }: LabelRequirement): boolean {
   return requiresLabel && canBePoolLabel(key)
 }
 
-/**
- * Reports a node selector that contradicts the node affinity, or for CoreDNS the node selector of the
- * tenants' pods.
- */
+/** Reports a node selector that contradicts the node affinity. CoreDNS has a further check of its own. */
 function checkConflicts({ values }: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
   if (workload.name === 'CoreDNS') return checkCorednsConflicts(values, workload)
   return hasContradictoryNodeRules(workload) ? [reportAffinityConflict(workload)] : []

@@ -55,8 +55,8 @@ const fleetScriptCommands: InstallerScriptCommands = {
       ...valuesFileOptions,
       ['--reset-values'],
     ),
-  formatUninstall: (name, namespace) =>
-    formatCommandText('helm uninstall', name, namespace, ['--ignore-not-found']),
+  formatUninstall: (name, namespaceOption) =>
+    formatCommandText('helm uninstall', name, namespaceOption, ['--ignore-not-found']),
   isPreinstalledOnGitHubRunners: true,
 }
 
