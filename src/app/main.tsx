@@ -31,8 +31,9 @@ function startPage(): void {
   if (!root) throw new Error('index.html has no #root')
   void showFirstView(root)
 
-  // Each call of `waitForFormChunks` resolves in a task of its own, so the browser can handle input between
-  // these phases. They begin in this order after the first paint, and run concurrently.
+  // The following phases begin in this order once the code of the form is downloaded, and then run
+  // concurrently. Each calls `waitForFormChunks` itself, because each call resolves in a task of its own.
+  // That lets the browser handle input between the phases.
   void waitForFormChunks().then(loadActionsModule).catch(reportLoadFailure)
   const checksStartedPromise = waitForFormChunks().then(loadAndStartChecks).catch(reportLoadFailure)
   void waitForFormChunks().then(LazyStepPage.preload).catch(reportLoadFailure)
@@ -101,7 +102,8 @@ async function loadAndStartChecks(): Promise<void> {
  */
 async function switchToWebFonts(): Promise<void> {
   await Promise.allSettled(webFontNames.map((name) => document.fonts.load(`1em "${name}"`)))
-  // On a first visit, this attribute makes the style sheet use the fonts that are installed on the computer.
+  // On a first visit, this attribute makes the style sheet use the fonts of the computer. Removing it
+  // activates the web fonts.
   document.body.removeAttribute('data-installed-fonts')
 }
 

@@ -11,7 +11,7 @@ export interface FileRemark {
   readonly kind:
     | 'unreadable' // Helm cannot read the file.
     | 'ignored' // Helm ignores a key, such as the first of two equal ones.
-    | 'note' // The remark is only for information. A note of the import becomes this kind, unless it is about an ignored key.
+    | 'note' // Any other remark, which is only for information.
   readonly message: string
   /** The path of the ignored key. */
   readonly path?: Path
@@ -58,13 +58,15 @@ function isAboutIgnoredKey(importNote: ImportNote): importNote is ImportNote & {
 }
 
 /**
- * Checks whether the path must be put before the message of a note. That is so for notes about the values
- * format from before chart 0.20, whose messages do not name their setting.
+ * Checks whether the path must be put before the message of a note. Notes about the legacy values format,
+ * from before chart 0.20, need that, because their messages do not name the setting.
  */
 function needsPathPrefix(importNote: ImportNote, { convertedFromDistro }: ImportedRelease): boolean {
-  // The file has the current format, except for this key.
+  // A file in the current format can have single legacy keys.
   if (importNote.isAboutLegacyKey) return true
-  const isWholeFileConverted = convertedFromDistro !== null
-  const isAboutChangedSetting = importNote.kind === 'changed' && importNote.path.length > 0
-  return isWholeFileConverted && isAboutChangedSetting && !isAboutIgnoredKey(importNote)
+  // A file that is wholly in the legacy format was converted, with a note for each setting that changed.
+  const wasFileConverted = convertedFromDistro !== null
+  const isConversionNote =
+    importNote.kind === 'changed' && importNote.path.length > 0 && !isAboutIgnoredKey(importNote)
+  return wasFileConverted && isConversionNote
 }

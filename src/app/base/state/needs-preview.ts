@@ -49,9 +49,10 @@ function isValuePreserved(before: Json | undefined, after: Json | undefined): bo
  */
 function isSingleFieldChange([firstChange, ...otherChanges]: readonly PathChange[]): boolean {
   return otherChanges.every(({ path, before, after }) => {
-    // A switch edits only one setting, so a second changed boolean belongs to a second field.
-    const isSwitch = typeof before === 'boolean'
-    if (isSwitch) return false
+    // The form field for a boolean edits only one setting, so a second changed boolean belongs to a second
+    // field.
+    const isBooleanSetting = typeof before === 'boolean'
+    if (isBooleanSetting) return false
     const hasSameKey = path.at(-1) === firstChange?.path.at(-1)
     if (!hasSameKey) return false
     return isSameJson(before, firstChange?.before) && isSameJson(after, firstChange?.after)

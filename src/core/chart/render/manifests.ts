@@ -60,10 +60,12 @@ function readOptionalText(value: Json | undefined, fieldName: string): string {
 const whitespaceCharacters = new Set(['\t', '\n', '\f', '\r', ' '])
 
 /**
- * Splits a template's output into documents like Helm (SplitManifests in helm v3.12.3
- * pkg/releaseutil/manifest.go): at every line that starts with `---`, regardless of the YAML around it. Each
- * document is trimmed. A marker also consumes the line break after it, so a second marker right below it is
- * not recognised, and stays in the next document.
+ * Splits a template's output into trimmed documents like Helm (SplitManifests in helm v3.12.3
+ * pkg/releaseutil/manifest.go). It splits at every line that starts with the marker `---`, regardless of the
+ * YAML around it.
+ *
+ * If two markers follow each other directly, the second stays in the next document, because Helm skips the
+ * line break that it would need to recognise it.
  */
 export function splitManifests(text: string): string[] {
   const trimmedText = text.trim()

@@ -143,8 +143,8 @@ function appearsLiterallyInFile(
 }
 
 /**
- * Returns the lines that replace the changed range. A line that the range already had is taken from the file,
- * with its own line break.
+ * Returns the lines that replace the changed range. If a new line equals an old line of the range, the line
+ * of the file is reused, so that it keeps its line break.
  */
 function buildReplacementLines(change: LineChange, embedding: Embedding): readonly FileLine[] {
   const oldLinesUpToEnd = change.oldLines.slice(0, change.oldEndIndex)

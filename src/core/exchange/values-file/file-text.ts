@@ -26,8 +26,13 @@ import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 import { spliceDocument, createLineRemoval } from '../../text/values/splice-document.ts'
 
 // Writes the text of the values file, and keeps the wizard's comments in it accurate while the user edits the
-// form. One kind is the to-do comment, such as `# endpoint: TO FILL IN`, which stands in place of a value
-// that the user must still enter.
+// form.
+//
+// A to-do comment marks an input that the user must still enter. There are two kinds of such inputs:
+// - A whole setting is missing. The comment stands in its place, as in `# endpoint: TO FILL IN`.
+// - A setting is in the file, but contains a placeholder, such as POOL in a `nodeSelector`. The path of this
+//   input is the path of the setting followed by the placeholder: `…nodeSelector.POOL`. The comment has the
+//   path of the setting.
 
 /** The effective values before and after an edit in the form. */
 interface ValuesEdit {
@@ -42,7 +47,9 @@ type TodoAction =
   | 'fill'
   /** The value is no longer needed. */
   | 'remove'
-  /** The value is still needed, but its parent map is gone. */
+  /**
+   * The value is still needed, but its parent map is gone. The comment is removed, and added again elsewhere.
+   */
   | 'move'
 
 interface TodoChange {
@@ -121,11 +128,15 @@ function updateText({ text, overrides }: Config, defaults: JsonObject): string {
     todo,
     action: chooseTodoAction(todo, edit, overrides),
   }))
+  // 1. Rewrite or remove the comments that the edit makes outdated.
   const textWithNewComments = updateComments(document, edit, todoChanges)
+  // 2. Write the new values.
   let newText = writeOverridesIntoText(textWithNewComments, overrides, defaults)
+  // 3. Add the to-do comments again that step 1 has removed in order to move them.
   for (const { todo, action } of todoChanges) {
     if (action === 'move') newText = addTodoComment(newText, todo.path, todo.description)
   }
+  // 4. Add to-do comments for the inputs that the edit has made necessary.
   return addNewTodoComments(newText, edit)
 }
 
@@ -141,14 +152,16 @@ function updateComments(
   ]
   const outdatedTodos = todoChanges.filter(({ action }) => action !== 'keep')
 
-  // A comment whose value was filled in becomes its key, so that the value is written on the same line.
+  // If a value was filled in, its to-do comment is replaced by its key, so that the value is written on the
+  // same line. A comment that names several keys, such as `spec.tls`, has no `key`, and is removed like the
+  // other outdated ones.
   const keysAndRemovals = outdatedTodos.map(({ todo, action }) =>
     action === 'fill' && todo.key ? replaceTodoWithKey(todo, todo.key) : createLineRemoval(document, todo),
   )
   const textWithKeys = spliceDocument(document, [...commentReplacements, ...keysAndRemovals])
   if (parseValuesDocumentCached(textWithKeys)) return textWithKeys
 
-  // The keys have broken the YAML, so their comments are removed instead.
+  // Inserting the keys has made the YAML invalid, so all outdated to-do comments are removed instead.
   const removals = outdatedTodos.map(({ todo }) => createLineRemoval(document, todo))
   return spliceDocument(document, [...commentReplacements, ...removals])
 }
@@ -163,8 +176,7 @@ function chooseTodoAction(
   { valuesBefore, valuesAfter }: ValuesEdit,
   overrides: JsonObject,
 ): TodoAction {
-  // A setting with a placeholder, such as the backup job with BUCKET, is already in the file. Its comment
-  // therefore never turns into a key, and is removed once the placeholder is filled in.
+  // A setting with a placeholder already has its key in the file, so the action is never 'fill'.
   if (hasUnfilledPlaceholder(valuesBefore, path)) {
     return hasUnfilledPlaceholder(valuesAfter, path) ? 'keep' : 'remove'
   }
@@ -181,17 +193,13 @@ function lacksValue(values: JsonObject, path: Path): boolean {
   return findMissingUserInputs(values).some((missingInput) => isSamePath(missingInput.path, path))
 }
 
-/**
- * Checks whether the setting at `path` contains a placeholder, such as BUCKET, that the user must still fill
- * in.
- */
 function hasUnfilledPlaceholder(values: JsonObject, path: Path): boolean {
   return findMissingUserInputs(values).some(
     (missingInput) => missingInput.isPlaceholderInSetting && isSamePath(getSettingPath(missingInput), path),
   )
 }
 
-/** The path of a placeholder ends with the placeholder's name, so its setting is the parent. */
+/** Returns the path of the setting that an input belongs to: `…nodeSelector` for `…nodeSelector.POOL`. */
 function getSettingPath({ path, isPlaceholderInSetting }: UserInputAtPath): Path {
   return isPlaceholderInSetting ? path.slice(0, -1) : path
 }
@@ -242,8 +250,9 @@ function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit):
   for (const { comment, path } of listCommentCandidatesAboveKeys(document)) {
     const commentLine = unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()
     const commentId = getCommentId(path, commentLine)
-    if (!newTextsByCommentId.has(commentId)) continue
-    const newText = newTextsByCommentId.get(commentId) ?? null
+    const newText = newTextsByCommentId.get(commentId)
+    const isUnaffected = newText === undefined
+    if (isUnaffected) continue
     const isObsolete = newText === null
     if (isObsolete) {
       replacements.push(createLineRemoval(document, comment))

@@ -29,10 +29,13 @@ import {
 import type { TextStatement } from '../../../core/text/go/template/syntax-tree.ts'
 
 // Runs a Go template so that its output can be traced back to the user's files. Each value, and each line of
-// the template, gets a "marker": an invisible character that stands for a file and line. A scalar is wrapped
-// in a `MarkedValue` until it is printed; from then on, its marker is a character in the text.
+// the template, gets a "marker": an invisible character that stands for a file and line.
 //
-// To "unwrap" a value removes only its `MarkedValue`. To "unmark" it also strips the markers from its text.
+// A value can carry a marker in two ways:
+// - A scalar is wrapped in a `MarkedValue`, until it is printed.
+// - A printed text contains its markers as characters.
+//
+// "Unwrap" removes the wrapper, "strip" removes the characters, and "unmark" does both.
 
 /** Returns the marker for the line on which an offset of the template is written. */
 type TemplateMarkerLookup = (offset: number) => string
@@ -45,6 +48,7 @@ interface FunctionCall {
   readonly invoke: (args: readonly unknown[]) => GoValue
 }
 
+/** The functions that search for a marker return this if they find none. */
 const noMarker = ''
 
 const toWordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
@@ -136,7 +140,10 @@ export class TracingEvaluator extends Evaluator {
     })
   }
 
-  /** Parses YAML so that each scalar keeps the marker that it has in the text. */
+  /**
+   * Parses YAML so that each scalar keeps the marker that it has in the text. If the text is not a valid YAML
+   * map, the real `fromYaml` handles it.
+   */
   private callFromYaml(call: FunctionCall): GoValue {
     const [text] = call.args
     if (!isMarkedText(text)) return callAndMarkResult(call)
@@ -144,8 +151,8 @@ export class TracingEvaluator extends Evaluator {
   }
 
   /**
-   * Prints a list or map as YAML or JSON, with a marker behind each scalar. A scalar without one is a
-   * literal, and gets the line of the current action.
+   * Prints a list or map as YAML or JSON, with a marker behind each scalar. A scalar without a marker was
+   * written in the template itself, so it gets the marker of the current action.
    */
   private callSerializer(call: FunctionCall): GoValue {
     const [value] = call.args as readonly GoValue[]
@@ -184,8 +191,8 @@ function callWithUnwrappedArguments({ args, invoke }: FunctionCall): GoValue {
 }
 
 /**
- * Calls `include` or `tpl`. An output of one line becomes one marked value, and several lines keep their own
- * markers.
+ * Calls `include` or `tpl`. An output of one line, such as a name, is treated as a scalar and gets wrapped.
+ * In a longer output, each line keeps its own marker.
  */
 function callNestedTemplate(call: FunctionCall): GoValue {
   const argumentMarker = findLastArgumentMarker(call.args)
@@ -206,10 +213,11 @@ function callSortAlpha(call: FunctionCall): GoValue {
 
 /**
  * Handles any other call: the function runs without markers, and its whole result gets the marker of the last
- * marked argument.
+ * marked argument. The last argument is the piped one: in `.Values.name | trunc 63`, it is `.Values.name`.
  */
 function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
   const marker = findLastArgumentMarker(args)
+  // For a shallow function, the content of lists and maps need not be unmarked.
   const unmark = shallowFunctions.has(name) ? unwrapAndStripMarkers : unmarkDeeply
   const result = invoke(args.map((argument) => unmark(argument)))
   return marker === noMarker ? result : markAllScalars(result, marker)

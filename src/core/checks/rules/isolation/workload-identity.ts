@@ -51,6 +51,7 @@ const eksPodIdentityAgent: IdentityAgent = {
   formatFixTitle: () => t`Allow egress to the Pod Identity agent`,
 }
 
+/** The caller has already checked that the network policies of the chart are active. */
 export function checkWorkloadsReachIdentityAgent(context: RuleContext): readonly RawFinding[] {
   const { values, chartMinor } = context
   const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
@@ -81,6 +82,7 @@ function areWorkloadsBoundToGke(values: JsonObject): boolean {
 }
 
 function canWorkloadsReachAgent(context: RuleContext, agent: IdentityAgent): boolean {
+  // The chart's policy has a rule for public addresses, whose range may include the agent.
   if (publicEgressReaches(context, agent.address)) return true
   return readEgressRules(context, 'workload').some((egressRule) =>
     agent.ports.some((port) => allowsEgressToRange(egressRule, agent.listeningRange, port)),
