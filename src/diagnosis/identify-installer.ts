@@ -6,7 +6,7 @@ import type { DiagnosisInput } from './input.ts'
 import { unknownNameWords } from './template-words.ts'
 
 // Works out which installer (Helm, Flux, Argo CD or another tool) the commands of a diagnosis are written
-// for, and the name of its object, such as a HelmRelease.
+// for, and the name of its object, such as a HelmRelease. The field `tool` has the ID of the installer.
 
 type StatedInstaller = NonNullable<DiagnosisInput['installer']>
 type EditableInstaller = { -readonly [Key in keyof InstallerDetails]: InstallerDetails[Key] }
@@ -22,7 +22,7 @@ interface InstallerClues {
 const fluxMentionPattern = /HelmRelease|helm-controller|Helm (?:install|upgrade) failed for release|\bflux /
 const argoCdMentionPattern = /argocd app |argoproj\.io|SYNC STATUS|ComparisonError|Manifest generation error/
 
-const objectKindsByTool: Partial<Record<InstallerId, string>> = {
+const objectKindsByInstaller: Partial<Record<InstallerId, string>> = {
   flux: 'helmrelease',
   'argo-cd': 'application',
 }
@@ -30,15 +30,16 @@ const objectKindsByTool: Partial<Record<InstallerId, string>> = {
 /** Each detail comes from what the user has stated, else from the pasted output, else from the release. */
 export function identifyInstaller(clues: InstallerClues): InstallerDetails {
   const { statedInstaller, release } = clues
-  const tool = statedInstaller?.tool ?? guessTool(clues)
-  const toolObject = findOnlyToolObject(tool, clues)
-  const name = statedInstaller?.name ?? toolObject?.name ?? release.name
-  const namespace = statedInstaller?.namespace ?? toolObject?.namespace ?? chooseDefaultNamespace(tool, clues)
+  const tool = statedInstaller?.tool ?? guessInstallerId(clues)
+  const installerObject = findOnlyInstallerObject(tool, clues)
+  const name = statedInstaller?.name ?? installerObject?.name ?? release.name
+  const namespace =
+    statedInstaller?.namespace ?? installerObject?.namespace ?? chooseDefaultNamespace(tool, clues)
   const installer = { tool, name: sanitizeName(name), namespace: sanitizeNamespace(namespace) }
   return statedInstaller ? addStatedDetails(installer, statedInstaller) : installer
 }
 
-function guessTool({ pastedObjects, textAroundError, release }: InstallerClues): InstallerId {
+function guessInstallerId({ pastedObjects, textAroundError, release }: InstallerClues): InstallerId {
   // Only an Application of Argo CD has `installedRelease`.
   const hasApplication = pastedObjects.some(({ installedRelease }) => installedRelease?.name === release.name)
   if (hasApplication) return 'argo-cd'
@@ -48,12 +49,13 @@ function guessTool({ pastedObjects, textAroundError, release }: InstallerClues):
 }
 
 /** Returns the HelmRelease or Application of the release, if the pasted output has exactly one that fits. */
-function findOnlyToolObject(
+function findOnlyInstallerObject(
   tool: InstallerId,
   { pastedObjects, release }: InstallerClues,
 ): PastedObject | undefined {
   const fittingObjects = pastedObjects.filter(({ kind, name, installedRelease }) => {
-    if (kind !== objectKindsByTool[tool]) return false
+    if (kind !== objectKindsByInstaller[tool]) return false
+    // An Application says which release it installs. For a HelmRelease, we can only go by its name.
     return installedRelease ? installedRelease.name === release.name : name.includes(release.name)
   })
   return fittingObjects.length === 1 ? fittingObjects[0] : undefined
@@ -62,7 +64,7 @@ function findOnlyToolObject(
 function chooseDefaultNamespace(tool: InstallerId, { statedInstaller, release }: InstallerClues): string {
   const usualNamespace = installerTraitsById[tool].objectNamespace
   if (usualNamespace === undefined) return release.namespace
-  // If only the pasted output mentions the tool, even its usual namespace, such as `argocd`, would be a
+  // If only the pasted output mentions the installer, even its usual namespace, such as `argocd`, would be a
   // guess.
   return statedInstaller ? usualNamespace : unknownNameWords.namespace
 }

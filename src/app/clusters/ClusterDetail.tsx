@@ -95,6 +95,7 @@ function listRemarks({
   installerReport,
 }: AssessedCluster): readonly Remark[] {
   const blockerRemarks = blockers.map(({ text, needsDecision }): Remark => ({
+    // A blocker that needs no decision has an automatic fix.
     icon: needsDecision ? 'warning' : 'check',
     text,
   }))

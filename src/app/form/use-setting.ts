@@ -14,9 +14,11 @@ import { StepIdContext } from './FieldFindings.tsx'
 import type { SuggestedFix } from './FieldFrame.tsx'
 import { buildSettingFieldName, createUnmountedSettingField } from './setting-field.ts'
 
-// Connects the control of a chart setting to the form and the config. The "content" is what the control
-// holds, such as a text, and the "value" is what the config stores for it. Valid content is stored at each
-// keystroke.
+// Connects the control of a chart setting, such as a text box, to the form and the config.
+// - The "content" is what the control holds, such as a text.
+// - The "value" is what the config stores for that content. Valid content is stored at each keystroke.
+// - The form keeps what the user has typed, and validates it. `discardInput` makes the form forget that
+//   input, so that the control shows the value from the config again.
 
 /** What a control needs to show and edit a setting. */
 interface SettingInput<Content> {
@@ -56,19 +58,19 @@ export function useSettingInput<Content>(
   const editedSetting: EditedSetting = { setting, entry }
   const { toContent } = codec
   const contentParser = useContentParser(editedSetting, codec)
-  // The value from before the user began to type is remembered on focus. It serves to keep its spelling, and
-  // to restore it if the typed text becomes invalid.
+  // The value from before the user began to type. It is restored if the typed text becomes invalid, or if the
+  // text means the same as that value.
   const valueBeforeEditRef = useRef(readConfigValue(editedSetting))
   const formField = useFormField(editedSetting, { toContent, contentParser, valueBeforeEditRef })
-  const control = useField(formField, toContent)
-  const { content, isShowingConfigValue } = control
-  // The form validates only what is typed. An invalid value that came with the file needs this separate
-  // check.
+  const fieldState = useField(formField, toContent)
+  const { content, isShowingConfigValue } = fieldState
+  // The form validates only what the user has typed. An invalid value from the values file needs this
+  // separate check.
   const configValueIssue = useMemo(
     () => (isShowingConfigValue ? findFirstIssue(contentParser, content) : null),
     [isShowingConfigValue, contentParser, content],
   )
-  const error = configValueIssue?.message ?? control.error
+  const error = configValueIssue?.message ?? fieldState.error
 
   function rememberValueBeforeEdit(): void {
     valueBeforeEditRef.current = readConfigValue(editedSetting)
@@ -77,9 +79,9 @@ export function useSettingInput<Content>(
   function onChange(newContent: Content): void {
     // A control may change without a focus event.
     if (isShowingConfigValue) rememberValueBeforeEdit()
-    control.onChange(newContent)
-    // If the user types the file's own invalid value again, nothing has changed, so the page must not list it
-    // as invalid input.
+    fieldState.onChange(newContent)
+    // The user may type the same invalid value that the values file already has. That changes nothing, so the
+    // form should not keep it as invalid input.
     const isSameAsBeforeEdit = newContent === toContent(valueBeforeEditRef.current)
     if (isSameAsBeforeEdit && findFirstIssue(contentParser, newContent)) discardInput(formField.name)
   }
@@ -95,7 +97,7 @@ export function useSettingInput<Content>(
     error,
     suggestedFix,
     onFocus: rememberValueBeforeEdit,
-    onBlur: control.onBlur,
+    onBlur: fieldState.onBlur,
     onChange,
     onReset,
   }
@@ -107,8 +109,8 @@ export function useIsSetToNull({ path }: ChartSetting): boolean {
 }
 
 /**
- * Returns the parser of the codec. But if the value is written in a way that the field's lens cannot edit,
- * returns one that rejects all input.
+ * Returns the parser of the codec. If the field's lens cannot edit the value as it is written, returns a
+ * parser that rejects all input instead.
  */
 function useContentParser<Content>(
   { setting, entry }: EditedSetting,
@@ -127,7 +129,7 @@ function rejectLockedValue() {
   return { ok: false, reason: t`The form cannot change this as it is written. Use the editor.` } as const
 }
 
-/** Defines how the form reads and writes the setting. */
+/** Tells the form how to read and write the setting. */
 function useFormField<Content>(
   editedSetting: EditedSetting,
   options: FormFieldOptions<Content>,
@@ -136,9 +138,9 @@ function useFormField<Content>(
   const { toContent, contentParser, valueBeforeEditRef } = options
   const stepId = use(StepIdContext)
   const name = buildSettingFieldName(setting.path, entry)
-  const path = buildLinkPath(editedSetting)
-  // Neither of these two functions needs the control, so they are shared with fields that are not on the
-  // page.
+  const path = buildFieldPath(editedSetting)
+  // The form can also handle a field whose control is not on the page. `isShown` and `writeSuggestion` work
+  // the same way for both, so they are reused from there.
   const { isShown, writeSuggestion } = createUnmountedSettingField(name, path, stepId)
 
   /**
@@ -171,10 +173,11 @@ function useFormField<Content>(
 }
 
 /**
- * A flag or variable has its own path, ending in its name, so that links lead to its field and not to the
- * whole list.
+ * Returns the path of the setting. For a field that edits one flag or variable of a list, its name is
+ * appended, as in `extraArgs`, `--v`. A link to that flag then leads to this field, and not to the whole
+ * list.
  */
-function buildLinkPath({ setting, entry: { lens } }: EditedSetting): Path {
+function buildFieldPath({ setting, entry: { lens } }: EditedSetting): Path {
   const editsFlagOrVariable = lens && flagOrVariablePattern.test(lens.partName)
   return editsFlagOrVariable ? [...setting.path, lens.partName] : setting.path
 }
@@ -204,7 +207,8 @@ function readConfigValue({ setting, entry }: EditedSetting): Json | undefined {
 }
 
 function buildSetActionIfChanged(editedSetting: EditedSetting, value: Json | undefined): Action | null {
-  // While earlier actions are waiting, the config may be out of date, so a comparison with it proves nothing.
+  // While earlier actions wait to be applied, the config may be out of date, so a comparison with it proves
+  // nothing.
   const isUnchanged = !hasPendingActions() && isSameJson(value, readConfigValue(editedSetting))
   return isUnchanged ? null : buildSetAction(editedSetting, value)
 }

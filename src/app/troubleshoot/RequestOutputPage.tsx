@@ -25,7 +25,10 @@ import { Symptoms } from './Symptoms.tsx'
 import { buildDiagnosisInput } from './diagnosis-input.ts'
 
 // The Troubleshoot page that asks for the output of one more command, because the cause is not known yet. The
-// user gets here with a pasted text that does not show the cause, or by choosing a symptom.
+// user gets here in one of three ways:
+// - The pasted text has a known error message (`recognisedMessage`), but does not show its cause.
+// - The pasted text has no known error message (`inconclusiveResult`).
+// - The user has chosen a symptom from a list. Both of these results are then null.
 
 interface OutputRequest {
   /** The title of the symptom, if the user chose one. */
@@ -41,10 +44,11 @@ export function RequestOutputPage(): React.JSX.Element {
   const { recognisedMessage, inconclusiveResult } = useDiagnosisState()
   const { symptomTitle, explanation, command, thingsNotToDo = [] } = useOutputRequest()
   const result = recognisedMessage ?? inconclusiveResult
+  // A warning that the user's values file is for another virtual cluster than the pasted text.
   const clusterConflictText = result?.conflict ?? null
+  const isFileForOtherCluster = clusterConflictText !== null
   const otherSymptoms = result?.also ?? []
   const likelySymptoms = inconclusiveResult?.choices ?? []
-  const isFileForOtherCluster = clusterConflictText !== null
   return (
     <>
       <ResultTitle>{symptomTitle ?? messages.causeUnknownTitle()}</ResultTitle>
@@ -86,7 +90,7 @@ function useOutputRequest(): OutputRequest {
   }
   if (recognisedMessage) return buildRequestForMessage(recognisedMessage, causeIndex)
 
-  // The user chose a symptom instead of pasting a text.
+  // The user has chosen a symptom. Its command depends on the release and the deployment mode.
   const { release, values } = buildDiagnosisInput(text, { symptomId: chosenSymptomId, enteredNames })
   const symptoms = listSymptomChoices(release, detectDeploymentModeFromValues(values ?? {}))
   const symptom = symptoms.find(({ id }) => id === chosenSymptomId)
@@ -94,8 +98,8 @@ function useOutputRequest(): OutputRequest {
 }
 
 /**
- * A message has possible causes, which are checked in order. `causeIndex` says how many are already ruled
- * out.
+ * Asks for the output that confirms the next possible cause of a message. `causeIndex` says how many causes
+ * are already ruled out.
  */
 function buildRequestForMessage(message: ExplainedMessage, causeIndex: number): OutputRequest {
   const { answers: causes, means: meaning, next: rootCauseCommand } = message

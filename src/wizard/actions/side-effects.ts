@@ -31,7 +31,8 @@ interface AnswerEvent {
   readonly stateBefore: FormState
   readonly stateAfter: FormState
   /**
-   * The state now. Figures come from here, so that they stay correct if the user edits them after the answer.
+   * The state now. The numbers in the sentence come from here, so that they stay correct if the user edits
+   * them after the answer.
    */
   readonly currentState: FormState
 }
@@ -149,8 +150,8 @@ function describeDisabledFeatures({ questionId, stateBefore, stateAfter }: Answe
   for (const feature of listDependentFeatures()) {
     if (feature.questionId === questionId) continue
     const newAnswer = feature.read(stateAfter)
-    const matchesNoAnswer = newAnswer === null
-    if (matchesNoAnswer) continue
+    // Null means that the values fit none of the question's answers.
+    if (newAnswer === null) continue
     const wasTurnedOff = offAnswers.has(newAnswer) && newAnswer !== feature.read(stateBefore)
     if (wasTurnedOff) titles.push(`“${translate(feature.title)}”`)
   }

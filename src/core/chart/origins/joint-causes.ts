@@ -3,11 +3,20 @@ import { PathSet } from '../../text/values/path-set.ts'
 import { read, unsetAtPath } from '../../text/values/tree.ts'
 import type { RunTrial, TrialDifference } from './compare.ts'
 
-// Finds fields of the manifests that have several causes. If two settings each add the same RBAC rule,
-// resetting one of them to the chart default changes nothing. So we render the chart with groups of the
-// user's settings reset ("trials"), and look for a group that alters the field and has no needless member.
+// Finds the fields of the manifests that have several causes. For example, if two settings each add the same
+// RBAC rule, resetting only one of them to the chart default changes nothing.
+//
+// A "trial" renders the chart with a group of the user's settings reset, and compares the result with the
+// real manifests. A trial "alters" a field if the field changes or disappears. The search has two steps:
+// 1. Reset all settings, to learn which fields they alter.
+// 2. For each such field, shrink the group for as long as its trial still alters the field.
+//
+// The path of a field starts with the index of its manifest, as in `3.rules.0.verbs`.
 
-/** The settings that alter one field or block of the manifests when they are all reset. */
+/**
+ * The settings that alter one field of the manifests when they are all reset. A field can also be a whole map
+ * or list.
+ */
 export interface JointCause {
   /** How that field differs if all of the user's settings are reset. */
   readonly difference: TrialDifference
@@ -46,7 +55,7 @@ const listIndexPattern = /^\d+$/
 
 /**
  * Finds the causes of each field that changes or disappears when all of the user's settings are reset.
- * Between results, it yields null after each render.
+ * It also yields null after each render, so that the page can respond in between.
  * @param isExplained tells whether a single setting is already known to alter a field
  */
 export function* findJointCauses(
@@ -72,7 +81,7 @@ function isAlteration({ kind }: TrialDifference): boolean {
 
 /**
  * If a whole Role or ClusterRole is gone, lists each of its rules, because they can have different causes.
- * A difference whose real value has no list `rules` gives nothing.
+ * `realValue` is the field in the real manifests. For any field without a list `rules`, the result is empty.
  */
 function listGoneRbacRules(difference: TrialDifference): readonly TrialDifference[] {
   const rbacRules = read.list(difference.realValue, ['rules'])
@@ -84,8 +93,8 @@ function listGoneRbacRules(difference: TrialDifference): readonly TrialDifferenc
 }
 
 /**
- * Narrows down a group of settings whose reset alters a field, by dropping halves, then quarters, and so on.
- * Returns null unless each remaining setting is proven to be needed.
+ * Shrinks a group of settings whose reset alters a field. It tries to drop each half of the group, then each
+ * quarter, and so on. Returns null unless each remaining setting is proven to be needed.
  */
 function* findMinimalGroup(
   search: FieldSearch,
@@ -99,36 +108,38 @@ function* findMinimalGroup(
     chunkSize = Math.ceil(Math.min(chunkSize, group.length) / 2)
     const round = yield* dropNeedlessChunks(search, group, chunkSize)
     if (!round) return null
-    const isMinimal = chunkSize === 1 && round.keptSettings.length === group.length
+    const isMinimal = chunkSize === 1 && round.neededSettings.length === group.length
     if (isMinimal) return round.hasUnknownOutcome ? null : group
-    group = round.keptSettings
+    group = round.neededSettings
   }
 }
 
 /**
- * Goes through a group once, and drops each chunk without which the reset still alters the field. Returns
- * null if no trials are left.
+ * Splits a group into chunks, and runs a trial for the group without each chunk in turn. If the rest of the
+ * group still alters the field, the chunk is needless and is dropped. Returns null if no trials are left.
  */
 function* dropNeedlessChunks(
   { tryReset, fieldPath }: FieldSearch,
   group: readonly Path[],
   chunkSize: number,
-): Pausable<{ keptSettings: readonly Path[]; hasUnknownOutcome: boolean } | null> {
-  const keptSettings: Path[] = []
+): Pausable<{ neededSettings: readonly Path[]; hasUnknownOutcome: boolean } | null> {
+  const neededSettings: Path[] = []
   let hasUnknownOutcome = false
   for (let start = 0; start < group.length; start += chunkSize) {
     const chunk = group.slice(start, start + chunkSize)
-    const laterSettings = group.slice(start + chunkSize)
-    const outcome = yield* tryReset([...keptSettings, ...laterSettings], fieldPath)
+    const groupWithoutChunk = [...neededSettings, ...group.slice(start + chunkSize)]
+    const outcome = yield* tryReset(groupWithoutChunk, fieldPath)
     if (outcome === 'untried') return null
     if (outcome === 'unknown') hasUnknownOutcome = true
-    if (outcome !== 'altered') keptSettings.push(...chunk)
+    const mayChunkBeNeeded = outcome !== 'altered'
+    if (mayChunkBeNeeded) neededSettings.push(...chunk)
   }
-  return { keptSettings, hasUnknownOutcome }
+  return { neededSettings, hasUnknownOutcome }
 }
 
 /**
- * Each group is rendered only once, because the searches for different fields try many of the same groups.
+ * Creates the function that runs trials. It renders each group only once, because the searches for different
+ * fields try many of the same groups.
  */
 function createCachedTryReset(runTrial: RunTrial, overrides: JsonObject): TryReset {
   const lookupsByGroup = new Map<string, OutcomeLookup>()
@@ -156,19 +167,20 @@ function resetSettings(overrides: JsonObject, settings: readonly Path[]): JsonOb
 }
 
 /**
- * Returns a function that tells what a trial did to a field. If a block around the field was altered or is
- * ambiguous, so is the field.
+ * Returns a function that tells what a trial did to a field. A difference in a map or list also applies to
+ * all fields inside it.
  */
 function createOutcomeLookup(differences: readonly TrialDifference[]): OutcomeLookup {
-  const alteredBlocks = new PathSet(differences.filter(isAlteration).map(({ path }) => path))
-  const ambiguousBlocks = new PathSet(
+  const alteredPaths = new PathSet(differences.filter(isAlteration).map(({ path }) => path))
+  // A list item is ambiguous if the list has equal items, and the trial has removed only some of them.
+  const ambiguousPaths = new PathSet(
     differences.filter(({ kind }) => kind === 'ambiguous').map(({ path }) => path),
   )
   const differingItemPaths = differences.flatMap(({ path }) => listEnclosingItemPaths(path))
   const differingItemKeys = new Set(differingItemPaths.map((path) => JSON.stringify(path)))
   return (fieldPath) => {
-    if (alteredBlocks.hasPathOrAncestor(fieldPath)) return 'altered'
-    if (ambiguousBlocks.hasPathOrAncestor(fieldPath)) return 'unknown'
+    if (alteredPaths.hasPathOrAncestor(fieldPath)) return 'altered'
+    if (ambiguousPaths.hasPathOrAncestor(fieldPath)) return 'unknown'
     // If the verbs of `rules.0` differ, either that rule has changed, or it is gone and the next rule has
     // moved up. So the outcome for the item as a whole is not known.
     const isItemWithInnerDifference = differingItemKeys.has(JSON.stringify(fieldPath))

@@ -21,7 +21,10 @@ export interface KnownPlace {
   readonly schemaNode?: PathTreeNode<unknown> | undefined
   /** This is set within the settings that the chart passes to Kubernetes. */
   readonly kubernetesType?: KubernetesType | undefined
-  /** The pattern that a safe value matches. It is unset if the key alone decides what is safe. */
+  /**
+   * The pattern that a safe value matches, such as a quantity for `limits.cpu`. Most places have no pattern
+   * of their own.
+   */
   readonly safeValuePattern?: RegExp | undefined
   /**
    * Whether the user chose the key. Such a key is safe only with a safe value, because it could otherwise be

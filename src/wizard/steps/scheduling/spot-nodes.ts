@@ -66,6 +66,7 @@ export function withSpotNodesExcluded(
  * labels we do not know.
  */
 export const customSpotLabelLens: Lens = {
+  // The name only has to be unique among the lenses of the affinity. It is not written to the values.
   partName: 'SPOT',
   type: 'string',
   read: (affinity) => {
