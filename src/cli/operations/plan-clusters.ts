@@ -42,7 +42,8 @@ export async function planClusters(input: ClustersInput, io: ReadingIo): Promise
   // The secrets in these values must be hidden in everything that is printed later.
   for (const { importedRelease } of clusters) io.secrets?.addInput(importedRelease.values)
 
-  // Any unreadable file may install a virtual cluster, unless it is a template or a copy of the chart.
+  // Any unreadable file may install a virtual cluster. The exceptions, a template or a copy of the chart, are
+  // marked with `hidesNoCluster`.
   const mayHaveUnlistedClusters = importProblems.some((problem) => !problem.hidesNoCluster)
   return {
     assessment,

@@ -202,7 +202,8 @@ function guessValuesPaths(document: JsonObject, fieldPath: Path): readonly Path[
   if (document['kind'] === 'HelmRelease') return [['spec', 'values']]
   if (fieldPath.at(-1) === 'targetRevision') return guessArgoValuesPaths(document, parentPath)
 
-  // The version of a chart in the repository is not in the Application, so only its name leads here.
+  // An Application can install a chart from a folder of the repository (`spec.source.path`). It then has no
+  // chart version, and `fieldPath` points to the name or namespace instead.
   const isApplicationOfLocalChart =
     document['kind'] === 'Application' && getAtPath(document, ['spec', 'source', 'path'])
   if (isApplicationOfLocalChart) return guessArgoValuesPaths(document, ['spec', 'source'])

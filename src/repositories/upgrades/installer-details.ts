@@ -6,8 +6,12 @@ import { findTerraformInputs } from './terraform-inputs.ts'
 import type { InstallerDetails } from '../../core/index.ts'
 
 // An upgrade plan prints commands such as `helm upgrade --values …` or `kubectl apply --filename …`. This
-// file derives the details that these commands need from the user's files: the file names to use, whether
-// these files are all the inputs of the command, and whether the installer acts on its own.
+// file derives the details that these commands need from the user's files:
+// - `valuesFiles`: the values files, for an installer whose command takes them, such as Helm.
+// - `fileName`: the file that defines the installation, such as that of an Argo CD Application.
+// - `areInputsKnown`: whether these files are all that the command needs. If the field is missing, it counts
+//   as true for values files, and as false for an Application.
+// - `isAutomatic`: whether the installer syncs or rolls back on its own.
 
 /** Matches a file in the `templates` folder of a Helm chart, such as `chart/templates/application.yaml`. */
 const chartTemplateFilePattern = /(?:^|\/)templates\//
@@ -57,12 +61,15 @@ function deriveFromSingleFile(
   { isValuesFile, installer }: ImportedCluster['importedRelease'],
 ): Partial<InstallerDetails> {
   if (isValuesFile) return { valuesFiles: [file.name], fileName: file.name }
-  // The file is not a values file, so it is of no use to an installer whose command takes one.
-  if (!installer || getInstallerOperations(installer).takesValuesFile) return {}
+  if (!installer) return {}
+  // A command such as `helm upgrade` needs a values file, and this file is none.
+  if (getInstallerOperations(installer).takesValuesFile) return {}
   return { fileName: file.name }
 }
 
 function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<InstallerDetails> {
+  // `cluster` refers to files by their path in the repository. Commands need the names under which the user
+  // opened them.
   const getFileName = (filePath: string): string => cluster.getFile(filePath).name
   const fileName = getFileName(findStartingFilePath(cluster))
   const [nearestOwner] = cluster.gitOpsOwners ?? []
@@ -72,20 +79,22 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
   const isRenderedByKustomize = cluster.installerObject?.isRendered
   if (isRenderedByKustomize) return {}
   if (!getInstallerOperations(cluster).takesValuesFile) return { fileName }
+
+  // The command takes values files, so it is complete only if we know all of them.
   if (!cluster.commandValuesFiles || cluster.hasUnknownInputs) return { areInputsKnown: false }
   return { valuesFiles: cluster.commandValuesFiles.map(getFileName) }
 }
 
 /**
  * Returns the file in which the installation starts: that of the outermost Flux or Argo CD object, or else
- * the script or module.
+ * the script or Terraform module.
  */
 function findStartingFilePath(cluster: TracedClusterWithFiles): string {
   const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (outermostOwner) return outermostOwner.file
-  // For a script or module, the key that identifies the cluster in comparisons is the path of that file.
-  const scriptOrModulePath = cluster.comparisonKey
-  return scriptOrModulePath ?? cluster.file
+  // `comparisonKey` consists of the path of the starting file and, for Argo CD, possibly a host cluster.
+  // There is no Argo CD object here, so the key is just the path.
+  return cluster.comparisonKey ?? cluster.file
 }
 
 /** Checks whether Argo CD syncs automatically, or Flux remediates a failed upgrade. */
@@ -103,9 +112,9 @@ function syncsOrRollsBackAutomatically({ fields }: GitOpsObject): boolean {
 function isAppliedAsWritten({ gitOpsOwners, comparisonKey, getFile }: TracedClusterWithFiles): boolean {
   const outermostOwner = gitOpsOwners?.at(-1)
   if (!outermostOwner) return false
-  // The comparison key names the file in which the installation starts, and the host cluster if Argo CD runs
-  // in another one. So the key differs from the owner's file if a kustomization lists that file, or if we
-  // know no kubectl context for Argo CD.
+  // `comparisonKey` normally equals the path of the owner's file. It differs in two cases:
+  // - A kustomization lists that file, so the installation starts in the kustomization.
+  // - Argo CD runs in another cluster than the virtual cluster's host, so we know no kubectl context for it.
   const isInKustomizationOrOtherCluster = comparisonKey !== outermostOwner.file
   if (isInKustomizationOrOtherCluster) return false
   // kubectl would put an object without a namespace into the namespace of the current context.

@@ -48,10 +48,17 @@ import {
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
 // has its own React component, unlike the questions that are entries of a step's form.
 //
-// In a declaration, `behaviour` reads and writes the answer, and the other properties say how it is shown.
-// `paths` lists the settings that hold the answer; it is empty if no particular settings do. `dependsOnPaths`
-// lists other settings that are read when an answer is applied. A behaviour has `applyCombinedAnswer` if its
-// answer also answers other questions.
+// The properties of a declaration:
+// - `behaviour` reads and writes the answer. The imported objects such as `presetQuestion` and
+//   `backingStoreQuestion` are such behaviours; this file adds how they are shown.
+// - `paths` lists the settings that hold the answer. It is empty if no particular settings do.
+// - `dependsOnPaths` lists other settings that are read when an answer is applied.
+// - `describe` puts the current answer into words, and `describeForStepList` does so for the wizard's list of
+//   steps.
+//
+// Some questions are "delegating". Such a question converts its answer with `toTargetAnswer`, and lets
+// `targetQuestion` write it. For example, the answer `k3s` is passed on as `k3s@0.32` to a question about
+// both the distribution and the chart version.
 
 /** A possible answer, with its title in English. */
 interface AnswerRow {
@@ -79,7 +86,8 @@ const deploymentModeQuestion = defineQuestion({
     id: 'mode',
     read: ({ config }) => resolveDeploymentMode(config) ?? '',
     applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
-    // Switching the mode also answers the question about the starting point.
+    // Switching the mode also answers the question about the starting point. For an answer that changes other
+    // answers too, the wizard calls `applyCombinedAnswer` instead of its usual procedure.
     applyCombinedAnswer: switchDeploymentMode,
   },
   step: 'start',
@@ -189,8 +197,8 @@ const displayedNodeFailuresQuestion = defineQuestion({
     id: 'failures',
     read: readIntendedToleranceAnswer,
     targetQuestion: nodeFailuresQuestion,
-    // The user clicks one of the three answers below. The target question also distinguishes `none` with
-    // SQLite from `none` with another store.
+    // The three answers below are shown as cards. The target question has finer answers: it distinguishes
+    // `none` with SQLite from `none` with another store.
     toTargetAnswer: convertCardToFailuresAnswer,
   }),
   step: 'high-availability',

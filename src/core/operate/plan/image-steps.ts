@@ -110,12 +110,13 @@ function buildMirrorBlocks(
 
   const blocks: RunbookBlock[] = []
   let imagesToCopy = listImages(input, releaseAfter)
-  const hasUnseenChart = listApproximatedChartVersions(releaseBefore, releaseAfter).length > 0
-  if (hasUnseenChart) {
+  const unseenChartVersions = listApproximatedChartVersions(releaseBefore, releaseAfter)
+  if (unseenChartVersions.length > 0) {
     blocks.push(buildCopyAllImagesAdvice(releaseBefore, releaseAfter))
   } else {
-    const existingCopies = new Set(listImages(input, releaseBefore).map(({ to: copyName }) => copyName))
-    imagesToCopy = imagesToCopy.filter(({ to: copyName }) => !existingCopies.has(copyName))
+    // The field `to` of an image is the name of its copy in the user's registry.
+    const existingCopies = new Set(listImages(input, releaseBefore).map((image) => image.to))
+    imagesToCopy = imagesToCopy.filter((image) => !existingCopies.has(image.to))
   }
   if (imagesToCopy.length > 0) {
     const script = formatMirrorCommands(releaseAfter, releaseAfter.catalog, imagesToCopy)

@@ -147,9 +147,9 @@ function buildFileUndoBlocks(
   input: PlanInput,
   { undoSentence, reversePatchBlocks }: FileUndoInstructions,
 ): readonly RunbookBlock[] {
+  // `reversePatchBlocks` is null if there are no Git patches, or if the user had to make one of the changes
+  // by hand. If files were edited, a sentence then asks the user to undo the edits.
   if (reversePatchBlocks) return reversePatchBlocks
-  // Patches cannot be reversed by a command if the user had to make one of the changes by hand. A sentence
-  // then asks the user to undo the edits.
   const hasWrapperChart = input.installer.wrapper !== undefined
   const hasGitPatches = input.patchesByUpgradeId !== undefined
   const hasEditedFiles = hasWrapperChart || hasGitPatches

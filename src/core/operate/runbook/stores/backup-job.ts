@@ -28,7 +28,10 @@ import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts
 // The runbook's instructions for scheduled backups, which a CronJob in the values takes: how to check them,
 // and how to download one.
 
-/** The commands that read the backups. They run inside a copy of the CronJob's container. */
+/**
+ * The commands that read the backups. They run inside a copy of the CronJob's container, so they can use only
+ * the programs in its image.
+ */
 interface BackupReaderCommands {
   readonly listBackupsCommand: CommandPart
   /** Prints the backup whose name the user has put into `$BACKUP`. */
@@ -175,8 +178,9 @@ function buildReaderPodCommands(
 }
 
 /**
- * Copies the CronJob's pod without its init containers and Secret volumes, so that the copy can read the
- * backups even if etcd is down.
+ * Copies the CronJob's pod, with a container that only waits. The init containers, which need a running etcd,
+ * and the Secret volume with etcd's certificates are left out. The copy can then read the backups even if
+ * etcd is down.
  */
 function buildReaderPodSpec(jobPodSpec: JsonObject, container: JsonObject): JsonObject {
   const { initContainers: _, ...podSpec } = jobPodSpec

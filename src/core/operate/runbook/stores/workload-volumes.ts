@@ -45,7 +45,7 @@ const allowRebindPatch: Json = [
 
 /** After a restore, the user puts the name of a retained volume into this shell variable. */
 const chosenVolume = wordWithShellVariables('$VOLUME')
-/** Prints an assignment to `VOLUME` whose value is the placeholder VOLUME, which the user replaces. */
+/** The line `VOLUME='VOLUME'`. The user replaces the quoted word with the name of the volume. */
 const chosenVolumeDeclaration = declarePlaceholderVariable('VOLUME', 'VOLUME')
 
 /**
