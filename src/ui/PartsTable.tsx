@@ -76,6 +76,7 @@ export function PartsRow(props: PartsRowProps): React.JSX.Element {
         </th>
         {columns.map((column) => (
           <td key={column.id}>
+            {/* This label is shown only in a narrow table, where the rows become blocks. */}
             <span className={styles['label']}>
               {column.title} {column.note && <small>{column.note}</small>}
             </span>

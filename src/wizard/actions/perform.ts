@@ -40,17 +40,18 @@ export { readPresetCardAnswers } from '../steps/start/preset-guarantees.ts'
  * (development, staging or production). The page, `lint --fix` and the random-walk tests all apply their
  * actions here.
  */
-export function performAction(config: Config, action: Action, charts: ActionEnvironment): Config {
+export function performAction(config: Config, action: Action, environment: ActionEnvironment): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
-  const newConfig = runActionHandler(config, action, patch, charts)
+  const newConfig = runActionHandler(config, action, patch, environment)
 
   // Opening a file (which sets `patch.start`), editing the Purpose field (`cluster.intent`) and choosing a
   // team's values all state the purpose.
   const isPurposeStated = Boolean(patch.start || patch.cluster?.intent) || action.type === 'team'
   if (isPurposeStated) return markPurposeAsUserChosen(newConfig)
 
-  // Any other action keeps the purpose, even if the new values suggest another one: "Highly available" stays
-  // production after a switch to SQLite. Only a new starting point brings its own purpose.
+  // Any other action must not change the purpose as a side effect. For example, "Highly available" stays
+  // production after a switch to SQLite, although the new values suggest development. Only a new starting
+  // point brings its own purpose.
   const isStartingPointAnswer = action.type === 'answer' && action.question === presetQuestion.id
   const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== config.start.presetId
   return preventPurposeSideEffect(config, newConfig, { hasNewStartingPoint })
@@ -74,58 +75,59 @@ function runActionHandler(
   config: Config,
   action: Action,
   patch: ConfigPatch,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config {
   switch (action.type) {
     case 'answer':
-      return handleAnswer(config, action, charts)
+      return handleAnswer(config, action, environment)
     case 'field':
-      return handleFieldInput(config, action, charts)
+      return handleFieldInput(config, action, environment)
     case 'team': {
-      // A team's values are one more answer, with the ID `team`, to the question of the starting point.
+      // Choosing a team's values counts as giving the answer `team` to the question of the starting point.
       const startingPointQuestion = buildTeamQuestion(action)
-      return changeAnswer(config, startingPointQuestion, 'team', charts)
+      return changeAnswer(config, startingPointQuestion, 'team', environment)
     }
     case 'name':
-      return applyPatchWithFollowUps(config, buildRenamePatch(config, action.name), charts)
+      return applyPatchWithFollowUps(config, buildRenamePatch(config, action.name), environment)
     case 'fix': {
       // A fix that changes the backing store first answers that question, which also adapts volumes and
       // replicas.
-      const { answeredConfig, remainingPatch } = answerQuestionsImpliedByFix(config, patch, charts)
-      return applyPatchWithFollowUps(answeredConfig, remainingPatch, charts)
+      const { answeredConfig, remainingPatch } = answerQuestionsImpliedByFix(config, patch, environment)
+      return applyPatchWithFollowUps(answeredConfig, remainingPatch, environment)
     }
     case 'edit':
-      return applyPatchWithFollowUps(config, patch, charts)
+      return applyPatchWithFollowUps(config, patch, environment)
     case 'edit-without-follow-ups':
       return applyPatch(config, patch)
   }
 }
 
-function handleAnswer(config: Config, action: AnswerAction, charts: ActionEnvironment): Config {
-  // An answer that also answers other questions has its own function. `action.question` is a string if it is
-  // the ID of a question.
+function handleAnswer(config: Config, action: AnswerAction, environment: ActionEnvironment): Config {
+  // An action names its question either by an ID, or by the question's entry in a wizard step. A question
+  // with an ID can have the function `applyCombinedAnswer`, which answers several questions at once.
   if (typeof action.question === 'string') {
     const { applyCombinedAnswer } = getQuestionById(action.question)
-    if (applyCombinedAnswer) return applyCombinedAnswer(config, action.answer, charts)
+    if (applyCombinedAnswer) return applyCombinedAnswer(config, action.answer, environment)
   }
 
   const { question, answer } = resolveDelegation(config, action)
-  const formState = buildFormState(config, charts)
+  const formState = buildFormState(config, environment)
   // Repeating the current answer normally does nothing. The exception is an outdated answer, whose settings
   // the user has edited since. Repeating that answer writes its settings again.
   const isRepeatingOutdatedAnswer =
     question.isAnswerOutdated?.(formState) && question.read(formState) === answer
   if (isRepeatingOutdatedAnswer) {
-    const rewrittenConfig = question.applyAnswer(formState, answer, charts)
-    return updateSetUps(config, rewrittenConfig, charts)
+    const rewrittenConfig = question.applyAnswer(formState, answer, environment)
+    return updateSetUps(config, rewrittenConfig, environment)
   }
   // If the user takes an earlier answer back, the answers given since then are replayed, as in a Git rebase.
-  return changeAnswerWithRebase(config, question, answer, charts)
+  return changeAnswerWithRebase(config, question, answer, environment)
 }
 
 /**
  * Returns the question and the answer that an action comes down to. Some questions pass their answers on to
- * another: `distro` with `k3s` becomes `version` with `k3s@0.32`.
+ * another question. For example, the questions `distro` and `chart` pass theirs on to one question for both,
+ * where the answer `k3s` becomes `k3s@0.32`.
  */
 function resolveDelegation(
   config: Config,
@@ -146,17 +148,22 @@ function resolveDelegation(
 function handleFieldInput(
   config: Config,
   action: Extract<Action, { type: 'field' }>,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config {
-  const formState = buildFormState(config, charts)
+  const formState = buildFormState(config, environment)
   const edits = action.edits(formState)
   const toggle = findToggleAffectingQuestions(edits, formState)
   if (toggle)
-    return changeAnswerWithRebase(config, buildSettingQuestion(toggle.path), String(toggle.newValue), charts)
+    return changeAnswerWithRebase(
+      config,
+      buildSettingQuestion(toggle.path),
+      String(toggle.newValue),
+      environment,
+    )
 
   // Rendering the manifests is too slow for a keystroke, so the set-ups get none.
-  const chartsWithoutManifests = { ...charts, renderManifests: () => [] }
-  const newConfig = updateSetUps(config, applyEditsToConfig(formState, edits), chartsWithoutManifests)
+  const environmentWithoutManifests = { ...environment, renderManifests: () => [] }
+  const newConfig = updateSetUps(config, applyEditsToConfig(formState, edits), environmentWithoutManifests)
   // Apply the removals again, so that no set-up refills a field that the user has emptied to retype it.
   const removals = edits.filter(({ op }) => op === 'unset')
   return applyPatch(newConfig, { edits: removals })
@@ -187,12 +194,14 @@ function findToggleAffectingQuestions(
  * Applies a patch and adapts the rest of the config to it, including the set-ups. A new chart version is
  * applied as an answer, which also migrates renamed settings.
  */
-function applyPatchWithFollowUps(config: Config, patch: ConfigPatch, charts: ActionEnvironment): Config {
+function applyPatchWithFollowUps(config: Config, patch: ConfigPatch, environment: ActionEnvironment): Config {
   const { chart: chartMinor, ...otherChanges } = patch
   // A new name or host cluster also changes values, such as label selectors.
   const adaptedConfig = applyPatchAndAdapt(config, otherChanges)
-  const newConfig = updateSetUps(config, adaptedConfig, charts)
-  return chartMinor === undefined ? newConfig : handleAnswer(newConfig, buildChartAnswer(chartMinor), charts)
+  const newConfig = updateSetUps(config, adaptedConfig, environment)
+  return chartMinor === undefined
+    ? newConfig
+    : handleAnswer(newConfig, buildChartAnswer(chartMinor), environment)
 }
 
 function buildChartAnswer(chartMinor: string): AnswerAction {

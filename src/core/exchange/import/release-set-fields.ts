@@ -66,8 +66,9 @@ function convertListItem(
   namespace: string | null,
   allObjects: readonly JsonObject[],
 ): SetOption | null {
+  if (typeof item === 'string') return { kind, text: item }
   const name = readNonEmptyText(item, ['name'])
-  if (name === null) return typeof item === 'string' ? { kind, text: item } : null
+  if (name === null) return null
 
   const fileName = readNonEmptyText(item, ['file'])
   if (fileName !== null) return buildSetFileOption(name, fileName)

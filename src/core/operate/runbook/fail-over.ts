@@ -17,10 +17,6 @@ import { type RunbookBlock, kubectl, type RunbookSection, runbookBlock } from '.
 // The runbook's section "Test the failover", in which the user deletes the leader, deletes an etcd member,
 // and drains a node.
 
-/** The output format of `kubectl get pods` that shows the controller of each pod. */
-const podOwnerColumns =
-  'custom-columns=NAMESPACE:.metadata.namespace,POD:.metadata.name,CONTROLLER:.metadata.ownerReferences[?(@.controller==true)].name'
-
 /** With fewer replicas or members, the loss of one cannot be survived, so there is nothing to test. */
 const minControlPlaneReplicas = 2
 const minEtcdMembers = 3
@@ -119,11 +115,19 @@ function buildDrainTest(context: RunbookContext): readonly RunbookBlock[] {
   ]
 }
 
+/** The output format of `kubectl get pods` that shows the controller of each pod. */
+const podOwnerColumns =
+  'custom-columns=NAMESPACE:.metadata.namespace,POD:.metadata.name,CONTROLLER:.metadata.ownerReferences[?(@.controller==true)].name'
+
 /**
- * Builds the block that sets the shell variable `node` to the leader's node, and lists the pods on it with
- * their controllers. A drain evicts nothing if one of these pods has no controller. A synced pod lacks a
- * controller if its original in the virtual cluster lacks one (measured with kubectl 1.34.3; loft-sh/vcluster
- * pkg/util/translate/translate.go@v0.36.1, `GetOwnerReference`).
+ * Builds the block that sets the shell variable `node` to the leader's node, and lists the pods on that node
+ * with their controllers.
+ *
+ * The list matters because a drain evicts nothing if one pod has no controller. A synced pod lacks a
+ * controller if its original in the virtual cluster lacks one.
+ *
+ * Measured with kubectl 1.34.3. Source: loft-sh/vcluster pkg/util/translate/translate.go@v0.36.1,
+ * `GetOwnerReference`.
  */
 function buildLeaderNodePodsBlock(context: RunbookContext): RunbookBlock {
   const leaderPod = wordWithShellVariables('pod/$leader')

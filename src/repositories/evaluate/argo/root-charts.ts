@@ -55,6 +55,7 @@ export function renderRootChart(repository: Repository, folder: string): readonl
   }
 }
 
+/** Checks whether values other than the chart's values.yaml could install other virtual clusters. */
 function mayOtherValuesChangeClusters(
   repository: Repository,
   folder: string,
@@ -67,6 +68,8 @@ function mayOtherValuesChangeClusters(
   if (!isVclusterInFiles) return false
   // The files mention vCluster, so if the output does not, other values may turn it on.
   if (!renderedDocuments.some(mentionsVcluster)) return true
+  // The output has a virtual cluster. A second values file in the chart's folder suggests that the chart is
+  // also installed with other values.
   const folderPrefix = folder === '' ? '' : `${folder}/`
   return chartFilePaths.some((filePath) => isAlternativeValuesFile(filePath.slice(folderPrefix.length)))
 }

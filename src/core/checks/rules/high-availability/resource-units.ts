@@ -28,27 +28,6 @@ interface Quantity {
   readonly amount: number | null
 }
 
-const minPlausibleMemoryBytes = 16 * bytesPerMebibyte
-/** A whole number of at least this many CPUs probably lacks an `m`. */
-const minSuspiciousWholeCores = 64
-/** Any other form of a CPU quantity, such as `500M`, is suspicious if it means at least this many cores. */
-const minSuspiciousCores = 1000
-/**
- * A bare number of memory in this range probably means mebibytes. Outside it, we do not guess: 4 may mean
- * 4Gi, and 1000000 bytes.
- */
-const usualMebibytes = { min: 16, max: 65_536 }
-
-/** Matches `500 m`, `2 cores` and `1.5 CPU`. */
-const misspeltCpuPattern = /^\s*(?<amount>\d+(?:\.\d+)?)\s*(?:(?<milli>m)|cores?|cpus?)\s*$/i
-/** Matches `512MB`, `512 mi` and `10 g`. */
-const misspeltBytesPattern = /^\s*(?<amount>\d+(?:\.\d+)?)\s*(?<unitLetter>[kmgt])i?b?\s*$/i
-/** Matches `500` and `500M`. */
-const probableMillicoresPattern = /^\d+M?$/
-/** Matches `512` and `512m`. */
-const probableMebibytesPattern = /^(?<digits>\d+)m?$/
-const wholeNumberPattern = /^\d+$/
-
 const quantityDocs = 'https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'
 
 export const resourceUnitRules: readonly Rule[] = [
@@ -143,6 +122,9 @@ function reportInvalidQuantity({ container, resource, path, text }: Quantity): R
   return { paths: [path], message, fix: fix.safe(t`Use ${repairedText}`, editValue.set(path, repairedText)) }
 }
 
+/** Matches `500 m`, `2 cores` and `1.5 CPU`. */
+const misspeltCpuPattern = /^\s*(?<amount>\d+(?:\.\d+)?)\s*(?:(?<milli>m)|cores?|cpus?)\s*$/i
+
 /** Repairs `500 m` to `500m`, and `2 cores` to `2`. Returns null without a known unit. */
 function repairCpuQuantity(text: string): string | null {
   const { amount, milli } = misspeltCpuPattern.exec(text)?.groups ?? {}
@@ -150,11 +132,21 @@ function repairCpuQuantity(text: string): string | null {
   return milli ? `${amount}m` : amount
 }
 
+/** Matches `512MB`, `512 mi` and `10 g`. */
+const misspeltBytesPattern = /^\s*(?<amount>\d+(?:\.\d+)?)\s*(?<unitLetter>[kmgt])i?b?\s*$/i
+
 /** Repairs `10 GB`, `10gb` and `10 g` to `10Gi`. Returns null without a known unit. */
 export function repairByteQuantity(text: string): string | null {
   const { amount, unitLetter = '' } = misspeltBytesPattern.exec(text)?.groups ?? {}
   return amount === undefined ? null : `${amount}${unitLetter.toUpperCase()}i`
 }
+
+const minPlausibleMemoryBytes = 16 * bytesPerMebibyte
+/** A whole number of at least this many CPUs probably lacks an `m`. */
+const minSuspiciousWholeCores = 64
+/** Any other form of a CPU quantity, such as `500M`, is suspicious if it means at least this many cores. */
+const minSuspiciousCores = 1000
+const wholeNumberPattern = /^\d+$/
 
 /** Checks whether a valid quantity is so small (memory) or so large (CPU) that its unit is probably wrong. */
 function hasSuspiciousUnit({ resource, text, amount }: Quantity): boolean {
@@ -181,8 +173,11 @@ function describeSuspiciousUnit({ container, kind, resource, text }: Quantity): 
 }
 
 /**
- * Builds a fix that adds the intended unit. If both the request and the limit are suspicious, they change
- * together, or the limit could end up below the request. Returns null if the unit is unclear.
+ * Builds a fix that adds the intended unit. Returns null if the unit is unclear, or if the request would then
+ * exceed the limit.
+ *
+ * The fix repairs the request and the limit together. For example, if both are 500 CPUs, changing only the
+ * limit to `500m` would put it below the request.
  */
 function buildIntendedUnitFix(context: RuleContext, quantity: Quantity): Fix | null {
   const intendedText = guessIntendedText(quantity)
@@ -209,6 +204,16 @@ function buildIntendedUnitEdits(quantity: Quantity): readonly Edit[] {
   const intendedText = hasSuspiciousUnit(quantity) ? guessIntendedText(quantity) : null
   return intendedText === null ? [] : [editValue.set(quantity.path, intendedText)]
 }
+
+/** Matches `500` and `500M`. */
+const probableMillicoresPattern = /^\d+M?$/
+/** Matches `512` and `512m`. */
+const probableMebibytesPattern = /^(?<digits>\d+)m?$/
+/**
+ * A number of memory in this range probably means mebibytes. Outside the range, we do not guess. For example,
+ * 4 may mean 4Gi, and 1000000 may really mean bytes.
+ */
+const usualMebibytes = { min: 16, max: 65_536 }
 
 /** Adds the unit that was probably meant: 500 CPUs become `500m`. Returns null if the unit is unclear. */
 function guessIntendedText({ resource, text }: Quantity): string | null {

@@ -14,7 +14,7 @@ const hostPathMapperPath = splitDottedPath('controlPlane.hostPathMapper.enabled'
 /** A host cluster of these kinds may be Talos or RKE2 without the user saying so. */
 const selfManagedPlatforms: readonly (Platform | null)[] = ['bare-metal', 'other']
 
-const hostPathOverrides = {
+const hostPathExampleOverrides = {
   controlPlane: { statefulSet: { persistence: { addVolumes: [{ name: 'a', hostPath: { path: '/a' } }] } } },
 }
 
@@ -26,7 +26,8 @@ export const admissionRules: readonly Rule[] = [
     why: 'Its Deployment Safeguards forbid two Services with the same selector, which the chart has. This is inferred from its manual, and was not tried.',
     docs: ['https://learn.microsoft.com/azure/aks/deployment-safeguards'],
     check({ cluster, host, release }) {
-      // The safeguards are policies of Gatekeeper, so a cluster without its namespace has none.
+      // The safeguards are policies of Gatekeeper, so a cluster without the namespace of Gatekeeper has none.
+      // If we do not know the namespaces, the cluster may have safeguards.
       const mayHaveSafeguards = host?.namespaces?.some(({ name }) => name === 'gatekeeper-system') ?? true
       if (cluster.platform !== 'aks' || !mayHaveSafeguards) return []
       const excludeCommand = `az aks safeguards update --resource-group GROUP --name CLUSTER --level Enforce --excluded-ns ${release.namespace}`
@@ -59,8 +60,8 @@ export const admissionRules: readonly Rule[] = [
     examples: {
       bad: [
         platformExample('talos'),
-        platformExample('talos', hostPathOverrides),
-        platformExample('bare-metal', hostPathOverrides),
+        platformExample('talos', hostPathExampleOverrides),
+        platformExample('bare-metal', hostPathExampleOverrides),
       ],
       good: [
         platformExample('bare-metal'),

@@ -121,6 +121,7 @@ function buildComponentRows(oldName: string, newName: string): readonly LegacyRo
  * tag of the API server's image is kept.
  */
 function buildImageRow(oldName: string, componentPath: string): LegacyRow {
+  // An entry of `to` can also be a pair of a key and the conversion for that key.
   const imageKeyWithConversion: NewKey = [`${componentPath}.image`, splitImage]
   const versionKeyWithConversion: NewKey = ['controlPlane.distro.k8s.version', extractKubernetesVersion]
   const isApiServer = oldName === 'api'
