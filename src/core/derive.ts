@@ -220,8 +220,9 @@ function needsFullDerive(last: PreviousDerivation, config: Config, options: Deri
   // Only the text has changed. Under a team's policy, a comment in the text can accept a finding.
   const canCommentsAcceptFindings = options.team !== undefined
   if (canCommentsAcceptFindings) return true
-  // Values can be missing from a shared link, and comments in the text mark their places. Editing such a
-  // comment can thus change whether the effect on a running virtual cluster is known.
+  // A shared link may leave values out, and comments in the text then mark their places. While such a comment
+  // exists, the effect on a running virtual cluster is unknown. So derive again if the old or the new text
+  // has one.
   const hadMissingValues = last.view.runningChanges?.hasMissingValues === true
   const hasMissingValues = isChangeImpactUnknown(config)
   return hadMissingValues || hasMissingValues

@@ -59,7 +59,7 @@ export function RowsField({ setting, entry, ids }: ControlProps): React.JSX.Elem
   )
 }
 
-/** Compares only the texts in the cells, and ignores what else the rows remember. */
+/** Compares only the texts in the cells, and ignores the original value that each row remembers. */
 function haveSameCells(rows: readonly EditableRow[], otherRows: readonly EditableRow[]): boolean {
   return isSameJson(
     rows.map(({ cells }) => cells),

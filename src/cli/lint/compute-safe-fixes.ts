@@ -79,8 +79,9 @@ function applyFixLikeWebPage(config: Config, patch: Fix['patch'], chart: LoadedC
   // Values from a file are not based on one of the form's ready-made configurations.
   const configFromFile = { ...config, start: emptyStartingPoint }
   const configWithSideEffects = performAction(configFromFile, { type: 'fix', patch }, charts)
-  // The form also stores the purpose (such as production) that it inferred before the fix, in `cluster`. The
-  // next run of `lint` will infer it from the fixed file instead, so that side effect is left out.
+  // One side effect must be left out. The form infers the purpose (such as production) before the fix, and
+  // stores it in `cluster`. But the next run of `lint` will infer the purpose from the fixed file. So
+  // `cluster` comes from the plain patch.
   const { cluster } = applyPatch(config, patch)
   return { ...configWithSideEffects, cluster }
 }

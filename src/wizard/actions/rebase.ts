@@ -13,6 +13,9 @@ import { changeAnswer, prepareAnswerChange, updateSavedAnswers } from './change-
 // Lets the user take back an answer after having answered other questions that depend on it. As in a Git
 // rebase, the later answers are undone, the answer is taken back, and the later answers are given again. So
 // answering A, answering B and taking back A gives the same result as B alone.
+//
+// The history comes from the "saved answers". Whenever the user changes an answer, the config saves the old
+// one. Giving a saved answer again therefore undoes the change.
 
 /** A question, with the check of whether it applies to a config (`isAsked`), if it has one. */
 type RebasableQuestion = Question & Partial<Pick<QuestionDisplay, 'isAsked'>>
@@ -23,18 +26,16 @@ interface AnswerStep {
   readonly answer: string
 }
 
-/**
- * The questions that depend on other settings, or write settings that other questions depend on. Some
- * questions pass their answers on, as the distribution does to the version question. The list then has the
- * receiving question, because the answers are saved there.
- */
+/** The questions that depend on other settings, or that write settings on which other questions depend. */
 const rebasableQuestions: readonly RebasableQuestion[] = questions
   .filter(({ dependsOnPaths, paths }) => dependsOnPaths !== undefined || paths.some(affectsQuestions))
+  // A question may delegate to another one, which then saves the answers and is rebased in its place. For
+  // example, the question about the distribution delegates to the question about the version.
   .map((question) => question.delegation?.targetQuestion ?? question)
 
 /**
- * Only this many later answers are rebased, so that a long history makes no click slower. The settings of any
- * further answers are treated as if the user had typed them.
+ * Only this many later answers are rebased, so that a long history does not slow down a click. The settings
+ * of any further answers are treated as if the user had typed them.
  */
 const maxRebasedAnswers = 8
 
@@ -49,18 +50,18 @@ export function changeAnswerWithRebase(
   config: Config,
   question: Question,
   answer: string,
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config {
   const takeBackStep = { question, answer }
   const undoSteps = listUndoSteps(config, takeBackStep)
-  // Refreshing the saved answers in every step of the rebase would multiply its cost. The option that turns
-  // this off is passed down to `changeAnswer` together with the charts.
-  const chartsAndOptions = { ...charts, skipsSavedAnswerUpdate: true } as const
-  const rebasedConfig = rebase(config, takeBackStep, undoSteps, chartsAndOptions)
-  if (rebasedConfig === null) return changeAnswer(config, question, answer, charts)
+  // Each change of an answer normally recomputes the other saved answers. That is too slow for every step of
+  // a rebase, so it is skipped here and done once at the end.
+  const environmentForSteps = { ...environment, skipsSavedAnswerUpdate: true } as const
+  const rebasedConfig = rebase(config, takeBackStep, undoSteps, environmentForSteps)
+  if (rebasedConfig === null) return changeAnswer(config, question, answer, environment)
 
-  // The rebase has written the new answer. The old one is saved as if the user had switched directly.
-  const change = prepareAnswerChange(config, question, answer, charts)
+  // The rebase has written the new answer. Now save the old answer, as if the user had switched directly.
+  const change = prepareAnswerChange(config, question, answer, environment)
   return change === null ? config : updateSavedAnswers(rebasedConfig, change)
 }
 
@@ -81,11 +82,10 @@ export function buildSettingQuestion(path: Path): Question {
  */
 function listUndoSteps(config: Config, takeBackStep: AnswerStep): readonly AnswerStep[] {
   const takenBackQuestionId = takeBackStep.question.id
-  const [previousAnswer] = listSavedAnswers(config, takenBackQuestionId)
-  const isSwitchingBack = previousAnswer?.answer === takeBackStep.answer
+  const [newestSavedAnswer] = listSavedAnswers(config, takenBackQuestionId)
+  const isSwitchingBack = newestSavedAnswer?.answer === takeBackStep.answer
   if (!isSwitchingBack || !findRebasableQuestion(takenBackQuestionId)) return []
 
-  // A saved answer is one that the user has left, so giving it again undoes the answer that replaced it.
   const undoSteps: AnswerStep[] = []
   for (const { choice: questionId, answer } of listNewerSavedAnswers(config, takenBackQuestionId)) {
     const question = findRebasableQuestion(questionId)
@@ -108,26 +108,25 @@ function rebase(
   config: Config,
   takeBackStep: AnswerStep,
   undoSteps: readonly AnswerStep[],
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): Config | null {
   const isTakenBack = (candidate: Config): boolean =>
-    takeBackStep.question.read(buildFormState(candidate, charts)) === takeBackStep.answer
+    takeBackStep.question.read(buildFormState(candidate, environment)) === takeBackStep.answer
 
-  const { undoneConfig, redoSteps } = undoLaterAnswers(config, undoSteps, charts)
+  const { undoneConfig, redoSteps } = undoLaterAnswers(config, undoSteps, environment)
   if (redoSteps.length === 0) return null
 
-  let rebasedConfig = runStep(undoneConfig, takeBackStep, charts)
+  let rebasedConfig = runStep(undoneConfig, takeBackStep, environment)
   if (!isTakenBack(rebasedConfig)) return null
 
   for (const redoStep of redoSteps) {
-    const nextConfig = canRunStep(rebasedConfig, redoStep, charts)
-      ? runStep(rebasedConfig, redoStep, charts)
+    const nextConfig = canRunStep(rebasedConfig, redoStep, environment)
+      ? runStep(rebasedConfig, redoStep, environment)
       : null
     if (nextConfig === null || !isTakenBack(nextConfig)) {
-      // This later answer conflicts with taking back the earlier one, so start over and leave its question
-      // alone.
+      // This later answer conflicts with taking back the earlier one. Start over without undoing it.
       const otherUndoSteps = undoSteps.filter(({ question }) => question !== redoStep.question)
-      return rebase(config, takeBackStep, otherUndoSteps, charts)
+      return rebase(config, takeBackStep, otherUndoSteps, environment)
     }
     rebasedConfig = nextConfig
   }
@@ -141,32 +140,37 @@ function rebase(
 function undoLaterAnswers(
   config: Config,
   undoSteps: readonly AnswerStep[],
-  charts: ActionEnvironment,
+  environment: ActionEnvironment,
 ): { readonly undoneConfig: Config; readonly redoSteps: readonly AnswerStep[] } {
   const redoSteps: AnswerStep[] = []
   let undoneConfig = config
   for (const undoStep of undoSteps) {
-    if (!canRunStep(undoneConfig, undoStep, charts)) continue
-    const currentAnswer = undoStep.question.read(buildFormState(undoneConfig, charts))
+    if (!canRunStep(undoneConfig, undoStep, environment)) continue
+    const currentAnswer = undoStep.question.read(buildFormState(undoneConfig, environment))
     if (currentAnswer === null || currentAnswer === undoStep.answer) continue
     redoSteps.unshift({ question: undoStep.question, answer: currentAnswer })
-    undoneConfig = runStep(undoneConfig, undoStep, charts)
+    undoneConfig = runStep(undoneConfig, undoStep, environment)
   }
   return { undoneConfig, redoSteps }
 }
 
-function runStep(config: Config, { question, answer }: AnswerStep, charts: ActionEnvironment): Config {
-  return changeAnswer(config, question, answer, charts)
+function runStep(config: Config, { question, answer }: AnswerStep, environment: ActionEnvironment): Config {
+  return changeAnswer(config, question, answer, environment)
 }
 
 /**
- * Checks that the charts for an answer are loaded, which they may not be after a page reload, and that its
- * question applies to the config.
+ * Checks that the question applies to the config, and that the charts which the answer needs are loaded.
+ * After a page reload, they may not be.
  */
-function canRunStep(config: Config, { question, answer }: AnswerStep, charts: ActionEnvironment): boolean {
+function canRunStep(
+  config: Config,
+  { question, answer }: AnswerStep,
+  environment: ActionEnvironment,
+): boolean {
   // For a chart that is not loaded, `getCatalog` returns the catalog of the current chart.
-  const isLoaded = (chartMinor: string): boolean => charts.getCatalog(chartMinor).minor === chartMinor
+  const isLoaded = (chartMinor: string): boolean => environment.getCatalog(chartMinor).minor === chartMinor
   const requiredCharts = question.listRequiredCharts?.(config, answer) ?? []
   if (!requiredCharts.every(isLoaded)) return false
-  return question.isAsked?.(buildFormState(config, charts)) !== false
+  // A question without `isAsked` always applies.
+  return question.isAsked?.(buildFormState(config, environment)) ?? true
 }

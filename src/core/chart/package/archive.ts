@@ -52,7 +52,7 @@ const byteOrderMark = [0xef, 0xbb, 0xbf]
 /** Unpacks a chart package. The names of the files are relative to its single top-level folder. */
 export function readTgz(data: Uint8Array): ChartPackageFile[] {
   const files: ChartPackageFile[] = []
-  // A path that is too long for the header comes from the previous entry. It is empty if there is none.
+  // A path that is too long for the header comes from the previous entry. Otherwise, `longPath` is empty.
   let longPath = ''
   for (const entry of readTarEntries(gunzip(data))) {
     const filePath = longPath || entry.shortPath

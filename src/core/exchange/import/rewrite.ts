@@ -48,6 +48,7 @@ interface ValuesUpdate {
   /** The file with the new values, or the unchanged file if nothing was written. */
   readonly fileText: string
   readonly valuesInFile: JsonObject
+  /** Whether `fileText` has the new values, because they were written or were already there. */
   readonly hasNewValues: boolean
 }
 
@@ -136,6 +137,7 @@ function isUpToDate({ values, valuesFileText }: ImportedRelease, newValues: NewV
  * edited text that imports as the new values, or null if neither does.
  */
 async function writeValues(file: InstallerFile, { values, valuesText }: NewValues): Promise<string | null> {
+  // The YAML of the old values, and its position in the file. Each is null if the file has no such text.
   const { valuesFileText, valuesOrigin } = file.importedRelease
   const hasNewText = valuesText !== null && valuesText.trim() !== ''
   const canSwapText = hasNewText && valuesFileText !== null && valuesOrigin !== null

@@ -21,8 +21,9 @@ import {
 // Argo CD, …), and verify the result. Runbooks and upgrade plans share them.
 
 /**
- * A change of the chart or the values that is to be applied. It inherits the installer, the runbook context
- * after the change, and the expected versions.
+ * A change of the chart or the values that is to be applied. `DeploymentGoal` adds `installer`,
+ * `contextAfterChange`, and optionally `chartVersionVariable`, a shell variable that the commands use instead
+ * of a fixed chart version.
  */
 export interface ChangeToApply extends DeploymentGoal {
   /** An earlier step has paused Flux or Argo CD. */

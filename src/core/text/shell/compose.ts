@@ -8,7 +8,7 @@ import {
 
 // Combines shell commands into sequences, pipes, loops and subshells that work in bash and zsh. The user
 // pastes the result into a terminal. Each function also passes on the list of programs that the commands
-// call.
+// call. A "fail-fast subshell" is one that ends at the first error, because it starts with `set -eu`.
 
 export const isCommand = (part: PrintedCommand | ShellWord): part is PrintedCommand =>
   typeof part === 'object' && 'programCalls' in part
@@ -61,7 +61,10 @@ export function chainCommands(...commands: readonly PrintedCommand[]): PrintedCo
   return joinCommandLines(...assignments, chain)
 }
 
-/** Commands that pass their output to the next one. Only the last one can fail the pipeline. */
+/**
+ * Commands that pass their output to the next one. The exit status of the pipeline is that of the last
+ * command.
+ */
 export const pipeCommands = (...commands: readonly PrintedCommand[]): PrintedCommand =>
   joinCommands(commands, ' |\n  ')
 

@@ -93,7 +93,8 @@ export const automaticPoolRules: readonly Rule[] = [systemPoolRule, computeClass
 
 /** Reports a workload that can run only in the pool `system`, but does not tolerate its taint. */
 function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
-  // A node must meet all requirements of one alternative. There is always at least one alternative.
+  // Each alternative is the node selector together with one term of the node affinity. A node must meet all
+  // requirements of one alternative. There is always at least one alternative.
   const alternatives = listNodeLabelAlternatives(workload.podSpec)
   const isConfinedToPool = alternatives.every((requirements) => requirements.some(requiresSystemPool))
   if (!isConfinedToPool) return []
