@@ -27,10 +27,11 @@ const nodeVersionChecksum = crc32(`${process.version} ${process.arch}`)
 const chunkFolder = path.join(import.meta.dirname, 'chunks')
 const cacheFolder = canUseCache() ? prepareCacheFolder() : null
 const loadedModulesByName = new Map<string, { exports: unknown }>()
-/** These run at exit, when V8 has compiled all functions that the command needs. */
+/** The cache is written at exit, when V8 has compiled all functions that the command needs. */
 const pendingCacheWrites: (() => void)[] = []
 
 process.on('exit', updateCache)
+// Loading this chunk starts the command.
 const { finished } = requireChunk('./terminal.cjs') as typeof import('./terminal.ts')
 await finished
 

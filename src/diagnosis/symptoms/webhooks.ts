@@ -4,9 +4,10 @@ import type { Symptom } from './symptom.ts'
 // The known messages that appear when a webhook or policy rejects or changes an object, each with its
 // possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it.
+// If several symptoms match, `rankedAs` decides which comes first. A fault that occurs earlier in the start
+// of a virtual cluster ranks higher, and vague messages rank last.
+//
+// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
 
 /**
  * Matches `admission webhook "validate.kyverno.svc" denied the request`, except for the webhook that enforces

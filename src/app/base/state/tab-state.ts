@@ -46,7 +46,8 @@ export function readTabState(): TabState | null {
 
 /** Saves the state of this tab. Returns false if the user has work that could not be saved. */
 export function trySaveTabState(): boolean {
-  const state = collectTabState()
+  // In the stored form, the undo steps are called `past`, and the invalid inputs `inputs`.
+  const state = collectStateToStore()
   if (writeTabState(state)) return true
   // The state may be too large. The undo steps matter less than the rest.
   const stateWithoutUndoSteps = { ...state, past: undefined }
@@ -73,7 +74,7 @@ export function describeUnsavedTab(): string {
  * Returns the state under the keys with which it is stored. Parts that are undefined are left out of the
  * JSON.
  */
-function collectTabState() {
+function collectStateToStore() {
   const { config: shownConfig, undoStack } = getWizardState()
   const linkFragment = findUneditedLink(shownConfig)?.fragment
   const isShowingShareLink = linkFragment !== undefined

@@ -62,7 +62,10 @@ type DefectWithWarning = Defect & { readonly warning: DefectWarning }
 const nodeApiGroupPattern = /"node\.k8s\.io"|"apiGroups":\["\*"/
 
 const maxPatchNumber = 999
-/** From Kubernetes 1.33 on, the error from which vCluster reads the Service range no longer contains it. */
+/**
+ * Old versions of vCluster read the Service range from an error message of Kubernetes. From Kubernetes 1.33
+ * on, that message lacks the range.
+ */
 const firstKubeMinorWithoutRangeInError = 33
 
 /**
@@ -207,7 +210,8 @@ export function findTriggeredDefects(
 }
 
 /**
- * Checks whether the chart's own ClusterRole rules are used, and no extra rule makes up for the wrong group.
+ * Checks whether the chart's own ClusterRole rules are used, and no extra rule allows `node.k8s.io`, which is
+ * the right API group for RuntimeClasses.
  */
 function lacksRuntimeClassRights(readSetting: ReadSetting): boolean {
   const clusterRoleSwitch = readSetting('rbac.clusterRole.enabled')

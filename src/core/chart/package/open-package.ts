@@ -29,9 +29,12 @@ export { type ChartPackageFile } from '../../text/go/template/built-in.ts'
 
 export { extractVclusterSection } from './vcluster-section.ts'
 
-// Opens a chart package that the user supplies, so that it can be used like a built-in chart version. It may
-// be vCluster's own chart, a fork, or a wrapper chart: one that has vCluster as a subchart, whose settings
-// are then a section of its values.
+// Opens a chart package that the user supplies, so that it can be used like a built-in chart version. The
+// package may be vCluster's own chart, a fork, or a wrapper chart. A wrapper chart has vCluster as a
+// subchart, so the vCluster settings are only one "section" of its values.
+//
+// "Resolving" a chart prepares it as Helm does for given values: it drops the disabled subcharts, gives the
+// others their aliases, and merges the values with the defaults of all charts.
 
 /**
  * A chart from a package, with the same functions as the built-in versions. Its `catalog.minor` is an ID for
@@ -68,8 +71,8 @@ export async function openChartPackage(
   const files = source instanceof Uint8Array ? readTgz(source) : applyHelmIgnore(source)
   const rootChart = readChart(files)
   const { chart: resolvedChart, values: defaultValues } = resolveChartValues(rootChart, {})
-  // The resolved chart is searched first, because it names its subcharts as the values do. It lacks subcharts
-  // that are disabled by default, so the chart as written is searched next.
+  // The resolved chart is searched first, because the section of a subchart is named after its alias. But the
+  // resolved chart lacks a subchart that is disabled by default, so the original chart is searched next.
   const location = findVcluster(resolvedChart) ?? findVcluster(rootChart)
   if (!location && !acceptsAnyChart)
     throw new ChartRejection(t`${rootChart.name} is a Helm chart, but it does not contain vCluster.`)
@@ -80,6 +83,7 @@ export async function openChartPackage(
   const packageId = `${versionLabel}@${hashFiles(files)}`
   const userChart: UserChart = { name: rootChart.name, version: rootChart.version, valuesPrefix: sectionPath }
   const catalog: Catalog = {
+    // For a package, `minor` is the ID under which configs, drafts and links refer to it.
     ...buildPackageCatalog(vclusterChart, { minor: packageId, kubernetesVersionSupport }),
     defaults: readValuesSection(defaultValues, sectionPath),
     userChart,
@@ -120,8 +124,8 @@ function interpretPackageVersion(packageVersion: string): { versionLabel: string
 }
 
 /**
- * A package does not list its Kubernetes images, so they are taken from this built-in minor, or else the
- * newest.
+ * Loads the supported Kubernetes versions and their images from a built-in minor, because a package does not
+ * list them. If that minor is not built in, the newest one is used.
  */
 async function loadKubernetesVersionSupport(chartMinor: string) {
   const [newestMinor = ''] = chartMinorsNewestStableFirst
@@ -163,31 +167,33 @@ function createPackageChart(
   wrapperValues: JsonObject,
   nowMs: number,
 ): Chart {
-  // `validate` and `render` get only the section that `mergeWithDefaults` has returned, but need the whole
-  // chart with all its values. So `mergeWithDefaults` stores the whole chart here, under that section.
-  const resolvedChartsByValues = new WeakMap<JsonObject, ResolvedChart>()
-  const resolveOverrides = (overrides: JsonObject): ResolvedChart =>
-    resolveChartValues(rootChart, mergeValues(wrapperValues, nestValuesAtPath(sectionPath, overrides)))
-  const getResolvedChart = (values: JsonObject): ResolvedChart =>
-    resolvedChartsByValues.get(values) ?? resolveOverrides(values)
+  const resolveWithSection = (section: JsonObject): ResolvedChart =>
+    resolveChartValues(rootChart, mergeValues(wrapperValues, nestValuesAtPath(sectionPath, section)))
+
+  // The caller passes the section that `mergeWithDefaults` has returned on to `validate` and `render`. These
+  // two need the whole resolved chart, so `mergeWithDefaults` stores it here.
+  const resolvedChartsBySection = new WeakMap<JsonObject, ResolvedChart>()
+  const getResolvedChart = (section: JsonObject): ResolvedChart =>
+    resolvedChartsBySection.get(section) ?? resolveWithSection(section)
+
   // The folder of the vCluster chart in the package, such as `wrapper/charts/vcluster/`.
   const vclusterFolder = `${[rootChart.name, ...sectionPath].join('/charts/')}/`
   return {
     mergeWithDefaults(overrides) {
       try {
-        const resolvedChart = resolveOverrides(overrides)
-        const values = readValuesSection(resolvedChart.values, sectionPath)
-        resolvedChartsByValues.set(values, resolvedChart)
-        return values
+        const resolvedChart = resolveWithSection(overrides)
+        const mergedSection = readValuesSection(resolvedChart.values, sectionPath)
+        resolvedChartsBySection.set(mergedSection, resolvedChart)
+        return mergedSection
       } catch (error) {
-        // An expected failure is reported later, by `validate`.
+        // A failure of the chart is reported later, by `validate`.
         rethrowIfUnexpected(error)
         return overrides
       }
     },
-    validate(values) {
+    validate(section) {
       try {
-        const { chart, values: allValues } = getResolvedChart(values)
+        const { chart, values: allValues } = getResolvedChart(section)
         return validateWithSubcharts(chart, allValues).map((rejection) =>
           makePathRelative(rejection, sectionPath),
         )
@@ -197,10 +203,10 @@ function createPackageChart(
     },
     render(input) {
       try {
-        const { chart, values } = getResolvedChart(input.values)
-        const result = renderPackage(chart, { ...input, values }, nowMs)
+        const { chart, values: allValues } = getResolvedChart(input.values)
+        const result = renderPackage(chart, { ...input, values: allValues }, nowMs)
         if (!result.ok) return result
-        for (const manifest of result.manifests) rememberConfigYaml(manifest)
+        for (const manifest of result.manifests) cacheDecodedConfigYaml(manifest)
         return {
           ok: true,
           manifests: result.manifests.map((manifest) => removeFolderPrefix(manifest, vclusterFolder)),
@@ -209,7 +215,8 @@ function createPackageChart(
         return convertToRenderFailure(error)
       }
     },
-    // A package renders in one piece, so its warm-up has a single step.
+    // A warm-up renders once, so that the JavaScript engine compiles the code. A package cannot be rendered
+    // in parts, so there is only one step.
     *warmUpInSteps(input) {
       this.render(input)
       yield
@@ -217,8 +224,9 @@ function createPackageChart(
   }
 }
 
+/** Throws an error again unless it is a failure of the chart. */
 function rethrowIfUnexpected(error: unknown): void {
-  // The conversion throws every error that is not a failure of the chart.
+  // `convertToRenderFailure` throws any error that it cannot convert. Its result is not needed here.
   convertToRenderFailure(error)
 }
 
@@ -239,8 +247,8 @@ function removeFolderPrefix({ source, object }: Manifest, vclusterFolder: string
   return { source: source.startsWith(vclusterFolder) ? source.slice(vclusterFolder.length) : source, object }
 }
 
-/** Remembers the plain text of a Secret's `config.yaml`, as the built-in templates do. */
-function rememberConfigYaml({ object }: Manifest): void {
+/** Caches the plain text of a Secret's `config.yaml`, for the code that shows the manifest. */
+function cacheDecodedConfigYaml({ object }: Manifest): void {
   if (object?.['kind'] !== 'Secret') return
   const secretData = object['data']
   const encodedConfig = isObject(secretData) ? secretData['config.yaml'] : null

@@ -54,6 +54,10 @@ export function listBackupBucketChecks(
   return [...bucketChecks, buildIssuerTrustCheck(serviceAccount)]
 }
 
+/**
+ * Returns null unless the URL is an S3 URL. A URL with `@` is also refused, so that no part of a login is
+ * printed as the name of a bucket.
+ */
 function parseBucketUrl(url: string): AmazonBucket | null {
   const { name, folder = '' } = bucketUrlPattern.exec(url)?.groups ?? {}
   const mayContainLogin = url.includes('@')

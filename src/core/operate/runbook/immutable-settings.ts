@@ -35,7 +35,7 @@ export function buildImmutableSettingsSection(context: RunbookContext): RunbookS
   const canMigrateData =
     context.topology.store === 'deployed-etcd' && context.minor >= firstMinorWithEtcdMigration
   return {
-    // The IDs of sections are permanent.
+    // The ID does not match the title, but must stay: the IDs of sections are permanent.
     id: 'stays',
     title: t`Settings that are hard to change later`,
     blocks: [
@@ -52,7 +52,10 @@ export function buildImmutableSettingsSection(context: RunbookContext): RunbookS
   }
 }
 
-/** Lists the name, the backing store and, where its change is refused, the distribution. */
+/**
+ * Lists the name and the backing store. For versions that refuse a change of the distribution, it also lists
+ * the distribution.
+ */
 function listIdentityRows({ config, topology, distro, minor }: RunbookContext): readonly SettingRow[] {
   const { name, namespace } = config.release
   const refusesStoreChange = minor < firstMinorWithoutStoreCheck

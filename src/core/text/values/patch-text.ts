@@ -16,8 +16,11 @@ import type { YamlNode } from './nodes.ts'
 import { assembleFileText } from './splice-document.ts'
 
 // Edits the text of a values file so that it has new values, and keeps the user's comments and formatting.
-// Each edit is verified by reading the result; if it fails, we retry with fewer changes at a time, and then
-// rewrite larger parts.
+// Each attempt is verified by parsing its result. These are tried in order, until one works:
+// 1. Apply all changes at once, in up to three variants of formatting.
+// 2. Bisect: apply the first half of the changes, and then the second half.
+// 3. Rewrite larger and larger parts around the change that fails.
+// 4. Rewrite the whole document.
 
 type PatchOptions = Partial<Pick<PatchState, 'wholeRewriteDepth' | 'shouldAlignComments'>>
 
@@ -36,6 +39,7 @@ export function patchValuesText(text: string, newValues: JsonObject): string {
   if (!document || isSameJson(document.values, newValues)) return text
   const hasLaterDocuments = splitDocuments(document.textAfterFirstDocument).length > 0
   if (!hasLaterDocuments) return patchSingleDocument(text, document, newValues)
+  // `patchDocuments` calls this function again for single documents of the text.
   return patchDocuments(text, newValues, patchValuesText) ?? collapseIntoFirstDocument(document, newValues)
 }
 
@@ -44,27 +48,30 @@ export function patchValuesText(text: string, newValues: JsonObject): string {
  */
 function collapseIntoFirstDocument(document: ValuesDocument, newValues: JsonObject): string {
   const firstDocument: ValuesDocument = { ...document, textAfterFirstDocument: '' }
-  return patchSingleDocument(document.bom + document.source, firstDocument, newValues)
-}
-
-function patchSingleDocument(oldText: string, oldDocument: ValuesDocument, newValues: JsonObject): string {
-  // `patchAndMoveComments` takes care of the comments of settings that move, and calls this to change the
-  // values.
-  const patchText = (text: string): string =>
-    patchStepwise(text, newValues) ??
-    rewriteWholeDocument(parseValuesDocumentCached(text) ?? oldDocument, newValues)
-  return patchAndMoveComments({ oldText, oldDocument, newValues, patchText })
+  // `source` is the text of the first document, without the byte order mark.
+  const firstDocumentText = document.bom + document.source
+  return patchSingleDocument(firstDocumentText, firstDocument, newValues)
 }
 
 /**
- * Applies all changes at once. If that fails, it applies them in halves, and rewrites more and more around a
- * single failing change. Returns null if nothing works.
+ * Gives a text with one document the new values. If a setting moves to another key, its comments move with
+ * it.
  */
-function patchStepwise(text: string, newValues: JsonObject): string | null {
+function patchSingleDocument(oldText: string, oldDocument: ValuesDocument, newValues: JsonObject): string {
+  const changeValuesInText = (text: string): string => {
+    const patchedText = patchAtOnceOrInHalves(text, newValues)
+    return patchedText ?? rewriteWholeDocument(parseValuesDocumentCached(text) ?? oldDocument, newValues)
+  }
+  // `patchAndMoveComments` only moves the comments, and leaves the values to the function above.
+  return patchAndMoveComments({ oldText, oldDocument, newValues, patchText: changeValuesInText })
+}
+
+/** Does steps 1 to 3 of the list at the top. Returns null if none of them works. */
+function patchAtOnceOrInHalves(text: string, newValues: JsonObject): string | null {
   const document = parseValuesDocumentCached(text)
   if (!document) return null
   if (isSameJson(document.values, newValues)) return text
-  const patchedText = tryPatchAtOnce(document, newValues)
+  const patchedText = tryFormattingVariants(document, newValues)
   if (patchedText !== null) return patchedText
 
   const changedPaths = findChangedPaths(document.values, newValues)
@@ -72,17 +79,20 @@ function patchStepwise(text: string, newValues: JsonObject): string | null {
   const shouldBisect = changeCount > 1 && changeCount <= maxChangesToBisect
   if (!shouldBisect) return tryRewriteAroundChanges(document, newValues, changedPaths)
   const halfChangedValues = applyFirstChanges(document.values, newValues, Math.floor(changeCount / 2))
-  const halfPatchedText = patchStepwise(text, halfChangedValues)
-  return halfPatchedText === null ? null : patchStepwise(halfPatchedText, newValues)
+  const halfPatchedText = patchAtOnceOrInHalves(text, halfChangedValues)
+  return halfPatchedText === null ? null : patchAtOnceOrInHalves(halfPatchedText, newValues)
 }
 
-/** Tries the plain edit, then one that aligns comments, then one that also quotes multi-line strings. */
-function tryPatchAtOnce(document: ValuesDocument, newValues: JsonObject): string | null {
+/**
+ * Applies all changes at once. If that fails, it tries again with comments moved to the column of their keys,
+ * and then also with multi-line strings in quotes.
+ */
+function tryFormattingVariants(document: ValuesDocument, newValues: JsonObject): string | null {
   const quotingStyle: YamlStyle = { ...document.style, shouldQuoteMultilineStrings: true }
   return (
-    tryPatch(document, newValues) ??
-    tryPatch(document, newValues, { shouldAlignComments: true }) ??
-    tryPatch({ ...document, style: quotingStyle }, newValues, { shouldAlignComments: true })
+    patchAndVerify(document, newValues) ??
+    patchAndVerify(document, newValues, { shouldAlignComments: true }) ??
+    patchAndVerify({ ...document, style: quotingStyle }, newValues, { shouldAlignComments: true })
   )
 }
 
@@ -99,7 +109,10 @@ function tryRewriteAroundChanges(
   const singlePath = changedPaths.length === 1 ? changedPaths[0] : undefined
   const startDepth = singlePath ? singlePath.length : topLevelDepth
   for (let depth = startDepth; depth >= topLevelDepth; depth--) {
-    const patchedText = tryPatch(document, newValues, { wholeRewriteDepth: depth, shouldAlignComments: true })
+    const patchedText = patchAndVerify(document, newValues, {
+      wholeRewriteDepth: depth,
+      shouldAlignComments: true,
+    })
     if (patchedText !== null) return patchedText
   }
   return null
@@ -109,7 +122,7 @@ function tryRewriteAroundChanges(
  * Makes one attempt to give a document the new values, and reads the result to verify it. Returns null if
  * that fails.
  */
-function tryPatch(
+function patchAndVerify(
   document: ValuesDocument,
   newValues: JsonObject,
   options: PatchOptions = {},
@@ -142,11 +155,11 @@ function collectReplacements(state: PatchState, newValues: JsonObject): void {
     const { linesBelow } = formatBlockValue(newValues, document.style, 'own-lines')
     appendText(linesBelow.map((line) => line + eol).join(''))
   }
-  // If all values are removed from the first of several documents, it needs `{}`, or the second document
-  // would become the first. A root that is written in braces ("flow style") keeps its `{}` anyway.
-  const becomesBlank = Object.keys(newValues).length === 0 && !root?.isFlow
+  // An empty first document needs `{}` if other documents follow, or the second document would become the
+  // first. A root in braces ("flow style") keeps its braces anyway.
+  const hasNoValuesLeft = Object.keys(newValues).length === 0
   const hasTextAfterDocument = document.textAfterFirstDocument !== ''
-  if (becomesBlank && hasTextAfterDocument) appendText(`{}${eol}`)
+  if (hasNoValuesLeft && hasTextAfterDocument && !root?.isFlow) appendText(`{}${eol}`)
 }
 
 /**

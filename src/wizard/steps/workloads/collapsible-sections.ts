@@ -83,8 +83,10 @@ const startupInstallSection: FormRow = {
   summarise: (config, view) => {
     const charts = getDottedValue(view.effectiveValues, `${deployPath}.helm`)
     const chartCount = Array.isArray(charts) ? charts.length : 0
-    const manifestConditions = manifestPaths.map(whenInValuesFile)
-    const hasManifests = manifestConditions.some((isSet) => isSet(config, view))
+    const hasManifests = manifestPaths.some((path) => {
+      const isInValuesFile = whenInValuesFile(path)
+      return isInValuesFile(config, view)
+    })
     const parts: string[] = []
     if (chartCount > 0) parts.push(chartCount === 1 ? t`1 chart` : t`${chartCount} charts`)
     if (hasManifests) parts.push(t`manifests`)

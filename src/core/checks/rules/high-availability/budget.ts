@@ -69,6 +69,7 @@ export const budgetEffectRules: readonly Rule[] = [
     id: 'pdb-max-ge-quorum',
     severity: 'warning',
     versions: { from: '0.31' },
+    // The rule needs to know the backing store, so it does not apply if several stores are enabled.
     hiddenIfSeveralEnabled: 'store',
     title: 'Node drains can break the etcd quorum',
     why: 'With embedded etcd, each control-plane pod is an etcd member. Without a quorum, the virtual cluster stops.',
@@ -248,6 +249,7 @@ function checkEvictionsKeepQuorum(context: RuleContext): readonly RawFinding[] {
     {
       paths: [limitPath, valuePaths.controlPlaneReplicas],
       message: t`The disruption budget allows evicting ${evictablePods} of ${controlPlaneReplicas} etcd members at once; etcd tolerates the loss of ${toleratedFailures}.`,
+      // If etcd can spare no member, even one eviction is too many, so the fix must also add replicas.
       fix: toleratedFailures >= 1 ? buildMaxUnavailableOneFix() : buildFaultTolerantFix(),
     },
   ]
