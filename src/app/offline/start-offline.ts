@@ -29,7 +29,7 @@ let isSwitchingWorker = false
 
 /** Makes the site available offline and offers new versions. Never reloads without asking. */
 export async function startOffline(): Promise<void> {
-  // Another tab may replace the controlling worker while this tab waits.
+  // Remember the controlling worker, in order to notice if another tab replaces it during the waits below.
   const initialController = 'serviceWorker' in navigator ? navigator.serviceWorker.controller : null
   await new Promise((resolve) => setTimeout(resolve, startDelayMs))
   await waitForIdle()

@@ -42,7 +42,7 @@ export function listRowsWithFolds(
     if (unfoldedLineNumbers.has(row.firstLineNumber)) return true
     const path = lines[row.firstLineNumber - 1]?.path ?? []
     if (visiblePathIds.has(toPathId(path))) return true
-    // The first key of a list item stays visible for the sake of the item, because its line has the dash.
+    // If a list item is visible, its first line is too, because that line has the dash that starts the item.
     const parentPath = path.slice(0, -1)
     return listItemWithKeyPattern.test(row.text) && visiblePathIds.has(toPathId(parentPath))
   }

@@ -160,8 +160,8 @@ function formatImage(context: TemplateContext): string {
 }
 
 /**
- * Writes the text below `Corefile: |-` with the indentation of the chart's template `vcluster.corefile`, in
- * templates/_coredns.tpl. The empty line before the import has no spaces.
+ * Writes the text below `Corefile: |-`, with exactly the white space of the chart's template
+ * `vcluster.corefile` in templates/_coredns.tpl.
  */
 function formatCorefile(context: TemplateContext, variant: CoreDnsVariant): string {
   const customCorefile = context.getValue('controlPlane.coredns.overwriteConfig')
@@ -205,7 +205,7 @@ const fallsBackToHostDns = (context: TemplateContext): boolean =>
 
 /**
  * Chooses the resolvers for names outside the cluster. Network policies may block the host's own resolver, so
- * there is a second one.
+ * `fallbackDns` is added if they are enabled.
  */
 function formatForwardRule(context: TemplateContext): string {
   if (fallsBackToHostDns(context)) return 'forward . {{.HOST_CLUSTER_DNS}}'

@@ -1,5 +1,8 @@
-// Splits a shell command into words, removes their quotes and expands their variables, without running
-// anything. A value that is only known at run time becomes a placeholder, `${NAME}`.
+// Reads a shell command without running anything, in two steps:
+// 1. `readShellWords` splits the command into words, which still have their quotes.
+// 2. `expandShellArguments` and `unquoteShellWord` remove the quotes of a word and expand its variables.
+//
+// A value that is only known at run time becomes a placeholder, `${NAME}`.
 
 /** Words of a command as they are written, with their quotes. */
 export interface RawWords {
@@ -110,20 +113,26 @@ export type ShellVariableLookup = (name: string) => ShellVariable | undefined
 /** Matches `(text)`, with one level of nesting. */
 const parenthesesSource = /\((?:[^()\n]|\([^()\n]*\))*\)/.source
 
-/** A command that prints the folder of the script, or one above it: `$(dirname "$0")`, `$(cd … && pwd)`. */
+/**
+ * Matches a command that prints the folder of the script, or one above it: `$(dirname "$0")`,
+ * `$(cd … && pwd)`.
+ */
 const scriptFolderCommandPattern = new RegExp(
   String.raw`(?=\$\( ?(?:dirname|cd|git rev-parse) )\$\((?:[^()\n]|${parenthesesSource}){1,200}\)`,
   'g',
 )
 
-/** The placeholder for the output of such a command. */
+/**
+ * The placeholder for the output of such a command. It has a fixed name, so that a path that starts at the
+ * script's folder can be recognised later.
+ */
 export const scriptFolderPlaceholder = '${script_dir}'
 
 export const replaceScriptFolderCommands = (text: string): string =>
   text.replaceAll(scriptFolderCommandPattern, () => scriptFolderPlaceholder)
 
-/** Matches a part of a word: `"a"`, `'a'`, `\a`, or text without quotes. */
-const wordPartPattern = new RegExp(
+/** Matches a stretch of a word with one kind of quoting: `"a"`, `'a'`, `\a`, or text without quotes. */
+const quotingSegmentPattern = new RegExp(
   [
     String.raw`"(?<doubleQuoted>(?:\\.|${wordPartSources.bracedVariable}|[^"\\])*)"`,
     "'(?<singleQuoted>[^']*)'",
@@ -148,7 +157,7 @@ function replaceByGroups(
 
 /** Removes the quotes of a word and expands its variables: `"$NAME"-'$a'` becomes `demo-$a`. */
 export const unquoteShellWord = (text: string, findVariable: ShellVariableLookup): string =>
-  replaceByGroups(replaceScriptFolderCommands(text), wordPartPattern, (groups) => {
+  replaceByGroups(replaceScriptFolderCommands(text), quotingSegmentPattern, (groups) => {
     const { doubleQuoted, singleQuoted, escapedCharacter, unquoted } = groups
     // Template tags are filled in before the shell runs, so single quotes do not protect them.
     if (singleQuoted !== undefined) return fillCiTemplateVariables(singleQuoted, findVariable)
@@ -170,7 +179,8 @@ export function expandShellArguments(text: string, findVariable: ShellVariableLo
   const value = unquoteShellWord(text, findVariable)
   const isUnquotedVariable = name !== undefined && !text.startsWith('"')
   if (!isUnquotedVariable) return [value]
-  // Split the value into words. Its variables are already expanded.
+  // A shell splits the value of an unquoted variable into words. The value is already expanded, so no
+  // variable is looked up again.
   const { words } = readShellWords(value, 0, { isArray: true })
   return words.map((word) => unquoteShellWord(word, () => undefined))
 }
@@ -204,8 +214,10 @@ const expansionPattern = new RegExp(
 
 /**
  * Fills in variables and their defaults (`${NAME:-default}`, `${NAME:=default}`). Unknown variables and the
- * output of commands become placeholders: `${NAME}`. In the content of a file, `\"` and backticks stay as
- * they are.
+ * output of commands become placeholders: `${NAME}`.
+ *
+ * Set `isFileContent` for text that a script writes to a file, such as a here-document. There, `\"` and
+ * backticks stay as they are.
  */
 export const expandShellVariables = (
   text: string,
@@ -218,15 +230,19 @@ export const expandShellVariables = (
     if (backtickText !== undefined) {
       if (!isFileContent) return createShellPlaceholder(backtickText)
       // In a file, backticks are rarely a command: comments use them, and so do Traefik's routing rules.
-      return `\`${expandShellVariables(backtickText, findVariable, { isFileContent })}\``
+      const expandedText = expandShellVariables(backtickText, findVariable, { isFileContent })
+      return `\`${expandedText}\``
     }
-    if (escapedCharacter === '"' && isFileContent) return match
-    if (escapedCharacter !== undefined) return escapedCharacter
+    if (escapedCharacter !== undefined) {
+      const keepsBackslash = isFileContent && escapedCharacter === '"'
+      return keepsBackslash ? match : escapedCharacter
+    }
     if (bracedVariable !== undefined) return expandParameter(removeBrackets(bracedVariable), findVariable)
     if (substitution !== undefined) return expandSubstitution(removeBrackets(substitution), findVariable)
     const name = variableName ?? batchVariableName
-    if (name === undefined) return match
-    return findVariable(name)?.text ?? createShellPlaceholder(name)
+    if (name !== undefined) return findVariable(name)?.text ?? createShellPlaceholder(name)
+    // Only `${{ tag }}` is left, which stays as it is.
+    return match
   })
 
 /** Returns the content of `$(…)` or `${…}`. */
@@ -242,10 +258,12 @@ export const createShellPlaceholder = (source: string): string =>
  */
 function expandSubstitution(content: string, findVariable: ShellVariableLookup): string {
   const variable = findVariable(content)
-  // Commands are written in lowercase, as in `$(whoami)`, so `$(NAME)` is taken to be a variable.
+  if (!variable) return createShellPlaceholder(content)
+  // A shell variable can have the name of a command. Commands are written in lowercase, as in `$(whoami)`, so
+  // only `$(NAME)` is taken to mean the variable.
   const isUppercase = content === content.toUpperCase()
-  const isVariable = variable?.isSetBeforeShellRuns === true || isUppercase
-  return variable && isVariable ? variable.text : createShellPlaceholder(content)
+  const meansVariable = variable.isSetBeforeShellRuns === true || isUppercase
+  return meansVariable ? variable.text : createShellPlaceholder(content)
 }
 
 /** Matches `NAME`, `NAME:-default` or `NAME##prefix`. The colon before `-`, `=` and `?` is optional. */
@@ -262,17 +280,21 @@ function expandParameter(expression: string, findVariable: ShellVariableLookup):
   // `${NAME:-default}` and `${NAME:=default}`. With the colon, an empty value counts as unset.
   const isDefaultOperator = /[-=]/.test(operator)
   if (isDefaultOperator) {
-    const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'))
-    if (isSet) return value
-    // A script that writes `${1:-}` checks its argument later, so the empty default is not the real value.
-    const isScriptArgument = /^\d$/.test(name)
-    if (isScriptArgument && operand === '') return createShellPlaceholder(name)
-    const unquotedDefault = operand.replace(quotedTextPattern, '$<content>')
-    return expandShellVariables(unquotedDefault, findVariable)
+    const isUnset = value === undefined || (value === '' && operator.startsWith(':'))
+    return isUnset ? expandDefault(name, operand, findVariable) : value
   }
   // `${NAME#prefix}` and `${NAME%suffix}`. Wildcards are not evaluated.
   const hasWildcardOrVariable = /[*?[$]/.test(operand)
   if (value === undefined || hasWildcardOrVariable) return createShellPlaceholder(expression)
   if (operator.startsWith('#')) return value.startsWith(operand) ? value.slice(operand.length) : value
   return value.endsWith(operand) ? value.slice(0, value.length - operand.length) : value
+}
+
+/** Expands the default in `${NAME:-default}`, for a variable that is not set. */
+function expandDefault(name: string, defaultText: string, findVariable: ShellVariableLookup): string {
+  // A script that writes `${1:-}` checks its argument later, so the empty default is not the real value.
+  const isScriptArgument = /^\d$/.test(name)
+  if (isScriptArgument && defaultText === '') return createShellPlaceholder(name)
+  const unquotedDefault = defaultText.replace(quotedTextPattern, '$<content>')
+  return expandShellVariables(unquotedDefault, findVariable)
 }

@@ -28,11 +28,6 @@ const clusterDescriptionsByPlatform: Readonly<Partial<Record<Platform, () => str
 }
 
 /**
- * Matches the word after a command and its verb: `priorityclass/high` in `kubectl get priorityclass/high`.
- */
-const resourceArgumentPattern = /^\S*\s\S*\s(?<resourceArgument>\S*)/
-
-/**
  * Checks whether a host check asks for a storage class and has no instructions to create it. The basic check
  * lists the storage classes anyway, so such a check needs no checklist row.
  */
@@ -90,6 +85,7 @@ function describeStorageClass({ requiredObject: { name } }: HostCheck): string {
   return isDefaultClass ? t`a storage class marked “(default)”` : t`the storage class ${name}`
 }
 
+/** EKS Auto Mode has its own driver, with a different name. */
 function describeCsiDriver({ requiredObject: { name }, autoModeDriverName }: HostCheck): string {
   if (autoModeDriverName === undefined) return t`the driver ${name}`
   return t`the driver ${name} (Auto Mode: ${autoModeDriverName})`
@@ -104,6 +100,11 @@ export function buildChecklistRow(check: HostCheck, shell: Shell): ChecklistRow 
     remedies: listHostRemedies(check, shell),
   }
 }
+
+/**
+ * Matches the word after a command and its verb: `priorityclass/high` in `kubectl get priorityclass/high`.
+ */
+const resourceArgumentPattern = /^\S*\s\S*\s(?<resourceArgument>\S*)/
 
 /** Says what the command of a check prints if the host cluster has the required object. */
 function describeExpectedOutput(check: HostCheck): string {
