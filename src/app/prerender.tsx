@@ -70,6 +70,8 @@ async function computeVisitorDefaults(): Promise<VisitorDefaults> {
     catalog,
     configFields.overrides,
   )
+  // The embedded JSON has the fields of the config under `values`, and the text of the values file under
+  // `file`.
   return { values: configFields, file: valuesFileText }
 }
 

@@ -30,6 +30,7 @@ export function findSearchResultTarget(result: SearchEntry, formState: FormState
 
 /** Lists the fields in the steps that a result could lead to, best first. */
 function listCandidateLocations(result: SearchEntry): readonly FormLocation[] {
+  // The selected chart version does not have the setting, so no field shows it.
   if (result.onlyInOtherVersions) return []
   const pathLocations = findFormLocations(result.path)
   if (findLensField(result)) {
@@ -41,29 +42,33 @@ function listCandidateLocations(result: SearchEntry): readonly FormLocation[] {
 }
 
 /**
- * Lists the fields for a setting or section. A section such as `sync.toHost.ingresses` is edited through its
- * `enabled` switch. For any other setting, the switch is the setting itself.
+ * Lists the fields for a result that is a setting, or a section of settings. Such a result has two paths. For
+ * the section `sync.toHost.ingresses`, `path` is the section itself, and `editedPath` is its switch
+ * `sync.toHost.ingresses.enabled`. Without such a switch, both paths are the same.
+ * @param pathLocations the fields that edit `result.path`, or else a path above or below it
  */
 function listSettingLocations(
-  { editedPath: switchPath, pathText: dottedSectionPath, stepTitle }: SearchEntry,
-  sectionLocations: readonly FormLocation[],
+  result: SearchEntry,
+  pathLocations: readonly FormLocation[],
 ): readonly FormLocation[] {
-  const switchLocations = findFormLocations(switchPath)
-  const firstFieldId = sectionLocations[0]?.anchor
-  const hasFieldForWholeSection = firstFieldId === dottedSectionPath
-  // A field for the whole section can do more than the switch, so it comes first.
-  if (hasFieldForWholeSection) return [...sectionLocations, ...switchLocations]
-  // A result that names the step which edits its switch leads to that switch, and to no other field.
-  const isListedUnderStep = stepTitle !== null
-  return isListedUnderStep ? switchLocations : [...sectionLocations, ...switchLocations]
+  const editedPathLocations = findFormLocations(result.editedPath)
+  // A field for exactly the result's path can do more than a switch, so it comes first. The `anchor` of a
+  // field is its dotted path.
+  const hasFieldForExactPath = pathLocations[0]?.anchor === result.pathText
+  // The search shows `stepTitle` next to the result. It is the step that edits `editedPath`, so a click must
+  // lead there.
+  const showsStepTitle = result.stepTitle !== null
+  if (showsStepTitle && !hasFieldForExactPath) return editedPathLocations
+  return [...pathLocations, ...editedPathLocations]
 }
 
 /**
- * If the result is a field that edits only a part of a setting, such as one flag in a list of arguments, this
- * returns that field.
+ * Returns the field of a result that is only a part of a setting, such as one flag in a list of arguments.
+ * Returns undefined for any other result.
  */
-export function findLensField({ pathText: pathOrElementId }: SearchEntry): FieldEntry | undefined {
-  return lensFieldsByElementId.get(pathOrElementId)?.entry
+export function findLensField(result: SearchEntry): FieldEntry | undefined {
+  // A part of a setting has no path of its own, so its `pathText` is the ID of its field's element.
+  return lensFieldsByElementId.get(result.pathText)?.entry
 }
 
 /** Standalone and Docker have no host cluster, so the steps that need one are skipped. */

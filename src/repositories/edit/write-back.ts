@@ -76,11 +76,12 @@ export const listClustersInFiles = memoizePerObject(
  * changed virtual cluster has its desired state, and all others are unchanged, except for
  * `otherChangedReleases`. A virtual cluster gets all of its changes or none.
  *
- * There is one task for each virtual cluster that changes. Each round drafts the edits of all open tasks, and
- * ends in one of three ways:
+ * There is one task for each virtual cluster that changes. A task may need several attempts, each of which
+ * chooses other places for its edits. Each round drafts the edits of all open tasks, and ends in one of three
+ * ways:
  * 1. Some tasks are blocked. They are dropped, and the next round drafts the rest.
  * 2. The edited files give the desired states, and are returned.
- * 3. Some results are wrong. The tasks behind them go on to their next attempt.
+ * 3. Some results are wrong. The tasks that caused them go on to their next attempt.
  */
 export async function computeEditedFiles(
   files: readonly NamedFile[],
@@ -88,8 +89,7 @@ export async function computeEditedFiles(
 ): Promise<EditedFilesResult> {
   const clusters = await listClustersInFiles(files)
   const allTasks = await createEditTasks(clusters, desiredStates)
-  // Each attempt of a task chooses other places for its edits. The loop ends, because `draftEdits` blocks a
-  // task after a few attempts.
+  // The loop ends, because `draftEdits` blocks a task after a few attempts.
   const attemptIndexByOpenTask = new Map(allTasks.map((task) => [task, 0]))
   const blockedTasks: BlockedEditTask[] = []
   while (attemptIndexByOpenTask.size > 0) {
@@ -145,8 +145,8 @@ function listChangedLabels(
   clustersBefore: readonly ImportedCluster[],
   clustersAfter: readonly ImportedCluster[],
 ): readonly string[] {
-  // A cluster counts as wrong if it changes without a task. So with no tasks, all changed clusters are
-  // listed.
+  // `listWrongClusters` lists each cluster that has changed although no task asked for it. Given no tasks, it
+  // lists all changed clusters.
   const noTasks: readonly ClusterEditTask[] = []
   const changedClusters = listWrongClusters(clustersBefore, clustersAfter, noTasks)
   return changedClusters.map(({ uniqueLabel }) => uniqueLabel)

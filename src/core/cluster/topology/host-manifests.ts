@@ -83,8 +83,10 @@ export function hasDisruptionBudgetForApp(
 function doesSelectApp(selector: JsonObject, appLabel: string): boolean {
   const requiredAppLabel = read.string(selector, ['matchLabels', 'app'])
   const appExpressions = read.objectList(selector, ['matchExpressions']).filter(({ key }) => key === 'app')
-  if (requiredAppLabel === '' && appExpressions.length === 0) return false
-  if (requiredAppLabel !== '' && requiredAppLabel !== appLabel) return false
+  const hasRequiredAppLabel = requiredAppLabel !== ''
+  const mentionsAppLabel = hasRequiredAppLabel || appExpressions.length > 0
+  const requiresOtherApp = hasRequiredAppLabel && requiredAppLabel !== appLabel
+  if (!mentionsAppLabel || requiresOtherApp) return false
   return matchesLabelSelector({ matchExpressions: appExpressions }, { app: appLabel })
 }
 
@@ -112,7 +114,7 @@ export function readLiteralBackupSetting(values: JsonObject, setting: BackupSett
 
 /** Computes a volume size, such as `17Gi`, that is enough for all backups even if etcd is full. */
 export function computeBackupVolumeSize(values: JsonObject): string {
-  // Jobs from version 1.1.0 of the wizard always asked for this size.
+  // A job with a trial restore was written by version 1.1.0 of the wizard, which always asked for this size.
   if (listHostManifestTexts(values).some(isBackupJobWithTrialRestore)) return '10Gi'
   const etcdVolumeSize = getAtPath(values, [...valuePaths.etcdVolumeClaim, 'size'])
   const etcdVolumeBytes = quantityToNumber(etcdVolumeSize) ?? defaultEtcdVolumeBytes

@@ -85,9 +85,9 @@ function interpolateString(template: string, scope: HclScope, expressionFilter: 
     if (isInReplacedExpression || scope.budget.remainingCharacters < 0) continue
     const expressionSource = readUpToClosingBrace(template, expressionOffset + '${'.length)
     scope.budget.remainingCharacters -= expressionSource.length
-    const result = expressionFilter.test(expressionSource)
-      ? parseExpressionSource(expressionSource)(scope)
-      : undefined
+    if (!expressionFilter.test(expressionSource)) continue
+    const evaluate = parseExpressionSource(expressionSource)
+    const result = evaluate(scope)
     if (result === undefined) continue
     const expressionLength = expressionSource.length + '${}'.length
     if (expressionLength === template.length) return result
@@ -149,6 +149,7 @@ function withBudgetLimit(evaluate: Evaluator): Evaluator {
 /** Parses the binary operators of one precedence level and all higher ones. Level 0 is the lowest. */
 function parseOperation(tokens: HclTokenStream, precedenceLevel: number): Evaluator {
   const operators = hclOperatorsByPrecedence[precedenceLevel]
+  // Above the highest level, there are only operands.
   if (!operators) return parseAccess(tokens)
   let evaluate = parseOperation(tokens, precedenceLevel + 1)
   while (operators.includes(tokens.peek())) {
@@ -238,8 +239,10 @@ function parseCommaSeparated<Part>(
 
 /**
  * Parses an item of a list or map. An unknown item becomes a placeholder, so that the other items stay
- * usable: `[1, var.a]` gives 1 and `${unknown([1, var.a])}`. The placeholder quotes the whole expression, to
- * show what the item may depend on. Braces become spaces there, so that the first `}` ends the placeholder.
+ * usable. For example, `[1, var.a]` gives the items `1` and `${unknown([1, var.a])}`.
+ *
+ * The placeholder quotes the whole expression, to show what the item may depend on. Braces in the expression
+ * become spaces, because a `}` would end the placeholder too early.
  */
 function parseItem(tokens: HclTokenStream): ItemEvaluator {
   const evaluate = parseExpression(tokens)

@@ -69,6 +69,7 @@ export function buildArgoPauseCheckCommands(
   application: InstallerDetails,
   extraObstacleJsonPaths: readonly string[] = [],
 ): readonly PrintedCommand[] {
+  // An Application has the field `operation` while a sync is running.
   const obstaclesJsonPath = `jsonpath={.spec.syncPolicy.automated}{.operation}${extraObstacleJsonPaths.join('')}`
   const printObstacles = buildApplicationKubectlCommand(application, 'get', ['--output', obstaclesJsonPath])
   // Since Argo CD 3.1, a policy such as {"enabled":false,"prune":true} is off as well, so sed removes it.
@@ -118,6 +119,7 @@ function buildDirectPauseStep(application: InstallerDetails, text: string): Inst
   return { text, title: getPauseTitle(), commands: [command], note: notes.join(' ') }
 }
 
+/** Builds the step for an owner that applies the Application from Git, such as a parent Application. */
 function buildPauseInGitStep(application: InstallerDetails, owner: ReleaseOwner): InstallerStep {
   // The owner is synced before the patch: the patch would trigger a self-healing owner, whose own sync would
   // then block ours.
@@ -180,8 +182,9 @@ function getPauseTitle(): string {
 }
 
 /**
- * The check must be repeated after each commit: if valuesObject has a null, an update by the ApplicationSet
- * also replaces the ignored fields (applicationset/utils/createOrUpdate.go).
+ * Tells the user to repeat the check after each commit, because a commit can end the pause. If the Helm
+ * values contain a null, an ApplicationSet replaces even the fields that it was told to ignore, such as the
+ * sync policy (applicationset/utils/createOrUpdate.go).
  */
 function explainRepeatingCheck(): string {
   return t`You should see "paused". Continue only then. Repeat it after each commit.`

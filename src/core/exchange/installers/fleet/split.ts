@@ -4,16 +4,16 @@ import { isObject, type Json, type JsonArray, type JsonObject, asList } from '..
 // Splits the values of a fleet (several virtual clusters) into the settings that all share, and those that
 // contain the name of one virtual cluster. The name passes through three forms:
 // 1. The user may type `each-vcluster` (`namePlaceholder`) to mean "the name of each virtual cluster".
-// 2. That becomes the name of a made-up release, `placeholderRelease`, for which the form also produces its
-//    values. A setting depends on the name if it contains this made-up name.
+// 2. That becomes the name of `madeUpRelease`. The form also generates its own settings for this release. So
+//    a setting depends on the name if it contains the made-up name.
 // 3. The made-up name is replaced with the real name of each virtual cluster.
 
 /** A name that no setting contains by chance, so each setting that contains it depends on the name. */
 export const placeholderRelease = { name: 'qzprobeqz', namespace: addVclusterPrefix('qzprobeqz') } as const
 
 /**
- * Replaces the name of `placeholderRelease` in a text with a real name. The replacement is a function, so
- * that a `$` in the name has no special meaning.
+ * Replaces the made-up name in a text with a real name. The replacement is a function, so that a `$` in the
+ * name has no special meaning.
  */
 export const replacePlaceholderReleaseName = (text: string, name: string): string =>
   text.replaceAll(placeholderRelease.name, () => name)
@@ -41,9 +41,11 @@ function mapStrings(value: Json, change: (text: string) => string): Json {
 
 /**
  * Replaces `release: NAME` in label selectors with "the label `release` exists", so that all virtual clusters
- * can share the selector. This works because a selector looks only into its own namespace, which has one
- * release. Dropping the label would also select pods of tenants, which can have the same label `app`. Those
- * pods cannot have `release`, because vCluster renames that label.
+ * can share the selector. The selector still finds the same pods, because it looks only into its own
+ * namespace, which has one release.
+ *
+ * We cannot simply drop `release` from the selector, because pods of tenants may match its other labels, such
+ * as `app`. Pods of tenants never have the label `release`, because vCluster renames it.
  */
 function removeNameFromSelectors(value: Json): Json {
   if (isList(value)) return value.map(removeNameFromSelectors)
@@ -66,43 +68,44 @@ function removeNameFromSelectors(value: Json): Json {
 }
 
 /**
- * Returns either the settings that contain the placeholder name, or all others. Helm replaces lists, so a
- * list stays whole.
+ * Returns either the settings that contain the made-up name, or all others. A map is split into its entries.
+ * A list stays whole, because Helm does not merge lists.
  */
-function pickSettings(values: JsonObject, group: 'with-name' | 'without-name'): JsonObject {
+function pickSettings(values: JsonObject, wantedGroup: 'with-name' | 'without-name'): JsonObject {
   const entries: (readonly [string, Json])[] = []
   for (const [key, value] of Object.entries(values)) {
-    const containsName = JSON.stringify([key, value]).includes(placeholderRelease.name)
-    const groupOfSetting = containsName ? 'with-name' : 'without-name'
-    const hasNameInsideMap = containsName && isObject(value) && !key.includes(placeholderRelease.name)
-    if (hasNameInsideMap) {
-      const child = pickSettings(value, group)
-      if (Object.keys(child).length > 0) entries.push([key, child])
-    } else if (groupOfSetting === group) {
-      entries.push([key, value])
+    const isNameInKey = key.includes(placeholderRelease.name)
+    const isNameInValue = JSON.stringify(value).includes(placeholderRelease.name)
+    // Such a map may have entries of both groups.
+    if (isObject(value) && isNameInValue && !isNameInKey) {
+      const pickedEntries = pickSettings(value, wantedGroup)
+      if (Object.keys(pickedEntries).length > 0) entries.push([key, pickedEntries])
+      continue
     }
+    const group = isNameInKey || isNameInValue ? 'with-name' : 'without-name'
+    if (group === wantedGroup) entries.push([key, value])
   }
   return Object.fromEntries(entries)
 }
 
-/** Replaces the `each-vcluster` that the user has typed with the name of `placeholderRelease`. */
+/** Replaces the `each-vcluster` that the user has typed with the made-up name. */
 export const insertPlaceholderReleaseName = (values: JsonObject): JsonObject =>
   mapStrings(values, (text) => replaceName(text, namePlaceholder, placeholderRelease.name)) as JsonObject
 
-/** Replaces the name of `placeholderRelease` in all keys and strings with a real name. */
-const replacePlaceholderInValues = (values: Json, name: string): JsonObject =>
+/** Replaces the made-up name in all keys and strings with a real name. */
+const replaceMadeUpNameInValues = (values: Json, name: string): JsonObject =>
   mapStrings(values, (text) => replacePlaceholderReleaseName(text, name)) as JsonObject
 
-/** Returns all values of one virtual cluster, as Helm merges its two files. */
+/** Returns all values of one virtual cluster: the shared settings together with those that have its name. */
 export const buildFleetMemberValues = (formValues: JsonObject, name: string): JsonObject =>
-  replacePlaceholderInValues(removeNameFromSelectors(insertPlaceholderReleaseName(formValues)), name)
+  replaceMadeUpNameInValues(removeNameFromSelectors(insertPlaceholderReleaseName(formValues)), name)
 
-/** Splits the values that the form produces for `placeholderRelease`. */
+/** Splits the values that the form generates for `madeUpRelease`. */
 export function splitFleetValues(formValues: JsonObject): SharedAndPerClusterValues {
   const values = removeNameFromSelectors(insertPlaceholderReleaseName(formValues)) as JsonObject
   const nameDependentValues = pickSettings(values, 'with-name')
   return {
     sharedValues: pickSettings(values, 'without-name'),
-    getClusterOverrides: (name) => replacePlaceholderInValues(nameDependentValues, name),
+    getClusterOverrides: (name) => replaceMadeUpNameInValues(nameDependentValues, name),
   }
 }

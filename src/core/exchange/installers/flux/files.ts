@@ -44,9 +44,6 @@ const valuesKey = 'values.yaml'
 /** Matches a chart in an OCI registry, such as `oci://host/path/vcluster`. */
 const ociChartPattern = /^(?<repositoryUrl>oci:\/\/[^/]+(?:\/[^/]+)*)\/(?<chartName>[^/]+)\/?$/
 
-/** Matches `${` and `$$`, which the variable substitution of Flux would change. */
-const variableSyntaxPattern = /\$[{$]/
-
 /**
  * Returns the files for Flux. Source: the CRDs of fluxcd/source-controller and fluxcd/helm-controller
  * (HelmRelease v2).
@@ -186,6 +183,9 @@ function buildHelmRelease(
     spec: { ...spec, ...chartAndValuesFields },
   }
 }
+
+/** Matches `${` and `$$`, which the variable substitution of Flux would change. */
+const variableSyntaxPattern = /\$[{$]/
 
 function hasVariableSyntax(object: JsonObject): boolean {
   return variableSyntaxPattern.test(JSON.stringify(object))

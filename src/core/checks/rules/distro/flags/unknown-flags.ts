@@ -43,6 +43,7 @@ export const unknownFlagRule: Rule = {
   id: 'flag-unknown',
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: (context) => (findUnknownFlags(context).some(({ isFatal }) => isFatal) ? 'error' : 'warning'),
+  // If several distributions are enabled, the Kubernetes version is unclear, so the rule does not apply.
   hiddenIfSeveralEnabled: 'distro',
   title: 'Unknown flag',
   why: 'A component exits at startup if it gets a flag that it does not know.',
@@ -89,6 +90,7 @@ function analyseUnknownFlag(flag: ComponentFlag, kubeMinor: number | null): Unkn
   const otherComponent = kubernetesComponents.find((component) =>
     isOptionSupported(loadKnownFlags(component), flag.name, kubeMinor),
   )
+  // A flag of another component is misplaced, not misspelt.
   const intendedName = otherComponent ? null : guessIntendedOption(knownFlags, flag.name, kubeMinor)
 
   // A Kubernetes version outside our table may have flags that we do not know. Even so, a flag is certainly
