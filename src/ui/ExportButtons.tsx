@@ -62,7 +62,8 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
   const copy = (event: React.MouseEvent): void => {
     stopClickPropagation(event)
     const textToCopy = isLoading() ? waitForProps().then((loadedProps) => loadedProps.getText()) : getText()
-    // The write starts during the click, even if its text comes later.
+    // Safari allows copying only during the click, so the write starts now, even if the text is still a
+    // promise.
     writeClipboard(textToCopy).then(
       () => {
         setOutcome('copied')

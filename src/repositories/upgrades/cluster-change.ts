@@ -21,30 +21,32 @@ import type { NamedFile } from './identify.ts'
 import type { AssessedCluster } from './assess-clusters.ts'
 import type { PlannedChange } from './describe-change.ts'
 
-// Computes how the user's files change when virtual clusters take their next upgrade step, and describes such
-// a step for a pull request. Several clusters can take their chart version from the same line of a file, and
-// must then be upgraded together.
+// Computes how the user's files change when virtual clusters get their next upgrade, and describes such an
+// upgrade for a pull request.
+//
+// The "version line" of a cluster is the line of a file that sets its chart version. Clusters that share a
+// version line must be upgraded together.
 
-/** A virtual cluster with a next step. */
+/** A virtual cluster that has a next upgrade. */
 export type UpgradableCluster = AssessedCluster & { readonly nextUpgrade: NextUpgrade }
 
 export const isUpgradable = (cluster: AssessedCluster): cluster is UpgradableCluster =>
   cluster.nextUpgrade !== null
 
 /**
- * Returns the files after a virtual cluster's next step. Clusters that share its version line take their
- * steps with it.
+ * Returns the files after the next upgrade of `chosenCluster`, and of the clusters that share its version
+ * line.
  */
 export function computeFilesForNextUpgrade(
   openedFiles: readonly NamedFile[],
   allClusters: readonly AssessedCluster[],
   chosenCluster: UpgradableCluster,
 ): Promise<EditedFilesResult> {
-  const versionLine = findVersionLineKey(chosenCluster)
+  const chosenLineKey = findVersionLineKey(chosenCluster)
   const clustersOnLine =
-    versionLine === null
+    chosenLineKey === null
       ? [chosenCluster]
-      : allClusters.filter(isUpgradable).filter((cluster) => findVersionLineKey(cluster) === versionLine)
+      : allClusters.filter(isUpgradable).filter((cluster) => findVersionLineKey(cluster) === chosenLineKey)
   const clustersToUpgrade = clustersOnLine.filter((cluster) => {
     const isChosen = cluster.uniqueLabel === chosenCluster.uniqueLabel
     return isChosen || !isExcludedByVersionConflict(cluster, clustersOnLine)
@@ -53,8 +55,8 @@ export function computeFilesForNextUpgrade(
 }
 
 /**
- * Returns the files that change with all steps that need no decision, and the labels of the clusters that are
- * left out.
+ * Returns the files that change with all upgrades that need no decision of the user, and the labels of the
+ * outdated clusters that are left out.
  */
 export async function computeFilesForReadyUpgrades(
   openedFiles: readonly NamedFile[],
@@ -90,15 +92,15 @@ export function groupBySharedVersion(
   const noVersionLine = ''
   const clustersByLine = groupItems(allClusters, (cluster) => findVersionLineKey(cluster) ?? noVersionLine)
   const groupsByCluster = new Map<AssessedCluster, readonly AssessedCluster[]>()
-  for (const [versionLine, clustersOnLine] of clustersByLine) {
-    const isShared = versionLine !== noVersionLine && clustersOnLine.length > 1
+  for (const [lineKey, clustersOnLine] of clustersByLine) {
+    const isShared = lineKey !== noVersionLine && clustersOnLine.length > 1
     if (!isShared) continue
     for (const cluster of clustersOnLine) groupsByCluster.set(cluster, clustersOnLine)
   }
   return groupsByCluster
 }
 
-/** Formats the next step of a virtual cluster as Markdown for a pull request. */
+/** Formats the next upgrade of a virtual cluster as Markdown for a pull request. */
 export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: EditedFilesResult): string {
   const { from, to, plan } = cluster.nextUpgrade
   const blockersWithUnreadableValues = cluster.blockers.filter(
@@ -130,9 +132,9 @@ function listMarkdownNotes(
 ): readonly string[] {
   const notes: string[] = []
   if (versionFromComment) notes.push(describeHeaderVersion(versionFromComment))
-  // If values come from a Secret and no file changes, the instructions for manual edits are left out, because
-  // they could show those values. A note says so instead. If a file does change, the instructions stay, and
-  // `formatPullRequestComment` adds that note itself.
+  // The instructions for manual edits could show values from a Secret, so a note replaces them. This is done
+  // only if no file changes. Otherwise `formatPullRequestComment` adds the same note, and the instructions
+  // stay.
   if (importedRelease.hasValuesFromSecret && changedFiles.length === 0) {
     notes.push(t`The changed lines are left out, because some values come from a Secret.`)
   } else {
@@ -154,28 +156,29 @@ function findVersionLineKey({ tracedCluster }: AssessedCluster): string | null {
 }
 
 /**
- * Checks whether a cluster must be left out because another one needs a different version on the same line.
- * In such a conflict, a cluster for which we found no installer gives way to a cluster that has, or may have,
- * an installer.
+ * Checks whether a cluster must be left out, because another cluster needs a different version on the same
+ * version line. Only a cluster that nothing installs gives way in such a conflict.
  */
 function isExcludedByVersionConflict(
   cluster: UpgradableCluster,
   upgradingClusters: readonly UpgradableCluster[],
 ): boolean {
-  if (!hasNoInstaller(cluster)) return false
+  if (mayBeInstalled(cluster)) return false
   const versionLine = findVersionLineKey(cluster)
   if (versionLine === null) return false
   return upgradingClusters.some(
     (other) =>
-      !hasNoInstaller(other) &&
+      mayBeInstalled(other) &&
       other.nextUpgrade.version !== cluster.nextUpgrade.version &&
       findVersionLineKey(other) === versionLine,
   )
 }
 
-/** `isInstallerFound` can also be null, if a part that may install the cluster is not evaluated. */
-function hasNoInstaller({ isInstallerFound }: AssessedCluster): boolean {
-  return isInstallerFound === false
+/**
+ * Checks whether an installer was found, or may be in a part of the repository that was not evaluated (null).
+ */
+function mayBeInstalled({ isInstallerFound }: AssessedCluster): boolean {
+  return isInstallerFound !== false
 }
 
 function toDesiredState({

@@ -20,8 +20,9 @@ const noMember = ''
 const useSelectedName = create<string>()(() => noMember)
 
 /**
- * The member state that was built last, and the config that it was built from. It is reused while the config
- * stays the same. After an edit, it supplies the view before that edit.
+ * The member state that was built last, and the config that it was built from. The state is reused while the
+ * config stays the same. When the config changes, the view of this state becomes `viewBeforeEdit` of the next
+ * one.
  */
 let cache: { readonly fleetConfig: Config; readonly memberState: WizardState } | undefined
 
@@ -80,7 +81,8 @@ export function buildMemberState(state: WizardState, memberName: string): Wizard
 }
 
 function buildMemberConfig(fleetConfig: Config, memberName: string): Config {
-  // The release first gets a placeholder name. The values that then contain it are rewritten for the member.
+  // Some values depend on the name of the release. Renaming the release to a placeholder puts that
+  // placeholder into these values, and `buildFleetMemberValues` then replaces it with the member's name.
   const placeholderConfig = computeConfigAfterAction(
     { type: 'edit', patch: { release: placeholderRelease } },
     fleetConfig,

@@ -18,6 +18,8 @@ import {
 // `privateNodes.autoNodes` describes pools of worker machines that are created automatically. This file
 // repeats the checks of those pools that the vCluster control plane runs at startup. Each rejection is a
 // value that would make it exit.
+//
+// `readScalarAtDottedPath` returns '' for a field that is not set.
 
 /** A group of pools, or a pool, with its place in the values. */
 interface Section {

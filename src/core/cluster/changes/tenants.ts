@@ -8,6 +8,9 @@ import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './r
 
 // Lists what a change of sync settings, policies or integrations does to the objects that tenants already
 // have in a running virtual cluster.
+//
+// An effect lists the settings that the user can revert to avoid it. If none of these settings has changed,
+// the user must revert the whole section at its `fallbackSectionPath`.
 
 /** An effect that editing certain sections of the values can have. */
 interface SectionEffect {
@@ -22,11 +25,13 @@ interface SectionEffect {
 }
 
 /**
- * What a changed section does to existing objects, beyond starting or ending their sync. Source:
- * pkg/controllers and pkg/integrations of loft-sh/vcluster 0.36.1; read, not measured.
+ * What a changed section does to existing objects, beyond starting or ending their sync. The source is the
+ * code in pkg/controllers and pkg/integrations of loft-sh/vcluster 0.36.1. The effects were not tested on a
+ * cluster.
  * @checked 2026-12-26
  */
 const sectionEffects: readonly SectionEffect[] = [
+  // Classes in the virtual cluster are deleted unless they are synced from the host cluster.
   {
     effectId: 'classes-deleted',
     sections: listSubsections('sync.fromHost', [
@@ -37,6 +42,7 @@ const sectionEffects: readonly SectionEffect[] = [
     ]),
     isTriggered: areClassesNewlyLimited,
   },
+  // New volume claims that name a storage class of the host cluster stay Pending.
   { effectId: 'claims-pending', sections: ['sync.toHost.storageClasses'], isTriggered: isTurnedOn },
   { effectId: 'policies-enforced', sections: ['sync.toHost.networkPolicies'], isTriggered: isTurnedOn },
   {
@@ -211,7 +217,10 @@ function hasNewRequiredExpression(
   )
 }
 
-/** Reports a stricter Pod Security level. */
+/**
+ * Reports a stricter Pod Security level. Pods that break it keep running, but their status is no longer
+ * synced.
+ */
 function listPodSecurityEffects(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
@@ -226,17 +235,17 @@ function rankPodSecurityLevel(release: RenderedRelease): number {
 }
 
 /**
- * A narrower node selector removes nodes from the virtual cluster if only the selected nodes are synced.
- * Otherwise it affects only new pods.
+ * Reports a narrower selection of nodes. If only the nodes with certain labels are synced, the other nodes
+ * are deleted from the virtual cluster. Otherwise the labels only decide where new pods run.
  */
 function listNodeSelectorEffects(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
 ): readonly ChangeEffect[] {
   const isSelectorNarrower = hasNewRequiredLabel(runningRelease, newRelease, nodeLabelsPath)
-  const areFewerNodesSynced =
-    areOnlyLabelledNodesSynced(newRelease) &&
-    (isSelectorNarrower || !areOnlyLabelledNodesSynced(runningRelease))
+  const wasSyncLimited = areOnlyLabelledNodesSynced(runningRelease)
+  const isSyncLimited = areOnlyLabelledNodesSynced(newRelease)
+  const areFewerNodesSynced = isSyncLimited && (!wasSyncLimited || isSelectorNarrower)
   if (areFewerNodesSynced) {
     const switchPaths = listSubsections(nodesSection, ['enabled', 'selector.all']).map(splitDottedPath)
     return [createEffect('nodes-deleted', switchPaths, { fallbackSectionPath: nodeLabelsPath })]

@@ -45,8 +45,10 @@ interface NodeContext {
    */
   readonly parentName: string
   /**
-   * `data of a Secret` makes the node a secret in any case. Any other reason is only reported if the node
-   * turns out to be a secret. Null means that the node's name would be the reason.
+   * The reason to report if the node is a secret:
+   * - 'flag' or 'environment variable' if `name` is that of a flag or variable.
+   * - 'data of a Secret' inside the data of a Kubernetes Secret, where every scalar is a secret.
+   * - Null if `name` is an ordinary key. The reason is then 'name says secret'.
    */
   readonly reason: SecretReason | null
 }
@@ -102,11 +104,11 @@ function findSecretReason({ name, parentName, reason }: NodeContext, text: strin
   if (secretMapKeys.has(parentName) && looksLikeGeneratedPassword(name, text)) return 'name says secret'
   if (isAnnotationNamingSecretObject(parentName, name, text)) return null
 
-  // A value that is empty, a template or already redacted is judged by its name alone, so that callers can
-  // still search its template or its comment for a secret.
-  const isSecret = couldBeLiteralSecret(text) ? isSecretGivenItsName(name, text) : doesNameSuggestSecret(name)
-  if (!isSecret) return null
-  return reason ?? 'name says secret'
+  const nameReason = reason ?? 'name says secret'
+  if (couldBeLiteralSecret(text)) return isSecretGivenItsName(name, text) ? nameReason : null
+  // The text is no secret itself: it is empty, a template or already redacted. It is still reported if its
+  // name suggests a secret, so that callers can search the template or a comment beside it.
+  return doesNameSuggestSecret(name) ? nameReason : null
 }
 
 /**
@@ -137,6 +139,8 @@ function isAnnotationNamingSecretObject(parentName: string, key: string, text: s
 }
 
 function collectSiblingFacts(siblings: readonly KeyedNode<unknown>[]): SiblingFacts {
+  // If several keys could name the `value`, one whose text suggests a secret wins. Otherwise only `name`
+  // counts.
   const nameFields = siblings.filter(({ key, text }) => variableNameKeys.has(key) && text !== null)
   const secretLikeField = nameFields.find(({ text }) => doesNameSuggestSecret(text ?? ''))
   const nameField = secretLikeField ?? nameFields.find(({ key }) => key === 'name')
@@ -203,6 +207,8 @@ function deriveValueFieldContext(
   // In a toleration such as `{ key: token, value: abc, effect: NoSchedule }`, `key` names a taint and not a
   // variable.
   if (variableName === null || isToleration) return parentContext
+  // In `password: { name: db, value: abc }`, the parent shows that the value is a secret, so its name is
+  // kept.
   const isOnlyParentSecretLike =
     doesNameSuggestSecret(parentContext.name) && !doesNameSuggestSecret(variableName)
   if (isOnlyParentSecretLike) return parentContext

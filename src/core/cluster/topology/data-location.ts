@@ -40,8 +40,8 @@ export function isStoreInsideControlPlane(store: Store): boolean {
 }
 
 /**
- * Returns the name of the volume with the data. The chart mounts "data", but `--data-dir=/fast/etcd` leads to
- * the volume at `/fast`. Returns '' if no volume has that folder.
+ * Returns the name of the volume with the data, which is normally "data". With a flag such as
+ * `--data-dir=/fast/etcd`, it is the volume that contains this folder, or '' if none does.
  */
 function findDataVolumeName(container: JsonObject): string {
   const dataFolder = findCustomDataFolder(container)

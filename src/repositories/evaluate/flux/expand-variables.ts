@@ -74,7 +74,8 @@ export function expandFluxVariables(text: string, variables: FluxVariables, dept
     usedVariables.push(...expansion.usedVariables)
     output += expansion.text
     remainingText = remainingText.slice(expression.length)
-    isSingleVariable = expression.length === text.length && expansion.usedVariables.length === 1
+    const isWholeText = expression === text
+    isSingleVariable = isWholeText && expansion.usedVariables.length === 1
   }
   return { text: output + remainingText, usedVariables, isSingleVariable }
 }
@@ -110,7 +111,8 @@ function evaluateExpression(expression: string, variables: FluxVariables, depth:
   if (shouldUseDefault) return expandFluxVariables(defaultText, variables, depth + 1)
 
   const hasOperator = modifier !== '' && !hasDefault
-  const isPlaceholder = variable?.encryptedText !== undefined
-  const text = hasOperator && !isPlaceholder ? applyShellOperator(value, modifier) : value
+  // An operator would garble the placeholder that stands for a value that we cannot read.
+  const isValueUnreadable = variable?.encryptedText !== undefined
+  const text = hasOperator && !isValueUnreadable ? applyShellOperator(value, modifier) : value
   return { text, usedVariables }
 }
