@@ -81,8 +81,8 @@ function registerStartupHandlers(session: EditorSession): void {
     const canWatchFiles = session.editorCapabilities.workspace?.didChangeWatchedFiles?.dynamicRegistration
     if (!canWatchFiles) return
     const watchers = [{ globPattern: `**/${teamFileName}` }]
-    // If the editor declines to watch the team's file, that file is still read again when it is saved, and
-    // with each change.
+    // The editor may decline to watch the team's file, which does no harm. We also read that file again when
+    // the user saves it, and whenever a document is linted.
     connection.client.register(DidChangeWatchedFilesNotification.type, { watchers }).catch(() => {})
   })
 }

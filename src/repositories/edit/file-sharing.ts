@@ -5,8 +5,12 @@ import type { ClusterEditTask } from './edit-task.ts'
 import { findVersionLine } from './line-edits.ts'
 import { findPlaceOfSetting, formatPlaceKey, listWritablePlaces, type ValuesPlace } from './values-places.ts'
 
-// Several virtual clusters can take values from the same block of YAML, such as a Kustomize base. This module
-// tells whether an edit of such a place would also change clusters that should not get it.
+// Several virtual clusters can take values from the same block of YAML, such as a Kustomize base. Such a
+// block is called a "place". This module tells whether an edit of a place would also change clusters that
+// should not get the change.
+//
+// A "task" lists the changes that one cluster is meant to get. A cluster without a task is meant to stay as
+// it is.
 
 /** Answers questions about the files that virtual clusters have in common, for one set of edit tasks. */
 export interface FileSharing {
@@ -32,8 +36,8 @@ export interface SharedEditEffect {
 }
 
 /**
- * The lookup tables behind `FileSharing`. A cluster whose values we cannot trace to files is stored as null,
- * which is never looked up.
+ * The lookup tables behind `FileSharing`. The key types allow null only because `tracedCluster` is null if we
+ * cannot trace the values of a cluster to files. No lookup uses null.
  */
 interface SharingIndex {
   readonly taskByCluster: ReadonlyMap<TracedClusterWithFiles | null, ClusterEditTask>
@@ -73,8 +77,10 @@ export function analyseFileSharing(
 
 /**
  * Lists the virtual clusters that have no task, and for which we found no installer, such as a draft. They
- * probably do not run, so an edit for another cluster may change them too. The list is empty if the edited
- * clusters lack an installer as well, because all are then equally likely to run.
+ * probably do not run, so an edit for another cluster may change them too.
+ *
+ * The list is empty if we found no installer for any edited cluster either. A missing installer is then no
+ * sign that a cluster does not run.
  */
 export function listUneditedClustersWithoutInstaller(
   importedClusters: readonly ImportedCluster[],
@@ -131,6 +137,7 @@ function computeEditEffect(index: SharingIndex, place: ValuesPlace, change: Path
   }
   const clusters = lookUpClustersOfPlace(index, place)
   const intendedClusterCount = clusters.filter(shouldGetChange).length
+  // The edit does not reach a cluster that takes the setting from another place, such as its own overlay.
   const unintendedClusters = clusters.filter(
     (cluster) => !shouldGetChange(cluster) && !isSetInOtherPlace(cluster, change.path, place),
   )

@@ -61,8 +61,11 @@ export function removeTeamFile(): void {
 }
 
 /**
- * Makes the page honour comments in the values file that accept a finding. The team policy evaluates these
- * comments, so this sets a policy: that of the loaded team file, or else one without rules.
+ * Makes the page honour comments in the values file that accept a finding.
+ *
+ * These comments are evaluated by the team policy, and the page has no policy until a team file is activated.
+ * Activating sets a policy even if no team file is loaded. That policy has no rules, but still evaluates the
+ * comments.
  */
 export function startCheckingAcceptanceComments(): void {
   const loadedTeamFile = useTeamFile.getState()

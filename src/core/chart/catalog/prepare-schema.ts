@@ -9,8 +9,9 @@ import { isPatternSafeInJavaScript, matchesGoPattern } from './schema-patterns.t
 type EditableSchema = Record<string, Json>
 
 /**
- * A subschema with patterns in `patternProperties` that are not safe for JavaScript's engine. The validator
- * replaces these patterns before each validation.
+ * A subschema with patterns in `patternProperties` that are not safe for JavaScript's engine. A pattern for
+ * keys cannot become a `format`. So before each validation, the caller replaces such a pattern with a safe
+ * one that lists the matching keys.
  */
 export interface KeyPatternSubschema {
   readonly subschema: EditableSchema

@@ -119,6 +119,7 @@ export function isSubchartEnabled(
   }
   const switchesByTag = values['tags']
   if (!isObject(switchesByTag)) return true
+  // A subchart is disabled only if one of its tags is off and none is on.
   const isAnyTagOn = tags.some((tag) => switchesByTag[tag] === true)
   const isAnyTagOff = tags.some((tag) => switchesByTag[tag] === false)
   return isAnyTagOn || !isAnyTagOff
@@ -131,6 +132,7 @@ function addImportedValues(chart: ParsedChart): ParsedChart {
   // The subcharts come first, because a chart may import what they have imported.
   const subcharts = chart.subcharts.map(addImportedValues)
   if (!chart.dependencies) return { ...chart, subcharts }
+  // A null removes a default. The nulls must stay until the final merge with the user's overrides.
   const defaults = coalesceChartValues({ ...chart, subcharts }, {}, 'keep-nulls')
   addMissingValues(defaults, collectImportedValues(chart.dependencies, defaults), 'keep-nulls')
   return { ...chart, subcharts, values: defaults }

@@ -13,20 +13,18 @@ import type { RuleContext, Fix, Finding } from './rule.ts'
 // Checks that a fix which a rule offers as `safe` really is. A safe fix is applied with one click or by
 // `lint --fix`, so it must not lose input, write an assumed name or tighten a limit.
 
-/** What a fix does to the overrides. A replaced value appears in both lists. */
+/**
+ * What a fix does to the overrides. Each entry of the two lists is a value with its path. A replaced value
+ * appears in both lists.
+ */
 interface FixDiff {
   /** The branches of the overrides that the fix edits, before the fix. */
   readonly oldOverrides: JsonObject
+  /** The values that exist only before the fix. `otherValue` is what the path has after the fix. */
   readonly removals: readonly UnmatchedValue[]
+  /** The values that exist only after the fix. */
   readonly additions: readonly UnmatchedValue[]
 }
-
-/** Matches the keys of settings that reflect a deliberate choice: scheduling, numbers of pods, versions. */
-const deliberateKeyPattern =
-  /^(replicas|tag|digest|version|affinity|nodeSelector|tolerations|topologySpreadConstraints)$/
-
-/** Matches the `v` of a version such as `v0.36.1`, and everything but letters, digits and dots. */
-const insignificantCharacterPattern = /^v(?=\d)|[^a-z0-9.]/g
 
 /** Changes the kind of a fix from `safe` to `confirm` unless it is safe to apply. */
 export function requireConfirmationIfUnsafe(fix: Fix, finding: Finding, context: RuleContext): Fix {
@@ -43,8 +41,8 @@ function isSafeToApply({ patch }: Fix, finding: Finding, context: RuleContext): 
   if (patch.release && finding.severity !== 'error') return false
   const { edits = [] } = patch
   const diff = computeFixDiff(edits, context)
-  const losesInput = diff.removals.some((removal) => !isHarmlessRemoval(removal, diff, finding, context))
-  if (losesInput) return false
+  const keepsAllInput = diff.removals.every((removal) => isHarmlessRemoval(removal, diff, finding, context))
+  if (!keepsAllInput) return false
   if (edits.some((edit) => scalesOrDisables(edit, context))) return false
   const hasRiskyAddition = diff.additions.some(
     (addition) => writesAssumedName(addition, diff, context) || tightensLimit(addition, diff, context),
@@ -93,6 +91,9 @@ function differOnlyInSpelling(a: Json, b: Json): boolean {
   return hasSignificantText && significantText === normaliseSpelling(b)
 }
 
+/** Matches the `v` of a version such as `v0.36.1`, and everything but letters, digits and dots. */
+const insignificantCharacterPattern = /^v(?=\d)|[^a-z0-9.]/g
+
 function normaliseSpelling(value: string | number | boolean): string {
   return String(value).toLowerCase().replace(insignificantCharacterPattern, '')
 }
@@ -123,10 +124,16 @@ function isMovedFromObsoleteKey(
   return additionCount > 0 && additionCount >= removals.filter(hasSameValue).length
 }
 
+/** Matches the keys of settings that reflect a deliberate choice: scheduling, numbers of pods, versions. */
+const deliberateKeyPattern =
+  /^(replicas|tag|digest|version|affinity|nodeSelector|tolerations|topologySpreadConstraints)$/
+
 /**
- * Checks whether the value is what an error reports, so that nothing that works is lost with it. A switch or
- * another deliberate choice, such as `replicas`, never counts: only the user knows whether to give up that
- * choice or to change another setting.
+ * Checks whether the finding reports the removed value as an error. Such a value does not work, so nothing is
+ * lost with it.
+ *
+ * The result is false for a boolean or another deliberate choice. For example, if 3 replicas conflict with
+ * SQLite, only the user knows whether to give up the replicas or SQLite.
  */
 function isCauseOfError({ path, value }: UnmatchedValue, finding: Finding): boolean {
   if (finding.severity !== 'error') return false
@@ -196,10 +203,10 @@ function tightensLimit(
   const isOnlyMoved = removals.some((removal) => isSameJson(removal.value, value))
   if (isOnlyMoved) return false
   const currentLimit = getAtPath(context.values, path) ?? findLimitRangeDefault(path, context)
-  // Any first limit is tighter than none. A current limit that is no valid quantity counts as 0, so it may be
-  // replaced.
-  const currentAmount = currentLimit === undefined ? Infinity : (quantityToNumber(currentLimit) ?? 0)
-  return newAmount < currentAmount
+  const isFirstLimit = currentLimit === undefined
+  if (isFirstLimit) return newAmount < Infinity
+  // A current limit that is not a valid quantity counts as 0, so the fix may replace it.
+  return newAmount < (quantityToNumber(currentLimit) ?? 0)
 }
 
 /** Checks for a path that ends like `resources.limits.memory`. */

@@ -80,6 +80,7 @@ function validateRequestsAgainstLimits(
   for (const [resourceName, request] of Object.entries(requests)) {
     const limit = limits[resourceName]
     if (canOvercommitResource(resourceName)) {
+      // Both amounts are rounded up to thousandths first, so smaller differences do not count.
       const exceedsLimit = limit !== undefined && convertToThousandths(request) > convertToThousandths(limit)
       if (exceedsLimit) reporter.reject(t`the request is larger than the limit`, resourceName)
     } else if (limit === undefined) {

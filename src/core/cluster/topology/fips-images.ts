@@ -15,8 +15,8 @@ interface ImageEdit {
 type SettingReader = (key: string) => string
 
 /**
- * Older charts get FIPS images from another repository, and newer ones by another tag. FIPS builds for
- * private nodes and Standalone came with the same version.
+ * From chart 0.31 on, a tag selects the FIPS build of an image. Older charts get FIPS images from another
+ * repository. Chart 0.31 is also the first with FIPS builds for private nodes and Standalone.
  */
 export const firstChartMinorWithFipsTags = 31
 

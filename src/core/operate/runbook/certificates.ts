@@ -71,8 +71,9 @@ function buildCertsCommand({ config }: RunbookContext, verb: string): PrintedCom
   return buildShellCommand(`vcluster certs ${verb}`, name, ['--namespace', namespace])
 }
 
-function isStoreInEmptyDir({ dataVolume: controlPlaneVolume, deployedEtcd }: RunbookContext): boolean {
-  if (controlPlaneVolume) return controlPlaneVolume.kind === 'emptyDir'
+function isStoreInEmptyDir({ dataVolume, deployedEtcd }: RunbookContext): boolean {
+  // `dataVolume` is null if the store keeps its data outside the pods of the control plane.
+  if (dataVolume) return dataVolume.kind === 'emptyDir'
   if (!deployedEtcd) return false
   const etcdVolume = findVolumeStorage(deployedEtcd, 'data')
   return etcdVolume?.kind === 'emptyDir'

@@ -27,7 +27,10 @@ export function removeCodeFence(lines: readonly string[]): PasteRepairResult | n
   return removeInlineFences(lines, firstIndex, lastIndex) ?? removeFenceLines(lines, firstIndex, lastIndex)
 }
 
-/** Removes backticks that share a line with the first key and with the last word, as chats write them. */
+/**
+ * Removes fences that have no line of their own, as in chat messages. For example, the first line is
+ * "```sync:" and the last line is "enabled: true```".
+ */
 function removeInlineFences(
   lines: readonly string[],
   firstIndex: number,
