@@ -24,7 +24,7 @@ import { FleetMemberSelect } from '../base/components/ClusterChoice.tsx'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 // The Runbook page: the commands to install, back up, upgrade, repair and remove this virtual cluster, with
-// its real names.
+// its real names. Each section of the runbook is shown as a chapter.
 
 /** The title of the page takes the focus when it opens, so scrolling to a chapter waits this long. */
 const scrollDelayMs = 50

@@ -7,10 +7,12 @@ import { combineAlternatives } from '../regexp-parts.ts'
 // and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
 // by the affected pod.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. A cause without `appliesToComponents` applies to every object of a virtual
-// cluster, but to none outside it. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// If several symptoms match, `rankedAs` decides which one is reported as the root of the problem. It names a
+// group of equal rank, so the name need not describe the symptom itself.
+//
+// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
+// With `proofRequiredForRepairCommands`, commands that change something stay hidden until the user pastes
+// output that matches this pattern.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 60

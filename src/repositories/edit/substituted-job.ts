@@ -1,8 +1,11 @@
 import { isFaultyS3ScriptLine, type Json, type PathChange } from '../../core/index.ts'
 
-// Writes the repair of an old S3 backup job back to the user's file. Flux substitutes the variables in the
-// job's script, and by mistake also the shell variables of one faulty line. We repair the substituted script,
-// so the user's variables must be put back before the script is saved.
+// Writes the repair of an old S3 backup job back to the user's file. The script of the job has three forms:
+// - "written": as it is in the user's file, with Flux variables such as `${TEAM}`.
+// - "substituted": after Flux has filled in the variables. In one faulty line, Flux also replaces shell
+//   variables.
+// - "repaired": the substituted script with our repair. The user's variables must be put back before it is
+//   saved.
 
 /**
  * Returns the repaired script with the user's variables. For example, if `echo ${TEAM}` was substituted to

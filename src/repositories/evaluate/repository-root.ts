@@ -2,8 +2,8 @@ import { toNormalizedPath } from './repository.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
 // Finds the root of a repository: the folder to which the paths in Flux and Argo CD objects are relative. The
-// paths of the opened files may have folders above it, because a zip file or a dropped folder has the
-// repository in a folder of its own, and a command may name it from anywhere.
+// paths of the opened files need not start at that root. For example, a zip file may have
+// `fleet-main/apps/shop.yaml`, whose root is `fleet-main`.
 
 const fluxOrArgoApiGroupPattern = /\b(?:toolkit\.fluxcd\.io|argoproj\.io)\//
 

@@ -7,8 +7,9 @@ import { getControlPlaneAccountName } from '../topology/cloud-use.ts'
 import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 
-// Some settings need a part of vCluster that its chart does not install: the host path mapper, or the agent
-// of vCluster Platform. This file lists the checks and installation steps for both.
+// Some settings need a part of vCluster that its chart does not install: the host path mapper, which lets
+// logging agents find the logs of pods, or the agent of vCluster Platform. This file lists the checks and
+// installation steps for both.
 
 /**
  * `own`: this virtual cluster needs its own mapper. `central`: it uses that of vCluster Platform. Null: it
@@ -58,7 +59,7 @@ export const listHostPathMapperSteps: ListFromValues<PostInstallStep> = (
 
 function buildMapperInstallCommand(values: JsonObject, virtualClusterName: string, namespace: string) {
   const mapperChart = 'vcluster-hpm'
-  const mapperRelease = mapperChart
+  const mapperRelease = 'vcluster-hpm'
   const options: ShellOption[] = [
     ['--install'],
     ['--repo', 'https://charts.loft.sh'],

@@ -34,6 +34,7 @@ export const listSnapshotChecks: ListFromValues<HostCheck> = (values, config) =>
   if (!sectionPath) return []
   const storageType = read.string(values, [...sectionPath, 'storage', 'type'])
   const storage = read.object(values, [...sectionPath, 'storage', storageType])
+  // The type `container` stores the snapshots on a volume.
   if (storageType === 'container')
     return listClaimChecks(values, read.string(storage, ['volume', 'name']), release)
   const url = read.string(storage, ['url']) || read.string(storage, ['blobUrl'])

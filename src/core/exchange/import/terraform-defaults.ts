@@ -7,7 +7,10 @@ import { listSiblingFiles } from './references.ts'
 
 /**
  * The variables and locals that have a fixed value, by the name with which expressions refer to them:
- * `var.chart`, `local.version`. If the type of `var.teams` is a set, there is also the key `set.var.teams`.
+ * `var.chart`, `local.version`.
+ *
+ * JSON cannot tell a set from a list. So a variable that is declared as a set, such as `var.teams`, gets a
+ * second entry as a marker: `set.var.teams`, with the value true.
  */
 export type TerraformValuesByName = ReadonlyMap<string, Json>
 
@@ -49,15 +52,12 @@ function toVariableValues(attributes: JsonObject): TerraformValuesByName {
   return new Map(Object.entries(attributes).map(([key, value]) => [`var.${key}`, value]))
 }
 
-/** Caches the values of each file, because every other file in its folder needs them. */
-const valuesByFileObject = new WeakMap<JsonObject, TerraformValuesByName>()
-
 /**
- * Returns the variables and locals of a Terraform text, from itself and the files next to it.
- * `terraform.tfvars` overrides defaults, and `*.auto.tfvars` override both in the order of their names. The
- * `inputs` of a module call override all. Source:
+ * Returns the variables and locals that a Terraform file can use. They come from the file itself and from the
+ * files in the same folder. Source of the priorities:
  * developer.hashicorp.com/terraform/language/values/variables.
- * @param otherFiles the other imported files, each wrapped in an object with its name and text
+ * @param otherFiles the other imported files; each is an object that has the name and text of the file
+ * @param inputs the arguments with which the module is called
  */
 export function collectVariablesAndLocals(
   text: string,
@@ -66,26 +66,36 @@ export function collectVariablesAndLocals(
   inputs: JsonObject = {},
 ): TerraformValuesByName {
   const siblings = filePath === undefined ? [] : listSiblingFiles(otherFiles, filePath)
-  const readSiblings = (
-    namePattern: RegExp,
-    readValues: (fileText: string) => TerraformValuesByName,
-  ): readonly TerraformValuesByName[] =>
-    siblings
-      .filter((file) => namePattern.test(file.name))
-      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-      .map((file) => {
-        const fileValues = valuesByFileObject.get(file.object) ?? readValues(file.text)
-        valuesByFileObject.set(file.object, fileValues)
-        return fileValues
-      })
   const sourcesByRisingPriority = [
-    ...readSiblings(/\.tf$/, readVariablesAndLocals),
+    ...readMatchingFiles(siblings, /\.tf$/, readVariablesAndLocals),
     readVariablesAndLocals(text),
-    ...readSiblings(/(?:^|\/)terraform\.tfvars$/, readTfvars),
-    ...readSiblings(/\.auto\.tfvars$/, readTfvars),
+    ...readMatchingFiles(siblings, /(?:^|\/)terraform\.tfvars$/, readTfvars),
+    ...readMatchingFiles(siblings, /\.auto\.tfvars$/, readTfvars),
     toVariableValues(inputs),
   ]
   return new Map(sourcesByRisingPriority.flatMap((source) => [...source]))
+}
+
+/**
+ * Caches the values of each file, because every other file in its folder needs them. The key is the file's
+ * object from `otherFiles`.
+ */
+const valuesByFileObject = new WeakMap<JsonObject, TerraformValuesByName>()
+
+/** Reads the values of each file whose name matches, in the order of the names. */
+function readMatchingFiles(
+  files: ReturnType<typeof listSiblingFiles>,
+  namePattern: RegExp,
+  readValues: (fileText: string) => TerraformValuesByName,
+): readonly TerraformValuesByName[] {
+  return files
+    .filter((file) => namePattern.test(file.name))
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    .map((file) => {
+      const fileValues = valuesByFileObject.get(file.object) ?? readValues(file.text)
+      valuesByFileObject.set(file.object, fileValues)
+      return fileValues
+    })
 }
 
 /**
@@ -102,9 +112,9 @@ export function readSoleTfvarsFile(
 }
 
 /**
- * Replaces a reference that stands for a whole value, or for a whole item of a list: `values = var.values` or
- * `values = [local.base]`. References deeper inside stay placeholders, so that writing the values back to the
- * file keeps them.
+ * Fills in an expression that gives the Helm values, if it is one reference or a list of references:
+ * `values = var.values` or `values = [local.base]`. References deeper inside stay placeholders, so that
+ * writing the values back to the file keeps them.
  * @param usedNames receives the names of the variables that were filled in
  */
 export function resolveWholeValueReferences(
@@ -116,15 +126,22 @@ export function resolveWholeValueReferences(
     const name = typeof value === 'string' ? soleReferencePattern.exec(value)?.groups?.['name'] : undefined
     if (name === undefined) return value
     const knownValue = getKnownValues().get(name) ?? null
-    // An empty default, such as `""`, `[]` or `{}`, only makes the variable optional. The keys of a text are
-    // the indexes of its characters. Numbers and booleans have no keys, so they count as empty.
-    const isEmpty = knownValue === null || Object.keys(knownValue).length === 0
-    if (isEmpty) return value
+    if (!canHoldHelmValues(knownValue)) return value
     usedNames.add(name)
     return knownValue
   }
   const resolvedValue = resolve(expression)
   return Array.isArray(resolvedValue) ? (resolvedValue as readonly Json[]).map(resolve) : resolvedValue
+}
+
+/**
+ * Only a text, a list or a map can hold Helm values. An empty one, such as the default `""`, merely makes a
+ * variable optional.
+ */
+function canHoldHelmValues(value: Json): boolean {
+  if (typeof value === 'string') return value !== ''
+  const isListOrMap = typeof value === 'object' && value !== null
+  return isListOrMap && Object.keys(value).length > 0
 }
 
 /** A local may refer to a variable or to another local. Longer chains than this stay unresolved. */

@@ -68,6 +68,8 @@ function explainLackOfSupport(
   if (isAddedLater)
     return t`${nameAsWritten} exists since Kubernetes 1.${firstMinor}, but the virtual cluster runs 1.${kubeMinor}`
   if (lastMinor !== undefined) return t`${nameAsWritten} was removed in Kubernetes 1.${lastMinor + 1}`
+  // No version in the table has the option. If the failure is not certain, the message names only the
+  // versions that the table covers.
   if (isFatal && kubeMinor !== null) return t`Kubernetes 1.${kubeMinor} does not know ${nameAsWritten}`
   return t`Kubernetes 1.${table.oldest} to 1.${table.latest} do not know ${nameAsWritten}`
 }
