@@ -17,7 +17,7 @@ const versionPattern = /^(?<minor>\d+\.\d+)(?<patchSuffix>\.\d+(?:-[\w.]+)?)?$/
 /** Matches the `vcluster-` or `v` before a version number. */
 const versionPrefixPattern = /^(?:vcluster-)?v?(?=\d+\.\d)/
 
-/** A cache, because most lines of a batch name the same few versions. */
+/** A cache, because a run with `--batch` handles many inputs, which mostly name the same few versions. */
 const chartsByMinor = new Map<string, LoadedChart>()
 
 /**

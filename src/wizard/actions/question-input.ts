@@ -12,9 +12,13 @@ import { t } from '../../i18n/index.ts'
 import type { AnswerOption, QuestionEntry, FormState } from '../form/step.ts'
 import { listSavedAnswers, hasSavedValues } from './saved-answers.ts'
 
-// Defines a question of the wizard, such as "Which backing store?", for the actions that edit the config. It
-// is mainly a pair of functions that read the answer from the config and write a new one. `changeAnswer`,
-// which the comments mention, is the action that runs when the user picks an answer.
+// Defines a question of the wizard, such as "Which backing store?", for the actions that edit the config. A
+// `Question` is mainly a pair of functions: one reads the answer from the config, and one applies a new
+// answer.
+//
+// A new answer may discard values. So when the user picks another answer, the wizard saves the values of the
+// old answer in the config, and restores them when the user switches back. These are the "saved values" of an
+// answer.
 
 /** What an action needs besides the config: access to the loaded charts, and an option for how it runs. */
 export interface ActionEnvironment {
@@ -25,9 +29,8 @@ export interface ActionEnvironment {
    */
   readonly renderManifests: (config: Config) => readonly Manifest[]
   /**
-   * Set while an answer is only tried out, to see which values it would give. `changeAnswer` then does not
-   * recompute the values saved for other answers. That would try out further answers, and the cost would
-   * multiply.
+   * Set while an answer is only tried out, to see which values it would give. The saved values of other
+   * answers are then not updated. Updating them would try out further answers, and the cost would multiply.
    */
   readonly skipsSavedAnswerUpdate?: boolean
 }
@@ -48,19 +51,16 @@ export function buildFormState(
   return { config, catalog, view }
 }
 
-/**
- * A question whose answers rewrite the config. `applyAnswer` may discard values: `changeAnswer` saves them in
- * the config, and restores them when the user switches back.
- */
+/** A question whose answers rewrite the config. */
 export interface Question {
   /** Saved drafts contain this ID and the IDs of the answers, so neither may be renamed. */
   readonly id: string
   /** Returns the current answer; null if the values match none. */
   readonly read: (formState: FormState) => string | null
-  readonly applyAnswer: (formState: FormState, answer: string, charts: ActionEnvironment) => Config
+  readonly applyAnswer: (formState: FormState, answer: string, environment: ActionEnvironment) => Config
   /**
-   * Checks whether later edits have changed settings that the current answer wrote and relies on. Giving that
-   * answer again then writes them again, where it would normally do nothing.
+   * Checks whether later edits have changed the settings of the current answer. Picking the current answer
+   * again normally does nothing. If the answer is outdated, it writes its settings again.
    */
   readonly isAnswerOutdated?: (formState: FormState) => boolean
   /** Lists the charts that must be loaded for an answer, if the current chart is not enough. */
@@ -74,10 +74,11 @@ export interface Question {
     readonly toTargetAnswer: (config: Config, answer: string) => string
   }
   /**
-   * Set if one answer also answers other questions. It is then called instead of `changeAnswer`. For example,
-   * choosing a platform also leaves Standalone.
+   * Set if one answer also answers other questions. The wizard then calls only this function when the user
+   * picks an answer. For example, choosing a platform such as EKS also switches from Standalone to a host
+   * cluster.
    */
-  readonly applyCombinedAnswer?: (config: Config, answer: string, charts: ActionEnvironment) => Config
+  readonly applyCombinedAnswer?: (config: Config, answer: string, environment: ActionEnvironment) => Config
 }
 
 /** Applies edits. A value that equals its default has no effect, so it is removed. */
@@ -90,12 +91,12 @@ export function applyEditsToConfig({ config, catalog }: FormState, edits: readon
 }
 
 /**
- * A question of a step has this answer if the values match none of its declared answers. So its `read` never
- * returns null, and the user's own settings can be saved and restored like any other answer.
+ * The answer for values that match none of the declared answers. With it, the user's own settings can be
+ * saved and restored like any other answer.
  */
 const customAnswer = 'custom'
 
-/** Converts a question as it is declared in a wizard step to a `Question`. */
+/** Converts a `QuestionEntry`, which is how a step of the form declares a question, to a `Question`. */
 export const buildQuestionFromEntry = (entry: QuestionEntry): Question => ({
   id: entry.questionId,
   read: (formState) => entry.read(formState) ?? customAnswer,

@@ -22,8 +22,8 @@ export function checkObjectMappings({ values, chartMinor }: StartupInput): reado
 }
 
 /**
- * Checks the mappings of a custom resource. Here a reference needs no slash, and is then checked as a
- * namespace.
+ * Checks the mappings of a custom resource. Unlike for ConfigMaps and Secrets, a reference needs no slash. A
+ * reference without a slash counts as the name of a namespace.
  */
 export function checkResourceMappings(
   resourcePath: Path,

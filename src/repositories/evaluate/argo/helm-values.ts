@@ -94,6 +94,7 @@ function readInlineValues(helmSection: TracedMap): TracedMap {
 /** Applies `helm.parameters`, which Argo CD passes to Helm as options such as `--set name=value`. */
 function applyParameters(baseValues: TracedMap, helmSection: TracedMap, chart: ArgoChartSource): TracedMap {
   let values = baseValues
+  // `fieldReaders` gives access to the fields of the Application, with their locations.
   for (const parameter of readArgoParameters(chart.fieldReaders)) {
     const valueLocation = parameter.valueField?.location
     const location = valueLocation ?? parameter.nameField?.location ?? helmSection.location
@@ -120,6 +121,7 @@ function applyFileParameters(
 ): TracedMap {
   let values = baseValues
   for (const parameter of getTracedItems(helmSection, ['fileParameters'])) {
+    // The path is relative to the folder of the chart. A chart from a registry has no folder.
     const filePath = toNormalizedPath(chart.folder ?? '', getStringOrEmpty(parameter, ['path']))
     const content = repository.files.get(filePath)
     if (content === undefined) {

@@ -8,6 +8,9 @@ import { allPresets, type PresetId } from './presets.ts'
 // Decides which preset's card is selected on the form's Start step. Each preset (a ready-made configuration)
 // gives a guarantee, such as "keeps running when a node fails". When the user's edits break that guarantee,
 // the card "Your own values" is selected instead.
+//
+// Each card has an "answer". For a preset, that is its ID, such as `ha`. For "Your own values", it is
+// `own:ha` if the values began as the preset `ha`, and `own:` if they came from a file.
 
 type GuaranteeCheck = (topology: Topology, state: ConfigWithView) => boolean
 
@@ -34,7 +37,7 @@ const hasEtcdVolumes = whenSettingIsTrue(
 )
 
 /** Checks whether the data of the virtual cluster is lost when a pod is deleted. */
-const losesData: GuaranteeCheck = ({ store, dataVolumeKind }, { config, view }) => {
+function losesData({ store, dataVolumeKind }: Topology, { config, view }: ConfigWithView): boolean {
   if (store === 'deployed-etcd') return !hasEtcdVolumes(config, view)
   const isExternalStore = store.startsWith('external')
   return !isExternalStore && dataVolumeKind === 'emptyDir'
@@ -55,10 +58,7 @@ const guaranteeChecksByPresetId: Readonly<Partial<Record<PresetId, GuaranteeChec
   'standalone-ha': ({ store }) => store !== 'sqlite',
 }
 
-/**
- * The answer for "Your own values" is `own:ha` if they began as the preset `ha`, and `own:` if they came from
- * a file. Preset IDs such as `own-nodes` are unrelated.
- */
+/** Starts the answer of "Your own values". Preset IDs such as `own-nodes` are unrelated. */
 const ownValuesPrefix = 'own:'
 
 /**

@@ -27,9 +27,6 @@ interface EgressPolicyDetails {
 const networkPolicyPath = 'policies.networkPolicy'
 const ipBlockPath = 'policies.networkPolicy.outgoingConnections.ipBlock'
 
-/** Matches text that cannot break a YAML list, such as `10.0.0.0/8`. */
-const plainItemPattern = /^[\w./]*$/
-
 /**
  * Creates the template. `hasUserRules` tells whether the chart version lets the user append rules to each
  * policy.
@@ -41,6 +38,7 @@ export function createEgressPolicyTemplate({ hasUserRules }: { readonly hasUserR
       hasUserRules ? emulateToYamlItems(context.getValue(`${networkPolicyPath}.${key}`)) : []
     const workloadPolicy = buildEgressPolicy(context, {
       namePrefix: 'vc-work',
+      // How the chart prints the namespace of this policy depends on the chart version.
       namespace: context.versionSpecific.getPolicyNamespace(context),
       podSelector: policyPeers.workloads(context).podSelector,
       egress: [...buildWorkloadEgress(context), ...readUserRules('extraWorkloadRules')],
@@ -127,6 +125,9 @@ function emulateUnquotedList<T>(list: Json | undefined): T {
   const items = Array.isArray(list) ? list.map((item: Json) => emulateUnquotedItem(item)) : []
   return (items.length > 0 ? items : null) as T
 }
+
+/** Matches text that cannot break a YAML list, such as `10.0.0.0/8`. */
+const plainItemPattern = /^[\w./]*$/
 
 function emulateUnquotedItem(item: Json): Json {
   const text = toGoStringOrEmpty(item)

@@ -40,10 +40,9 @@ export function chooseEnabledDistro(context: TemplateContext, distros: readonly 
   )
   if (enabledDistros.length > 1) {
     const enabledNames = enabledDistros.map(({ name }) => name).join(' and ')
-    throw new HelmError('fail', `only one distro can be enabled, not ${enabledNames}`, [
-      'controlPlane',
-      'distro',
-    ])
+    const pathAtFault = ['controlPlane', 'distro']
+    // `fail` is the template function with which a chart refuses its values.
+    throw new HelmError('fail', `only one distro can be enabled, not ${enabledNames}`, pathAtFault)
   }
   return enabledDistros[0] ?? k8sDistro
 }

@@ -14,8 +14,10 @@ import { editValue, fix } from '../../engine/fixes.ts'
 import { detectLoadBalancerPlatform } from '../access/load-balancer-settings.ts'
 import { readQuotaInUserFile } from './quota-overhead.ts'
 
-// These functions check that the chart's ResourceQuota allows enough load balancers and node ports, both for
-// the Service of the API and for tenants. The rules that call them are in `quota.ts`.
+// These functions check that the chart's ResourceQuota allows enough load balancers and node ports. The
+// Service of the control plane ("the API") uses some of them, and the rest is left for the Services of
+// tenants. Each LoadBalancer Service normally also takes a node port. The rules that call these functions are
+// in `quota.ts`.
 
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 const loadBalancersKey = 'services.loadbalancers'
@@ -26,7 +28,6 @@ const serviceTypePath = splitDottedPath('controlPlane.service.spec.type')
 const allocateNodePortsPath = splitDottedPath('controlPlane.service.spec.allocateLoadBalancerNodePorts')
 
 const defaultLoadBalancerQuota = 1
-const unsetNodePort = 0
 
 export function checkQuotaAllowsApiLoadBalancer(context: RuleContext): readonly RawFinding[] {
   const needsLoadBalancer = read.string(context.values, serviceTypePath) === 'LoadBalancer'
@@ -42,15 +43,17 @@ export function checkQuotaAllowsApiLoadBalancer(context: RuleContext): readonly 
 }
 
 export function checkQuotaAllowsApiNodePorts(context: RuleContext): readonly RawFinding[] {
-  const apiPortCount = countControlPlaneNodePorts(context.values)
+  const neededPortCount = countControlPlaneNodePorts(context.values)
   const allowedPortCount = readAllowedCount(context, nodePortsPath)
-  if (allowedPortCount === null || allowedPortCount >= apiPortCount) return []
+  if (allowedPortCount === null || allowedPortCount >= neededPortCount) return []
 
   const serviceType = read.string(context.values, serviceTypePath)
+  // The fix reserves node ports only for load balancers that the user's file allows, not for the chart's
+  // default.
   const balancerCountInUserFile = quantityToNumber(readQuotaInUserFile(context)[loadBalancersKey]) ?? 0
   const finding = {
     paths: [nodePortsPath, serviceTypePath],
-    message: t`A Service of type ${serviceType} needs ${apiPortCount} node port${pluralSuffix(apiPortCount)}, and the quota allows ${allowedPortCount}.`,
+    message: t`A Service of type ${serviceType} needs ${neededPortCount} node port${pluralSuffix(neededPortCount)}, and the quota allows ${allowedPortCount}.`,
     fix: buildRaiseNodePortsFix(context, balancerCountInUserFile),
   }
   if (!canApiWorkWithoutNodePorts(context)) return [finding]
@@ -61,10 +64,14 @@ export function checkQuotaAllowsApiNodePorts(context: RuleContext): readonly Raw
   return [{ ...finding, alternatives: [noNodePortsFix] }]
 }
 
+/** Checks whether the API has a load balancer that would also work without node ports. */
 function canApiWorkWithoutNodePorts(context: RuleContext): boolean {
   if (read.string(context.values, serviceTypePath) !== 'LoadBalancer') return false
-  const hasFixedNodePort = listFixedNodePortsOrZero(context.values).some((port) => port !== unsetNodePort)
-  if (hasFixedNodePort) return false
+  // This list has the node port that the values set for each port of the Service, or 0 if they set none.
+  const fixedNodePorts = listFixedNodePortsOrZero(context.values)
+  if (fixedNodePorts.some((port) => port !== 0)) return false
+  // By default, the load balancers of EKS send their traffic to a node port, and those of AKS their health
+  // probes.
   const platform = detectLoadBalancerPlatform(context)
   return platform !== 'eks' && platform !== 'aks'
 }
@@ -73,26 +80,28 @@ function canApiWorkWithoutNodePorts(context: RuleContext): boolean {
 export function checkNodePortsForTenantBalancers(context: RuleContext): readonly RawFinding[] {
   const { values } = context
   const userQuota = readQuotaInUserFile(context)
-  const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
-  if (!(loadBalancersKey in userQuota) || hasPrivateNodes) return []
+  if (!(loadBalancersKey in userQuota)) return []
+  // With private nodes, the Services of tenants are not synced to the host cluster, so the quota does not
+  // count them.
+  if (read.isTrue(values, splitDottedPath('privateNodes.enabled'))) return []
   const allowedBalancerCount = readAllowedCount(context, loadBalancersPath)
   const allowedPortCount = readAllowedCount(context, nodePortsPath)
   if (allowedBalancerCount === null || allowedPortCount === null) return []
 
-  const tenantPortCount = allowedPortCount - countControlPlaneNodePorts(values)
+  const portsLeftForTenants = allowedPortCount - countControlPlaneNodePorts(values)
   const apiBalancerCount = hasLoadBalancerService(values) ? 1 : 0
-  const tenantBalancerCount = allowedBalancerCount - apiBalancerCount
+  const balancersLeftForTenants = allowedBalancerCount - apiBalancerCount
   // The rule `quota-nodeports` reports a quota that is too small for the API itself.
-  const isTooSmallForApi = tenantPortCount < 0
-  if (isTooSmallForApi || tenantPortCount >= tenantBalancerCount) return []
+  const isTooSmallForApi = portsLeftForTenants < 0
+  if (isTooSmallForApi || portsLeftForTenants >= balancersLeftForTenants) return []
 
   const paths = [loadBalancersPath, nodePortsPath]
-  const message = t`Kubernetes rejects a tenant's LoadBalancer Service once the node ports are used up, and services.nodeports leaves ${tenantPortCount} for tenants.`
+  const message = t`Kubernetes rejects a tenant's LoadBalancer Service once the node ports are used up, and services.nodeports leaves ${portsLeftForTenants} for tenants.`
   const raiseFix = buildRaiseNodePortsFix(context, allowedBalancerCount)
-  // A file that allows the default number of load balancers and also sets the node ports is usually a copy of
-  // the chart defaults, and does not show that tenants need a load balancer.
+  // A file may allow the default number of load balancers, and also set the node ports. Such a file is
+  // usually a copy of the chart defaults, and does not show that tenants need a load balancer.
   const isCopyOfDefaults = allowedBalancerCount === defaultLoadBalancerQuota && nodePortsKey in userQuota
-  const hasPortsForSomeBalancers = tenantPortCount > 0
+  const hasPortsForSomeBalancers = portsLeftForTenants > 0
   if (isCopyOfDefaults || hasPortsForSomeBalancers)
     return [{ paths, severity: 'info', message, fix: raiseFix }]
   return [{ paths, message, fix: raiseFix }]
