@@ -5,8 +5,7 @@ import type { Cause, Symptom } from './symptom.ts'
 // as S3, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
 // namespace of the virtual cluster. The user fills in SNAPSHOT_URL.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// If several symptoms match, `rankedAs` decides which one is taken as the cause of the others.
 
 const readSnapshotCommand = 'vcluster snapshot get $VC SNAPSHOT_URL --debug --namespace=$NS'
 const showJobCommand = 'kubectl describe cronjob --namespace=$NS'
@@ -29,8 +28,8 @@ const vclusterSnapshotContextPattern = combineAlternatives(
 )
 
 /**
- * Matches a sign that rclone ran in the backup job. If its first request fails, the log has no file name, so
- * the command `copyto` must be enough.
+ * Matches a sign that rclone ran in the backup job. The name of the backup file is not always in the log: if
+ * the first request fails, the only sign is the rclone command `copyto`.
  */
 const backupJobContextPattern = combineAlternatives([
   /Failed to copyto\b/,

@@ -74,14 +74,15 @@ export function isCandidateFile({ name, text, unreadReason }: NamedFile): boolea
 /** Returns what is still to be imported of a file: all of it, some releases, or nothing (null). */
 function findRemainingPart(
   file: NamedFile,
-  { isFileFullyEvaluated: isCoveredByEvaluation, getPath }: RepositoryWithFiles,
+  repository: RepositoryWithFiles,
   evaluatedLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
 ): RemainingFile | null {
-  const filePath = getPath(file)
-  if (!isCoveredByEvaluation(filePath)) {
+  const filePath = repository.getPath(file)
+  if (!repository.isFileFullyEvaluated(filePath)) {
     return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
   }
-  // A file counts as covered as soon as one virtual cluster comes from it, but it may have further releases.
+  // `isFileFullyEvaluated` is already true if one virtual cluster comes from the file. The file may define
+  // further releases on lines that the evaluation has not reached.
   const evaluatedLines = evaluatedLinesByPath.get(filePath)
   if (!evaluatedLines) return null
   const remainingText = extractRemainingReleases(file.text, evaluatedLines)
@@ -105,7 +106,8 @@ async function importRemainingFiles(
   const clusters = imports.flatMap((fileImport) => fileImport.clusters)
   const usedObjects = clusters.flatMap(({ importedRelease }) => importedRelease.usedObjects)
   const valuesSourceFiles = listSourceFiles(usedObjects, valuesSources)
-  // A values file that another file refers to is not a virtual cluster of its own.
+  // A plain values file names no installer. If another file refers to it, it is not a virtual cluster of its
+  // own.
   const isReferencedValuesFile = ({ file, importedRelease }: ClusterWithoutLabel): boolean =>
     importedRelease.installer === null && valuesSourceFiles.has(file)
   return {
@@ -121,7 +123,8 @@ async function findTemplateGap(
   repository: RepositoryWithFiles,
 ): Promise<ImportProblem | null> {
   const filePath = repository.getPath(file)
-  // The evaluation counts a template as covered, so it is not imported, and would be skipped silently.
+  // The evaluation marks such a template as evaluated without checking it, so it is never imported. The gap
+  // tells the user that it was skipped.
   const isTemplate = filePath.includes('{{') && repository.isFileFullyEvaluated(filePath)
   if (!isTemplate) return null
   const isAboutVcluster = (await importIfAboutVcluster(file, { filePath })) !== null

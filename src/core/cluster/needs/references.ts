@@ -43,7 +43,8 @@ const referenceFields: readonly { kind: string; referencePath: Path; nameField: 
 
 /**
  * The names of the Secrets to which the form moves passwords. Their checks come with a command that creates
- * them. Other Secrets in volumes and variables get no such command, because an operator may create them.
+ * them. Other Secrets in volumes and variables get no such command, because a controller in the cluster may
+ * create them.
  */
 export const passwordSecretNames = {
   proxy: 'proxy-login',

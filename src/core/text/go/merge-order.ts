@@ -54,6 +54,7 @@ function takeMapEntries(cursor: EventCursor): readonly Event[] {
       // An entry with an anchor is not moved to the front, because an alias in another merge may refer to it.
       pendingMerges.push(entry)
     } else {
+      // Putting each entry at the front reverses their order.
       pendingMerges.unshift(entry)
     }
   }

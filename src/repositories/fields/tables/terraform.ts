@@ -14,8 +14,13 @@ import {
 // - `policy`: it decides removals or rollbacks, so a change is mentioned.
 // - `host`: it selects the host cluster.
 // - `harmless`: a change is ignored.
-// - `unchecked`: its effect is unknown. This is the role of an argument that is not listed, and the default
-//   of the second argument of `harmlessIfOneOfElse`, which compares values as text.
+// - `unchecked`: its effect is unknown. An argument that is not listed has this role, unless the table has
+//   the key `*`, which stands for all other arguments.
+//
+// A role can depend on the value of the argument:
+// - `harmlessIfOneOfElse(['false'], 'policy')` is `harmless` for the value false, and otherwise `policy`.
+//   Without a second role, any other value is `unchecked`.
+// - `roleUnlessPlaceholder('version')` is `version`, but `origin` if another tool fills in the value.
 
 const loopArguments = assignRoleToFields('folder-input', ['count', 'for_each'])
 
@@ -25,8 +30,8 @@ const helmReleaseArguments: FieldTable = {
   version: roleUnlessPlaceholder('version'),
   provider: 'host',
   ...assignRoleToFields('origin', [
-    // A changed name or namespace is normally reported as a replaced release, without a comparison of
-    // arguments. Its role only matters if the old or the new one is not known.
+    // A release with a new name or namespace is normally reported as replaced, and its arguments are not
+    // compared. So the role of these two matters only if we cannot tell the old or the new value.
     'name',
     'namespace',
     'chart',

@@ -34,8 +34,9 @@ export function readAddressText(values: JsonObject): string {
 }
 
 /**
- * Reads the address from the effective values. The host is the method's own host name, or else that of the
- * kubeconfig's server, or else the first extra SAN. Only the server can provide a port.
+ * Reads the address from the effective values. The host comes from the first of these that is set: the host
+ * name of the Ingress or route, the server URL of the kubeconfig, the first extra SAN. The address has a port
+ * only if that URL has one, and names the same host.
  */
 export function readApiAddress(values: JsonObject, method: AccessMethod | undefined): Address | null {
   const serverAddress = extractAddress(readStringOrEmpty(values, kubeconfigServerPath))
