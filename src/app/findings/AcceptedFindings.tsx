@@ -30,6 +30,9 @@ interface Acceptance {
   readonly withdraw: (() => void) | null
 }
 
+/**
+ * The CSS class is named after the text that the page would report. Other secondary texts share its style.
+ */
 const secondaryTextClassName = styles['would']
 
 export function AcceptedFindings(): React.JSX.Element | null {
@@ -108,7 +111,10 @@ function describeAcceptedShortage(shortage: NonNullable<DerivedView['nodeShortag
   }
 }
 
-/** Setting the number of nodes drops any decision about a shortage, so this sets it to its current value. */
+/**
+ * Withdraws the decision by setting the same number of nodes again: `setNodeCount` always drops that
+ * decision.
+ */
 function withdrawShortageDecision(): void {
   dispatchEdit((config) => {
     const currentNodeCount = getWizardState().config.cluster.nodes

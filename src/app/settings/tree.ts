@@ -101,7 +101,8 @@ function listChildren(parent: SettingTreeItem): readonly SettingTreeItem[] {
     children.push(buildChild(key, schemaNode))
   }
 
-  // If the values have a key that is literally `*`, a row for the wildcard would have the same ID as its row.
+  // If the values have a key that is literally `*`, the wildcard is left out. Both rows would have the same
+  // ID.
   if (wildcard && !entryKeys.includes(wildcard.key)) {
     children.push({ path: [...parent.path, wildcard.key], schemaNode: wildcard.schemaNode, value: undefined })
   }

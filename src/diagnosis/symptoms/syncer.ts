@@ -7,9 +7,11 @@ import type { Cause, Symptom } from './symptom.ts'
 // host cluster, lacks a CRD, a permission or an address range. Each has its possible causes and their repair.
 // `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages. With `proofRequiredForRepairCommands`, commands that change something stay
-// hidden until the user pastes output that matches this pattern.
+// If several symptoms match, `rankedAs` decides which comes first. A fault that occurs earlier in the start
+// of a virtual cluster ranks higher, and vague messages rank last.
+//
+// If a cause has `proofRequiredForRepairCommands`, its commands that change something stay hidden until the
+// user pastes output that matches the value of that field.
 
 /**
  * Matches `valid IPs is 10.100.0.0/16`, unless the range is the default of k3s (10.43.0.0/16) or of
@@ -33,7 +35,7 @@ const controlPlaneForbiddenPattern =
 /** The annotation vcluster.loft.sh/service-cidr stores the Service range. This is the end of its name. */
 const storedRangeAnnotationName = 'service-cidr'
 
-/** The roles that the chart renders for these values lack the denied permission. */
+/** This cause applies only if the roles that the chart renders lack the denied permission (`missing`). */
 const missingPermissionCause: Cause = {
   title: 'With these values, the chart does not give this right',
   requiredPermissionInChartRbac: 'missing',
@@ -48,8 +50,8 @@ const missingPermissionCause: Cause = {
 }
 
 /**
- * The roles that the chart renders do have the denied permission, so the Role in the cluster must differ from
- * them.
+ * This cause applies only if the roles that the chart renders have the denied permission (`rendered`). The
+ * Role in the cluster must then differ from the chart's.
  */
 const changedRoleCause: Cause = {
   title: 'The Role is older than the control plane, or was changed',
@@ -266,6 +268,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       missingPermissionCause,
       {
         title: 'The ClusterRole is disabled',
+        // A denial within a namespace points to the Role, not to the ClusterRole.
         excludingPatterns: [/" in the namespace "/],
         requiredConditions: [settingEquals('rbac.clusterRole.enabled', false)],
         requiredPermissionInChartRbac: 'missing',

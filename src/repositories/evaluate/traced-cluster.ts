@@ -12,6 +12,9 @@ import {
 
 // Defines the results of evaluating a repository. A "traced" value is one that carries the file and line
 // where it is set.
+//
+// With Flux or Argo CD, a virtual cluster has a chain of "owners", the nearest first. For example, a
+// HelmRelease installs the virtual cluster, and a Kustomization applies that HelmRelease.
 
 /** Values that the repository refers to, but that we cannot read. */
 export interface UnreadableValuesSource {
@@ -21,13 +24,16 @@ export interface UnreadableValuesSource {
   readonly encryptedText: string | null
 }
 
-/** A Flux or Argo CD object that installs a release or another such object, with its file and content. */
+/** An owner in its short form: its identity, its file, and a reader for its fields. */
 export interface GitOpsObject extends ReleaseOwner {
   readonly file: string
   readonly fields: ObjectFieldReader
 }
 
-/** An object as its tool applies it, with the Flux sources that it refers to. */
+/**
+ * An owner in its detailed form: the whole traced object as Flux or Argo CD applies it, and the Flux sources
+ * that it refers to.
+ */
 export interface AppliedObject {
   readonly object: TracedMap
   readonly sources: readonly TracedMap[]
@@ -43,8 +49,8 @@ interface InstallingBlock {
   readonly definition: ReleaseDefinition
   readonly file: string
   /**
-   * The call of the module that contains the block; null if there is none. Unlike in `RepositoryGap`, the
-   * first line is 0.
+   * The call of the Terraform module that contains the block; null if there is no call. Its `line` is counted
+   * from 0.
    */
   readonly call: { readonly file: string; readonly line: number; readonly inputs: JsonObject } | null
 }
@@ -57,17 +63,22 @@ export interface TracedCluster {
   readonly namespace: TracedString | null
   /** The exact chart version; null if there is only a range, or none. */
   readonly version: TracedString | null
-  /** `0.34.x`, if the tool chooses the version. */
+  /** A range such as `0.34.x`, from which the installer chooses the version. */
   readonly versionRange: TracedString | null
-  /** Only the header comment of a download gives the version. */
+  /**
+   * Set if the version is known only from the header comment of a file that was downloaded from the wizard.
+   */
   readonly isVersionFromHeader?: true
-  /** The line of the script or module, if it computes the chart version from an expression. */
+  /**
+   * Set if a script or module computes the chart version from an expression. It is the line of that
+   * expression.
+   */
   readonly computedVersionLocation?: FileLine
   /** The values that the repository sets, merged, without chart defaults. */
   readonly values: TracedMap
   /** The values files that a command or module names, in order, including those without values. */
   readonly commandValuesFiles?: readonly string[]
-  /** The values files that Argo CD, Flux or Kustomize read themselves, so that no command names them. */
+  /** The values files that Argo CD, Flux or Kustomize read. No command names these files. */
   readonly gitOpsValuesFiles?: readonly string[]
   /**
    * Set if vCluster is a dependency of a chart in the repository. Its values are then below `key`, such as
@@ -75,15 +86,17 @@ export interface TracedCluster {
    */
   readonly wrapperChart?: { readonly key: Path; readonly valuesFile: string } | undefined
   /**
-   * True if a script or Helmfile gives Helm more than values files, so that our own command cannot replace
-   * it.
+   * True if a script or Helmfile passes more than values files to Helm. A Helm command that the wizard prints
+   * would then not do the same.
    */
   readonly hasUnknownInputs?: boolean
   /** The sources of values that we cannot read, such as an encrypted Secret. */
   readonly unreadableValues: readonly UnreadableValuesSource[]
   /** Notes about values that a script or module sets, but that could not be determined. */
   readonly importNotes?: readonly ImportNote[]
-  /** Whether some values come from a Secret. They can be secret under any name. */
+  /**
+   * Whether some values come from a Secret. Any of these values may be secret, whatever its key is called.
+   */
   readonly hasValuesFromSecret?: boolean | undefined
   /**
    * The file with the object that installs the cluster: a HelmRelease, an Application, or a
@@ -91,23 +104,18 @@ export interface TracedCluster {
    */
   readonly file: string
   /**
-   * Tells apart clusters of the same name when two versions of a repository are compared. Made of the file in
-   * which the installation starts, and the host cluster.
+   * Tells apart virtual clusters of the same name, such as those of two overlays, when two versions of a
+   * repository are compared. It is the path of the file in which the installation starts, and may also name
+   * the host cluster.
    */
   readonly comparisonKey?: string
   /**
    * The name and namespace of the HelmRelease or Application that installs the cluster, for printed commands.
    */
   readonly installerObject?: Omit<InstalledBy, 'tool'> | undefined
-  /**
-   * The chain of Flux and Argo CD objects that install the cluster, the nearest first. For example: a
-   * HelmRelease, then the Kustomization that applies it.
-   */
+  /** The chain of owners in their short form. */
   readonly gitOpsOwners?: readonly GitOpsObject[]
-  /**
-   * The chain of owners in a more detailed form than `gitOpsOwners`: each object has traced fields and its
-   * Flux sources. The nearest comes first.
-   */
+  /** The chain of owners in their detailed form. */
   readonly tracedOwnerObjects?: readonly AppliedObject[]
   /** Set if Terraform or Helmfile installs the cluster. */
   readonly installingBlock?: InstallingBlock | undefined
@@ -136,21 +144,18 @@ export interface RepositoryGap {
   readonly reason: string
   /** The first line is 1. */
   readonly line?: number
-  /**
-   * The files that this part uses: a change to one of them has an unknown effect. Set by
-   * `evaluateRepository`.
-   */
+  /** The files that the unevaluated part uses. A change to one of them has an unknown effect. */
   readonly usedFiles?: readonly string[]
-  /** The part is known to concern vCluster. If this is missing, `findRelevantGaps` decides. */
+  /** Set if the part is known to concern vCluster. Otherwise, that is still to be decided. */
   readonly isAboutVcluster?: true
   /**
-   * Nothing is known to be broken or missing: the part needs something that is not in the folder, or that we
-   * do not run.
+   * True if nothing is known to be broken or missing. The part merely needs something that is not in the
+   * folder, or a program that we do not run.
    */
   readonly isOurLimitation?: boolean
   /**
-   * The address of the Git repository in which a folder was expected. If it is this repository, the folder is
-   * missing.
+   * Set if the gap is a folder that we did not find. It is the address of the Git repository that should
+   * contain the folder. If that is the opened repository, the folder really is missing.
    */
   readonly expectedRepositoryUrl?: string | undefined
 }

@@ -26,8 +26,9 @@ export interface AccessMethod {
   /** Set if the chart adds the DNS name to the certificate by itself. */
   readonly isHostnameInCertificate?: true
   /**
-   * Further settings that are removed when the method is turned off. A setting that the user has to fill in
-   * is listed by itself, even if its section is listed too, because the summary counts it.
+   * Further settings that are removed when the method is turned off. A setting that the user must fill in,
+   * such as `tlsRoute.parentRefs`, is listed in addition to its section, so that the summary of the settings
+   * counts it.
    */
   readonly relatedPaths?: readonly string[]
 }

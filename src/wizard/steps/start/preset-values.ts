@@ -82,8 +82,8 @@ export const buildSsdPersistence = (size: string, { storageClass }: PresetInput)
 })
 
 /**
- * Builds the requests and limits of a production control plane. The memory limit of 4Gi is the chart default
- * since 0.30.
+ * Builds the requests and limits of a production control plane. Since chart 0.30, the memory limit is left
+ * out, because 4Gi is then the chart default.
  */
 export function buildProductionResources(chartMinor: string): JsonObject {
   return {
@@ -148,8 +148,8 @@ export function buildDnsReplicas(replicas: number, { chartMinor }: PresetInput):
 }
 
 /**
- * GKE Autopilot rejects required anti-affinity below 500m. Source: its denial in replicatedhq/kots pull
- * request 3434.
+ * GKE Autopilot rejects a pod with required anti-affinity if it requests less than 500m CPU. Source: the
+ * error message quoted in replicatedhq/kots pull request 3434.
  */
 const getEtcdCpuRequest = ({ platform }: PresetInput): string => (platform === 'gke' ? '500m' : '200m')
 

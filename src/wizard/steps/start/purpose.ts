@@ -8,47 +8,59 @@ import {
 import { listSavedAnswers, withSavedAnswers } from '../../actions/saved-answers.ts'
 import { generateStartingPointValues } from './write.ts'
 
-// The purpose of a virtual cluster is development, staging or production. Unless the user chooses it, it is
-// derived from the number of replicas. So that an edit does not change it as a side effect, this file pins
-// the old purpose: it stores it as if the user had chosen it, and adds a marker that allows undoing this.
+// The purpose of a virtual cluster is development, staging or production. Unless the user chooses the
+// purpose, it is derived from the number of replicas. An edit could therefore change the purpose as a side
+// effect.
+//
+// To prevent that, this file "pins" the old purpose. A pinned purpose is stored as if the user had chosen it.
+// A marker in the config tells a pin from a real choice, so that the pin can be removed later.
+
+type Purpose = Config['cluster']['intent']
 
 const pinMarkerId = 'purpose'
 
 /**
- * The marker is stored as a dummy entry among the config's saved answers. Only its presence matters, so the
- * fields that normally hold values to restore (`plain` and `wanted`) are empty.
+ * The marker is a dummy entry in the config's list of saved answers, with `pinMarkerId` as the ID of its
+ * question (`choice`). Only its presence matters. Its other fields are required by that list, and mean
+ * nothing.
  */
 const buildPinMarker = () => ({ choice: pinMarkerId, answer: 'assumed', plain: {}, wanted: {} })
 
 /**
- * Returns `newConfig` with the purpose of `oldConfig`. The purpose is pinned only if the new values would
- * suggest another one. For example, "Highly available" stays production after a switch to SQLite. A newly
- * chosen starting point brings its own purpose instead.
+ * Returns `newConfig` with the purpose of `oldConfig`. For example, "Highly available" stays production after
+ * a switch to SQLite. If the user has just chosen a starting point, the purpose of that starting point is
+ * used instead.
  */
 export function preventPurposeSideEffect(
   oldConfig: Config,
   newConfig: Config,
   { hasNewStartingPoint }: { readonly hasNewStartingPoint: boolean },
 ): Config {
-  const purposeToKeep = choosePurposeToKeep(oldConfig, newConfig, { hasNewStartingPoint })
-  // `newConfig` may have a pin from an earlier edit. That pin is dropped once the values suggest the purpose
-  // again.
-  const newConfigWithoutPin = unpinPurpose(newConfig)
-  if (resolvePurpose(newConfigWithoutPin) === purposeToKeep) return newConfigWithoutPin
-  const isEarlierPinRight = resolvePurpose(newConfig) === purposeToKeep
-  return isEarlierPinRight ? newConfig : pinPurpose(newConfigWithoutPin, purposeToKeep)
+  // Values from the user's own file have no `presetId`, and bring no purpose.
+  const usesStartingPointPurpose = hasNewStartingPoint && newConfig.start.presetId !== null
+  const purpose = usesStartingPointPurpose
+    ? resolveStartingPointPurpose(newConfig)
+    : resolvePurpose(oldConfig)
+  return ensurePurpose(newConfig, purpose)
 }
 
-/** Returns the purpose of the newly chosen starting point if there is one, and otherwise the old purpose. */
-function choosePurposeToKeep(
-  oldConfig: Config,
-  newConfig: Config,
-  { hasNewStartingPoint }: { readonly hasNewStartingPoint: boolean },
-): Config['cluster']['intent'] {
-  const hasNewPreset = hasNewStartingPoint && newConfig.start.presetId !== null
-  if (!hasNewPreset) return resolvePurpose(oldConfig)
-  const startingPointValues = generateStartingPointValues(newConfig.start, newConfig)
-  return resolvePurpose({ ...unpinPurpose(newConfig), overrides: startingPointValues })
+/** Returns the purpose that the config has with the unedited values of its starting point. */
+function resolveStartingPointPurpose(config: Config): Purpose {
+  const startingPointValues = generateStartingPointValues(config.start, config)
+  return resolvePurpose({ ...unpinPurpose(config), overrides: startingPointValues })
+}
+
+/**
+ * Gives the config this purpose, with a pin only if one is needed. The config may still have a pin from an
+ * earlier edit.
+ */
+function ensurePurpose(config: Config, purpose: Purpose): Config {
+  const unpinnedConfig = unpinPurpose(config)
+  const isRightWithoutPin = resolvePurpose(unpinnedConfig) === purpose
+  if (isRightWithoutPin) return unpinnedConfig
+  const isRightWithEarlierPin = resolvePurpose(config) === purpose
+  if (isRightWithEarlierPin) return config
+  return pinPurpose(unpinnedConfig, purpose)
 }
 
 /** Removes only the marker, so that the stored purpose counts as the user's choice from now on. */
@@ -56,8 +68,11 @@ export function markPurposeAsUserChosen(config: Config): Config {
   return hasPinMarker(config) ? removePinMarker(config) : config
 }
 
-/** A chosen purpose is stored in `cluster.intent`, and listed in `cluster.confirmed`. */
-function pinPurpose(config: Config, purpose: Config['cluster']['intent']): Config {
+/**
+ * Stores the purpose like a choice of the user, in `cluster.intent` and `cluster.confirmed`, and adds the
+ * marker.
+ */
+function pinPurpose(config: Config, purpose: Purpose): Config {
   const purposePatch = buildConfirmingPatch(config, ['purpose'], { cluster: { intent: purpose } })
   return withSavedAnswers(applyPatch(config, purposePatch), pinMarkerId, [buildPinMarker()])
 }

@@ -12,12 +12,13 @@ import { toYaml } from '../../../text/go/to-yaml.ts'
 import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
 
 // Helm templates print text, which is then parsed as YAML. Our TypeScript templates build objects directly.
-// Each helper here returns the value that one idiom of the chart would give after that parsing, including its
-// quirks; its comment names the idiom.
+// Each `emulate…` function here stands for one idiom of the chart, which its comment names. It returns the
+// value that YAML would read from the printed text, including any quirks.
 
 /**
- * An object with one key or none, for spreading into a Kubernetes object. Its type fits any field, because
- * the user's value is not checked, and YAML determines the type of unquoted text.
+ * An object with one key or none, for spreading into a Kubernetes object. The value has the type `never`,
+ * because that fits any field. The real type is unknown: the user's value is not checked, and YAML determines
+ * the type of unquoted text.
  */
 type OptionalField<Key extends string> = { [P in Key]?: never }
 
@@ -31,7 +32,7 @@ const lineBreakPattern = /[\n\u0085\u2028\u2029]/
  * Reproduces `{{ range $key, $value := map }}{{ $key }}: {{ $value | quote }}{{ end }}`: values become
  * strings, but keys are unquoted, so YAML may read them as other types (`010` as 8). Null if nothing is
  * printed.
- * @throws TemplateError('manifest') if a key breaks the YAML
+ * @throws HelmError if a key breaks the YAML
  */
 export function emulateQuotedMapValues(map: Json | undefined): JsonObject | null {
   if (!isObject(map)) return null
@@ -55,7 +56,7 @@ export const indentTwoSpaces = (text: string): string => `  ${text.replaceAll('\
 
 /**
  * Parses a text as if it were indented on the lines below a key.
- * @throws TemplateError('manifest') if it is not valid YAML
+ * @throws HelmError if it is not valid YAML
  */
 export function parseYamlBlock(text: string): Json {
   const document = fromYaml(`key:\n${indentTwoSpaces(text)}\n`)
@@ -63,15 +64,17 @@ export function parseYamlBlock(text: string): Json {
 }
 
 /**
- * Returns the value that YAML reads from `toYaml value`: the value itself, unless a string contains U+0085,
- * U+2028 or U+2029. These end lines, which the chart then does not indent.
- * @throws TemplateError('manifest') if the string breaks the manifest
+ * Returns the value that YAML reads from the output of `toYaml value`. That is normally the value itself.
+ *
+ * The exception is a string with U+0085, U+2028 or U+2029. YAML treats these characters as line breaks, but
+ * the chart does not indent the text after them. So such a value is really printed and parsed.
+ * @throws HelmError if the string breaks the manifest
  */
-const roundTripYaml = (value: Json): Json =>
-  containsUnicodeBreak(value) ? parseTwoLevelsDeep(`${toYaml(value)}\n`) : value
+const printAndParseToYaml = (value: Json): Json =>
+  containsUnicodeBreak(value) ? parseBelowTwoKeys(`${toYaml(value)}\n`) : value
 
-/** Parses a text two levels deep, like annotations. A line without indentation ends the block. */
-function parseTwoLevelsDeep(text: string): Json {
+/** Parses a text as if it were indented below two nested keys, such as `metadata` and `annotations`. */
+function parseBelowTwoKeys(text: string): Json {
   const document = fromYaml(`outer:\n  key:\n${indentTwoSpaces(indentTwoSpaces(text))}`)
   const outer = isObject(document) ? (document['outer'] ?? null) : null
   return isObject(outer) ? (outer['key'] ?? null) : null
@@ -86,31 +89,34 @@ function containsUnicodeBreak(value: Json): boolean {
 /** Reproduces `{{ if list }}{{ toYaml list }}{{ end }}` within another list. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
 export const emulateToYamlItems = <T>(list: Json | undefined): readonly T[] =>
-  isTruthyInGo(list) ? (roundTripYaml(list ?? null) as T[]) : []
+  isTruthyInGo(list) ? (printAndParseToYaml(list ?? null) as T[]) : []
 
 /** Reproduces `key: {{ toYaml value }}`: the user's value unchanged, and null if there is none. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
-export const emulateToYaml = <T>(value: Json | undefined): T => roundTripYaml(value ?? null) as T
+export const emulateToYaml = <T>(value: Json | undefined): T => printAndParseToYaml(value ?? null) as T
 
 /**
- * Reproduces `key: {{ toYaml map }}` at the end of a document, where Helm trims white space, including that
- * of the last string.
- * @throws TemplateError('manifest') if the text breaks the manifest
+ * Reproduces `key: {{ toYaml map }}` at the end of a document. Helm trims the white space at the end of a
+ * document, so a multi-line string in the last entry loses its final line breaks.
+ * @throws HelmError if the text breaks the manifest
  */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
 export function emulateToYamlAtDocumentEnd<T>(map: JsonObject): T {
   const hasLineBreak = Object.values(map).some(
     (value) => typeof value === 'string' && lineBreakPattern.test(value),
   )
+  // Trimming cannot change a string that has only one line.
   if (!hasLineBreak) return map as T
-  return parseTwoLevelsDeep(toYaml(map).trimEnd()) as T
+  return parseBelowTwoKeys(toYaml(map).trimEnd()) as T
 }
 
 /**
- * Reproduces a bug with several legacy v2 plugins. The chart omits the line break between them, and prints
- * `mountPath: /a- name: second` instead of starting a new list item. So the last word of each container gets
- * a hyphen, and all keys belong to one container, in which the last ones win.
- * @throws TemplateError('manifest') if that last word cannot be followed by a hyphen (`{}`, quoted strings)
+ * Reproduces a bug of the chart with several legacy v2 plugins, each of which has a container. The chart
+ * omits the line break between the containers, and prints `mountPath: /a- name: second` instead of starting a
+ * new list item. This has two effects:
+ * - The hyphen becomes part of the last value of the previous container: `/a-`.
+ * - All containers merge into one, in which later fields override earlier ones.
+ * @throws HelmError if that last value cannot be followed by a hyphen, such as `{}` or a quoted string
  */
 export function emulateLegacyPluginMergeBug(containers: readonly Container[]): Container[] {
   const [firstContainer, ...laterContainers] = containers
@@ -118,17 +124,18 @@ export function emulateLegacyPluginMergeBug(containers: readonly Container[]): C
   let mergedContainer = firstContainer
   let previousContainer = firstContainer
   for (const container of laterContainers) {
-    mergedContainer = { ...mergedContainer, ...appendHyphen(previousContainer), ...container }
+    const lastFieldWithHyphen = buildLastFieldWithHyphen(previousContainer)
+    mergedContainer = { ...mergedContainer, ...lastFieldWithHyphen, ...container }
     previousContainer = container
   }
   return [mergedContainer]
 }
 
 /**
- * Appends a hyphen to the last printed field of a container: its resources if there are any, and otherwise
- * its mounts.
+ * Returns the last printed field of a container, with a hyphen appended to its text. That field is
+ * `resources` if the container has it, and otherwise `volumeMounts`.
  */
-function appendHyphen(container: Container): Partial<Container> {
+function buildLastFieldWithHyphen(container: Container): Partial<Container> {
   const key = container.resources ? 'resources' : 'volumeMounts'
   return { [key]: parseYamlBlock(`${toYaml(container[key] as Json | undefined)}-`) }
 }
@@ -146,7 +153,7 @@ export function emulateToYamlIfSet<Key extends string>(
   key: Key,
   value: Json | undefined,
 ): OptionalField<Key> {
-  return isTruthyInGo(value) ? toOptionalField(key, roundTripYaml(value ?? null)) : {}
+  return isTruthyInGo(value) ? toOptionalField(key, printAndParseToYaml(value ?? null)) : {}
 }
 
 /** Reproduces `{{ if words }}key:`, followed by a list in which each word is quoted separately. */
@@ -175,7 +182,7 @@ const safeInSingleQuotesPattern = /^(?!.*')[ -~]*$/
 
 /**
  * Returns the value of `key: 'text'` if a template inserts the text between the quotes.
- * @throws TemplateError('manifest') where the text breaks the YAML
+ * @throws HelmError where the text breaks the YAML
  */
 export const emulateSingleQuotedValue = (text: string): string =>
   safeInSingleQuotesPattern.test(text) ? text : toGoString(parseYamlBlock(`'${text}'`))
@@ -189,8 +196,8 @@ const lettersOnlyPattern = /^[A-Za-z]+$/
 export function renderAccessModes(modes: Json | undefined): string[] {
   const hasOneMode = Array.isArray(modes) && modes.length === 1
   const onlyMode: unknown = hasOneMode ? modes[0] : undefined
-  // In the usual case of one plain mode, the list does not have to be printed and parsed.
-  if (typeof onlyMode === 'string' && lettersOnlyPattern.test(onlyMode))
-    return [emulateUnquotedValue(onlyMode)]
+  const isOnePlainMode = typeof onlyMode === 'string' && lettersOnlyPattern.test(onlyMode)
+  // This is a shortcut for the usual case. It gives the same result without parsing a whole list.
+  if (isOnePlainMode) return [emulateUnquotedValue(onlyMode)]
   return emulateUnquotedValue(modes)
 }

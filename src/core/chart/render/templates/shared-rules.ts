@@ -24,9 +24,9 @@ export function collectPolicyRules(
 }
 
 /**
- * Creates a function that builds one rule for each enabled custom resource in the map at a path. The keys of
- * that map look like `certificates.cert-manager.io/v1`. In chart versions without that version suffix, the
- * whole key is used.
+ * Creates a function that builds one rule for each enabled custom resource in the map at a path. A key of
+ * that map looks like `certificates.cert-manager.io/v1`, and its suffix `/v1` is removed. If the chart
+ * version knows no such suffix, the whole key is used.
  */
 export function grantCustomResourceRules(
   customResourcesPath: string,

@@ -7,7 +7,8 @@ import type { Fix, RawFinding, RuleExample, Rule, RuleContext } from '../../engi
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // The pod management policy decides whether the pods of a StatefulSet start together (Parallel) or one after
-// the other (OrderedReady). These rules check it for the control plane and for deployed etcd.
+// the other (OrderedReady). These rules check it for the control plane and for deployed etcd. They need to
+// know the backing store, so they do not apply if several stores are enabled (`hiddenIfSeveralEnabled`).
 
 const maxShownValueLength = 40
 const controlPlanePolicyPath = [...valuePaths.controlPlaneStatefulSet, 'scheduling', 'podManagementPolicy']
@@ -25,8 +26,8 @@ export const podManagementRules: readonly Rule[] = [
     ],
     check: checkEmbeddedEtcdPolicy,
     examples: {
-      bad: [etcdStoreExample('embedded', 'OrderedReady')],
-      good: [etcdStoreExample('embedded', 'Parallel'), sqliteExample('OrderedReady')],
+      bad: [controlPlaneWithEtcdExample('embedded', 'OrderedReady')],
+      good: [controlPlaneWithEtcdExample('embedded', 'Parallel'), sqliteExample('OrderedReady')],
     },
   },
   {
@@ -38,10 +39,10 @@ export const podManagementRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster PR 229', 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'],
     check: checkDeployedEtcdPolicy,
     examples: {
-      bad: [3, 2].map((replicas) => etcdPolicyExample('OrderedReady', { replicas })),
+      bad: [3, 2].map((replicas) => etcdStatefulSetExample('OrderedReady', { replicas })),
       good: [
-        etcdPolicyExample('OrderedReady', { replicas: 1 }),
-        etcdPolicyExample('Parallel', { replicas: 3 }),
+        etcdStatefulSetExample('OrderedReady', { replicas: 1 }),
+        etcdStatefulSetExample('Parallel', { replicas: 3 }),
       ],
     },
   },
@@ -54,7 +55,7 @@ export const podManagementRules: readonly Rule[] = [
     docs: ['kubernetes/kubernetes pkg/apis/apps/validation/validation.go'],
     check: (context) => listRenderedPolicyPaths(context).flatMap((path) => checkPolicyName(context, path)),
     examples: {
-      bad: [sqliteExample('parallel'), etcdPolicyExample('Ordered', { replicas: 1 })],
+      bad: [sqliteExample('parallel'), etcdStatefulSetExample('Ordered', { replicas: 1 })],
       good: [{}, sqliteExample('OrderedReady')],
     },
   },
@@ -67,7 +68,7 @@ export const podManagementRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check: checkPolicyOnDeployment,
     examples: {
-      bad: [etcdStoreExample('deploy', 'OrderedReady')],
+      bad: [controlPlaneWithEtcdExample('deploy', 'OrderedReady')],
       good: [sqliteExample('OrderedReady'), {}],
     },
   },
@@ -139,7 +140,10 @@ function sqliteExample(podManagementPolicy: string): RuleExample {
 }
 
 /** Sets the policy of a control plane that uses embedded or deployed etcd. */
-function etcdStoreExample(etcdKey: 'embedded' | 'deploy', podManagementPolicy: string): RuleExample {
+function controlPlaneWithEtcdExample(
+  etcdKey: 'embedded' | 'deploy',
+  podManagementPolicy: string,
+): RuleExample {
   return ruleExample.controlPlane({
     backingStore: { etcd: { [etcdKey]: { enabled: true } } },
     statefulSet: { scheduling: { podManagementPolicy } },
@@ -147,6 +151,9 @@ function etcdStoreExample(etcdKey: 'embedded' | 'deploy', podManagementPolicy: s
 }
 
 /** Sets the policy of deployed etcd itself. */
-function etcdPolicyExample(podManagementPolicy: string, { replicas }: { replicas: number }): RuleExample {
+function etcdStatefulSetExample(
+  podManagementPolicy: string,
+  { replicas }: { replicas: number },
+): RuleExample {
   return ruleExample.etcdStatefulSet({ highAvailability: { replicas }, scheduling: { podManagementPolicy } })
 }
