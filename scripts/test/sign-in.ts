@@ -13,7 +13,7 @@ import { parse, stringify } from 'yaml'
 import { buildOidcKubeconfigSteps } from '../../src/core/exchange/installers/shared/users-kubeconfig.ts'
 import { getAtPath, type Json, type JsonObject, dumpManifests } from '../../src/core/index.ts'
 import { splitDottedPath, read } from '../../src/core/text/values/tree.ts'
-import { charts, clicked, firstVisit, viewOf } from '../../src/wizard/actions/wander.fixture.ts'
+import { environment, clicked, firstVisit, viewOf } from '../../src/wizard/actions/wander.fixture.ts'
 import { apiServerArgsPath } from '../../src/wizard/steps/access/flags.ts'
 import { filledIn } from '../../src/wizard/steps/access/access.fixture.ts'
 import type { Config } from '../../src/core/config.ts'
@@ -93,7 +93,7 @@ async function serveIssuer() {
  * new paths.
  */
 function mountFiles(config: Config): readonly string[] {
-  const pod = charts
+  const pod = environment
     .renderManifests(config)
     .map(({ object }) => read.object(object ?? {}, splitDottedPath('spec.template')))
     .find((object) => read.string(object, splitDottedPath('spec.containers.0.name')) === 'syncer')
@@ -163,7 +163,7 @@ async function play(
   const flags = mountFiles(config).map((flag) => flag.replace('/proc/1/', '/proc/self/'))
   await startApi(port, flags)
 
-  const workloads = charts
+  const workloads = environment
     .renderManifests(config)
     .filter(({ object }) => getAtPath(object ?? {}, ['spec', 'template']))
   writeFileSync(at('pods.yaml'), dumpManifests(workloads))

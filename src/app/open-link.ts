@@ -2,7 +2,7 @@ import {
   formatChartTitle,
   decodeLink,
   defaultConfig,
-  isUploadedChartId,
+  isChartPackageId,
   recordOmittedContent,
   type Config,
 } from '../core/index.ts'
@@ -15,7 +15,7 @@ import { chartPackageMessages } from './base/loading/offered-charts.ts'
 import { openOutputTab } from './base/state/output-view.ts'
 import { setReceivedLink, findUneditedLink } from './base/routing/received-link.ts'
 import {
-  readOwnHistoryEntry,
+  readSavedHistoryEntry,
   type LinkDestination,
   replaceUrlFragment,
   resolveLinkView,
@@ -49,11 +49,11 @@ export async function openLink(fragment: string): Promise<void> {
     notify({ tone: 'error', text: link.message })
     return
   }
-  const { senderNote = '', missingContent } = link
+  const { senderNote = '', omittedContent } = link
   const configWithPreset = withDetectedPreset(link.config)
   // A link that was copied from the address bar may omit a part of the configuration.
   const { config, notice } = await ensureChartAvailable(
-    missingContent ? recordOmittedContent(configWithPreset, missingContent) : configWithPreset,
+    omittedContent ? recordOmittedContent(configWithPreset, omittedContent) : configWithPreset,
     link.warnings,
   )
 
@@ -67,7 +67,7 @@ export async function openLink(fragment: string): Promise<void> {
     userDraftOfSameRelease,
     senderMessage: senderNote,
     notice,
-    isIncomplete: missingContent !== undefined,
+    isIncomplete: omittedContent !== undefined,
   })
   await initialiseState(config, {
     undoStack: userConfig ? [...undoStack, userConfig] : undoStack,
@@ -86,7 +86,7 @@ function clearLinkFromAddress(): void {
  * Otherwise switches to the default chart, with a notice that asks for the package.
  */
 async function ensureChartAvailable(config: Config, warnings: readonly string[]): Promise<ConfigWithNotice> {
-  const isChartPackage = isUploadedChartId(config.chart)
+  const isChartPackage = isChartPackageId(config.chart)
   const isChartAvailable = !isChartPackage || (await loadBuiltInOrPackagedChart(config.chart)) !== null
   if (isChartAvailable) {
     const notice: Notice | null = warnings.length > 0 ? { tone: 'info', text: warnings.join(' ') } : null
@@ -131,7 +131,7 @@ function findUserDraftOfSameRelease(linkConfig: Config, userConfig: Config | nul
  * user last had open instead.
  */
 function showLinkedView(fragment: string, destination: LinkDestination, senderNote: string): void {
-  const route = readOwnHistoryEntry() ?? {
+  const route = readSavedHistoryEntry() ?? {
     view: chooseFirstView(destination, senderNote),
     tab: destination.tab ?? 'values',
   }

@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest'
 import { applyPatch, defaultConfig, encodeLink, getAtPath, toStoredConfig } from '../core/index.ts'
 import { saveWorkThenReload } from './base/loading/load-failure.ts'
 import { dispatchEdit, undo } from './base/state/dispatch.ts'
-import { readOwnHistoryEntry } from './base/routing/route.ts'
+import { readSavedHistoryEntry } from './base/routing/route.ts'
 import { startOver } from './base/state/starting-point.ts'
 import { getWizardState } from './base/state/store.ts'
 import { readTabState } from './base/state/tab-state.ts'
@@ -75,7 +75,7 @@ test('the page opens although the storage of the tab is damaged', async () => {
   await visitPage()
   for (const key of ['vcluster-wizard.address', 'vcluster-wizard.work']) sessionStorage.setItem(key, '{"')
   history.replaceState(null, '')
-  expect([readOwnHistoryEntry(), readTabState()]).toEqual([null, null])
+  expect([readSavedHistoryEntry(), readTabState()]).toEqual([null, null])
 })
 
 test('Undo still works after a reload', async () => {

@@ -1,5 +1,5 @@
 import {
-  isUploadedChartId,
+  isChartPackageId,
   type Json,
   type JsonObject,
   chartMinorsNewestFirst,
@@ -9,7 +9,7 @@ import { t } from '../i18n/index.ts'
 import { loadBuiltInOrPackagedChart } from './base/loading/chart-version.ts'
 import { initialiseVisitorDefaults } from './base/loading/visitor-defaults.ts'
 import { isLinkFragment, parseLegacyViewHash } from './base/routing/link-fragment.ts'
-import { readFragment, readOwnHistoryEntry, navigate, replaceUrlFragment } from './base/routing/route.ts'
+import { readFragment, readSavedHistoryEntry, navigate, replaceUrlFragment } from './base/routing/route.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { notify } from './base/state/notices.ts'
@@ -81,7 +81,7 @@ export async function startSession(): Promise<() => void> {
 
   await restoreInvalidInputs(start.invalidInputs)
   startSavingTabState(sessionEnd.signal)
-  openOutputTab(readOwnHistoryEntry()?.tab ?? 'values')
+  openOutputTab(readSavedHistoryEntry()?.tab ?? 'values')
   syncWithAddressBar(sessionEnd.signal)
   return () => sessionEnd.abort()
 }
@@ -166,7 +166,7 @@ async function loadDraftOfLink(fragment: string): Promise<Config | null> {
 async function keepIfChartAvailable(config: Config | null | undefined): Promise<Config | null> {
   if (!config) return null
   if (chartMinorsNewestFirst.includes(config.chart)) return config
-  if (!isUploadedChartId(config.chart)) return null
+  if (!isChartPackageId(config.chart)) return null
   const loadedChart = await loadBuiltInOrPackagedChart(config.chart)
   return loadedChart ? config : null
 }
@@ -195,7 +195,7 @@ async function openLinkAtCurrentView(link: string): Promise<void> {
 
 /** Gives the current URL a history entry of this tab, so that its link no longer counts as external. */
 function markLinkAsWrittenByThisTab(): void {
-  replaceUrlFragment(readFragment(), readOwnHistoryEntry() ?? { view: '', tab: 'values' })
+  replaceUrlFragment(readFragment(), readSavedHistoryEntry() ?? { view: '', tab: 'values' })
 }
 
 /** Tells the user in a new tab that there are drafts of other tabs or earlier visits. */
@@ -251,6 +251,6 @@ function rewriteLegacyLink(): void {
 function findExternalLink(): string | null {
   const fragment = readFragment()
   if (!isLinkFragment(fragment)) return null
-  const isWrittenByThisTab = readOwnHistoryEntry() !== null
+  const isWrittenByThisTab = readSavedHistoryEntry() !== null
   return isWrittenByThisTab ? null : fragment
 }

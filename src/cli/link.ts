@@ -26,7 +26,7 @@ import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 import { readLines } from './read-input.ts'
-import { reportAndUnwrapImport } from './print-remarks.ts'
+import { printRemarksAndGetRelease } from './print-remarks.ts'
 import { buildConfigWithoutValues } from './lint/config-without-values.ts'
 
 // The command `link`, which encodes a configuration as the fragment of a share link, or decodes one.
@@ -110,7 +110,7 @@ async function printNewLink(options: ConfigurationOptionValues, io: Io): Promise
 async function loadConfig(options: ConfigurationOptionValues, io: Io): Promise<Config | null> {
   const loadedRelease = await loadRelease(io, options, helmTemplateDefaults)
   const configWithoutValues = buildConfigWithoutValues(options, loadedRelease)
-  const importedRelease = reportAndUnwrapImport(io, loadedRelease.inputFiles, loadedRelease.importResult)
+  const importedRelease = printRemarksAndGetRelease(io, loadedRelease.inputFiles, loadedRelease.importResult)
   if (!importedRelease) return null
   // Mark an installed release as an upgrade, so that the page proposes no fix that an upgrade would reject.
   const isUpgrade = configWithoutValues.release.isUpgrade || isProbablyInstalled(importedRelease)
@@ -135,12 +135,12 @@ async function printDecodedLink(linkOrFragment: string, io: Io): Promise<ExitCod
     io.err(`${decodedLink.message}\n`)
     return 1
   }
-  const { config, warnings, senderNote, missingContent } = decodedLink
+  const { config, warnings, senderNote, omittedContent } = decodedLink
   for (const warning of warnings) io.err(`${warning}\n`)
   const { chart, release, cluster, overrides, mutes } = config
   const contents: Record<string, unknown> = { chart, release, cluster, values: overrides, mutes }
   if (senderNote) contents['note'] = senderNote
-  if (missingContent) contents['missing'] = missingContent
+  if (omittedContent) contents['missing'] = omittedContent
   await io.out(`${toLogSafeJson(contents, 2)}\n`)
   return 0
 }

@@ -8,7 +8,7 @@ import {
   type Release,
 } from '../core/index.ts'
 import {
-  describeHeaderVersion,
+  describeVersionFromComment,
   dropHeaderVersion,
   locateValuesAlsoInReferencedFiles,
   getVersionKnownOnlyFromHeader,
@@ -60,7 +60,7 @@ export interface ReleaseInput extends HelmSetOptionValues {
    * imported as usual. Only the name, version and installer are taken from here, because another file in the
    * folder may state them.
    */
-  readonly releaseFromFolder?: ImportedRelease | undefined
+  readonly releaseFromSingleFile?: ImportedRelease | undefined
   /** The file's content, if it has already been read. Replaces `file`. */
   readonly alreadyReadFile?: NamedText | undefined
   /** Objects in other files, such as ConfigMaps and Secrets, from which the file may take values. */
@@ -206,8 +206,8 @@ export function getExplicitReleaseNames({ release, defaultedFields }: LoadedRele
 }
 
 /** Whether the file was found in a folder. Notes that would repeat for many files are then left out. */
-export const isFromFolderScan = ({ releaseFromRepository, releaseFromFolder }: ReleaseInput): boolean =>
-  (releaseFromRepository ?? releaseFromFolder) !== undefined
+export const isFromFolderScan = ({ releaseFromRepository, releaseFromSingleFile }: ReleaseInput): boolean =>
+  (releaseFromRepository ?? releaseFromSingleFile) !== undefined
 
 /** Without any file, it returns one empty file. */
 async function readInputFiles(io: ReadingIo, input: ReleaseInput): Promise<readonly NamedText[]> {
@@ -253,7 +253,7 @@ async function importFiles(
     input.releaseFromRepository ??
     applyFolderIdentity(
       await importFilesAsRelease(filesToImport, buildImportOptions(input, chartOption)),
-      input.releaseFromFolder,
+      input.releaseFromSingleFile,
     )
   if (!importResult.ok) return { importResult, referencedFiles: [] }
 
@@ -281,10 +281,10 @@ function buildImportOptions(input: ReleaseInput, chartOption: ChartOption): Impo
 /** Takes the name, version and installer from the rest of the folder, which a file alone may not state. */
 function applyFolderIdentity(
   importResult: ImportResult,
-  releaseFromFolder: ImportedRelease | undefined,
+  releaseFromSingleFile: ImportedRelease | undefined,
 ): ImportResult {
-  if (!importResult.ok || !releaseFromFolder) return importResult
-  const { release, exactChartVersion, declaredChart, installer } = releaseFromFolder
+  if (!importResult.ok || !releaseFromSingleFile) return importResult
+  const { release, exactChartVersion, declaredChart, installer } = releaseFromSingleFile
   return { ...importResult, release, exactChartVersion, declaredChart, installer }
 }
 
@@ -320,7 +320,7 @@ function reportHeaderVersion(
   importResult: ImportResult,
 ): string | undefined {
   const version = importResult.ok ? getVersionKnownOnlyFromHeader(importResult) : undefined
-  if (version) printRemarks(io, files, [{ kind: 'note', message: describeHeaderVersion(version) }])
+  if (version) printRemarks(io, files, [{ kind: 'note', message: describeVersionFromComment(version) }])
   return version
 }
 

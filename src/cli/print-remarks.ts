@@ -10,7 +10,7 @@ import { type FileRemark, listFileRemarks } from './remarks.ts'
  * Returns the imported release and prints the remarks on its files. If the import failed, prints the reason
  * and returns null.
  */
-export function reportAndUnwrapImport(
+export function printRemarksAndGetRelease(
   io: ReadingIo,
   files: readonly NamedText[],
   importResult: ImportResult,

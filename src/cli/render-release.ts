@@ -3,7 +3,7 @@ import { explainTemplateError, removePlaceholders, type RenderedValues, renderVa
 import type { ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
 import type { LoadedRelease } from './load-release.ts'
-import { reportAndUnwrapImport } from './print-remarks.ts'
+import { printRemarksAndGetRelease } from './print-remarks.ts'
 
 // Renders the manifests of the release that a command has loaded from its files and options.
 
@@ -27,7 +27,7 @@ export function renderRelease(
   { isUpgrade, kubeVersion, arePlaceholdersFilled = true }: RenderingOptions,
 ): (RenderedValues & Pick<ImportedRelease, 'values'>) | null {
   const { inputFiles, chart, release } = loadedRelease
-  const importedRelease = reportAndUnwrapImport(io, inputFiles, loadedRelease.importResult)
+  const importedRelease = printRemarksAndGetRelease(io, inputFiles, loadedRelease.importResult)
   if (!importedRelease) return null
   const { values, locateValue } = importedRelease
   const valuesToRender = arePlaceholdersFilled ? values : removePlaceholders(values)

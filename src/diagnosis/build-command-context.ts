@@ -10,7 +10,7 @@ import {
 import { keepIfValidWord } from './command-words.ts'
 import type { VirtualCluster } from './evidence/clusters.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
-import { isOutputOfVirtualCluster } from './diagnosed-cluster.ts'
+import { usesVclusterConnectContext } from './diagnosed-cluster.ts'
 
 // The commands that confirm and repair the cause of a problem need details of the user's installation: names,
 // the kubectl context and the values files. This file collects them from the pasted text and from what the
@@ -26,17 +26,17 @@ export function resolveNamesForCause(
   investigation: ProblemInvestigation,
   causeDetails: Required<Pick<PlaceholderSources, 'settingValue' | 'isUnrelatedToVcluster'>>,
 ): PlaceholderValues {
-  const { input, parsedOutput, problemDetails, diagnosedCluster } = investigation
+  const { input, outputWithClusters, problemDetails, diagnosedCluster } = investigation
   const { problem, failedDnsLookup, settingPath } = problemDetails
-  const hasSeveralClusters = parsedOutput.knownClusters.size > 1
+  const hasSeveralClusters = outputWithClusters.knownClusters.size > 1
   return resolvePlaceholderValues({
     subject: problem.subject,
     cluster: diagnosedCluster.cluster ?? findDockerCluster(investigation),
     namespace: chooseNamespace(investigation),
-    errorLine: parsedOutput.evidence.faultCandidateLines[problem.lineIndex] ?? '',
+    errorLine: outputWithClusters.evidence.faultCandidateLines[problem.lineIndex] ?? '',
     // With several clusters in the pasted text, a chart version found there could be that of the wrong
     // cluster.
-    evidence: hasSeveralClusters ? undefined : parsedOutput.evidence,
+    evidence: hasSeveralClusters ? undefined : outputWithClusters.evidence,
     values: input.values,
     chartVersion: input.chartVersion,
     setting: settingPath?.join('.'),
@@ -52,12 +52,12 @@ export function buildCommandContext(
   investigation: ProblemInvestigation,
   { names, isProven }: { readonly names: PlaceholderValues; readonly isProven: boolean },
 ): CommandContext {
-  const { input, diagnosedCluster, parsedOutput } = investigation
+  const { input, diagnosedCluster, outputWithClusters } = investigation
   const [firstFileName, ...laterFileNames] = input.valuesFileNames ?? []
   return {
     installer: diagnosedCluster.installer,
     isInstallerStatedByUser: Boolean(input.installer),
-    deploymentMode: parsedOutput.deploymentMode,
+    deploymentMode: outputWithClusters.deploymentMode,
     valuesFileNames: [firstFileName ?? defaultValuesFileName, ...laterFileNames],
     names,
     hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
@@ -68,9 +68,9 @@ export function buildCommandContext(
 }
 
 /** Returns the virtual cluster whose containers the pasted text names, if the Docker driver runs it. */
-function findDockerCluster({ parsedOutput }: ProblemInvestigation): VirtualCluster | null {
-  if (parsedOutput.deploymentMode !== 'docker') return null
-  const name = findDockerClusterName(parsedOutput.evidence)
+function findDockerCluster({ outputWithClusters }: ProblemInvestigation): VirtualCluster | null {
+  if (outputWithClusters.deploymentMode !== 'docker') return null
+  const name = findDockerClusterName(outputWithClusters.evidence)
   return name === null ? null : { name, namespace: undefined }
 }
 
@@ -82,7 +82,7 @@ function findDockerCluster({ parsedOutput }: ProblemInvestigation): VirtualClust
  * only the consequence of another fault, such as a crash loop, they run where the user saw it.
  */
 function mustSwitchToHostCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
-  return isOutputOfVirtualCluster(diagnosedCluster) && canShowRootCause(problemDetails.problem.symptom)
+  return usesVclusterConnectContext(diagnosedCluster) && canShowRootCause(problemDetails.problem.symptom)
 }
 
 /** Returns the namespace for our commands, in the cluster in which they run. */
@@ -90,7 +90,7 @@ function chooseNamespace(investigation: ProblemInvestigation): string | undefine
   const { problemDetails, diagnosedCluster } = investigation
   const hostNamespace = diagnosedCluster.namespace
   const runsInsideVirtualCluster =
-    isOutputOfVirtualCluster(diagnosedCluster) && !mustSwitchToHostCluster(investigation)
+    usesVclusterConnectContext(diagnosedCluster) && !mustSwitchToHostCluster(investigation)
   if (!runsInsideVirtualCluster) return hostNamespace
   return problemDetails.problem.subject.virtualNamespace ?? hostNamespace
 }
@@ -108,9 +108,9 @@ function buildRunbookSection(
   sectionId: string,
   investigation: ProblemInvestigation,
 ): readonly RunbookBlock[] {
-  const { input, diagnosedCluster, parsedOutput } = investigation
+  const { input, diagnosedCluster, outputWithClusters } = investigation
   const { cluster, namespace, installer } = diagnosedCluster
-  const runsWithoutHost = Boolean(parsedOutput.deploymentMode)
+  const runsWithoutHost = Boolean(outputWithClusters.deploymentMode)
   if (!cluster || namespace === undefined || runsWithoutHost) return []
   const kubeContext = keepIfValidWord('context', chooseKubeContext(investigation))
   const runbook = input.buildRunbook?.({ name: cluster.name, namespace }, installer, kubeContext)

@@ -9,7 +9,7 @@ import type { DiagnosedCluster } from './diagnosed-cluster.ts'
 /** Everything that is known before one of the problems in the output is chosen. */
 export interface ParsedDiagnosisInput {
   readonly input: DiagnosisInput
-  readonly parsedOutput: OutputWithClusters
+  readonly outputWithClusters: OutputWithClusters
   readonly referenceData: DiagnosisReferenceData
 }
 

@@ -33,8 +33,8 @@ export function isCauseProven(
   if (!isClusterCertain(diagnosedCluster)) return false
   if (!canShowRootCause(problemDetails.problem.symptom)) return false
   // Most causes need no proof besides the error message.
-  if (cause.proofRequiredForRepairCommands === undefined) return true
-  const proofPattern = fillPlaceholdersInPattern(cause.proofRequiredForRepairCommands, placeholderValues)
+  if (cause.proofPatternForRepairCommands === undefined) return true
+  const proofPattern = fillPlaceholdersInPattern(cause.proofPatternForRepairCommands, placeholderValues)
   return proofPattern.test(problemDetails.nearbyText) || isProvenByValues(investigation)
 }
 

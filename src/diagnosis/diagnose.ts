@@ -54,7 +54,11 @@ export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisRef
       message: t`the text is longer than 20 MiB: it has ${input.text.length} characters. Use only its end.`,
     }
   }
-  const diagnosis = explainMainFault({ input, parsedOutput: parseOutputWithClusters(input), referenceData })
+  const diagnosis = explainMainFault({
+    input,
+    outputWithClusters: parseOutputWithClusters(input),
+    referenceData,
+  })
   // Only these two kinds of diagnosis have `state`, a list of sentences about the state of the cluster.
   if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
   // If the text has a timeout, more sentences say what the user's network policy blocks.
@@ -87,17 +91,17 @@ function parseOutputWithClusters(input: DiagnosisInput): OutputWithClusters {
  * 4. What the text shows without any failure.
  */
 function explainMainFault(parsedInput: ParsedDiagnosisInput): Diagnosis {
-  const { input, parsedOutput } = parsedInput
-  const symptomMatches = findSymptomsWithOcrRepair(parsedOutput, input.values)
-  const failureLines = findUnexplainedFailures(parsedOutput.evidence, symptomMatches)
+  const { input, outputWithClusters } = parsedInput
+  const symptomMatches = findSymptomsWithOcrRepair(outputWithClusters, input.values)
+  const failureLines = findUnexplainedFailures(outputWithClusters.evidence, symptomMatches)
   const unknownFailure = readUnknownFailure(failureLines.mostRelevantLineIndex, parsedInput)
-  const problems = rankProblems(symptomMatches, unknownFailure, parsedOutput)
+  const problems = rankProblems(symptomMatches, unknownFailure, outputWithClusters)
   const [mainProblem] = problems
   if (mainProblem && !isOutweighedByFatalLine(mainProblem, failureLines.lastFatalLineIndex)) {
     return diagnoseProblem(mainProblem, problems, parsedInput)
   }
   if (unknownFailure) {
-    return describeUnknownFailure(unknownFailure, describeSymptoms(problems, parsedOutput), parsedInput)
+    return describeUnknownFailure(unknownFailure, describeSymptoms(problems, outputWithClusters), parsedInput)
   }
   return diagnoseSymptomChoice(parsedInput) ?? diagnoseWithoutFailure(symptomMatches, parsedInput)
 }
@@ -192,7 +196,7 @@ function diagnoseSymptomChoice(parsedInput: ParsedDiagnosisInput): Diagnosis | n
   const symptomId = findFallbackSymptomId(parsedInput.input.symptomChoiceId ?? '')
   if (symptomId === undefined) return null
   const firstLineIndex = 0
-  const problem = createProblemAtLine(symptomId, firstLineIndex, parsedInput.parsedOutput)
+  const problem = createProblemAtLine(symptomId, firstLineIndex, parsedInput.outputWithClusters)
   return diagnoseProblem(problem, [], parsedInput)
 }
 
@@ -205,19 +209,19 @@ function diagnoseProblem(
   allProblems: readonly ObservedProblem[],
   parsedInput: ParsedDiagnosisInput,
 ): KnownCauseDiagnosis | InconclusiveDiagnosis {
-  const { parsedOutput } = parsedInput
+  const { outputWithClusters } = parsedInput
   // A symptom that occurs only with Standalone, for example, proves that mode, whatever the rest of the text
   // suggests.
-  const deploymentMode = mainProblem.symptom.onlyInDeploymentMode ?? parsedOutput.deploymentMode
+  const deploymentMode = mainProblem.symptom.onlyInDeploymentMode ?? outputWithClusters.deploymentMode
   const explanation = explainProblem(mainProblem, {
     ...parsedInput,
-    parsedOutput: { ...parsedOutput, deploymentMode },
+    outputWithClusters: { ...outputWithClusters, deploymentMode },
   })
   const { recognizedMessage, conflict } = explanation
-  const otherSymptoms = describeSymptoms(allProblems, parsedOutput).filter(
+  const otherSymptoms = describeSymptoms(allProblems, outputWithClusters).filter(
     ({ symptom }) => symptom !== recognizedMessage.symptom,
   )
-  const commonFields = { state: summariseClusterState(parsedOutput), also: otherSymptoms, conflict }
+  const commonFields = { state: summariseClusterState(outputWithClusters), also: otherSymptoms, conflict }
   const isInconclusive = explanation.isCauseUnknown || isMerelyResultOfFault(mainProblem.symptom)
   if (!isInconclusive) return { kind: 'cause', recognizedMessage, ...commonFields }
   return {

@@ -81,7 +81,7 @@ export function identifyDiagnosedCluster(
  * Checks whether the pasted command used a kubectl context that `vcluster connect` creates. Commands for the
  * host cluster then need another context.
  */
-export function isOutputOfVirtualCluster(diagnosedCluster: DiagnosedCluster): boolean {
+export function usesVclusterConnectContext(diagnosedCluster: DiagnosedCluster): boolean {
   return vclusterConnectContextPattern.test(diagnosedCluster.kubeContext ?? '')
 }
 

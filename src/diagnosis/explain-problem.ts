@@ -59,7 +59,7 @@ export function explainProblem(
   const mainAnswer = buildCauseAnswer(causes.mainCause, investigation, fileFacts)
   const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
   const generalCommand = suggestGeneralCommand(investigation)
-  const pastedOutput: ParsedOutput = parsedInput.parsedOutput.evidence
+  const pastedOutput: ParsedOutput = parsedInput.outputWithClusters.evidence
   const { symptom, lineIndex, subject } = investigation.problemDetails.problem
   return {
     recognizedMessage: {
@@ -98,9 +98,9 @@ function startInvestigation(
   problem: ObservedProblem,
   parsedInput: ParsedDiagnosisInput,
 ): ProblemInvestigation {
-  const { input, parsedOutput, referenceData } = parsedInput
-  const problemDetails = collectProblemDetails(problem, parsedOutput, input.values, referenceData)
-  const diagnosedCluster = identifyDiagnosedCluster(problemDetails, parsedOutput, input)
+  const { input, outputWithClusters, referenceData } = parsedInput
+  const problemDetails = collectProblemDetails(problem, outputWithClusters, input.values, referenceData)
+  const diagnosedCluster = identifyDiagnosedCluster(problemDetails, outputWithClusters, input)
   return { ...parsedInput, problemDetails, diagnosedCluster }
 }
 
@@ -109,7 +109,7 @@ function startInvestigation(
  * fallback instead.
  */
 function selectCauses(
-  { problemDetails, parsedOutput }: ProblemInvestigation,
+  { problemDetails, outputWithClusters }: ProblemInvestigation,
   fileFacts: ValuesFileFacts,
 ): SelectedCauses {
   const { problem } = problemDetails
@@ -119,7 +119,7 @@ function selectCauses(
   // remaining causes.
   const areCausesRuledOut = rankedCauses === null
   const [likeliestCause, ...otherCauses] = selectCausesForMode(
-    parsedOutput.deploymentMode,
+    outputWithClusters.deploymentMode,
     rankedCauses ?? [],
     problem,
   )
@@ -141,13 +141,13 @@ function chooseCheckWithoutCause({ kind }: ObjectOfLine): string {
 }
 
 function suggestGeneralCommand({
-  parsedOutput,
+  outputWithClusters,
   problemDetails,
   diagnosedCluster,
 }: ProblemInvestigation): string {
   const { subject, lineIndex } = problemDetails.problem
   const cluster = diagnosedCluster.cluster ?? subject.cluster
-  return suggestNextCommand(parsedOutput, { ...subject, cluster }, lineIndex)
+  return suggestNextCommand(outputWithClusters, { ...subject, cluster }, lineIndex)
 }
 
 function describeFaultyObject({ problemDetails, diagnosedCluster }: ProblemInvestigation): MessageSubject {
@@ -197,7 +197,7 @@ function isMainCheckUseful(
   // command is shown without a condition, so it must work in any case.
   const isCheckConditional = mainAnswer.condition?.includesCheck === true
   if (isCheckConditional) return false
-  if (containsCommandOutput(command, investigation.parsedOutput.evidence)) return false
+  if (containsCommandOutput(command, investigation.outputWithClusters.evidence)) return false
   if (showsLessThanDescribingRelease(commandTemplate, investigation)) return false
   // If we know the name of the faulty object, a command in which the user must fill in a name is a poor
   // choice.

@@ -38,16 +38,16 @@ export function diagnoseWithoutFailure(
   symptomMatches: readonly SymptomMatch[],
   parsedInput: ParsedDiagnosisInput,
 ): HealthyDiagnosis | InconclusiveDiagnosis {
-  const { input, parsedOutput } = parsedInput
-  const { evidence, knownClusters } = parsedOutput
+  const { input, outputWithClusters } = parsedInput
+  const { evidence, knownClusters } = outputWithClusters
   const harmlessSymptoms = symptomMatches.map(({ symptom, lastLineIndex }) =>
     describeSymptom(symptom, lastLineIndex, evidence, unknownObject),
   )
   const objects = listObjectsWithClusters(evidence, knownClusters).filter(({ cluster }) =>
-    fitsRequestedCluster(cluster, parsedOutput),
+    fitsRequestedCluster(cluster, outputWithClusters),
   )
   // These sentences summarise the objects in the output, such as how many pods are running.
-  const stateSentences = summariseClusterState(parsedOutput, { shouldListAllGroups: true })
+  const stateSentences = summariseClusterState(outputWithClusters, { shouldListAllGroups: true })
   // The summary already counts running pods and the rows of `vcluster list`, so it can serve as the proof. A
   // ready StatefulSet or Deployment needs a sentence of its own.
   const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
@@ -55,7 +55,7 @@ export function diagnoseWithoutFailure(
   const proofSentences = isProvenByState
     ? [...stateSentences]
     : controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
-  if (hasSuccessfulStartInLog(symptomMatches, parsedOutput)) {
+  if (hasSuccessfulStartInLog(symptomMatches, outputWithClusters)) {
     proofSentences.push(t`The control plane has started, and no line reports a failure.`)
   }
   if (proofSentences.length > 0 && isEverythingUp(objects, input.values)) {
@@ -72,7 +72,7 @@ function explainMissingProof(
   stateSentences: readonly string[],
   harmlessSymptoms: readonly SeenSymptom[],
 ): InconclusiveDiagnosis {
-  const { objects } = parsedInput.parsedOutput.evidence
+  const { objects } = parsedInput.outputWithClusters.evidence
   // A diagnosis lists the further symptoms that it has seen under `also`.
   const diagnosis = { ...buildInconclusiveDiagnosis(parsedInput), also: harmlessSymptoms }
   if (objects.length === 0 && harmlessSymptoms.length === 0) return diagnosis

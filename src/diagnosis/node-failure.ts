@@ -28,16 +28,20 @@ const replicaSuffixPattern = /^(?:-etcd)?-\d+$/
  * Checks whether the diagnosed cluster is highly available, and the pasted output shows a replica that is not
  * ready.
  */
-export function hasUnreadyReplica({ input, parsedOutput, diagnosedCluster }: ProblemInvestigation): boolean {
+export function hasUnreadyReplica({
+  input,
+  outputWithClusters,
+  diagnosedCluster,
+}: ProblemInvestigation): boolean {
   if (diagnosedCluster.cluster === null) return false
-  const replicas = listReplicaPods(parsedOutput.evidence, diagnosedCluster.cluster)
+  const replicas = listReplicaPods(outputWithClusters.evidence, diagnosedCluster.cluster)
   return isHighlyAvailable(replicas, input.values) && replicas.some(isUnready)
 }
 
 /** Returns the failed node of a highly available cluster on a host cluster; null for all other problems. */
 export function findFailedNode(investigation: ProblemInvestigation): FailedNode | null {
-  const { input, parsedOutput, problemDetails, diagnosedCluster } = investigation
-  const { evidence, deploymentMode } = parsedOutput
+  const { input, outputWithClusters, problemDetails, diagnosedCluster } = investigation
+  const { evidence, deploymentMode } = outputWithClusters
   const isNodeProblem = problemDetails.problem.symptom.id === 'node-not-ready'
   const runsOnHostCluster = !deploymentMode
   if (!isNodeProblem || !runsOnHostCluster) return null

@@ -117,10 +117,10 @@ function describeObjectOutsideVcluster({
  * For an error that either API server can send, says whether the host cluster or the virtual cluster sent it.
  */
 function describeRespondingCluster(investigation: ProblemInvestigation): string | null {
-  const { parsedOutput, problemDetails } = investigation
+  const { outputWithClusters, problemDetails } = investigation
   const { symptom, logSources, lineIndex } = problemDetails.problem
-  if (parsedOutput.deploymentMode || !symptom.mayComeFromEitherApiServer) return null
-  const line = parsedOutput.evidence.faultCandidateLines[lineIndex] ?? ''
+  if (outputWithClusters.deploymentMode || !symptom.mayComeFromEitherApiServer) return null
+  const line = outputWithClusters.evidence.faultCandidateLines[lineIndex] ?? ''
   const isFromSyncer = logSources.has('syncer')
   // The syncer renames Services on the host cluster, so for the syncer, the Service "kubernetes" is in the
   // virtual cluster.
@@ -149,19 +149,19 @@ function doesTextIdentifyCluster({ problemDetails, diagnosedCluster }: ProblemIn
 
 /** Checks whether the subject has a name, but nothing shows whether it belongs to a virtual cluster. */
 function isMembershipUnclear({
-  parsedOutput,
+  outputWithClusters,
   problemDetails,
   diagnosedCluster,
 }: ProblemInvestigation): boolean {
   const { name, kind } = problemDetails.problem.subject
-  const hasHostCluster = !parsedOutput.deploymentMode
+  const hasHostCluster = !outputWithClusters.deploymentMode
   if (!hasHostCluster || name === undefined || kind === 'node') return false
   return diagnosedCluster.cluster === null && !diagnosedCluster.isObjectOutsideVcluster
 }
 
 /** The labels of the subject show whether it belongs to a virtual cluster. */
 function askForLabelsOfSubject(report: CauseReport): string | null {
-  const { cause, proofGaps, problemDetails, parsedOutput } = report
+  const { cause, proofGaps, problemDetails, outputWithClusters } = report
   const { subject } = problemDetails.problem
   // A Helm release is not an object whose labels kubectl could show.
   if (!isMembershipUnclear(report) || subject.kind === 'release') return null
@@ -170,7 +170,7 @@ function askForLabelsOfSubject(report: CauseReport): string | null {
   const doesMembershipMatter = hasProofGap || isCauseLimitedToComponents
   if (!doesMembershipMatter) return null
   const command = formatShowLabelsCommand(report)
-  if (containsCommandOutput(command, parsedOutput.evidence)) return null
+  if (containsCommandOutput(command, outputWithClusters.evidence)) return null
   return t`The text does not say whether ${subject.name ?? ''} belongs to a virtual cluster. Add the output of: ${command}`
 }
 
@@ -178,8 +178,10 @@ function askForLabelsOfSubject(report: CauseReport): string | null {
  * The pod of an event may be gone or was never created, so the other objects of its namespace are listed
  * instead.
  */
-function formatShowLabelsCommand({ names, parsedOutput, problemDetails }: CauseReport): string {
-  const isPodInOutput = parsedOutput.evidence.findObjectsByName(names.POD).some(({ kind }) => kind === 'pod')
+function formatShowLabelsCommand({ names, outputWithClusters, problemDetails }: CauseReport): string {
+  const isPodInOutput = outputWithClusters.evidence
+    .findObjectsByName(names.POD)
+    .some(({ kind }) => kind === 'pod')
   const mayPodBeGone = problemDetails.problem.subject.kind === 'event' && !isPodInOutput
   const objects =
     hasKnownPodName(names) && !mayPodBeGone ? `pod/${names.POD}` : 'pods,statefulsets,deployments'
@@ -187,12 +189,16 @@ function formatShowLabelsCommand({ names, parsedOutput, problemDetails }: CauseR
 }
 
 /** If the error names no object, the labels of all pods show whether a virtual cluster is involved. */
-function askForLabelsOfAllPods({ proofGaps, problemDetails, parsedOutput }: CauseReport): string | null {
+function askForLabelsOfAllPods({
+  proofGaps,
+  problemDetails,
+  outputWithClusters,
+}: CauseReport): string | null {
   const { subject, logSources } = problemDetails.problem
   if (!proofGaps.isVirtualClusterAssumed || subject.name !== undefined) return null
   if (clientTools.some((tool) => logSources.has(tool))) return null
   const command = formatInlineCommand('kubectl get', 'pods', ['--show-labels'], ['--all-namespaces'])
-  if (containsCommandOutput(command, parsedOutput.evidence)) return null
+  if (containsCommandOutput(command, outputWithClusters.evidence)) return null
   return t`It is not clear which cluster this message is about. Add the output of: ${command}`
 }
 
@@ -237,7 +243,11 @@ function suggestPathForUnknownKey({ cause, problemDetails, referenceData }: Caus
 /**
  * Without a host cluster, says how to read the log, unless the command that confirms the cause already does.
  */
-function mentionLogCommand({ cause, names, parsedOutput: { deploymentMode } }: CauseReport): string | null {
+function mentionLogCommand({
+  cause,
+  names,
+  outputWithClusters: { deploymentMode },
+}: CauseReport): string | null {
   if (!deploymentMode || cause.checkCommand === showLogPseudoCommand) return null
   return t`The log of the control plane: ${formatHostlessLogCommand(deploymentMode, names.VC)}`
 }

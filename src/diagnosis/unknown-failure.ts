@@ -42,7 +42,7 @@ const veleroErrorPattern = /desc = error (?:get|put)ting object /
  */
 export function readUnknownFailure(
   errorLineIndex: number | null,
-  { parsedOutput: { evidence }, referenceData }: ParsedDiagnosisInput,
+  { outputWithClusters: { evidence }, referenceData }: ParsedDiagnosisInput,
 ): UnknownFailure | null {
   if (errorLineIndex === null) return readFirstUnreadyObject(evidence)
   const errorLine = evidence.faultCandidateLines[errorLineIndex] ?? ''
@@ -68,7 +68,7 @@ export function describeUnknownFailure(
   otherSymptoms: readonly SeenSymptom[],
   parsedInput: ParsedDiagnosisInput,
 ): InconclusiveDiagnosis {
-  const { input, parsedOutput: outputWithClusters } = parsedInput
+  const { input, outputWithClusters } = parsedInput
   const { evidence, knownClusters } = outputWithClusters
   const isUsersOwnDescription = !failure.vclusterMessage && isWrittenByPerson(evidence)
   if (isUsersOwnDescription) return buildInconclusiveDiagnosis(parsedInput)
@@ -96,7 +96,7 @@ export function describeUnknownFailure(
 /** Returns the diagnosis of a text that proves nothing. */
 export function buildInconclusiveDiagnosis({
   input,
-  parsedOutput: outputWithClusters,
+  outputWithClusters,
 }: ParsedDiagnosisInput): InconclusiveDiagnosis {
   return {
     kind: 'unknown',

@@ -5,7 +5,7 @@ import {
   formatChartTitle,
   getLatestPatchCatalog,
   isLaterPatchOfSameMinor,
-  isUploadedChartId,
+  isChartPackageId,
   chartMinorsNewestFirst,
   type RunningReleaseState,
   type Config,
@@ -45,7 +45,7 @@ export function TargetVersion({
   // queued until it can be applied, but is shown at once.
   const selectedChartId = useQueuedAnswer('chart') ?? config.chart
   const catalog = useWizard((state) => state.catalog)
-  const isUploadedChart = isUploadedChartId(selectedChartId)
+  const isUploadedChart = isChartPackageId(selectedChartId)
   const uploadedChartOptions = isUploadedChart
     ? [{ value: selectedChartId, label: formatChartTitle(selectedChartId) }]
     : []

@@ -1,6 +1,6 @@
 import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import { type Config, resolveInstaller } from '../../core/index.ts'
-import { type PlanInput, canPlanPassValuesFile } from '../../core/operate/plan/plan.ts'
+import { type PlanInput, doesCommandTakeValuesFile } from '../../core/operate/plan/plan.ts'
 import { messages } from './messages.ts'
 
 // The web page and the command line share the code that plans an upgrade. This file prepares its input from
@@ -35,5 +35,5 @@ export function buildPagePlanInput(
 export function doCommandsUseGeneratedValues(config: Config): boolean {
   // The label identifies the release within a folder, so it is set only if a folder was opened.
   const wasOpenedFromFolder = config.cluster.previous?.label !== undefined
-  return !wasOpenedFromFolder && canPlanPassValuesFile({ installer: resolveInstaller(config) })
+  return !wasOpenedFromFolder && doesCommandTakeValuesFile({ installer: resolveInstaller(config) })
 }

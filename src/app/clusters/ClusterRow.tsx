@@ -1,4 +1,4 @@
-import { describeHeaderVersion } from '../../core/exchange/import/index.ts'
+import { describeVersionFromComment } from '../../core/exchange/import/index.ts'
 import { installerTraitsById } from '../../core/index.ts'
 import {
   type AssessedCluster,
@@ -90,7 +90,9 @@ function NotesBelowName({ cluster }: ClusterProps): React.JSX.Element {
   return (
     <>
       {uncertainInstallationText && <small className={noteClass}>{uncertainInstallationText}</small>}
-      {versionFromComment && <small className={noteClass}>{describeHeaderVersion(versionFromComment)}</small>}
+      {versionFromComment && (
+        <small className={noteClass}>{describeVersionFromComment(versionFromComment)}</small>
+      )}
       {runningStateText && (
         <small className={noteClass}>
           <StatusText tone={chooseHealthTone(cluster)}>{runningStateText}</StatusText>

@@ -2,7 +2,7 @@ import { redact } from '../../core/cluster/secrets/index.ts'
 import { deriveManifests } from '../../core/derive.ts'
 import {
   computeFootprint,
-  isUploadedChartId,
+  isChartPackageId,
   dumpValuesYaml,
   listActionableFindings,
 } from '../../core/index.ts'
@@ -53,7 +53,7 @@ function addSummary(side: RenderedSide): SummarisedSide {
     // A chart that the user has uploaded can only be rendered asynchronously. So we cannot render `config`
     // with it here, and use the manifests that the side already has.
     renderManifests: (config) =>
-      isUploadedChartId(config.chart) ? side.view.manifests : deriveManifests(config, side.chart),
+      isChartPackageId(config.chart) ? side.view.manifests : deriveManifests(config, side.chart),
   })
   return { ...side, summary }
 }

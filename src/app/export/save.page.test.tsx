@@ -78,7 +78,7 @@ test('the link in a file has no free text, so deleting a value from the file rem
   for (const name of ['values.yaml', 'README.md', 'flux/my-vcluster.yaml']) {
     const opened = decodeLink(/\/#(\d\.[\w-]+)/.exec(files[name] ?? '')?.[1] ?? '', defaultConfig)
     expect(opened).toHaveProperty('config.overrides', { telemetry: { enabled: false } })
-    expect(opened).toHaveProperty('missingContent.settings', ['controlPlane.service.annotations'])
+    expect(opened).toHaveProperty('omittedContent.settings', ['controlPlane.service.annotations'])
   }
 })
 

@@ -204,7 +204,7 @@ interface CellContentProps extends CellLayoutProps {
 
 function CellContent(props: CellContentProps): React.JSX.Element {
   const { field, containerProps, findings, licenceTier, hasFocus, cell, isBelowRow } = props
-  const { findingsContainer, helpLine, isInline } = cell
+  const { findingsContainer, helpElement, isInline } = cell
   const ids = buildFieldIds(field.id)
   const feedback = <FieldFeedback field={field} findings={findings} />
   const helpWithButtons = (
@@ -225,7 +225,7 @@ function CellContent(props: CellContentProps): React.JSX.Element {
       <span id={ids.help} hidden={isHelpHidden} className={styles['label']}>
         {field.help}
       </span>
-      {hasFocus && helpLine && createPortal(helpWithButtons, helpLine)}
+      {hasFocus && helpElement && createPortal(helpWithButtons, helpElement)}
       {isBelowRow && <div className={styles['messages']}>{feedback}</div>}
       {!isBelowRow && findingsContainer && createPortal(feedback, findingsContainer)}
     </div>

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import {
   diffValues,
-  isUploadedChartId,
+  isChartPackageId,
   listHostPermissions,
   type DerivedView,
   type Edit,
@@ -99,7 +99,7 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
 function buildCacheKey({ config, view, areOutputsReady }: WizardState): string | null {
   // An uploaded chart package (.tgz) gets no sentences. It is rendered asynchronously in a worker, so we
   // cannot get the manifests with the setting off right away.
-  const isChartPackage = isUploadedChartId(config.chart)
+  const isChartPackage = isChartPackageId(config.chart)
   if (!areOutputsReady || isChartPackage || view.manifests.length === 0) return null
   const knownKey = cacheKeysByView.get(view)
   if (knownKey !== undefined) return knownKey

@@ -99,7 +99,7 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   // setting is its dotted path.
   const fieldElementId = getEntryElementId(entry)
   // The chart renders the values of some settings as Go templates.
-  const acceptsTemplates = entry.isTemplateWhen?.(config, view) ?? false
+  const acceptsTemplates = entry.isGoTemplateWhen?.(config, view) ?? false
   if (entry.lens) {
     const isOverridden = isEntryChanged(entry, state)
     return {

@@ -38,7 +38,7 @@ export function chooseControlKind(setting: ChartSetting, entry: FieldEntry): Con
 
 function chooseStringControlKind(setting: ChartSetting, entry: FieldEntry): ControlKind {
   if (entry.options) return 'options'
-  const canHoldGoTemplate = entry.isTemplateWhen !== undefined
+  const canHoldGoTemplate = entry.isGoTemplateWhen !== undefined
   const holdsFile = fileContentKeyPattern.test(setting.path.at(-1) ?? '')
   const hasMultilineSample = isMultilineText(setting.default) || isMultilineText(entry.example)
   return canHoldGoTemplate || holdsFile || hasMultilineSample ? 'multiline' : 'text'

@@ -96,7 +96,7 @@ function SecretsToApply({ formatId }: FormatProps): React.JSX.Element {
   return (
     <>
       <SecretHandlingOptions generatedFiles={filesAndSteps} isBrief />
-      {filesAndSteps.steps.length > 0 && <InstallSteps guide={filesAndSteps} targetId={formatId} />}
+      {filesAndSteps.steps.length > 0 && <InstallSteps guide={filesAndSteps} formatId={formatId} />}
     </>
   )
 }
@@ -116,13 +116,13 @@ function InstallInstructions({ formatId }: FormatProps): React.JSX.Element {
         </Panel>
       )}
       {filesAndSteps.problem === null ? (
-        <InstallSteps guide={filesAndSteps} targetId={formatId} />
+        <InstallSteps guide={filesAndSteps} formatId={formatId} />
       ) : (
         <NoFilesExplanation reason={filesAndSteps.problem} />
       )}
       <OptionalStepsAndHelp>
         {installLocation === 'remote-cluster' && <RequiredPrograms targetId={formatId} isLocal={false} />}
-        <InstallOptions targetId={formatId} notes={filesAndSteps.notes} />
+        <InstallOptions formatId={formatId} notes={filesAndSteps.notes} />
       </OptionalStepsAndHelp>
     </>
   )

@@ -24,14 +24,14 @@ import { messages } from './messages.ts'
 // options for the selected download format, such as Helm, Flux or plain manifests.
 
 interface InstallOptionsProps {
-  readonly targetId: DownloadFormatId
+  readonly formatId: DownloadFormatId
   readonly notes: readonly string[]
 }
 
 const ociFormSchema = z.object({ ociChart: createParserSchema<string>(parseOciAddress) })
 
-export function InstallOptions({ targetId, notes }: InstallOptionsProps): React.JSX.Element {
-  const format = getDownloadFormat(targetId)
+export function InstallOptions({ formatId, notes }: InstallOptionsProps): React.JSX.Element {
+  const format = getDownloadFormat(formatId)
   const isSingleCluster = useWizard(({ config }) => getFleetIfSupported(config.cluster) === null)
   // The files for several virtual clusters take their registry only from the values.
   const canChooseOciRegistry = format.hasOciOption && isSingleCluster

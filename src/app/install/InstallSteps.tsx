@@ -27,7 +27,7 @@ import { getBaseName } from '../../core/index.ts'
 interface InstallStepsProps {
   readonly guide: InstallGuide
   /** The ID of the selected download format, such as Helm, Flux or plain manifests. */
-  readonly targetId: DownloadFormatId
+  readonly formatId: DownloadFormatId
 }
 
 interface StepProps extends InstallStepsProps {
@@ -53,11 +53,11 @@ const maxListedKinds = 4
 /** Matches the kind of a Kubernetes object, such as `kind: HelmRelease`. */
 const kindLinePattern = /^kind: (?<kind>\w+)$/gm
 
-export function InstallSteps({ guide, targetId }: InstallStepsProps): React.JSX.Element {
+export function InstallSteps({ guide, formatId }: InstallStepsProps): React.JSX.Element {
   return (
     <ol className={styles['steps']}>
       {guide.steps.map((step) => (
-        <StepItem key={step.id} step={step} guide={guide} targetId={targetId} />
+        <StepItem key={step.id} step={step} guide={guide} formatId={formatId} />
       ))}
     </ol>
   )
@@ -76,9 +76,9 @@ export function downloadInstallFiles(): void {
   void startDownload('installer-files', { areSecretOptionsShown: true })
 }
 
-function StepItem({ step, guide, targetId }: StepProps): React.JSX.Element {
+function StepItem({ step, guide, formatId }: StepProps): React.JSX.Element {
   const selectedShell = useExportOptions().shell
-  const { hasHostCluster, runsInUserShell } = describeEnvironment(targetId)
+  const { hasHostCluster, runsInUserShell } = describeEnvironment(formatId)
   // A script that cannot be written for the selected shell is shown for Bash instead.
   const needsBash = runsInUserShell && step.script.shell !== selectedShell
   const isMainStep = step === findMainInstallStep(guide)

@@ -6,7 +6,7 @@ import { subscribeToOutputSelection, getOutputTab } from '../base/state/output-v
 import { findUneditedLink } from '../base/routing/received-link.ts'
 import {
   readCurrentRoute,
-  readOwnHistoryEntry,
+  readSavedHistoryEntry,
   subscribeToNavigation,
   replaceUrlFragment,
 } from '../base/routing/route.ts'
@@ -109,7 +109,7 @@ function writeUrlIfNeeded(configFragment: string | null): boolean {
   const route = readCurrentRoute()
   const currentFragment = location.hash.slice(1)
   // The entry (the stored route and output tab) exists only if this page has written the URL itself.
-  const currentEntry = readOwnHistoryEntry()
+  const currentEntry = readSavedHistoryEntry()
   // If the user has just pasted a link into the address bar, it must not be overwritten before it is opened.
   const isPastedLinkPending = !currentEntry && isLinkFragment(currentFragment)
   if (isPastedLinkPending || routeWithoutConfigPattern.test(route)) return false

@@ -22,7 +22,7 @@ interface PresetSelection {
   /** The ID of the chosen option: the preset that the values match, or else the option "Your own values". */
   readonly chosenId: string | null
   /** The ID of the option "Your own values", which is shown beside the presets; null if it is not offered. */
-  readonly ownValuesAnswer: string | null
+  readonly ownValuesOptionId: string | null
   /** The user has changed the values since choosing the preset. */
   readonly isEdited: boolean
 }
@@ -30,13 +30,13 @@ interface PresetSelection {
 const selectPresetSelection = createDeepEqualSelector((state): PresetSelection => {
   // The code that compares values with presets is loaded later. Until then, the last choice counts.
   if (!state.areOutputsReady || !loadedActionsModule) {
-    return { chosenId: state.config.start.presetId, ownValuesAnswer: null, isEdited: false }
+    return { chosenId: state.config.start.presetId, ownValuesOptionId: null, isEdited: false }
   }
   const answers = loadedActionsModule.readPresetCardAnswers(state)
   const isPresetEdited = loadedActionsModule.isStartingPointEdited(state.config, state.catalog)
   return {
     chosenId: answers.selectedAnswer,
-    ownValuesAnswer: answers.ownValuesAnswer,
+    ownValuesOptionId: answers.ownValuesAnswer,
     isEdited: isPresetEdited,
   }
 })

@@ -106,7 +106,7 @@ function OwnValuesAndSpecialPresets({
 }): React.JSX.Element {
   // "Your own values" is chosen like a preset, so it has an ID too. That ID is null if the option is not
   // offered.
-  const { chosenId, ownValuesAnswer } = usePresetSelection()
+  const { chosenId, ownValuesOptionId } = usePresetSelection()
   // For a new virtual cluster, this state belongs to the section of the special presets.
   const isOpen = useStartStepSectionOpen()
   const chosenPreset = specialPresets.find(({ id }) => id === chosenId)
@@ -116,8 +116,8 @@ function OwnValuesAndSpecialPresets({
   return (
     <Panel className={styles['folds']}>
       <LazyPart shouldHideInlineError>
-        {ownValuesAnswer !== null && (
-          <OwnValuesOption answer={ownValuesAnswer} isChosen={ownValuesAnswer === chosenId} />
+        {ownValuesOptionId !== null && (
+          <OwnValuesOption answer={ownValuesOptionId} isChosen={ownValuesOptionId === chosenId} />
         )}
       </LazyPart>
       {hasHostCluster && (

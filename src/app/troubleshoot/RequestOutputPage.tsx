@@ -76,14 +76,8 @@ export function RequestOutputPage(): React.JSX.Element {
 }
 
 function useOutputRequest(): OutputRequest {
-  const {
-    text,
-    recognisedMessage,
-    inconclusiveResult,
-    choice: chosenSymptomId,
-    enteredNames,
-    causeIndex,
-  } = useDiagnosisState()
+  const { text, recognisedMessage, inconclusiveResult, chosenSymptomId, enteredNames, causeIndex } =
+    useDiagnosisState()
   if (inconclusiveResult) {
     const { reason: whyNothingIsProven, next: nextCommand } = inconclusiveResult
     return { explanation: whyNothingIsProven ?? messages.noKnownErrorMatches(), command: nextCommand }

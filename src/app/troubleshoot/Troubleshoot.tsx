@@ -6,7 +6,7 @@ import { CausePage } from './CausePage.tsx'
 import styles from './Troubleshoot.module.css'
 import { HealthyPage } from './HealthyPage.tsx'
 import {
-  returnToQuestion,
+  returnToInputPage,
   startDiagnosis,
   refreshDiagnosis,
   diagnoseDropped,
@@ -54,7 +54,7 @@ function useUrlForStage(stage: string): void {
     const expectedHash = isInputPage ? inputPageHash : resultPageHash
     if (location.hash !== expectedHash) location.hash = expectedHash
     const handleBackNavigation = (): void => {
-      if (location.hash === inputPageHash && !isInputPage) returnToQuestion()
+      if (location.hash === inputPageHash && !isInputPage) returnToInputPage()
     }
     window.addEventListener('hashchange', handleBackNavigation)
     return () => window.removeEventListener('hashchange', handleBackNavigation)

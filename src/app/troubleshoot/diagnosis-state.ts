@@ -44,7 +44,7 @@ interface ResultState {
   readonly isDiagnosing: boolean
   readonly inputError: InputError['kind'] | null
   /** The ID of the symptom that the user chose. */
-  readonly choice: string | null
+  readonly chosenSymptomId: string | null
   readonly recognisedMessage: ExplainedMessage | null
   /** The part of the text in which the message was recognised. */
   readonly recognisedText: string
@@ -85,7 +85,7 @@ const emptyResultState: ResultState = {
   typedOutput: '',
   isDiagnosing: false,
   inputError: null,
-  choice: null,
+  chosenSymptomId: null,
   recognisedMessage: null,
   recognisedText: '',
   causeIndex: 0,
@@ -134,11 +134,16 @@ export const showCause = (causeIndex: number): void => setState(buildCauseUpdate
 /** Asks for the output that belongs to a symptom. */
 export function chooseSymptom(symptomId: string): void {
   cancelDiagnosis()
-  setState({ ...emptyResultState, stage: 'more', choice: symptomId, resultCount: getState().resultCount + 1 })
+  setState({
+    ...emptyResultState,
+    stage: 'more',
+    chosenSymptomId: symptomId,
+    resultCount: getState().resultCount + 1,
+  })
 }
 
 /** Returns to the first stage, in which the user pastes a text or chooses a symptom. */
-export function returnToQuestion(): void {
+export function returnToInputPage(): void {
   cancelDiagnosis()
   setState({ ...emptyResultState, stage: 'ask' })
 }
@@ -164,7 +169,7 @@ export function refreshDiagnosis(): void {
     inconclusiveResult,
     text,
     recognisedText,
-    choice: symptomId,
+    chosenSymptomId: symptomId,
   } = getState()
   if (pendingTask) void runTask(pendingTask)
   else if (message) void runTask(() => refreshMessage(message, recognisedText, symptomId))
@@ -215,7 +220,7 @@ function cancelDiagnosis(): void {
  * before, the next step depends on the stage.
  */
 async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | null> {
-  const { text, recognisedMessage: oldMessage, choice: symptomId, causeIndex, stage } = getState()
+  const { text, recognisedMessage: oldMessage, chosenSymptomId: symptomId, causeIndex, stage } = getState()
   const combinedText = text.trim() === '' ? output : `${text}\n${output}`
   const combinedResult = await diagnose(combinedText, { symptomId })
   if (!combinedResult) return null
@@ -224,7 +229,7 @@ async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | nul
 
   const combinedUpdate: StateUpdate = {
     ...buildResultUpdate(combinedResult, combinedText),
-    choice: symptomId,
+    chosenSymptomId: symptomId,
   }
   const isSameMessage = oldMessage !== null && hasSameFirstCause(combinedResult, oldMessage)
   if (!isSameMessage) return combinedUpdate
@@ -237,7 +242,8 @@ async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | nul
   const outputResult = await diagnose(output, { symptomId })
   if (!outputResult) return null
   const hasNewMessage = outputResult.kind === 'found' && !hasSameFirstCause(outputResult, oldMessage)
-  if (hasNewMessage) return { ...buildResultUpdate(outputResult, combinedText, output), choice: symptomId }
+  if (hasNewMessage)
+    return { ...buildResultUpdate(outputResult, combinedText, output), chosenSymptomId: symptomId }
 
   // The output has nothing new, so the page moves on to the next cause of the old message.
   return { ...buildCauseUpdate(causeIndex + 1), text: combinedText }

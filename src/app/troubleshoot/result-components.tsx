@@ -6,7 +6,7 @@ import { Fold } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import styles from './Troubleshoot.module.css'
-import { returnToQuestion, setEnteredNames, useDiagnosisState } from './diagnosis-state.ts'
+import { returnToInputPage, setEnteredNames, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 
 // Small components that the result pages of Troubleshoot share.
@@ -24,7 +24,7 @@ export function ResultTitle({ children }: { readonly children: React.ReactNode }
 
 /** Returns to the first page, where the user pastes a text or chooses a symptom. */
 export const BackButton = (): React.JSX.Element => (
-  <Button variant="link" onClick={returnToQuestion}>
+  <Button variant="link" onClick={returnToInputPage}>
     {messages.back()}
   </Button>
 )

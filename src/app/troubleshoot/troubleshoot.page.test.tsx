@@ -5,7 +5,7 @@ import { initialiseVisitorDefaults } from '../base/loading/visitor-defaults.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { DiagnosisClient } from './diagnosis-client.ts'
-import { returnToQuestion, useDiagnosisState } from './diagnosis-state.ts'
+import { returnToInputPage, useDiagnosisState } from './diagnosis-state.ts'
 import { serveDiagnoses } from './serve-diagnoses.ts'
 import { initialConfig, setInitialConfig } from '../base/state/initial-config.ts'
 
@@ -38,7 +38,7 @@ async function pasteOutput(user: TestPage['user'], text: string): Promise<void> 
 /** Opens the page with an empty field, which has the focus. */
 async function openBroken(config = defaultConfig): Promise<TestPage> {
   useDiagnosisState.setState({ text: '', enteredNames: {} })
-  returnToQuestion()
+  returnToInputPage()
   const page = await openPage({ at: 'broken', config })
   const field = await screen.findByRole('textbox', { name: 'Paste what you see' })
   await waitFor(() => expect(document.activeElement).toBe(field))

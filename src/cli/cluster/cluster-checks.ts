@@ -6,7 +6,7 @@ import { checkValues } from '../lint/check-values.ts'
 import { formatColumns } from '../safe-text.ts'
 import { loadRelease } from '../load-release.ts'
 import type { ConfigurationOptionValues } from '../options/common.ts'
-import { reportAndUnwrapImport } from '../print-remarks.ts'
+import { printRemarksAndGetRelease } from '../print-remarks.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 
 // The part of `cluster -f VALUES` that checks whether the host cluster has what the values need, such as a
@@ -23,7 +23,7 @@ export async function checkHostRequirements(
 ): Promise<readonly AnsweredCheck[] | null> {
   const loadedRelease = await loadRelease(io, options, defaultConfig.release)
   const { inputFiles, importResult, chart } = loadedRelease
-  const importedRelease = reportAndUnwrapImport(io, inputFiles, importResult)
+  const importedRelease = printRemarksAndGetRelease(io, inputFiles, importResult)
   if (!importedRelease) return null
   const verdict = checkValues(importResult, buildConfigWithoutValues(options, loadedRelease, facts), chart)
   if (!verdict.config) throw new UsageError('these values cannot be read')

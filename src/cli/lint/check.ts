@@ -31,7 +31,7 @@ export interface LintRequest
     LintInput,
     Pick<
       ReleaseInput,
-      'release' | 'valuesSources' | 'releaseFromRepository' | 'releaseFromFolder' | 'alreadyReadFile'
+      'release' | 'valuesSources' | 'releaseFromRepository' | 'releaseFromSingleFile' | 'alreadyReadFile'
     > {
   /** The files of a repository that contain the values of the configuration. */
   readonly repositoryValuesFiles?: readonly NamedFile[] | undefined
@@ -62,7 +62,7 @@ export async function checkTarget(
     file: [target.filePath],
     release: target.releaseIdInFile,
     releaseFromRepository: target.releaseFromRepository,
-    releaseFromFolder: target.releaseFromFolder,
+    releaseFromSingleFile: target.releaseFromSingleFile,
     alreadyReadFile: target.alreadyReadFile,
     repositoryValuesFiles: target.repositoryValuesFiles,
     folderFiles: target.folderFiles,
@@ -77,7 +77,7 @@ export async function checkTarget(
  * of the repository that we could not evaluate.
  */
 function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
-  const isPlainValuesFile = target.releaseFromFolder?.installer === null
+  const isPlainValuesFile = target.releaseFromSingleFile?.installer === null
   // Null means that the search for the installer has skipped a part of the repository.
   const isInstallerUnknown = target.cluster?.isInstallerFound === null
   return isPlainValuesFile && isInstallerUnknown

@@ -144,7 +144,7 @@ function buildSingleFileRequest(
     file: [target.filePath],
     // A file can install several virtual clusters. The ID selects one of them.
     release: target.releaseIdInFile,
-    releaseFromFolder: target.releaseFromFolder,
+    releaseFromSingleFile: target.releaseFromSingleFile,
     folderFiles: target.folderFiles,
     valuesSources: foundTargets.valuesSources,
   }

@@ -41,7 +41,7 @@ export interface LintTarget {
    * Set instead of `repository` if all values come from one file in the folder. The release name and chart
    * version may come from another file, such as a script that runs `helm install` with the values file.
    */
-  readonly releaseFromFolder?: ImportedRelease
+  readonly releaseFromSingleFile?: ImportedRelease
 }
 
 export interface LintTargets {
@@ -88,7 +88,7 @@ export async function findFolderTargets(files: readonly NamedFile[]): Promise<Fo
 function toLintTarget(importedCluster: ImportedCluster, folderFiles: readonly NamedFile[]): LintTarget {
   const { tracedCluster, importedRelease } = importedCluster
   const target = buildCommonFields(importedCluster, folderFiles)
-  if (!tracedCluster) return { ...target, releaseFromFolder: importedRelease }
+  if (!tracedCluster) return { ...target, releaseFromSingleFile: importedRelease }
 
   const placesWithValues = listPlacesWithValues(tracedCluster)
   return {
@@ -114,9 +114,9 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
 }
 
 /** Whether the file of a problem also fails when it is imported without the rest of its folder. */
-async function isBrokenByItself({ file, isUnevaluatedPart }: ImportProblem): Promise<boolean> {
+async function isBrokenByItself({ file, isGap }: ImportProblem): Promise<boolean> {
   // A part that we do not evaluate, such as a remote Kustomize base, is no fault of the file.
-  if (isUnevaluatedPart || file.unreadReason) return false
+  if (isGap || file.unreadReason) return false
   // Import it as if the user had named it on the command line.
   const importResult = await importIfAboutVcluster(file, { isNamedByUser: true })
   if (importResult === null || importResult.ok) return false

@@ -32,7 +32,7 @@ import { UsageError } from '../usage-error.ts'
 import type { DiagnosisReport, SettingInValuesFile } from '../diagnosis-report.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { readPathOrText, getInputName } from '../read-input.ts'
-import { reportAndUnwrapImport } from '../print-remarks.ts'
+import { printRemarksAndGetRelease } from '../print-remarks.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 import { addTeamDefaults } from '../team-options.ts'
 
@@ -153,7 +153,7 @@ function buildDiagnosisInput(
   loadedRelease: LoadedRelease | null,
 ): DiagnosisInput {
   const importedRelease =
-    loadedRelease && reportAndUnwrapImport(io, loadedRelease.inputFiles, loadedRelease.importResult)
+    loadedRelease && printRemarksAndGetRelease(io, loadedRelease.inputFiles, loadedRelease.importResult)
   const { name, namespace } = loadedRelease ? getExplicitReleaseNames(loadedRelease) : request
   const chartVersion = importedRelease?.exactChartVersion
   const input: DiagnosisInput = {

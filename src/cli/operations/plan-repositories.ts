@@ -1,4 +1,7 @@
-import { describeHeaderVersion, getVersionKnownOnlyFromHeader } from '../../core/exchange/import/index.ts'
+import {
+  describeVersionFromComment,
+  getVersionKnownOnlyFromHeader,
+} from '../../core/exchange/import/index.ts'
 import {
   type ClusterDifference,
   compareRepositories,
@@ -76,7 +79,7 @@ async function assessCluster(
 
   const affectedCluster = await assessClusterDifference(cluster, fallbackChartVersion)
   const headerVersions = releases.flatMap((release) => getVersionKnownOnlyFromHeader(release) ?? [])
-  const headerVersionNotes = new Set(headerVersions.map(describeHeaderVersion))
+  const headerVersionNotes = new Set(headerVersions.map(describeVersionFromComment))
   return { ...affectedCluster, notes: [...affectedCluster.notes, ...headerVersionNotes] }
 }
 

@@ -86,7 +86,7 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
     rows: buildChangeRows(runningRelease, newRelease, effects),
     plan,
     newChartSupport: change.newChartSupport,
-    unreadableValuesNotes: change.missing,
+    unreadableValuesNotes: change.unreadableValuesNotes,
     installerReport,
     assumed: change.assumed,
     versionsFromComments: change.versionsFromComments,

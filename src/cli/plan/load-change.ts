@@ -76,7 +76,7 @@ export interface LoadedChange {
   /** Renders values for this release and host cluster. */
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Notes about values that a file refers to but does not contain, such as those in a ConfigMap. */
-  readonly missing: readonly string[]
+  readonly unreadableValuesNotes: readonly string[]
   /** Support of the target version; null if its dates are unknown. */
   readonly newChartSupport: SupportStatus | null
   /** The facts about the running release that neither the files nor the options give. */
@@ -140,7 +140,7 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
     charts,
     ...environment,
     runningRelease: renderedRunningSide,
-    missing: listMissingValuesNotes(sides),
+    unreadableValuesNotes: listMissingValuesNotes(sides),
     newChartSupport: getChartSupport(newChart, sides.newSideWithSetFlags),
     assumed: listAssumedFacts(optionsWithVersions, sides.runningSide, sides.newSideWithSetFlags),
   }

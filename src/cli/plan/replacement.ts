@@ -53,7 +53,7 @@ export function detectReleaseReplacement(change: LoadedChange): ReleaseReplaceme
     runningChartVersion: change.runningRelease.catalog.chartVersion,
     newChartVersion: change.charts.newChart.catalog.chartVersion,
     newChartSupport: change.newChartSupport,
-    missingValuesWarnings: change.missing,
+    missingValuesWarnings: change.unreadableValuesNotes,
     assumedFacts: change.assumed,
     versionsFromComments: change.versionsFromComments,
   }

@@ -13,7 +13,7 @@ import { UsageError } from '../usage-error.ts'
 import type { PlanChangeOptions } from './options.ts'
 import { readPathOrText } from '../read-input.ts'
 import { loadBuiltInChartOrThrow } from '../built-in-charts.ts'
-import { reportAndUnwrapImport } from '../print-remarks.ts'
+import { printRemarksAndGetRelease } from '../print-remarks.ts'
 
 // A change has two sides: the running side (`--from`) and the new side (`--to`). This file reads each side,
 // and decides the chart versions and the names of the release.
@@ -85,7 +85,7 @@ export async function readSide(
     // to convert them to `conversionMinor`.
     importResult = await importFilesAsRelease(sources, { chart: conversionMinor })
   }
-  const importedRelease = reportAndUnwrapImport(io, sources, importResult)
+  const importedRelease = printRemarksAndGetRelease(io, sources, importResult)
   if (!importedRelease) return null
   // With plain Helm, the file that installs the release is the values file itself.
   const installerFileText = importedRelease.isValuesFile ? sources[0]?.text : importedRelease.file

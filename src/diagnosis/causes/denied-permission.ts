@@ -28,7 +28,7 @@ const roleTemplatePattern = /^templates\/(?:cluster)?role\.yaml$/
  * Checks whether the rendered roles of the control plane have the permission that an error line denies; null
  * if that is unknown.
  */
-export function isDeniedPermissionRendered(
+export function doRolesGrantDeniedPermission(
   manifests: readonly Manifest[],
   errorLine: string,
 ): boolean | null {

@@ -5,7 +5,7 @@ import type { ProblemInvestigation } from '../case.ts'
 import type { ObjectOfLine } from '../evidence/subject.ts'
 import type { DiagnosisInput } from '../input.ts'
 import type { Cause, SettingCondition, VclusterRole } from '../symptoms/symptom.ts'
-import { isDeniedPermissionRendered } from './denied-permission.ts'
+import { doRolesGrantDeniedPermission } from './denied-permission.ts'
 import type { ProblemDetails } from './problem-details.ts'
 
 // Collects what the user's values file says about an error in pasted output, so that the possible causes of
@@ -42,7 +42,7 @@ const chartVersionPattern = /^v?0\.\d+(?:\.\d+)?(?:-|$)/
 const etcdObjectNamePattern = /-etcd(?:-\d+)?$/
 
 export function collectValuesFileFacts(investigation: ProblemInvestigation): ValuesFileFacts {
-  const { input, problemDetails, diagnosedCluster, parsedOutput, referenceData } = investigation
+  const { input, problemDetails, diagnosedCluster, outputWithClusters, referenceData } = investigation
   const { subject: faultyObject, lineIndex } = problemDetails.problem
   // The values file is ignored if the error is about a different virtual cluster than the file, or about an
   // object that belongs to no virtual cluster.
@@ -51,15 +51,15 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
   const values = isFileUnrelated ? null : input.values
   // The analysis has the chart's defaults, manifests and findings. Without a host cluster, the chart is not
   // used.
-  const hasHostCluster = !parsedOutput.deploymentMode
+  const hasHostCluster = !outputWithClusters.deploymentMode
   const analysis = values && hasHostCluster ? input.valuesAnalysis : undefined
-  const outputLines = parsedOutput.evidence.faultCandidateLines
+  const outputLines = outputWithClusters.evidence.faultCandidateLines
   const errorLine = outputLines[lineIndex] ?? ''
   return {
     values,
     effectiveValues: analysis ? resolveAutoPolicies(analysis) : null,
     chartVersion: findChartVersion(investigation),
-    isDeniedPermissionRendered: isDeniedPermissionRendered(analysis?.manifests ?? [], errorLine),
+    isDeniedPermissionRendered: doRolesGrantDeniedPermission(analysis?.manifests ?? [], errorLine),
     violatedRuleIds: values && analysis ? listViolatedRuleIds(problemDetails, values, analysis) : [],
     adaptPathToComponent: (path) =>
       adaptSettingPath(

@@ -135,7 +135,7 @@ function isSettingOnlyInSomeVersions({ settingVersionRemark }: ProblemDetails): 
 function fitsFailedDnsLookup(cause: Cause, { failedDnsLookup }: ProblemDetails): boolean {
   if (!failedDnsLookup) return true
   const expectedOrigin = cause.dnsLookupOrigin ?? null
-  return failedDnsLookup.clientLocation === expectedOrigin
+  return failedDnsLookup.origin === expectedOrigin
 }
 
 function scoreCause(

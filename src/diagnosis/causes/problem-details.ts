@@ -34,7 +34,7 @@ interface FailedDnsLookup {
    * Whether the name of a Service was looked up from inside or outside a cluster. It is null for a public
    * name.
    */
-  readonly clientLocation: 'inside' | 'outside' | null
+  readonly origin: 'inside' | 'outside' | null
 }
 
 interface PodName {
@@ -161,9 +161,9 @@ const serviceHostnamePattern = /\.svc(?:\.|$)|\.cluster\.local$|^[a-z0-9-]+\.vcl
 function parseFailedLookup(line: string, logSources: ObservedProblem['logSources']): FailedDnsLookup | null {
   const { hostname, server } = failedLookupPattern.exec(line)?.groups ?? {}
   if (hostname === undefined) return null
-  if (!serviceHostnamePattern.test(hostname)) return { hostname, clientLocation: null }
+  if (!serviceHostnamePattern.test(hostname)) return { hostname, origin: null }
   const isFromInside = server !== undefined && isLookupFromCluster(server, logSources)
-  return { hostname, clientLocation: isFromInside ? 'inside' : 'outside' }
+  return { hostname, origin: isFromInside ? 'inside' : 'outside' }
 }
 
 /** Matches the usual addresses of a cluster's DNS server, such as `10.96.0.10`. */

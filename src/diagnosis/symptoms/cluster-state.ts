@@ -7,7 +7,7 @@ import type { Symptom } from './symptom.ts'
 // `rankedAs` names the group by which a symptom is ranked. If several symptoms match, the one in the earliest
 // group is taken as the cause of the others. The groups roughly follow the start of a virtual cluster.
 //
-// With `proofRequiredForRepairCommands`, commands that change something stay hidden until the user pastes
+// With `proofPatternForRepairCommands`, commands that change something stay hidden until the user pastes
 // output that matches this pattern.
 
 /**
@@ -54,7 +54,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
         title: 'Someone paused it or scaled it down',
         excludingPatterns: [restoringAnnotationPattern],
         // The command to resume is shown only once the annotations are visible, and show no restore.
-        proofRequiredForRepairCommands: workloadDescriptionPattern.source,
+        proofPatternForRepairCommands: workloadDescriptionPattern.source,
         checkCommand: describeWorkloadCommand,
         outputIfConfirmed:
           'No replica is desired, and no annotation ends in /restoring. A paused cluster has the annotation loft.sh/paused.',
@@ -72,7 +72,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
       {
         title: 'A restore has not finished',
         supportingPatterns: [restoringAnnotationPattern],
-        proofRequiredForRepairCommands: restoringAnnotationPattern.source,
+        proofPatternForRepairCommands: restoringAnnotationPattern.source,
         checkCommand: describeWorkloadCommand,
         outputIfConfirmed: 'It has the annotation loft.sh/restoring or vcluster-wizard/restoring.',
         warningText:

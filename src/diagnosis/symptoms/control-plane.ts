@@ -11,7 +11,7 @@ import type { Symptom } from './symptom.ts'
 // Two fields need an explanation:
 // - `rankedAs` names the group of a symptom. If several symptoms match, the one whose group ranks first is
 //   taken as the cause of the others.
-// - `proofRequiredForRepairCommands` is a pattern. Commands that change something stay hidden until the user
+// - `proofPatternForRepairCommands` is a pattern. Commands that change something stay hidden until the user
 //   pastes output that matches it.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
@@ -103,7 +103,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'The network plugin of the node is broken',
         supportingPatterns: [/(?:cilium|calico)\S* +0\/\d/], // a pod that is not ready: `cilium-x2k4q  0/1`
-        proofRequiredForRepairCommands: '(?:cilium|calico)\\S*\\s+0/\\d',
+        proofPatternForRepairCommands: '(?:cilium|calico)\\S*\\s+0/\\d',
         checkCommand: 'kubectl get pods --namespace=kube-system --output=wide',
         outputIfConfirmed: 'The pod of the plugin on this node is not Running.',
         steps: [

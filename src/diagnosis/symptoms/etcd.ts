@@ -31,7 +31,7 @@ const replaceMemberSteps: readonly RepairStep[] = [
 ]
 
 /**
- * Patterns for `proofRequiredForRepairCommands`: commands that change something stay hidden until the user
+ * Patterns for `proofPatternForRepairCommands`: commands that change something stay hidden until the user
  * pastes output that matches the pattern. The patterns are strings, so that placeholders can be replaced.
  */
 const checkOutputPatterns = {
@@ -124,7 +124,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The volume of this member was deleted or replaced',
-        proofRequiredForRepairCommands: checkOutputPatterns.healthyMember,
+        proofPatternForRepairCommands: checkOutputPatterns.healthyMember,
         lintRuleId: 'embedded-no-persistence',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',
@@ -145,7 +145,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A member started with an empty volume and formed its own cluster',
-        proofRequiredForRepairCommands: checkOutputPatterns.endpointStatus,
+        proofPatternForRepairCommands: checkOutputPatterns.endpointStatus,
         checkCommand: 'etcdctl endpoint status --write-out=fields --endpoints=$MEMBERS',
         outputIfConfirmed:
           'ClusterID differs between the members. Those with the data usually have the higher revision.',
@@ -209,7 +209,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The node lost power, or the disk failed',
-        proofRequiredForRepairCommands: checkOutputPatterns.healthyMember,
+        proofPatternForRepairCommands: checkOutputPatterns.healthyMember,
         lintRuleId: 'storageclass-network-file',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed:
@@ -237,7 +237,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         requiredConditions: [
           settingEquals('controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas', 1),
         ],
-        proofRequiredForRepairCommands: checkOutputPatterns.onlyMemberDown,
+        proofPatternForRepairCommands: checkOutputPatterns.onlyMemberDown,
         checkCommand: 'kubectl get statefulset/$ETCD --namespace=$NS',
         outputIfConfirmed: 'READY is 0/1.',
         warningText: 'Do not delete the volume while it may hold the last copy.',
@@ -350,7 +350,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The replicas were reduced and raised again',
-        proofRequiredForRepairCommands: checkOutputPatterns.healthyMember,
+        proofPatternForRepairCommands: checkOutputPatterns.healthyMember,
         lintRuleId: 'etcd-replicas-changed',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',
@@ -509,7 +509,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Only some pods use renewed certificates',
-        proofRequiredForRepairCommands: checkOutputPatterns.validCertificate,
+        proofPatternForRepairCommands: checkOutputPatterns.validCertificate,
         checkCommand: 'vcluster certs check $VC --namespace=$NS',
         outputIfConfirmed: 'All certificates are valid.',
         warningText: 'Do not delete the Secret with the certificate authority.',
@@ -560,7 +560,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       {
         title: 'The missing members are started one after the other',
         requiredConditions: [membersStartInOrderCondition],
-        proofRequiredForRepairCommands: 'OrderedReady',
+        proofPatternForRepairCommands: 'OrderedReady',
         lintRuleId: 'etcd-ordered-ready',
         checkCommand:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,POLICY:.spec.podManagementPolicy --namespace=$NS',

@@ -9,7 +9,7 @@ import { applyValuesCommandMarker } from './commands.ts'
 //
 // - `rankedAs` decides which symptom is taken as the root cause if several match.
 // - `needsEvidenceToPickCause` means that the message alone does not prove any of the listed causes.
-// - `proofRequiredForRepairCommands` hides the repair commands until the user pastes output that matches it.
+// - `proofPatternForRepairCommands` hides the repair commands until the user pastes output that matches it.
 // - `applyValuesCommandMarker` is replaced by the command that applies the user's values file.
 
 /** Matches the status of a locked release in the output of `helm history`. */
@@ -65,7 +65,7 @@ export const helmSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Helm was stopped during an upgrade',
-        proofRequiredForRepairCommands: pendingRevisionPattern.source,
+        proofPatternForRepairCommands: pendingRevisionPattern.source,
         checkCommand: 'helm history $VC --namespace=$NS',
         outputIfConfirmed: 'The last revision is pending-upgrade, pending-install or pending-rollback.',
         warningText: 'Do not remove the release: this can delete the volume with all data.',

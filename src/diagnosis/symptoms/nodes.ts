@@ -11,7 +11,7 @@ import type { Symptom } from './symptom.ts'
 //   shows several symptoms, the one that ranks first is taken as the cause of the others.
 // - `appliesToComponents` is unset for a cause that applies to every object of a virtual cluster, but to none
 //   outside it.
-// - `proofRequiredForRepairCommands` is a pattern. Commands that change something stay hidden until the user
+// - `proofPatternForRepairCommands` is a pattern. Commands that change something stay hidden until the user
 //   pastes output that matches it.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
@@ -170,7 +170,7 @@ export const nodeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Many containers share one machine',
-        proofRequiredForRepairCommands: inotifyLimitOutputPattern.source,
+        proofPatternForRepairCommands: inotifyLimitOutputPattern.source,
         checkCommand: 'cat /proc/sys/fs/inotify/max_user_instances',
         outputIfConfirmed: 'On the node, the answer is 128.',
         steps: [

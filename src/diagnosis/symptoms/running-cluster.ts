@@ -18,7 +18,7 @@ import type { RepairStep, Symptom } from './symptom.ts'
 // - `needsEvidenceToPickCause` marks a message that many faults produce.
 // - `appliesToComponents` is unset for a cause that applies to every object of a virtual cluster, but to none
 //   outside it.
-// - `proofRequiredForRepairCommands` is a pattern. Commands that change something stay hidden until the user
+// - `proofPatternForRepairCommands` is a pattern. Commands that change something stay hidden until the user
 //   pastes output that matches it.
 
 const maxCharactersBeforeReason = 300
@@ -170,7 +170,7 @@ export const runningClusterSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The server behind an API service is gone or does not answer',
-        proofRequiredForRepairCommands: unavailableApiServicePattern.source,
+        proofPatternForRepairCommands: unavailableApiServicePattern.source,
         checkCommand: wrapInVclusterConnect('kubectl get apiservice'),
         outputIfConfirmed: 'AVAILABLE is False, often for metrics.k8s.io.',
         warningText: 'Do not clear the finalizers of the namespace: objects would stay on the host cluster.',

@@ -8,7 +8,7 @@ import type { RepairStep, Symptom } from './symptom.ts'
 // Some fields need a word of explanation:
 // - `rankedAs` decides which symptom is shown first if several match.
 // - `countsOnlyIfValuesFit`: the symptom counts only if the user's values fit one of its causes.
-// - `proofRequiredForRepairCommands` is a regular expression. Commands that change something stay hidden
+// - `proofPatternForRepairCommands` is a regular expression. Commands that change something stay hidden
 //   until the user pastes output that matches it.
 
 const stopControlPlaneCommand =
@@ -341,7 +341,7 @@ export const storedDataSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The control plane cannot read or change the Secrets of k3s',
-        proofRequiredForRepairCommands: 'forbidden',
+        proofPatternForRepairCommands: 'forbidden',
         checkCommand:
           'kubectl auth can-i update secrets --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',

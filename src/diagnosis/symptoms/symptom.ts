@@ -151,7 +151,7 @@ export interface Cause {
    * The repair commands that change something are shown only if the pasted text matches this regular
    * expression. It is a string, so that placeholders such as `$PVC` can be filled in first.
    */
-  readonly proofRequiredForRepairCommands?: string
+  readonly proofPatternForRepairCommands?: string
   /**
    * The cause is possible only in chart versions with this defect, and only if `supportingPatterns` match.
    */

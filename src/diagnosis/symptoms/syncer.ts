@@ -10,7 +10,7 @@ import type { Cause, Symptom } from './symptom.ts'
 // If several symptoms match, `rankedAs` decides which comes first. A fault that occurs earlier in the start
 // of a virtual cluster ranks higher, and vague messages rank last.
 //
-// If a cause has `proofRequiredForRepairCommands`, its commands that change something stay hidden until the
+// If a cause has `proofPatternForRepairCommands`, its commands that change something stay hidden until the
 // user pastes output that matches the value of that field.
 
 /**
@@ -162,7 +162,7 @@ export const syncerSymptoms: readonly Symptom[] = [
         supportingPatterns: [nonDefaultServiceRangePattern],
         // The chart versions with this defect do not store the range, so it cannot be outdated there.
         excludingChartDefect: 'service-range-fallback',
-        proofRequiredForRepairCommands: storedRangeAnnotationName,
+        proofPatternForRepairCommands: storedRangeAnnotationName,
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed: 'The annotation vcluster.loft.sh/service-cidr lacks the address in the message.',
         steps: [
@@ -186,7 +186,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         ...buildDefectCause('service-range-fallback'),
         supportingPatterns: [fallbackServiceRangePattern],
-        proofRequiredForRepairCommands: 'failed to detect service CIDR',
+        proofPatternForRepairCommands: 'failed to detect service CIDR',
         checkCommand: buildSyncerLogCommand('--tail=-1'),
         outputIfConfirmed: 'The log contains "failed to detect service CIDR".',
       },
@@ -221,7 +221,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         title: 'This version of vCluster detects only one IP family of a dual-stack host cluster',
         requiredChartDefect: 'single-ip-family',
-        proofRequiredForRepairCommands: storedRangeAnnotationName,
+        proofPatternForRepairCommands: storedRangeAnnotationName,
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed:
           'The annotation vcluster.loft.sh/service-cidr has one range, although the host cluster has two.',

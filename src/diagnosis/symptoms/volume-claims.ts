@@ -26,7 +26,7 @@ import type { RepairStep, Symptom } from './symptom.ts'
 //   cluster: control-plane, etcd, coredns and workload.
 // - `requiredConditions` must hold in the values. `supportingConditions` and `supportingPatterns` only make
 //   the cause more likely.
-// - `proofRequiredForRepairCommands` hides commands that change something, until the user pastes output that
+// - `proofPatternForRepairCommands` hides commands that change something, until the user pastes output that
 //   matches this pattern.
 //
 // The causes name settings below `controlPlane.statefulSet`. If deployed etcd is at fault, the diagnosis
@@ -106,7 +106,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         title: 'The host cluster has no default storage class',
         appliesToComponents: ['control-plane', 'etcd'],
         requiredConditions: [settingIsEmpty('controlPlane.statefulSet.persistence.volumeClaim.storageClass')],
-        proofRequiredForRepairCommands: pendingClaimRowPatternText,
+        proofPatternForRepairCommands: pendingClaimRowPatternText,
         lintRuleId: 'storageclass-unset',
         checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
         outputIfConfirmed:
@@ -152,7 +152,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         title: 'The storage class in the values does not exist',
         appliesToComponents: ['control-plane', 'etcd'],
         requiredConditions: [settingIsSet('controlPlane.statefulSet.persistence.volumeClaim.storageClass')],
-        proofRequiredForRepairCommands: pendingClaimRowPatternText,
+        proofPatternForRepairCommands: pendingClaimRowPatternText,
         lintRuleId: 'storageclass-not-builtin',
         checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
         outputIfConfirmed:

@@ -11,7 +11,7 @@ import { combineAlternatives } from '../regexp-parts.ts'
 // group of equal rank, so the name need not describe the symptom itself.
 //
 // A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
-// With `proofRequiredForRepairCommands`, commands that change something stay hidden until the user pastes
+// With `proofPatternForRepairCommands`, commands that change something stay hidden until the user pastes
 // output that matches this pattern.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
@@ -207,7 +207,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       {
         title: 'The volume of an etcd member is out of reach',
         supportingPatterns: [etcdMemberMentionPattern],
-        proofRequiredForRepairCommands: healthyEtcdMemberPattern.source,
+        proofPatternForRepairCommands: healthyEtcdMemberPattern.source,
         lintRuleId: 'spread-zonal-volumes',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',

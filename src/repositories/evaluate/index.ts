@@ -68,7 +68,7 @@ export interface EvaluatedRepository {
   /** Whether the repository defines what is installed, as opposed to being a set of unrelated files. */
   readonly definesWhatIsInstalled: boolean
   /** Whether this evaluation covers everything in a file, so that it need not be read again on its own. */
-  readonly isFileFullyEvaluated: (path: string) => boolean
+  readonly isFileCoveredByEvaluation: (path: string) => boolean
 }
 
 /**
@@ -102,7 +102,7 @@ export function evaluateRepository(
       isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
     listWrapperClusters: (folder, values) => listClustersOfWrapperChart(repository, folder, values),
     definesWhatIsInstalled,
-    isFileFullyEvaluated: createCoverageCheck(repository, {
+    isFileCoveredByEvaluation: createCoverageCheck(repository, {
       contributingFiles,
       appliedFiles,
       unevaluatedFiles: filesInRelevantGaps,

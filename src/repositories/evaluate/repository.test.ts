@@ -128,7 +128,7 @@ test('finds the root from the path of a values file', () => {
 
 test('leaves files that only have an annotation of Argo CD to others', () => {
   const files = { 'a.yaml': 'controlPlane: {a: {argocd.argoproj.io/sync-wave: "1"}}' }
-  expect(evaluate(files).isFileFullyEvaluated('a.yaml')).toBe(false)
+  expect(evaluate(files).isFileCoveredByEvaluation('a.yaml')).toBe(false)
 })
 
 test('covers files that would look like virtual clusters by themselves', () => {
@@ -137,14 +137,14 @@ test('covers files that would look like virtual clusters by themselves', () => {
     'teams/excluded/config.yaml': parameters,
   }
   const others = { 'helmfile.yaml': parameters, 'other.yaml': parameters, 'k3s.yaml': `kind: HelmChart\n` }
-  const { isFileFullyEvaluated } = evaluate({
+  const { isFileCoveredByEvaluation } = evaluate({
     ...repository,
     ...parts,
     ...others,
     'apps/Chart.yaml': 'name: apps',
     'apps/templates/set.yaml': `kind: ApplicationSet\nfiles: [{path: '{{ .Values.folder }}/*/config.yaml'}]`,
   })
-  expect(Object.keys({ ...parts, ...others }).filter(isFileFullyEvaluated)).toEqual(Object.keys(parts))
+  expect(Object.keys({ ...parts, ...others }).filter(isFileCoveredByEvaluation)).toEqual(Object.keys(parts))
 })
 
 test('a HelmRelease installs the vCluster in a chart of the repository', () => {

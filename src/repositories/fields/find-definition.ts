@@ -12,7 +12,7 @@ import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import { collectHelmfileSections } from './helmfile-sections.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
-import { convertReleaseObjectAndOwners, convertObjectInDocument } from './kubernetes-objects.ts'
+import { convertToInstallerObjects, readInstallerObjectsInDocument } from './kubernetes-objects.ts'
 import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.ts'
 
 // Collects the objects that install a release, such as its HelmRelease with its sources and the
@@ -113,7 +113,7 @@ function findInstallerInEvaluatedFolder(
   // have no such block. For them, `tracedOwnerObjects` already has the release's object and the objects that
   // apply it.
   if (!installingBlock) {
-    return createGitOpsInstaller(convertReleaseObjectAndOwners(tracedOwnerObjects), {
+    return createGitOpsInstaller(convertToInstallerObjects(tracedOwnerObjects), {
       isWholeFolderEvaluated: true,
       getFileName: (filePath) => getFile(filePath).name,
     })
@@ -148,7 +148,7 @@ function readInstaller(
   if (isHelmfile) return readHelmfileInstaller(document, releasePath, allFiles)
 
   const possibleFluxSources = fluxSourceFiles.flatMap(parseFileAsMaps)
-  const objects = convertObjectInDocument(document, releasePath, possibleFluxSources)
+  const objects = readInstallerObjectsInDocument(document, releasePath, possibleFluxSources)
   return createGitOpsInstaller(objects, unevaluatedFileFacts)
 }
 

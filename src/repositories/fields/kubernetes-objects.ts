@@ -54,7 +54,7 @@ interface ApplicationOrTemplate {
  * Converts the objects of a release in an evaluated repository. Objects of unsupported kinds are left out.
  * @param appliedObjects the release's own object, followed by its owners, the nearest first
  */
-export function convertReleaseObjectAndOwners(
+export function convertToInstallerObjects(
   appliedObjects: readonly AppliedObject[],
 ): readonly InstallerObject[] {
   const [releaseObject, ...owners] = appliedObjects.filter(({ object }) => isSupportedKind(object))
@@ -71,7 +71,7 @@ export function convertReleaseObjectAndOwners(
  * @param objectPath the path of the object in `document`; empty if the object is the whole document
  * @param otherObjects the objects of the same files, which may include the Flux sources of the object
  */
-export function convertObjectInDocument(
+export function readInstallerObjectsInDocument(
   document: TracedValue,
   objectPath: Path,
   otherObjects: readonly TracedMap[],

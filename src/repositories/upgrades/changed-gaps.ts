@@ -64,11 +64,8 @@ function collectGaps(before: RepositorySnapshot, after: RepositorySnapshot): rea
  * Identifies a gap in both snapshots. A file can have several unevaluated parts, which their messages tell
  * apart. But it is unreadable only once, whatever the message.
  */
-function formatGapKey(
-  { file, message, isUnevaluatedPart }: ImportProblem,
-  snapshot: RepositorySnapshot,
-): string {
-  return `${snapshot.getRelativePath(file)}\n${isUnevaluatedPart ? message : ''}`
+function formatGapKey({ file, message, isGap }: ImportProblem, snapshot: RepositorySnapshot): string {
+  return `${snapshot.getRelativePath(file)}\n${isGap ? message : ''}`
 }
 
 function findChangedFilePaths(before: RepositorySnapshot, after: RepositorySnapshot): ReadonlySet<string> {

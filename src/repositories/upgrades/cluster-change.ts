@@ -1,4 +1,4 @@
-import { describeHeaderVersion } from '../../core/exchange/import/index.ts'
+import { describeVersionFromComment } from '../../core/exchange/import/index.ts'
 import { escapeMarkdownText } from '../../core/operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import {
@@ -131,7 +131,7 @@ function listMarkdownNotes(
   { changedFiles, blockedClusterEdits, otherChangedReleases }: EditedFilesResult,
 ): readonly string[] {
   const notes: string[] = []
-  if (versionFromComment) notes.push(describeHeaderVersion(versionFromComment))
+  if (versionFromComment) notes.push(describeVersionFromComment(versionFromComment))
   // The instructions for manual edits could show values from a Secret, so a note replaces them. This is done
   // only if no file changes. Otherwise `formatPullRequestComment` adds the same note, and the instructions
   // stay.

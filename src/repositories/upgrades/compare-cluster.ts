@@ -69,7 +69,7 @@ export function compareClusterSnapshots(
   const isRemoved = !after || (hasInstaller(before) && lacksInstaller(after))
   if (isRemoved) return [reportOnlyOldCluster(before, uncertainty)]
   const isAdded = lacksInstaller(before) && hasInstaller(after)
-  if (isAdded) return [reportOnlyNewCluster(after, uncertainty)]
+  if (isAdded) return [reportAddedCluster(after, uncertainty)]
 
   // A snapshot that is not fully evaluated may lack values that a gap sets. Comparing its values would show
   // changes that nobody made. Only the fully evaluated snapshot is therefore reported, as if a gap hid the
@@ -77,13 +77,13 @@ export function compareClusterSnapshots(
   if (isFullyEvaluated(before) && !isFullyEvaluated(after))
     return [reportOnlyOldCluster(before, { mayBeHiddenAfter: true })]
   if (!isFullyEvaluated(before) && isFullyEvaluated(after))
-    return [reportOnlyNewCluster(after, { mayBeHiddenBefore: true })]
+    return [reportAddedCluster(after, { mayBeHiddenBefore: true })]
 
   // With another name, namespace or host cluster, the tool installs a different release.
   const identityChanges = compareIdentities(before.identity, after.identity)
   if (identityChanges.length > 0) {
     const removal = reportOnlyOldCluster(before, { mayBeHiddenAfter: false })
-    const addition = reportOnlyNewCluster(after, { mayBeHiddenBefore: false })
+    const addition = reportAddedCluster(after, { mayBeHiddenBefore: false })
     // At this point, either both snapshots are fully evaluated or neither is. If neither is, the differences
     // may come from gaps, and are not listed.
     const certainIdentityChanges = isFullyEvaluated(before) ? identityChanges : []
@@ -95,7 +95,7 @@ export function compareClusterSnapshots(
 }
 
 /** Reports a cluster without a snapshot before the change. It is added, unless a gap hid it. */
-export function reportOnlyNewCluster(
+export function reportAddedCluster(
   cluster: ClusterSnapshot,
   { mayBeHiddenBefore }: Pick<GapUncertainty, 'mayBeHiddenBefore'>,
 ): ClusterChange {

@@ -4,9 +4,9 @@ import {
   type ClusterChange,
   compareClusterSnapshots,
   type GapUncertainty,
-  reportOnlyNewCluster,
+  reportAddedCluster,
 } from './compare-cluster.ts'
-import { ignoreAllCommentVersions, preventDowngradeByComment } from './header-versions.ts'
+import { ignoreHeaderVersions, preventDowngradeByHeader } from './header-versions.ts'
 import { createUniqueLabels } from './labels.ts'
 import type { ImportProblem } from './import-problems.ts'
 import { hasUnknownLoop, matchClusterSnapshots } from './match-clusters.ts'
@@ -65,8 +65,8 @@ export async function compareRepositories(
   let oldSnapshot = await createRepositorySnapshot(oldVersion)
   let newSnapshot = await createRepositorySnapshot(newVersion)
   if (ignoresHeaders) {
-    oldSnapshot = ignoreAllCommentVersions(oldSnapshot)
-    newSnapshot = ignoreAllCommentVersions(newSnapshot)
+    oldSnapshot = ignoreHeaderVersions(oldSnapshot)
+    newSnapshot = ignoreHeaderVersions(newSnapshot)
   }
   const changedGaps = findChangedGaps(oldSnapshot, newSnapshot)
   const { changes, unchangedClusters } = compareAllClusters({ oldSnapshot, newSnapshot, changedGaps })
@@ -114,7 +114,7 @@ function compareAllClusters(snapshots: SnapshotPair): {
   const successors = new Set(successorByCluster.values())
   for (const cluster of newSnapshot.clusters) {
     if (!successors.has(cluster))
-      changes.push(reportOnlyNewCluster(cluster, findGapUncertainty(cluster, snapshots)))
+      changes.push(reportAddedCluster(cluster, findGapUncertainty(cluster, snapshots)))
   }
   return { changes: changes.filter((change) => !addsOrRemovesEmptyLoop(change)), unchangedClusters }
 }
@@ -125,7 +125,7 @@ function compareWithSuccessor(
   snapshots: SnapshotPair,
 ): readonly ClusterChange[] {
   // The header comment of a values file may state an outdated chart version, which is not a real downgrade.
-  const correctedSuccessor = preventDowngradeByComment(cluster, successor)
+  const correctedSuccessor = preventDowngradeByHeader(cluster, successor)
   // If the cluster moves to another Flux or Argo CD object, its former owner may still delete it.
   const predictMoveFromOwner = (owner: InstallerObject): RemovalOutcome | null =>
     predictOutcomeOfMove(cluster, owner, snapshots.oldSnapshot, snapshots.newSnapshot)

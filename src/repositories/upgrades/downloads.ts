@@ -55,7 +55,8 @@ export function addClustersFromWizardDownloads(
     ...repository,
     clusters: [...repository.clusters, ...downloadedClusters],
     // A fully evaluated file is not imported again on its own.
-    isFileFullyEvaluated: (path) => downloadedPaths.has(path) || repository.isFileFullyEvaluated(path),
+    isFileCoveredByEvaluation: (path) =>
+      downloadedPaths.has(path) || repository.isFileCoveredByEvaluation(path),
   }
 }
 

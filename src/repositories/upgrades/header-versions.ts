@@ -9,7 +9,7 @@ import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.
 // an upgrade, so it is less reliable than a version that a tool reads.
 
 /** Returns the repository without the chart versions that come from header comments. */
-export function ignoreAllCommentVersions(repository: RepositorySnapshot): RepositorySnapshot {
+export function ignoreHeaderVersions(repository: RepositorySnapshot): RepositorySnapshot {
   const clusters = repository.clusters.map((cluster) => {
     const isVersionFromComment = getVersionKnownOnlyFromHeader(cluster.importedRelease) !== undefined
     if (!isVersionFromComment) return cluster
@@ -22,7 +22,7 @@ export function ignoreAllCommentVersions(repository: RepositorySnapshot): Reposi
  * Returns `after`, the snapshot of a virtual cluster after a change. If its header comment states an older
  * chart version than the cluster had before, it keeps the version that it had.
  */
-export function preventDowngradeByComment(
+export function preventDowngradeByHeader(
   before: ClusterSnapshot,
   after: ClusterSnapshot | null,
 ): ClusterSnapshot | null {

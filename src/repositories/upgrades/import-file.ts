@@ -77,8 +77,8 @@ export async function importRemainingReleases(
     return importSeveralReleases(file, releaseIds, context)
   }
   // Only a part of the file was imported, so the failure does not prove that the file is broken.
-  // `isUnevaluatedPart` turns the failure into a gap.
-  const gap: ImportProblem = { ...createFailureProblem(file, result), isUnevaluatedPart: true }
+  // `isGap` turns the failure into a gap.
+  const gap: ImportProblem = { ...createFailureProblem(file, result), isGap: true }
   return toProblemResult(gap)
 }
 

@@ -15,7 +15,7 @@ import { isSkippedButPossiblyValid, mayHideCluster, describeUnreadReason } from 
 export interface ImportProblem extends Pick<ImportFailure, 'line' | 'column' | 'message'> {
   readonly file: NamedFile
   /** True for a gap, and unset for a failure to import a file. */
-  readonly isUnevaluatedPart?: true
+  readonly isGap?: true
   /** True for a gap in which nothing is known to be broken or missing. */
   readonly isPossiblyValid?: boolean
   /**
@@ -46,7 +46,7 @@ export const createGapProblem = (
   line: 1,
   column: 1,
   message,
-  isUnevaluatedPart: true,
+  isGap: true,
   isPossiblyValid: true,
   ...details,
 })

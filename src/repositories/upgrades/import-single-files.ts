@@ -78,11 +78,11 @@ function findRemainingPart(
   evaluatedLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
 ): RemainingFile | null {
   const filePath = repository.getPath(file)
-  if (!repository.isFileFullyEvaluated(filePath)) {
+  if (!repository.isFileCoveredByEvaluation(filePath)) {
     return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
   }
-  // `isFileFullyEvaluated` is already true if one virtual cluster comes from the file. The file may define
-  // further releases on lines that the evaluation has not reached.
+  // `isFileCoveredByEvaluation` is already true if one virtual cluster comes from the file. The file may
+  // define further releases on lines that the evaluation has not reached.
   const evaluatedLines = evaluatedLinesByPath.get(filePath)
   if (!evaluatedLines) return null
   const remainingText = extractRemainingReleases(file.text, evaluatedLines)
@@ -125,7 +125,7 @@ async function findTemplateGap(
   const filePath = repository.getPath(file)
   // The evaluation marks such a template as evaluated without checking it, so it is never imported. The gap
   // tells the user that it was skipped.
-  const isTemplate = filePath.includes('{{') && repository.isFileFullyEvaluated(filePath)
+  const isTemplate = filePath.includes('{{') && repository.isFileCoveredByEvaluation(filePath)
   if (!isTemplate) return null
   const isAboutVcluster = (await importIfAboutVcluster(file, { filePath })) !== null
   if (!isAboutVcluster) return null

@@ -42,14 +42,14 @@ export function addScriptAndModuleClusters(
   const findWord = createWordFinder(textsByFilePath)
   const getLines = memoize((filePath) => (textsByFilePath.get(filePath) ?? '').split('\n'))
   const evaluatedFilePaths = new Set<string>()
-  const isFileFullyEvaluated = (filePath: string): boolean =>
-    evaluatedFilePaths.has(filePath) || repository.isFileFullyEvaluated(filePath)
+  const isFileCoveredByEvaluation = (filePath: string): boolean =>
+    evaluatedFilePaths.has(filePath) || repository.isFileCoveredByEvaluation(filePath)
 
   const clusters = [...repository.clusters]
   const seenReleaseKeys = new Set<string>()
   for (const release of iterateReleases(textsByFilePath)) {
     // READMEs come last, so `evaluatedFilePaths` already has the files of all real installations by then.
-    if (isReadmeExample(release, isFileFullyEvaluated)) continue
+    if (isReadmeExample(release, isFileCoveredByEvaluation)) continue
     for (const filePath of listUsedFilePaths(release)) evaluatedFilePaths.add(filePath)
 
     const releaseKey = formatReleaseKey(release)
@@ -61,7 +61,7 @@ export function addScriptAndModuleClusters(
     if (chartFolder === undefined) clusters.push(cluster)
     else clusters.push(...unwrapLocalChart(cluster, chartFolder, repository))
   }
-  return { ...repository, clusters, isFileFullyEvaluated }
+  return { ...repository, clusters, isFileCoveredByEvaluation }
 }
 
 /** Yields each release of the repository's commands and blocks. Those in README files come last. */
@@ -82,11 +82,11 @@ function* iterateReleases(textsByFilePath: TextsByFilePath): Generator<ReleaseWi
 /** A command in a README is only an example, unless it names a values file that nothing else installs. */
 function isReadmeExample(
   { installation, mergedValues }: ReleaseWithValues,
-  isFileFullyEvaluated: (filePath: string) => boolean,
+  isFileCoveredByEvaluation: (filePath: string) => boolean,
 ): boolean {
   if (!isReadme(installation.span.filePath)) return false
   const lastValuesFile = mergedValues.files.at(-1)
-  return !lastValuesFile || isFileFullyEvaluated(lastValuesFile.filePath)
+  return !lastValuesFile || isFileCoveredByEvaluation(lastValuesFile.filePath)
 }
 
 function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): readonly string[] {

@@ -22,9 +22,7 @@ async function outline(files: Files): Promise<readonly string[]> {
   const { clusters, importProblems } = await survey(files)
   return [
     ...clusters.map(({ uniqueLabel, version }) => `${uniqueLabel} ${version ?? '?'}`).toSorted(),
-    ...importProblems.map(
-      ({ file, isUnevaluatedPart }) => `${isUnevaluatedPart ? 'named' : 'broken'} ${file.name}`,
-    ),
+    ...importProblems.map(({ file, isGap }) => `${isGap ? 'named' : 'broken'} ${file.name}`),
   ]
 }
 

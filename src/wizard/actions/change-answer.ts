@@ -26,7 +26,7 @@ interface AnswerChange {
   readonly newAnswer: string
   /** The saved answers to the question other than `oldAnswer`, the newest first. */
   readonly savedAnswers: readonly SavedAnswer[]
-  readonly charts: ActionEnvironment
+  readonly environment: ActionEnvironment
 }
 
 /** Simulating is slow, so only this many of the newest saved answers take part in it. */
@@ -55,7 +55,7 @@ export function prepareAnswerChange(
   const oldAnswer = question.read(buildFormState(oldConfig, environment))
   if (oldAnswer === newAnswer) return null
   const savedAnswers = listSavedAnswers(oldConfig, question.id).filter(({ answer }) => answer !== oldAnswer)
-  return { question, oldConfig, oldAnswer, newAnswer, savedAnswers, charts: environment }
+  return { question, oldConfig, oldAnswer, newAnswer, savedAnswers, environment }
 }
 
 /**
@@ -63,7 +63,7 @@ export function prepareAnswerChange(
  * values from other saved answers.
  */
 function writeAndRestore(change: AnswerChange): Config {
-  const { question, oldConfig, newAnswer, savedAnswers, charts: environment } = change
+  const { question, oldConfig, newAnswer, savedAnswers, environment } = change
   const writtenConfig = writeAnswer(oldConfig, question, newAnswer, environment)
   const savedAnswer = savedAnswers.find(({ answer }) => answer === newAnswer)
   const restoredConfig = savedAnswer
@@ -97,7 +97,7 @@ export function writeAnswer(
  * saved answers are then not refreshed, because that would multiply the cost.
  */
 function simulateAnswer(config: Config, answer: string, change: AnswerChange): Config {
-  return writeAnswer(config, change.question, answer, { ...change.charts, skipsSavedAnswerUpdate: true })
+  return writeAnswer(config, change.question, answer, { ...change.environment, skipsSavedAnswerUpdate: true })
 }
 
 /**
@@ -107,7 +107,7 @@ function simulateAnswer(config: Config, answer: string, change: AnswerChange): C
 function simulateSavedAnswer(savedAnswer: SavedAnswer, change: AnswerChange) {
   const writtenConfig = simulateAnswer(change.oldConfig, savedAnswer.answer, change)
   const configsAroundWrite = { configBefore: change.oldConfig, configAfter: writtenConfig }
-  const userConfig = restoreSavedValues(savedAnswer, configsAroundWrite, change.charts)
+  const userConfig = restoreSavedValues(savedAnswer, configsAroundWrite, change.environment)
   return { writtenConfig, userConfig }
 }
 
@@ -123,7 +123,11 @@ function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config
     const inheritedValues = findInheritedValues(savedAnswer, change)
     // An inherited value must not replace an existing one. `restoreSavedValues` may replace only the values
     // that differ between `configBefore` and `configAfter`, so both are the same config here.
-    config = restoreSavedValues(inheritedValues, { configBefore: config, configAfter: config }, change.charts)
+    config = restoreSavedValues(
+      inheritedValues,
+      { configBefore: config, configAfter: config },
+      change.environment,
+    )
   }
   return config
 }
@@ -136,7 +140,7 @@ function findInheritedValues(savedAnswer: SavedAnswer, change: AnswerChange): Sa
   const beforeSwitch = simulateSavedAnswer(savedAnswer, change)
   const writtenConfig = simulateAnswer(beforeSwitch.writtenConfig, change.newAnswer, change)
   const userConfig = simulateAnswer(beforeSwitch.userConfig, change.newAnswer, change)
-  return findValuesToSave({ writtenConfig, userConfig }, change.charts)
+  return findValuesToSave({ writtenConfig, userConfig }, change.environment)
 }
 
 /**
@@ -172,7 +176,7 @@ function buildSavedAnswer(
   change: AnswerChange,
 ): SavedAnswer {
   const writtenConfig = simulateAnswer(newConfig, answer, change)
-  const savedValues = findValuesToSave({ writtenConfig, userConfig }, change.charts)
+  const savedValues = findValuesToSave({ writtenConfig, userConfig }, change.environment)
   return { choice: change.question.id, answer, ...savedValues }
 }
 
@@ -182,7 +186,7 @@ function buildSavedAnswer(
  */
 function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
   // `simulateAnswer` sets this flag, so that a simulation starts no further ones.
-  if (change.charts.skipsSavedAnswerUpdate) return savedAnswer
+  if (change.environment.skipsSavedAnswerUpdate) return savedAnswer
   const { userConfig } = simulateSavedAnswer(savedAnswer, change)
   return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig }, change)
 }

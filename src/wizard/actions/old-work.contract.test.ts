@@ -45,7 +45,7 @@ test.each(saved)('the draft, link and address $id open whole', ({ id, draft, lin
   for (const { fragment, ...meaning } of [link, address]) {
     const decoded = decodeLink(fragment, defaultConfig)
     // The recordings have the field names of their time.
-    const recordedFields = decoded.ok && { note: decoded.senderNote, missing: decoded.missingContent }
+    const recordedFields = decoded.ok && { note: decoded.senderNote, missing: decoded.omittedContent }
     expect({ ...decoded, ...recordedFields }).toMatchObject(meaning)
   }
   expect(decodeLink(encodeAddressBarFragment(draftOf(id), defaultConfig) ?? '', defaultConfig)).toMatchObject(

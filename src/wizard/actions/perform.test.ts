@@ -16,7 +16,7 @@ import { changeAnswer } from './change-answer.ts'
 import { performAction } from './perform.ts'
 import {
   acted,
-  charts,
+  environment,
   clicked,
   controlsOf,
   faultsOf,
@@ -212,8 +212,8 @@ test('facts about the host cluster return with the answer that had them', () => 
       applyPatch(config, { cluster: { platform: platform as Platform, nodes: null } }),
   }
   const known = applyPatch(defaultConfig, { cluster: { platform: 'eks', nodes: 6 } })
-  const away = changeAnswer(known, place, 'kind', charts)
-  expect([away, changeAnswer(away, place, 'eks', charts)].map(({ cluster }) => cluster.nodes)).toEqual([
+  const away = changeAnswer(known, place, 'kind', environment)
+  expect([away, changeAnswer(away, place, 'eks', environment)].map(({ cluster }) => cluster.nodes)).toEqual([
     null,
     6,
   ])
@@ -221,7 +221,7 @@ test('facts about the host cluster return with the answer that had them', () => 
 
 test('after a reload, taking an answer back leaves the chart alone, because the earlier one is not loaded', () => {
   const config = clicked(firstVisit(), 'fips: on', 'chart: 0.33')
-  const reloaded = { ...charts, getCatalog: () => charts.getCatalog('0.33') }
+  const reloaded = { ...environment, getCatalog: () => environment.getCatalog('0.33') }
   const back = performAction(config, { type: 'answer', question: 'fips', answer: 'off' }, reloaded)
   expect([back.chart, JSON.stringify(back.overrides).includes('fips'), viewOf(back).helmRejections]).toEqual([
     '0.33',

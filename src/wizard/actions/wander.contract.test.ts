@@ -30,7 +30,7 @@ import {
 } from './moves.fixture.ts'
 import {
   acted,
-  charts,
+  environment,
   type Control,
   controlsOf,
   faultsOf,
@@ -278,7 +278,7 @@ const hidesNothing = (config: Config): Trial => [
   'look for the controls',
   [
     shownEntries(inputOf(config)).includes(zoneSwitch),
-    summariseConfig(config, charts).unexplainedSettings.flatMap(({ path = [] }) =>
+    summariseConfig(config, environment).unexplainedSettings.flatMap(({ path = [] }) =>
       isShown(config, path) ? [] : path.join('.'),
     ),
   ],

@@ -33,7 +33,7 @@ function chartOf(minor: string): LoadedChart {
 
 const rendered = new WeakMap<Config, DerivedView['manifests']>()
 
-export const charts: ActionEnvironment = {
+export const environment: ActionEnvironment = {
   getCatalog: (chart) => chartOf(chart).catalog,
   renderManifests: (config) => {
     if (!rendered.has(config)) rendered.set(config, deriveManifests(config, chartOf(config.chart)))
@@ -43,7 +43,7 @@ export const charts: ActionEnvironment = {
 
 /** Applies actions with `perform`, as the page does. */
 export const acted = (config: Config, ...actions: readonly Action[]): Config =>
-  actions.reduce((at, action) => performAction(at, action, charts), config)
+  actions.reduce((at, action) => performAction(at, action, environment), config)
 
 /** Types into the field of a setting; undefined empties it. */
 export const typed = (config: Config, path: string, value: Json | undefined): Config =>
@@ -60,19 +60,19 @@ export function viewOf(config: Config): DerivedView {
   return view
 }
 
-export const inputOf = (config: Config): FormState => choiceInputOf(config, charts)
+export const inputOf = (config: Config): FormState => choiceInputOf(config, environment)
 
 const syncedEntries = new Map(
   chartMinorsNewestFirst.map((minor) => [
     minor,
-    listSyncedKinds(charts.getCatalog(minor)).map(buildSyncedKindQuestion),
+    listSyncedKinds(environment.getCatalog(minor)).map(buildSyncedKindQuestion),
   ]),
 )
 
 /** The chart version and the values that Helm would receive, without chart defaults. */
 export const resultOf = ({ chart, overrides }: Config): JsonObject => ({
   chart,
-  values: minimiseOverrides(charts.getCatalog(chart).defaults, overrides),
+  values: minimiseOverrides(environment.getCatalog(chart).defaults, overrides),
 })
 
 /** The config that a new visitor starts with. */

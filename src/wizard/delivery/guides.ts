@@ -1,8 +1,8 @@
 import {
   buildFleetInstallSteps,
   type FleetOutput,
-  placeholderRelease,
-  insertPlaceholderReleaseName,
+  madeUpRelease,
+  insertMadeUpName,
   buildFleetOutput,
 } from '../../core/exchange/installers/fleet/index.ts'
 import {
@@ -124,7 +124,7 @@ export function buildFleetGuide(
   // members of the fleet.
   const placeholderConfig = operations.performAction(config, {
     type: 'edit',
-    patch: { release: placeholderRelease },
+    patch: { release: madeUpRelease },
   })
   const valuesForPlaceholderName = operations.deriveView(placeholderConfig).minimalOverrides
   const fleetResult = buildFleetOutput(findFleetSupport(request.installerId), {
@@ -170,7 +170,7 @@ function buildMemberSteps(
   const { config, catalog, shell } = request
   // In the values, the user can write `each-vcluster` for the name of the member. That word becomes the
   // placeholder name too.
-  const memberConfig = { ...config, overrides: insertPlaceholderReleaseName(config.overrides) }
+  const memberConfig = { ...config, overrides: insertMadeUpName(config.overrides) }
   const mayOverwriteExistingRelease =
     hasListOfNames(fleet) && !findFleetSupport(request.installerId)?.failsIfReleaseExists
   const stepInput = {
@@ -181,7 +181,7 @@ function buildMemberSteps(
     hasSecrets: false,
     setUps,
     // This makes the steps ask the user to check that no release exists yet under any of the names.
-    isOneOfSeveral: mayOverwriteExistingRelease,
+    mayOverwriteExistingRelease: mayOverwriteExistingRelease,
   }
   // The steps before and after the installation are the same for all installers, so Helm's are used.
   const commonSteps = buildInstallSteps(getDownloadFormat('helm'), stepInput, shell)

@@ -21,7 +21,7 @@ import { listProgramCalls } from '../../core/operate/runbook/write.ts'
 import { afterGitApply, changeInFiles } from '../../repositories/edit/file-change.setup.ts'
 import { listClustersInFiles } from '../../repositories/index.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
-import { acted, charts, clicked, firstVisit, typed } from '../actions/wander.fixture.ts'
+import { acted, environment, clicked, firstVisit, typed } from '../actions/wander.fixture.ts'
 import { delivered } from './deliver.fixture.ts'
 import { buildOverridesWithSecretReferences } from './secret-references.ts'
 
@@ -50,7 +50,7 @@ const changes: readonly (readonly [string, (config: Config) => Config])[] = [
 const stateOf = (label: string, chart: string, overrides: JsonObject) => [
   label,
   chart,
-  computeEffectiveValues(charts.getCatalog(chart).defaults, overrides),
+  computeEffectiveValues(environment.getCatalog(chart).defaults, overrides),
 ]
 
 const filesOf = memoizePerObject(

@@ -99,7 +99,7 @@ export interface FieldEntry {
    * The condition under which the chart renders the value as a Go template. The field then lists the
    * functions that the preview supports.
    */
-  readonly isTemplateWhen?: ConfigCondition
+  readonly isGoTemplateWhen?: ConfigCondition
   /** Adds buttons that change a number by one. */
   readonly hasStepper?: true
   readonly lens?: Lens

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { applyPatch, type Config } from '../../core/index.ts'
 import {
   acted,
-  charts,
+  environment,
   clicked,
   firstVisit,
   inputOf,
@@ -28,7 +28,7 @@ function filled(config: Config, title: string, text: string): Config {
 /** The rows that a summary would show. Fails unless the replay reproduces the values. */
 function statedIn(config: Config): readonly string[] {
   const actual = inputOf(config)
-  const { result, rows } = replayAnswers(actual, charts)
+  const { result, rows } = replayAnswers(actual, environment)
   expect(result.view.minimalOverrides).toEqual(actual.view.minimalOverrides)
   return rows
     .filter(({ isImplied }) => !isImplied)
@@ -69,7 +69,7 @@ test('the texts of an answer are replayed', () => {
 test('the replay leaves out what no row describes, also from the text of the file', () => {
   const own = typed(start, 'policies.resourceQuota.quota', { 'requests.cpu': 3 })
   const config = applyPatch(own, { text: 'logging:\n  encoding: json\n' })
-  const { result, rows } = replayAnswers(inputOf(config), charts)
+  const { result, rows } = replayAnswers(inputOf(config), environment)
   expect(result.view.minimalOverrides).toEqual(inputOf(start).view.minimalOverrides)
   expect(rows.filter(({ id }) => id === 'preset' || id.startsWith('policies.'))).toEqual([])
 })

@@ -9,7 +9,7 @@ import {
   type Config,
 } from '../../core/index.ts'
 import { isExhaustive, sampleOf } from '../../testing/test-depth.setup.ts'
-import { charts, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
+import { environment, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import { compareSummaries } from './differences.ts'
 import { formatSummaryMarkdown } from './markdown.ts'
@@ -20,7 +20,7 @@ const dataSource = 'controlPlane.backingStore.database.external.dataSource'
 const backedUp = clicked(firstVisit(), 'platform: eks', 'etcd-backups: s3', 'alerts: on')
 const template = getDottedValue(backedUp.overrides, manifests) as string
 
-const summaryOf = (config: Config) => summariseConfig(config, charts)
+const summaryOf = (config: Config) => summariseConfig(config, environment)
 const textOf = (config: Config): string => formatSummaryMarkdown(summaryOf(config))
 const changes = (from: Config, to: Config): readonly string[] =>
   compareSummaries(summaryOf(from), summaryOf(to)).map(

@@ -1,7 +1,7 @@
 import { deepStrictEqual, equal } from 'node:assert/strict'
 import { parse, stringify } from 'yaml'
 import { getConfiguredInstaller } from '../../../../src/core/exchange/installers/tools.ts'
-import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
+import { publicChartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
 import {
   applyPatch,
   applyEditToValues,
@@ -273,7 +273,7 @@ export const argoScenarios: InstallerScenarios = {
     await publish(small, [name])
     write(Object.entries(objects).map(([file, object]) => ({ name: file, text: stringify(object) })))
     // Argo CD finds a repository without HTTPS only by its alias.
-    write([{ name: '../address', text: chartSource.repository }])
+    write([{ name: '../address', text: publicChartSource.repository }])
     await sh(`argocd repo add "$(cat ../address)" --type=helm --name=charts; helm repo add charts "$(cat ../address)"
 echo charts > .gitignore; helm dependency update tenant`)
     await commitOwnFiles(checkout)

@@ -5,7 +5,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { basename, join } from 'node:path'
 import { stringify } from 'yaml'
-import { charts } from '../../../../src/wizard/actions/wander.fixture.ts'
+import { environment } from '../../../../src/wizard/actions/wander.fixture.ts'
 import { outputOf } from '../programs.ts'
 import { exactVersion, formFor, newerChart, olderChart } from './form.ts'
 import type { Config } from '../../../../src/core/config.ts'
@@ -31,7 +31,7 @@ const template = `{{- $replicas := dig "controlPlane" "statefulSet" "highAvailab
 {{ .Files.Get .Release.Name | required "unknown release" | replace "@replicas@" (toString $replicas) | replace "@size@" $size }}`
 
 function rendering(config: Config): string {
-  const texts = charts.renderManifests(config).flatMap(({ source, object }) => {
+  const texts = environment.renderManifests(config).flatMap(({ source, object }) => {
     if (!object) return []
     const text = stringify(object, { version: '1.1', aliasDuplicateObjects: false }).replace(
       /(?<=volumeClaimTemplates:[^]* storage: )\w+/,

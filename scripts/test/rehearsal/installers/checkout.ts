@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { addVclusterPrefix } from '../../../../src/core/cluster/assumptions/fleet.ts'
 import { getFleetRepositoryUrl } from '../../../../src/core/exchange/installers/fleet/writer.ts'
-import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
+import { publicChartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
 import type { Delivery } from '../../../../src/wizard/delivery/deliver.ts'
 import { kubeconfigOfLab, type Lab } from '../../drills/kubeconfig.ts'
 import type { LabClient } from '../../drills/simulator/client.ts'
@@ -90,7 +90,9 @@ export async function inCheckout(
         mkdirSync(dirname(join(cwd, name)), { recursive: true })
         writeFileSync(
           join(cwd, name),
-          text.replaceAll(chartSource.repository, url).replaceAll(gitPlaceholder, `file://${home}/origin`),
+          text
+            .replaceAll(publicChartSource.repository, url)
+            .replaceAll(gitPlaceholder, `file://${home}/origin`),
         )
       }
     },

@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'node:assert/strict'
 import type { DownloadFormatId } from '../../../../src/core/exchange/installers/index.ts'
 import {
   acted,
-  charts,
+  environment,
   clicked,
   firstVisit,
   typed,
@@ -16,7 +16,7 @@ import type { Delivery } from '../../../../src/wizard/delivery/deliver.ts'
 import type { Fleet, Config } from '../../../../src/core/config.ts'
 
 export const [olderChart, newerChart] = ['0.35', '0.36'] as const
-export const exactVersion = (chart: string): string => charts.getCatalog(chart).chartVersion
+export const exactVersion = (chart: string): string => environment.getCatalog(chart).chartVersion
 
 /**
  * A highly available form with values that tools tend to lose or evaluate: a null, template syntax, and

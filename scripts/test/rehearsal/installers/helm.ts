@@ -2,7 +2,7 @@ import { deepStrictEqual, doesNotMatch, equal, notDeepStrictEqual, ok, rejects }
 import { parse } from 'yaml'
 import { addVclusterPrefix } from '../../../../src/core/cluster/assumptions/fleet.ts'
 import { valuePaths } from '../../../../src/core/cluster/topology/paths.ts'
-import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
+import { publicChartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
 import { getAtPath } from '../../../../src/core/text/values/tree.ts'
 import { typed } from '../../../../src/wizard/actions/wander.fixture.ts'
 import { type Checkout, commitOwnFiles, type InstallerScenarios } from './checkout.ts'
@@ -100,7 +100,7 @@ export const helmScenarios: InstallerScenarios = {
     const { newName, publish, write, sh } = checkout
     const name = newName('team')
     const place = `--namespace ${addVclusterPrefix(name)}`
-    const chart = `vcluster --repo ${chartSource.repository} --version ${exactVersion(olderChart)}`
+    const chart = `vcluster --repo ${publicChartSource.repository} --version ${exactVersion(olderChart)}`
     const install = `helm install ${name} ${chart} ${place} --create-namespace --set telemetry.enabled=false`
     await publish(sqliteForm, [name])
     write([{ name: 'up.sh', text: `helm status ${name} ${place} ||\n  ${install}\n` }])

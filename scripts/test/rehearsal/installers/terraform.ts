@@ -2,7 +2,7 @@ import { deepStrictEqual, match, ok, rejects } from 'node:assert/strict'
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { addVclusterPrefix } from '../../../../src/core/cluster/assumptions/fleet.ts'
-import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
+import { publicChartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
 import { terraformOverrideCommands } from '../../../../src/core/exchange/installers/terraform/install.ts'
 import type { Delivery } from '../../../../src/wizard/delivery/deliver.ts'
 import { delivered } from '../../../../src/wizard/delivery/deliver.fixture.ts'
@@ -86,7 +86,7 @@ resource "helm_release" "tenant" {
   name             = each.key
   namespace        = each.value.namespace
   create_namespace = true
-  repository       = "${chartSource.repository}"
+  repository       = "${publicChartSource.repository}"
   chart            = "vcluster"
   version          = "${exactVersion(olderChart)}"
 }

@@ -1,4 +1,4 @@
-import { isUploadedChartId, type LoadedChart } from '../../../core/index.ts'
+import { isChartPackageId, type LoadedChart } from '../../../core/index.ts'
 
 /**
  * Loads the catalog and templates of a built-in chart version or of a chart package (.tgz). Returns null if
@@ -9,7 +9,7 @@ export async function loadBuiltInOrPackagedChart(
   runningChartId = chartId,
 ): Promise<LoadedChart | null> {
   const { loadIntermediateCharts, loadChartOfMinor } = await import('../../../core/chart/load-version.ts')
-  if (!isUploadedChartId(chartId)) return loadChartOfMinor(chartId, runningChartId)
+  if (!isChartPackageId(chartId)) return loadChartOfMinor(chartId, runningChartId)
 
   const { loadPackagedChart } = await import('./packages.ts')
   const packagedChart = await loadPackagedChart(chartId)

@@ -1,4 +1,4 @@
-import { type Catalog, formatChartTitle, isUploadedChartId, type LoadedChart } from '../../../core/index.ts'
+import { type Catalog, formatChartTitle, isChartPackageId, type LoadedChart } from '../../../core/index.ts'
 import { chartPackageMessages, addToVersionList, callPackageRenderedHandler } from './offered-charts.ts'
 import { type PackageSource, openPackageInWorker } from './package-client.ts'
 import { readStoredPackageSource, storePackageSource } from './stored-packages.ts'
@@ -38,7 +38,7 @@ let siteChartsPromise: Promise<readonly SiteChart[]> | null = null
 export async function loadPackagedChart(packageId: string): Promise<LoadedChart | null> {
   const openedChart = openedChartsById.get(packageId)
   if (openedChart) return openedChart
-  if (!isUploadedChartId(packageId)) return null
+  if (!isChartPackageId(packageId)) return null
   const storedSource = await readStoredPackageSource(packageId)
   if (storedSource) return openPackageSource(storedSource)
   return loadSiteChart(packageId)

@@ -3,7 +3,7 @@ import type { DecodedLink, JsonObject } from '../../../core/index.ts'
 import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { isLinkFragment } from './link-fragment.ts'
 import {
-  tabUrlStorageKey,
+  historyEntryStorageKey,
   parseStoredObject,
   readSessionStorage,
   writeSessionStorage,
@@ -84,7 +84,7 @@ export function readValidView(stepIds: readonly string[], view = readRequestedVi
 export function readCurrentRoute(): string {
   const fragment = readFragment()
   if (!isLinkFragment(fragment)) return fragment
-  return readOwnHistoryEntry()?.view ?? ''
+  return readSavedHistoryEntry()?.view ?? ''
 }
 
 /** Returns the part of the URL after the `#`. */
@@ -93,9 +93,9 @@ export function readFragment(): string {
 }
 
 /** Returns what `replaceUrlFragment` has saved for the current URL; null for a link from elsewhere. */
-export function readOwnHistoryEntry(): HistoryEntry | null {
+export function readSavedHistoryEntry(): HistoryEntry | null {
   // The browser clears `history.state` if the user enters the same URL again, so session storage has a copy.
-  const savedState: unknown = history.state ?? parseStoredObject(readSessionStorage(tabUrlStorageKey))
+  const savedState: unknown = history.state ?? parseStoredObject(readSessionStorage(historyEntryStorageKey))
   const { fragment, view, tab } = (savedState ?? {}) as JsonObject
   const isForCurrentUrl = fragment === readFragment()
   if (!isForCurrentUrl) return null
@@ -110,7 +110,7 @@ export function replaceUrlFragment(fragment: string, entry: HistoryEntry): void 
   const state = { ...entry, fragment }
   const url = fragment === '' ? location.pathname + location.search : `#${fragment}`
   history.replaceState(state, '', url)
-  writeSessionStorage(tabUrlStorageKey, JSON.stringify(state))
+  writeSessionStorage(historyEntryStorageKey, JSON.stringify(state))
   for (const listener of replacedFragmentListeners) listener(fragment)
 }
 

@@ -79,10 +79,10 @@ function hasFindingOfRule({ view }: FormState, ruleId: string): boolean {
  * Returns the paths that locate a finding in the form. A finding about the default backing store has no
  * paths, because the user has set nothing. It gets the path that enables SQLite, the default store.
  */
-function listFormPaths({ paths, configField, skipIfAmbiguous }: Finding): readonly Path[] {
-  // `skipIfAmbiguous` names the choice that the finding's rule depends on: the backing store or the
+function listFormPaths({ paths, configField, hiddenIfSeveralEnabled }: Finding): readonly Path[] {
+  // `hiddenIfSeveralEnabled` names the choice that the finding's rule depends on: the backing store or the
   // distribution.
-  const dependsOnBackingStore = skipIfAmbiguous === 'store'
+  const dependsOnBackingStore = hiddenIfSeveralEnabled === 'backing-stores'
   const isAboutDefaultStore = dependsOnBackingStore && paths.length === 0 && !configField
   return isAboutDefaultStore ? [storeEnabledPaths.sqlite] : paths
 }

@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import {
   type Catalog,
   defaultConfig,
-  isUploadedChartId,
+  isChartPackageId,
   loadCatalog,
   type LoadedChart,
   type ConfigPatch,
@@ -144,7 +144,7 @@ export async function initialiseState(
   config: Config = defaultConfig,
   history: UndoHistory = { undoStack: [], redoStack: [] },
 ): Promise<void> {
-  const isUserChartPackage = isUploadedChartId(config.chart)
+  const isUserChartPackage = isChartPackageId(config.chart)
   const catalog = isUserChartPackage
     ? (await loadBuiltInOrPackagedChart(config.chart))?.catalog
     : await loadCatalog(config.chart)
@@ -310,7 +310,7 @@ function getConfigManifests(config: Config): ReturnType<ActionEnvironment['rende
   const state = getWizardState()
   // A chart package of the user renders asynchronously in a worker, so the manifests that are shown now are
   // used instead.
-  if (isUploadedChartId(config.chart)) return state.view.manifests
+  if (isChartPackageId(config.chart)) return state.view.manifests
   // For one frame after a keystroke, the view still has the manifests from before that edit.
   const areShownManifestsOutdated = Boolean(state.stateBeforePendingEdit)
   if (config === state.config && !areShownManifestsOutdated) return state.view.manifests

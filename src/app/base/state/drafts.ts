@@ -2,7 +2,7 @@ import {
   readConfig,
   completeNotSecretMarks,
   isObject,
-  isUploadedChartId,
+  isChartPackageId,
   type Json,
   chartMinorsNewestFirst,
   toStoredConfig,
@@ -82,7 +82,7 @@ export function listRecentDrafts(): readonly Draft[] {
   return listLocalStorageKeys(draftStorageKeyPrefix)
     .map((key) => loadDraft(key.slice(draftStorageKeyPrefix.length)))
     .filter((draft) => draft !== null)
-    .filter(({ config }) => chartMinorsNewestFirst.includes(config.chart) || isUploadedChartId(config.chart))
+    .filter(({ config }) => chartMinorsNewestFirst.includes(config.chart) || isChartPackageId(config.chart))
     .toSorted((a, b) => (b.savedAtMs ?? 0) - (a.savedAtMs ?? 0))
 }
 

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { buildFleetMemberValues, placeholderRelease } from '../../../core/exchange/installers/fleet/split.ts'
+import { buildFleetMemberValues, madeUpRelease } from '../../../core/exchange/installers/fleet/split.ts'
 import { addVclusterPrefix, getFleetIfSupported, type Config } from '../../../core/index.ts'
 import { computeConfigAfterAction } from './dispatch.ts'
 import { getWizardState, useWizard, deriveConfigView, type WizardState } from './store.ts'
@@ -84,7 +84,7 @@ function buildMemberConfig(fleetConfig: Config, memberName: string): Config {
   // Some values depend on the name of the release. Renaming the release to a placeholder puts that
   // placeholder into these values, and `buildFleetMemberValues` then replaces it with the member's name.
   const placeholderConfig = computeConfigAfterAction(
-    { type: 'edit', patch: { release: placeholderRelease } },
+    { type: 'edit', patch: { release: madeUpRelease } },
     fleetConfig,
   )
   return {

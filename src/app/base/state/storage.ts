@@ -7,7 +7,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/index.ts'
 export const draftStorageKeyPrefix = 'vcluster-wizard.draft.2.'
 
 /** The key in session storage for the page URL that this tab last wrote, as JSON. */
-export const tabUrlStorageKey = 'vcluster-wizard.address'
+export const historyEntryStorageKey = 'vcluster-wizard.address'
 
 /** Returns the storage key for the draft of a tab. */
 export const buildDraftStorageKey = (draftId: string): string => draftStorageKeyPrefix + draftId

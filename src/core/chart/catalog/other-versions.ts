@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { settingsAddedInPatches } from '../facts/patch-settings.ts'
-import { compareMinors, isUploadedChartId, getNextMinor } from '../../text/formats/minor.ts'
+import { compareMinors, isChartPackageId, getNextMinor } from '../../text/formats/minor.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
@@ -37,7 +37,7 @@ let cachedTree: LifetimeNode | undefined
  * uploaded chart has an ID in place of its minor version, and can have any settings.
  */
 export function getBuiltInChartMinor({ minor: minorOrPackageId }: Catalog): string | undefined {
-  return isUploadedChartId(minorOrPackageId) ? undefined : minorOrPackageId
+  return isChartPackageId(minorOrPackageId) ? undefined : minorOrPackageId
 }
 
 /**
@@ -64,7 +64,7 @@ export function findSettingInOtherVersions(
 
 /** Checks whether a setting, or a section above it, was added after a chart minor version. */
 export function isNewerThanChart(chartMinor: string, path: Path): boolean {
-  if (isUploadedChartId(chartMinor)) return false
+  if (isChartPackageId(chartMinor)) return false
   for (let depth = 1; depth <= path.length; depth++) {
     if (findSettingInOtherVersions(chartMinor, path.slice(0, depth))?.isTooNew) return true
   }

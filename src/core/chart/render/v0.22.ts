@@ -1,7 +1,7 @@
 import { deriveOlderChart } from './context.ts'
 import {
   createComponentContainersBuilder,
-  preferHostVersionToDefaultTag,
+  createHostVersionTagChooser,
 } from './templates/component-containers.ts'
 import { createCoreDnsTemplate } from './templates/coredns-configmap.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
@@ -24,7 +24,7 @@ const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.con
 })
 
 // The images of the Kubernetes components have an older default tag than in chart 0.23.
-const chooseImageTag = preferHostVersionToDefaultTag('v1.31.1')
+const chooseImageTag = createHostVersionTagChooser('v1.31.1')
 
 export const chart = deriveOlderChart(newerChart, {
   templates: {

@@ -1,7 +1,7 @@
 import { deriveOlderChart } from './context.ts'
 import {
   createComponentContainersBuilder,
-  preferHostVersionToDefaultTag,
+  createHostVersionTagChooser,
 } from './templates/component-containers.ts'
 import { createEgressPolicyTemplate } from './templates/egress-policies.ts'
 import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
@@ -30,7 +30,7 @@ const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.con
   istio: null,
 })
 
-const chooseImageTag = preferHostVersionToDefaultTag('v1.32.1')
+const chooseImageTag = createHostVersionTagChooser('v1.32.1')
 
 export const chart = deriveOlderChart(newerChart, {
   templates: { 'networkpolicy.yaml': createEgressPolicyTemplate({ hasUserRules: false }) },

@@ -89,7 +89,7 @@ function buildRunningClusterValues({ cluster, catalog }: RuleInput): RunningClus
  * Each of these rules uses host facts, and replaces other rules that can only guess. For example, with the
  * list of priority classes we know whether a class is missing, and need not remind the user to check.
  */
-const factBasedRules = rules.filter((rule) => rule.skipsGuessingRules !== undefined)
+const factBasedRules = rules.filter((rule) => rule.replacedGuessingRuleIds !== undefined)
 
 /**
  * Keeps the rules that have the host facts that they need, apply in the deployment mode, and are not
@@ -99,7 +99,7 @@ function filterApplicableRules(candidateRules: readonly Rule[], input: RuleInput
   const replacedRuleIds = new Set<string>(
     factBasedRules
       .filter((rule) => hasRequiredHostFacts(rule, input))
-      .flatMap((rule) => rule.skipsGuessingRules ?? []),
+      .flatMap((rule) => rule.replacedGuessingRuleIds ?? []),
   )
   return candidateRules.filter(
     (rule) =>

@@ -31,8 +31,8 @@ const apiServerRuleIds: ReadonlySet<string> = new Set(rejectedObjectRules.map(({
 
 /** The rules that report that several backing stores or distributions are enabled at once. */
 const ambiguityRuleIds: Readonly<Record<NonNullable<Rule['hiddenIfSeveralEnabled']>, RuleId>> = {
-  store: 'store-multiple',
-  distro: 'distro-multiple',
+  'backing-stores': 'store-multiple',
+  distributions: 'distro-multiple',
 }
 
 /** The rules of a team are not in this map. */
@@ -159,7 +159,7 @@ function dropAmbiguousFindings(findings: Findings): Findings {
   const reportedRuleIds = new Set(findings.map(({ rule }) => rule))
   return findings.filter((finding) => {
     // This is a copy of `hiddenIfSeveralEnabled` of the finding's rule.
-    const neededChoice = finding.skipIfAmbiguous
+    const neededChoice = finding.hiddenIfSeveralEnabled
     if (neededChoice === undefined) return true
     const isAmbiguous = reportedRuleIds.has(ambiguityRuleIds[neededChoice])
     return !isAmbiguous

@@ -64,7 +64,7 @@ export interface Rule {
    * Set if the rule must know which backing store or distribution is used. The rule then does not apply if
    * several are enabled.
    */
-  readonly hiddenIfSeveralEnabled?: 'store' | 'distro'
+  readonly hiddenIfSeveralEnabled?: 'backing-stores' | 'distributions'
   /**
    * The rule applies only after the user has changed one of these settings, so that a new configuration has
    * no findings.
@@ -87,7 +87,7 @@ export interface Rule {
    * The listed rules only guess what this rule can tell from its `requiredHostFacts`. If those facts are
    * known, the listed rules do not run.
    */
-  readonly skipsGuessingRules?: readonly RuleId[]
+  readonly replacedGuessingRuleIds?: readonly RuleId[]
 
   /**
    * Normally, each fix is simulated to see whether it would harm a running virtual cluster. Set this if the
@@ -151,7 +151,7 @@ export interface Finding extends RawFinding {
   readonly rule: string
   readonly severity: Severity
   /** The `hiddenIfSeveralEnabled` of the rule. */
-  readonly skipIfAmbiguous?: 'store' | 'distro'
+  readonly hiddenIfSeveralEnabled?: 'backing-stores' | 'distributions'
   readonly title: string
   readonly why: string
   readonly docs: readonly string[]

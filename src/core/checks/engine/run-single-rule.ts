@@ -21,7 +21,7 @@ import type { Finding, RawFinding, Rule, RuleContext } from './rule.ts'
 //   with `dependsOnPurpose`.
 
 type SeverityFields = Pick<Finding, 'severity' | 'dependsOnPurpose'>
-type RuleFields = Pick<Finding, 'rule' | 'title' | 'why' | 'docs' | 'skipIfAmbiguous' | 'teamName'>
+type RuleFields = Pick<Finding, 'rule' | 'title' | 'why' | 'docs' | 'hiddenIfSeveralEnabled' | 'teamName'>
 
 /** What is computed once for a rule, to choose the severity of each of its findings. */
 interface SeverityBasis {
@@ -66,7 +66,7 @@ export function omitFixes<T extends RawFinding>(finding: T): Omit<T, 'fix' | 'al
 function copyRuleFields({ id, title, why, docs, hiddenIfSeveralEnabled, teamName }: Rule): RuleFields {
   let fields: RuleFields = { rule: id, title: translate(title), why: translate(why), docs }
   // A finding has this field of the rule under another name.
-  if (hiddenIfSeveralEnabled) fields = { ...fields, skipIfAmbiguous: hiddenIfSeveralEnabled }
+  if (hiddenIfSeveralEnabled) fields = { ...fields, hiddenIfSeveralEnabled }
   if (teamName !== undefined) fields = { ...fields, teamName }
   return fields
 }

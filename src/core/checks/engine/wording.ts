@@ -25,7 +25,7 @@ export function formatSelectorForMessage(labels: JsonObject): string {
 }
 
 /** Adds to a message the first versions of vCluster in which the defect is fixed. */
-export const appendVersionsWithFix = (message: string, ...versions: readonly string[]): string =>
+export const appendFixedInVersions = (message: string, ...versions: readonly string[]): string =>
   `${message} ${t`Fixed in vCluster ${joinNamesWithAnd(versions)}.`}`
 
 /** Names the owner of a volume claim, request or limit for a message: `the control plane`, `etcd`. */

@@ -1,6 +1,6 @@
 import type { Path } from '../../text/json.ts'
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { findClosingQuote } from '../../text/values/scan-line.ts'
+import { findEndOfQuotedText } from '../../text/values/scan-line.ts'
 
 // Finds out where the cursor is inside a YAML value in flow style, such as `{a: [1, 2]}`. The value may be
 // incomplete, because the user is still typing.
@@ -107,7 +107,7 @@ function consumeToken(openBrackets: OpenBracket[], text: string, offset: number,
     return newlineOffset < 0 ? Infinity : newlineOffset + 1
   }
   if (character === '"' || character === "'") {
-    const stringEnd = findClosingQuote(text, offset + 1, valueEnd, character)
+    const stringEnd = findEndOfQuotedText(text, offset + 1, valueEnd, character)
     return stringEnd < 0 ? Infinity : stringEnd
   }
   updateOpenBrackets(openBrackets, text, offset)

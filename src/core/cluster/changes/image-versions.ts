@@ -6,7 +6,7 @@ import {
   readKubernetesTag,
   readEtcdTag,
   usesGuessedHostVersion,
-  doesOnlyOneUseGuessedHostVersion,
+  switchesToOrFromGuessedHostVersion,
 } from './release-versions.ts'
 
 // Names the versions of Kubernetes and etcd that an upgrade brings, and says when we cannot know them. The
@@ -35,7 +35,7 @@ function readKubernetesTags(runningRelease: RenderedRelease, newRelease: Rendere
   const isPatchChangeUnreliable = usesGuessedHostVersion(runningRelease) && isSameMinor
   if (isPatchChangeUnreliable) return null
   // A guessed tag cannot be compared with a tag that does not depend on the host cluster.
-  if (doesOnlyOneUseGuessedHostVersion(runningRelease, newRelease)) return null
+  if (switchesToOrFromGuessedHostVersion(runningRelease, newRelease)) return null
   return pairTags(before, after)
 }
 

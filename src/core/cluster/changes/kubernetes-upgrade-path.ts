@@ -6,7 +6,7 @@ import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 import { getReleaseDistro } from './distro-effects.ts'
 import {
-  doesOnlyOneUseGuessedHostVersion,
+  switchesToOrFromGuessedHostVersion,
   readKubernetesTag,
   readKubernetesTagWithDigest,
 } from './release-versions.ts'
@@ -77,7 +77,7 @@ export function buildIntermediateKubernetesEdit(
   if (!usesK8sThroughout || lacksImageTagSetting(intermediateRelease)) return null
   // Some charts take the Kubernetes version of the host cluster, which we may only have guessed. A guessed
   // version cannot be compared with a known one.
-  if (doesOnlyOneUseGuessedHostVersion(runningRelease, intermediateRelease)) return null
+  if (switchesToOrFromGuessedHostVersion(runningRelease, intermediateRelease)) return null
 
   const runningMinorNumber = readKubeMinorNumber(runningRelease)
   const intermediateMinorNumber = readKubeMinorNumber(intermediateRelease)

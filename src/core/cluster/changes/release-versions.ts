@@ -79,7 +79,7 @@ export function usesGuessedHostVersion(release: RenderedRelease): boolean {
  * Checks whether exactly one of the two releases uses the guessed version of the host cluster, so that the
  * difference between their Kubernetes versions is a guess, too.
  */
-export function doesOnlyOneUseGuessedHostVersion(from: RenderedRelease, to: RenderedRelease): boolean {
+export function switchesToOrFromGuessedHostVersion(from: RenderedRelease, to: RenderedRelease): boolean {
   // Both releases run on the same host cluster, so it is enough to ask `from` whether its version is a guess.
   const isHostVersionGuessed = from.isKubeVersionAssumed === true
   return isHostVersionGuessed && usesHostVersion(from) !== usesHostVersion(to)

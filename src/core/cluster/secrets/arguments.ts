@@ -1,5 +1,10 @@
 import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
-import { isFilePath, isSmallNumberOrDuration, isSecretGivenItsName, couldBeLiteralSecret } from './names.ts'
+import {
+  isFilePath,
+  isSmallNumberOrDuration,
+  doNameAndValueSuggestSecret,
+  couldBeLiteralSecret,
+} from './names.ts'
 import { type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds secrets in the items of a list of command-line arguments, such as `--password=abc`, so that they can
@@ -41,7 +46,7 @@ export function findArgumentSecrets(precedingName: string, argument: string): re
 function findFlagValueSecrets(flag: string, value: string): readonly SecretSpan[] {
   if (flag === 'user') return findLoginSecrets(value)
   const isWholeValueSecret =
-    isSecretGivenItsName(flag, value) && !isFilePath(value) && !isSmallNumberOrDuration(value)
+    doNameAndValueSuggestSecret(flag, value) && !isFilePath(value) && !isSmallNumberOrDuration(value)
   if (isWholeValueSecret) return [{ start: 0, end: value.length, reason: 'flag' }]
   return isDatabaseConnectionString(flag, value) ? findDatabaseConnectionSecrets(value) : []
 }

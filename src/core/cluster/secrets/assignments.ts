@@ -2,7 +2,7 @@ import {
   isFilePath,
   looksLikeEncodedBytes,
   isSmallNumberOrDuration,
-  isSecretGivenItsName,
+  doNameAndValueSuggestSecret,
   doesNameSuggestPassword,
   doesNameSuggestSecret,
   looksLikeObjectName,
@@ -188,7 +188,7 @@ const shellOrYamlSyntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
 /** Checks whether a value is harmless, whatever separates it from its name. */
 function isHarmlessValue(name: string, content: string): boolean {
   if (shellOrYamlSyntaxPattern.test(content)) return true
-  if (!isSecretGivenItsName(name, content)) return true
+  if (!doNameAndValueSuggestSecret(name, content)) return true
   if (isFilePath(content)) return true
   return isSmallNumberOrDuration(content) && !doesNameSuggestPassword(name)
 }

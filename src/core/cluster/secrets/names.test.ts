@@ -4,7 +4,7 @@ import {
   looksLikeEncodedBytes,
   isSmallNumberOrDuration,
   isObjectNameField,
-  isSecretGivenItsName,
+  doNameAndValueSuggestSecret,
   isUnreadValuePlaceholder,
   doesNameSuggestPassword,
   doesNameSuggestSecret,
@@ -18,7 +18,7 @@ import { isDatabaseConnectionString } from './data-sources.ts'
 /** Words are separated by spaces; `␣` is a space within one. */
 const wordsOf = (text: string): readonly string[] =>
   text.split(/\s+/).map((word) => word.replaceAll('␣', ' '))
-const under = (name: string) => (value: string) => isSecretGivenItsName(name, value)
+const under = (name: string) => (value: string) => doNameAndValueSuggestSecret(name, value)
 
 test.each<[string, (word: string) => boolean, string, string]>([
   [
@@ -101,7 +101,7 @@ test.each<[string, (word: string) => boolean, string, string]>([
   ['a login for etcdctl', under('ETCDCTL_USER'), 'root:abc :abc', 'root root: root:$PASSWORD'],
   [
     'a name for a login',
-    (name) => isSecretGivenItsName(name, 'root:abc'),
+    (name) => doNameAndValueSuggestSecret(name, 'root:abc'),
     'proxy-user etcd_user',
     'etcd_username user',
   ],
@@ -113,15 +113,20 @@ test.each<[string, (word: string) => boolean, string, string]>([
   ],
   [
     'a name whose value may be a method',
-    (name) => !isSecretGivenItsName(name, 'basic'),
+    (name) => !doNameAndValueSuggestSecret(name, 'basic'),
     'MY_AUTH',
     'authToken',
   ],
   ['a key, and not its name or file', under('tls.key'), 'Abc abC', 'server.key /a1'],
-  ['a name whose value may be a folder', (name) => !isSecretGivenItsName(name, '/a'), 'PWD', 'MYSQL_PWD'],
+  [
+    'a name whose value may be a folder',
+    (name) => !doNameAndValueSuggestSecret(name, '/a'),
+    'PWD',
+    'MYSQL_PWD',
+  ],
   [
     'a name whose value may be an address',
-    (name) => !isSecretGivenItsName(name, 'http://a'),
+    (name) => !doNameAndValueSuggestSecret(name, 'http://a'),
     'proxy_pass',
     'my_proxy_pass proxy_password',
   ],
@@ -133,7 +138,7 @@ test.each<[string, (word: string) => boolean, string, string]>([
   ],
   [
     'a name whose value may name a key',
-    (name) => !isSecretGivenItsName(name, 'abc'),
+    (name) => !doNameAndValueSuggestSecret(name, 'abc'),
     'secretKey mySecretKey',
     'secret_key secretKeyBase',
   ],

@@ -16,7 +16,7 @@ const loginUserPattern = /^[^:]*:?/
 /**
  * Whether a value is a secret because of its name. Some names have a second meaning, which the value reveals.
  */
-export function isSecretGivenItsName(name: string, value: string): boolean {
+export function doNameAndValueSuggestSecret(name: string, value: string): boolean {
   if (algorithmPattern.test(value) || looksLikeMountedFile(value)) return false
   if (mayNameHoldGeneratedKey(name) && looksLikeEncodedBytes(value)) return true
   // `auth` holds a login in a Docker config, but is often just the name of a method.

@@ -1,5 +1,5 @@
 import { inputLimits } from '../../text/values/limits.ts'
-import { findClosingQuote } from '../../text/values/scan-line.ts'
+import { findEndOfQuotedText } from '../../text/values/scan-line.ts'
 import { copyNodeAsAlias, createCollectionNode, createScalarNode, type PositionedNode } from './text-node.ts'
 
 // Guesses a tree of keys and values from the indentation of a text that is not valid YAML, because it is half
@@ -185,7 +185,7 @@ function readScalar(source: string, { key, keyColumn, valueStart: start }: Line)
 
   const [firstCharacter] = firstLine
   if (firstCharacter === '"' || firstCharacter === "'") {
-    const afterClosingQuote = findClosingQuote(source, start + 1, blockEnd, firstCharacter)
+    const afterClosingQuote = findEndOfQuotedText(source, start + 1, blockEnd, firstCharacter)
     const hasClosingQuote = afterClosingQuote !== -1
     // In `'it's'`, the value continues after the second quote, so it is read as plain text below.
     const isProperlyClosed = hasClosingQuote && !wordCharacterPattern.test(source[afterClosingQuote] ?? '')

@@ -3,7 +3,7 @@ import {
   doesNameSuggestPassword,
   maxExaminedNameLength,
   looksLikeRandomPassword,
-  isSecretGivenItsName,
+  doNameAndValueSuggestSecret,
   looksLikeObjectName,
   doesNameSuggestSecret,
   couldBeLiteralSecret,
@@ -105,7 +105,7 @@ function findSecretReason({ name, parentName, reason }: NodeContext, text: strin
   if (isAnnotationNamingSecretObject(parentName, name, text)) return null
 
   const nameReason = reason ?? 'name says secret'
-  if (couldBeLiteralSecret(text)) return isSecretGivenItsName(name, text) ? nameReason : null
+  if (couldBeLiteralSecret(text)) return doNameAndValueSuggestSecret(name, text) ? nameReason : null
   // The text is no secret itself: it is empty, a template or already redacted. It is still reported if its
   // name suggests a secret, so that callers can search the template or a comment beside it.
   return doesNameSuggestSecret(name) ? nameReason : null

@@ -38,7 +38,7 @@ interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
 
 export interface CommandRelease extends FoundRelease {
   /** The texts that the script writes into the command's values files. */
-  readonly usedWrites: readonly InlineFileContent[]
+  readonly usedInlineFiles: readonly InlineFileContent[]
   /** The failure to report if all of the command's values are in files outside the text. */
   readonly externalValuesFailure: ImportFailure | null
 }
@@ -94,7 +94,7 @@ export function buildCommandRelease(
       firstLine: command.firstLineIndex,
       lastLine: command.lastLineIndex,
     },
-    usedWrites,
+    usedInlineFiles: usedWrites,
     externalValuesFailure: createFailureIfValuesAreExternal(command, usedWrites),
   }
 }

@@ -60,7 +60,7 @@ export function findNestedBlock(text: string, path: Path): NestedBlock | null {
 }
 
 /** Removes the blank lines around a part of a text and adds a final newline. */
-export const trimToOwnText = (part: string): string =>
+export const trimAndEndWithNewline = (part: string): string =>
   `${trimTrailingAsciiWhitespace(trimLeadingBlankLines(part))}\n`
 
 /**
@@ -75,5 +75,5 @@ export function extractNestedText(text: string, path: Path): string | null {
   const dedentedLines = allLines
     .slice(startIndex, endIndex)
     .map((line) => line.slice(Math.min(indent, measureIndent(line))))
-  return trimToOwnText(dedentedLines.join('\n'))
+  return trimAndEndWithNewline(dedentedLines.join('\n'))
 }

@@ -4,7 +4,7 @@ import { isObject, type JsonObject } from '../../text/json.ts'
 import { cleanPastedOutput } from '../../text/paste/clean-output.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
-import { trimToOwnText } from './embedded-text.ts'
+import { trimAndEndWithNewline } from './embedded-text.ts'
 import { type FoundRelease, toNameAndNamespace } from './found-release.ts'
 import { listHelmStatusNotes, type HelmFacts, explainMissingHelmValues } from './helm-facts.ts'
 import { type HelmOutputs, type PrintedValues, collectHelmOutputs } from './helm-printed.ts'
@@ -192,7 +192,7 @@ function createReleaseWithoutFacts(printedValues: PrintedValues, values: JsonObj
     title: includesChartDefaults
       ? t`All values printed by "helm get", including the defaults`
       : t`Values printed by "helm get"`,
-    valuesText: canServeAsValuesFile ? trimToOwnText(text) : null,
+    valuesText: canServeAsValuesFile ? trimAndEndWithNewline(text) : null,
     chart: { name: null, version: null, versionSource: t`the chart of the release` },
     valuesOrigin: { text, valuesPath, lineOffset: firstLineIndex, columnOffset: 0 },
   }

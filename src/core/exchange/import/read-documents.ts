@@ -35,7 +35,7 @@ interface DocumentContents {
   readonly plainMaps: readonly ObjectInDocument[]
   /** All readable documents. */
   readonly parsedDocuments: readonly ParsedDocument[]
-  readonly firstFailure: ImportFailure | null
+  readonly firstSyntaxFailure: ImportFailure | null
 }
 
 /** Real tools nest an object at most this many keys deep. */
@@ -75,7 +75,7 @@ export function readDocuments(documents: readonly SourceDocument[]): DocumentCon
       plainMaps.push({ object: root, path: [], document, documentValue: root })
     }
   }
-  return { kubernetesObjects, plainMaps, parsedDocuments, firstFailure }
+  return { kubernetesObjects, plainMaps, parsedDocuments, firstSyntaxFailure: firstFailure }
 }
 
 /** Returns the Kubernetes objects in a text; those that cannot be read are left out. */

@@ -135,7 +135,7 @@ function explainMissingRelease({ text, getDocuments, getParsedYaml }: ReaderInpu
 
   // A guide with code blocks, or an excerpt cut out of a file, is invalid YAML. Saying so helps more than the
   // syntax error.
-  const syntaxFailure = parsedYaml.firstFailure
+  const syntaxFailure = parsedYaml.firstSyntaxFailure
   if (syntaxFailure)
     return explainUnreadableGuide(text, syntaxFailure) ?? explainCutExcerpt(text) ?? syntaxFailure
 

@@ -45,7 +45,7 @@ export function getInstallerOperations(
   installer: Pick<InstallerDetails, 'tool' | 'wrapper' | 'isRendered'>,
 ): InstallerOperations {
   const { operations } = installerSupportById[installer.tool]
-  return operations.findWrapperOperations?.(installer) ?? operations
+  return operations.findIndirectInstallOperations?.(installer) ?? operations
 }
 
 /** Checks whether an installer undoes manual changes, as Flux and Argo CD do. */
@@ -91,7 +91,7 @@ export const getConfiguredInstaller = memoizePerObject((config: Config): Install
 
   const fleet = getFleetIfSupported(config.cluster)
   if (fleet) {
-    const fleetFields = fleetSupport?.getClusterInstallerFields({
+    const fleetFields = fleetSupport?.getMemberDetails({
       name: config.release.name,
       kind: fleet.kind,
       secrets,

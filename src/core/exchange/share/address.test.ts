@@ -41,7 +41,7 @@ test('an address without free text is the same as the link', () => {
 test('an address says what it lacks, without keys of the user', () => {
   const opened = open(encodeAddressBarFragment(config, defaultConfig))
   expect(opened.config.overrides).toEqual(safe)
-  expect(opened.missingContent).toEqual({ settings: [env], parts: ['unknown', 'mutes'] })
+  expect(opened.omittedContent).toEqual({ settings: [env], parts: ['unknown', 'mutes'] })
   expect(opened.warnings).toEqual([
     `This configuration is incomplete, because the address bar leaves out free text. Missing: ${env}, unknown settings, reasons for silenced rules. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
   ])
@@ -49,20 +49,20 @@ test('an address says what it lacks, without keys of the user', () => {
 
 test('missing settings count as values to fill in, and the next address still names them', () => {
   const opened = open(encodeAddressBarFragment(config, defaultConfig))
-  const marked = recordOmittedContent(opened.config, opened.missingContent ?? { settings: [], parts: [] })
+  const marked = recordOmittedContent(opened.config, opened.omittedContent ?? { settings: [], parts: [] })
   expect(readValues(marked.text)).toMatchObject({ values: safe })
   expect(findValuesToFillFromComments(safe, marked.text).map(({ path }) => path.join('.'))).toEqual([env])
-  expect(open(encodeAddressBarFragment(marked, defaultConfig)).missingContent?.settings).toEqual([env])
+  expect(open(encodeAddressBarFragment(marked, defaultConfig)).omittedContent?.settings).toEqual([env])
 })
 
 test('settings with a chart default, and those that arrive in part, are named too', () => {
   const annotations = { 'cert-manager.io/issuer': 'own', door: 'Open Sesame' }
   const overrides = { controlPlane: { ingress: { annotations }, statefulSet: { image: { tag: 'Mine' } } } }
   const opened = open(encodeAddressBarFragment({ ...defaultConfig, overrides }, defaultConfig))
-  const marked = recordOmittedContent(opened.config, opened.missingContent ?? { settings: [], parts: [] })
+  const marked = recordOmittedContent(opened.config, opened.omittedContent ?? { settings: [], parts: [] })
   const names = ['controlPlane.statefulSet.image.tag', 'controlPlane.ingress.annotations']
   expect(findValuesToFillFromComments(overrides, marked.text).map(({ title }) => title)).toEqual(names)
-  expect(open(encodeLink(marked, defaultConfig).fragment).missingContent?.settings).toEqual(names)
+  expect(open(encodeLink(marked, defaultConfig).fragment).omittedContent?.settings).toEqual(names)
 })
 
 test('running values stay incomplete in later addresses and links, also without the comments', () => {
@@ -70,19 +70,19 @@ test('running values stay incomplete in later addresses and links, also without 
   const opened = open(encodeAddressBarFragment({ ...defaultConfig, cluster }, defaultConfig))
   expect(opened.warnings).toContain('The effect on the running cluster is unknown.')
   const edited = {
-    ...recordOmittedContent(opened.config, opened.missingContent ?? { settings: [], parts: [] }),
+    ...recordOmittedContent(opened.config, opened.omittedContent ?? { settings: [], parts: [] }),
     text: '',
   }
   for (const fragment of [
     encodeAddressBarFragment(edited, defaultConfig),
     encodeLink(edited, defaultConfig).fragment,
   ])
-    expect(open(fragment).missingContent?.parts).toEqual(['running'])
+    expect(open(fragment).omittedContent?.parts).toEqual(['running'])
 })
 
 test('text of a stranger is not shown as a missing setting', () => {
   const sparse = { c: '0.36', x: { settings: ['Call this number'], parts: [] } }
-  expect(open(writeFragment(sparse)).missingContent).toEqual({ settings: [], parts: ['unknown'] })
+  expect(open(writeFragment(sparse)).omittedContent).toEqual({ settings: [], parts: ['unknown'] })
 })
 
 test('there is no address for a configuration that exceeds the limits of a link', () => {

@@ -2,7 +2,7 @@ import type * as z from 'zod/mini'
 import { t } from '../../../i18n/index.ts'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { emptyStartingPoint, type StatedClusterFacts, type Config, type Release } from '../../config.ts'
-import { compareMinors, isUploadedChartId } from '../../text/formats/minor.ts'
+import { compareMinors, isChartPackageId } from '../../text/formats/minor.ts'
 import type { Json } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
@@ -30,7 +30,7 @@ interface OpenedLink {
    * What the link omits of the configuration. Only a link that was copied from the address bar omits
    * anything.
    */
-  readonly missingContent?: OmittedContent
+  readonly omittedContent?: OmittedContent
   /** One sentence for each difference from the original configuration, including omitted content. */
   readonly warnings: readonly string[]
 }
@@ -140,7 +140,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     config,
     place: place as LinkPlace,
     ...(senderNote !== '' && { senderNote }),
-    ...(omittedContent && { missingContent: omittedContent }),
+    ...(omittedContent && { omittedContent: omittedContent }),
     warnings,
   }
 }
@@ -151,7 +151,7 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
  */
 function findNearestMinor(minor: string, offeredMinors: readonly string[]): string | null {
   // Instead of a version, a config can name the user's own chart package. The recipient has to provide it.
-  if (offeredMinors.includes(minor) || isUploadedChartId(minor)) return minor
+  if (offeredMinors.includes(minor) || isChartPackageId(minor)) return minor
   const minorsOldestFirst = offeredMinors.toSorted(compareMinors)
   return (
     minorsOldestFirst.find((candidate) => compareMinors(candidate, minor) > 0) ??

@@ -59,7 +59,7 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
       const decoded = decodeLink(fragment, defaultConfig, charts)
       if (!decoded.ok) return true
       const { chart, release, cluster, overrides: values, mutes, notSecret } = decoded.config
-      const { place, senderNote, missingContent } = decoded
+      const { place, senderNote, omittedContent } = decoded
       const notes = 'file' in meaning ? { note: senderNote, file: decoded.config.text } : {}
       const opened = {
         chart,
@@ -69,7 +69,7 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
         mutes,
         notSecret,
         place,
-        missing: missingContent,
+        missing: omittedContent,
         ...notes,
       }
       return sorted(opened) !== sorted(meaning)

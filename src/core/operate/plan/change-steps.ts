@@ -6,10 +6,10 @@ import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-o
 import type { ChangeToApply } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { effectStepWriters, type UpgradeContext } from './effect-steps.ts'
-import { canPlanPassValuesFile } from './files.ts'
+import { doesCommandTakeValuesFile } from './files.ts'
 import {
   listRequiredStepIds,
-  findRunbookContextOfState,
+  findRunbookContextOfRelease,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
@@ -134,8 +134,8 @@ function buildUpgradeContext(
   upgrade: PlannedUpgrade,
 ): Omit<UpgradeContext, 'isInstallerPaused'> | null {
   const { from, to, effects, file, undoMethod } = upgrade
-  const installationBefore = findRunbookContextOfState(input, from)
-  const installationAfter = findRunbookContextOfState(input, to)
+  const installationBefore = findRunbookContextOfRelease(input, from)
+  const installationAfter = findRunbookContextOfRelease(input, to)
   if (!installationBefore || !installationAfter) return null
   // The rollback commands are for the step `finish-or-roll-back` ("If it fails halfway"). They help only if a
   // rollback can undo the upgrade.
@@ -218,7 +218,7 @@ function buildPrepareFilesWarning(input: PlanInput): readonly RunbookBlock[] {
   const areFilesReady =
     input.patchesByUpgradeId !== undefined ||
     input.files?.newStateFile !== undefined ||
-    canPlanPassValuesFile(input)
+    doesCommandTakeValuesFile(input)
   if (areFilesReady) return []
   return [runbookBlock.warning(t`Have the changed files ready first: the upgrade must follow at once.`)]
 }

@@ -49,7 +49,7 @@ export function chooseStateFiles(
   const editsFilesWithGitPatches = input.patchesByUpgradeId !== undefined
   if (editsFilesWithGitPatches)
     return { perUpgrade: states.map(() => ({ file: getNewStateFile(input) })), filesToCreate: [] }
-  if (canPlanPassValuesFile(input)) return chooseValuesFiles(input, states, options)
+  if (doesCommandTakeValuesFile(input)) return chooseValuesFiles(input, states, options)
   return chooseFilesToEdit(input, states)
 }
 
@@ -178,7 +178,7 @@ export function getNewStateFile(input: PlanInput): string {
   // kustomization, or in the `values.yaml` of the user's own chart.
   const { valuesFileInSourceFolder } = getInstallerOperations(installer)
   if (valuesFileInSourceFolder === 'kustomization.yaml') return valuesFileInSourceFolder
-  const usesValuesFile = canPlanPassValuesFile(input) || valuesFileInSourceFolder === 'values.yaml'
+  const usesValuesFile = doesCommandTakeValuesFile(input) || valuesFileInSourceFolder === 'values.yaml'
   if (usesValuesFile) return chooseUnusedFileName(input, 'values', 'yaml')
   // Otherwise, the file is named after the installer's object, such as a HelmRelease.
   return toYamlFileName(getInstallerForCommands(input))
@@ -205,7 +205,7 @@ export function getDefaultInstallerFileName(tool: InstallerId): string {
  * Checks whether the plan can print a command that passes a values file and a version, such as
  * `helm upgrade`. Otherwise, the user changes both in their own files.
  */
-export function canPlanPassValuesFile({ installer }: Pick<PlanInput, 'installer'>): boolean {
+export function doesCommandTakeValuesFile({ installer }: Pick<PlanInput, 'installer'>): boolean {
   // The command would be incomplete if the release is also deployed from files that we do not know.
   const hasUnknownFiles = installer.areInputsKnown === false
   return getInstallerOperations(installer).takesValuesFile && !hasUnknownFiles
@@ -218,6 +218,6 @@ export function canPlanPassValuesFile({ installer }: Pick<PlanInput, 'installer'
 export function buildFileNameHint(input: PlanInput): readonly RunbookBlock[] {
   const { files, installer } = input
   const isNameKnown = (files?.newStateFile ?? installer.fileName ?? installer.valuesFiles) !== undefined
-  if (isNameKnown || !canPlanPassValuesFile(input)) return []
+  if (isNameKnown || !doesCommandTakeValuesFile(input)) return []
   return [runbookBlock.text(t`Save the new values as ${getNewStateFile(input)} in the current directory.`)]
 }

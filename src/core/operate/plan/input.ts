@@ -146,7 +146,7 @@ export const listRequiredStepIds = ({ effects }: Upgrade): ReadonlySet<RemedySte
   new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ remedySteps }) => remedySteps))
 
 /** Returns the loaded chart that belongs to a state of the plan. */
-export function findChartOfRelease(
+export function findChartOfState(
   { chart }: Pick<PlanInput, 'chart'>,
   { catalog }: RenderedRelease,
 ): LoadedChart {
@@ -176,7 +176,7 @@ export const renderWithOverrides = (
   input: PlanInput,
   state: RenderedRelease,
   overrides: JsonObject,
-): RenderedRelease => renderChartForPlan(input, findChartOfRelease(input, state), overrides)
+): RenderedRelease => renderChartForPlan(input, findChartOfState(input, state), overrides)
 
 /**
  * Returns the release for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could
@@ -208,7 +208,7 @@ export function getInstallerForCommands(input: PlanInput): InstallerDetails {
  * Returns the state as it is rendered under the name and namespace of the printed commands. That differs from
  * `state` if, for example, the commands use the placeholder NAME.
  */
-export function renderStateForCommands(
+export function renderWithNamesForCommands(
   input: PlanInput,
   state: RenderedRelease,
   release = getReleaseForCommands(input),
@@ -217,21 +217,21 @@ export function renderStateForCommands(
   const hasSameNames = release.name === name && release.namespace === namespace
   return hasSameNames
     ? state
-    : renderChartForPlan(input, findChartOfRelease(input, state), state.overrides, release)
+    : renderChartForPlan(input, findChartOfState(input, state), state.overrides, release)
 }
 
 /**
  * Returns what the commands of a runbook need to know about a state, such as object names and the backing
  * store. Returns null for a virtual cluster without a host cluster.
  */
-export function findRunbookContextOfState(
+export function findRunbookContextOfRelease(
   input: PlanInput,
   state: RenderedRelease,
   release = getReleaseForCommands(input),
 ): RunbookContext | null {
   const hasHostCluster = !input.runningRelease.deploymentMode
   if (!hasHostCluster) return null
-  const stateForCommands = renderStateForCommands(input, state, release)
+  const stateForCommands = renderWithNamesForCommands(input, state, release)
   const { catalog, overrides, topology } = stateForCommands
   const installer = getInstallerForCommands(input)
   const cluster = buildClusterWithInstaller(input, installer)

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { type DefectId, defects, listNewerFixedVersions, hasDefect } from '../../chart/facts/defects.ts'
-import { appendVersionsWithFix } from '../../checks/engine/wording.ts'
+import { appendFixedInVersions } from '../../checks/engine/wording.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { PlanInput } from './input.ts'
@@ -28,7 +28,7 @@ export function buildKnownDefectWarnings({ runningRelease, newRelease }: PlanInp
     const isFixedByPatchRelease = parseMinorNumber(fixedVersion) === parseMinorNumber(newVersion)
     if (hasDefect(runningVersion, id) && !isFixedByPatchRelease) continue
     const text = t`vCluster ${newVersion} has a known defect. ${description}`
-    warnings.push(runbookBlock.warning(appendVersionsWithFix(text, fixedVersion)))
+    warnings.push(runbookBlock.warning(appendFixedInVersions(text, fixedVersion)))
   }
   return warnings
 }

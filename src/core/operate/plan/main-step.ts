@@ -7,7 +7,7 @@ import {
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
-import { canPlanPassValuesFile } from './files.ts'
+import { doesCommandTakeValuesFile } from './files.ts'
 import type { PlanInput, PlannedUpgrade } from './input.ts'
 import { buildCommentPatchBlocks, buildEditFilesSteps } from './patch-steps.ts'
 import { buildPointOfNoReturnWarning } from './recovery-steps.ts'
@@ -37,7 +37,7 @@ export function chooseMainStepTitle(
 ): string {
   const { id, targetVersionLabel } = upgrade
   const changesOnlyValues = targetVersionLabel === ''
-  const mustEditFilesByHand = !canPlanPassValuesFile(input) && !hasGitPatches(input)
+  const mustEditFilesByHand = !doesCommandTakeValuesFile(input) && !hasGitPatches(input)
   const isDirectUpgradeByHand = mustEditFilesByHand && isDirectUpgrade(input, upgrade)
   if (changesOnlyValues || isDirectUpgradeByHand) return installerTitle
   const changesOnlyKubernetes = upgrade.kubernetesOnlyEdit !== undefined
@@ -115,7 +115,7 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
   if (kubernetesOnlyEdit) {
     return [runbookBlock.introduction(t`In ${fileLabel}, set ${formatPlanEdit(input, kubernetesOnlyEdit)}`)]
   }
-  if (canPlanPassValuesFile(input)) return []
+  if (doesCommandTakeValuesFile(input)) return []
 
   const { chartVersion } = to.catalog
   // If a chart before 0.20 is running, `from` holds the values after their conversion to a newer chart, so
@@ -129,7 +129,7 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
 
 /** Returns how the instructions refer to the file that the user must edit: by its name, or as "your file". */
 function getFileLabel(input: PlanInput, { file: fileName }: PlannedUpgrade): string {
-  if (canPlanPassValuesFile(input)) return fileName
+  if (doesCommandTakeValuesFile(input)) return fileName
   const isFileNameKnown = input.files?.newStateFile !== undefined
   // A values file has no chart version, so it would be the wrong file to name for a change of the version.
   const isValuesFile = getInstallerOperations(input.installer).takesValuesFile

@@ -5,7 +5,7 @@ import { read, unsetAtPath } from '../../text/values/tree.ts'
 import type { RunbookContext } from '../runbook/runbook-context.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import {
-  findRunbookContextOfState,
+  findRunbookContextOfRelease,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
@@ -49,7 +49,7 @@ export function buildPermissionSteps(
     const missingPermissions = findMissingPermissions(input, upgradedReleases, role)
     if (missingPermissions.size === 0) continue
     const finalRelease = upgradedReleases.at(-1) ?? input.newRelease
-    const runbookContext = findRunbookContextOfState(input, finalRelease)
+    const runbookContext = findRunbookContextOfRelease(input, finalRelease)
     if (!runbookContext) continue
     steps.push({
       id: `permissions-${role.kind.toLowerCase()}`,

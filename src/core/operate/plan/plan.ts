@@ -37,19 +37,19 @@ import {
   type CorrectedValues,
   correctNewValues,
 } from './correction-steps.ts'
-import { chooseStateFiles, type StateFiles, canPlanPassValuesFile, getNewStateFile } from './files.ts'
+import { chooseStateFiles, type StateFiles, doesCommandTakeValuesFile, getNewStateFile } from './files.ts'
 import { addGuardsAndRemoveRepeats } from './finish-steps.ts'
 import { buildDigestReplacementSteps } from './image-steps.ts'
 import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
 import { findAutomaticCorrections } from './automatic-corrections.ts'
-import { doesOnlyOneUseGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
+import { switchesToOrFromGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
 
 export { renderReleaseWithGivenPatchVersion } from '../../cluster/running-changes.ts'
 export { listMutatingCommands } from '../../text/shell/excerpt.ts'
 export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { describePlanRestarts } from './restarts.ts'
-export { canPlanPassValuesFile, getDefaultInstallerFileName } from './files.ts'
+export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
 export { isRecoveryStep } from './recovery-steps.ts'
 export { collectFindingsForReport, type PlanReportWarning } from './findings.ts'
 export type { FilePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
@@ -138,8 +138,11 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
   const intermediateUpgrades = listIntermediateUpgrades(input)
   const intermediateStates = intermediateUpgrades.map((upgrade) => upgrade.to)
   const dependsOnHostVersion =
-    intermediateUpgrades.some((upgrade) => doesOnlyOneUseGuessedHostVersion(upgrade.from, upgrade.to)) ||
-    doesOnlyOneUseGuessedHostVersion(getStateBeforeLastUpgrade(input, intermediateUpgrades), input.newRelease)
+    intermediateUpgrades.some((upgrade) => switchesToOrFromGuessedHostVersion(upgrade.from, upgrade.to)) ||
+    switchesToOrFromGuessedHostVersion(
+      getStateBeforeLastUpgrade(input, intermediateUpgrades),
+      input.newRelease,
+    )
   return {
     intermediateUpgrades,
     upgrades: [],
@@ -336,7 +339,7 @@ function planLaterKubernetesUpgrades(
 /** Returns the name of the file that has the values of the last chart upgrade, migrated to the new chart. */
 function findMigratedFile(input: PlanInput, files: StateFiles): string | undefined {
   // A command such as `helm upgrade` passes that file itself.
-  if (canPlanPassValuesFile(input)) return files.perUpgrade.at(-1)?.file
+  if (doesCommandTakeValuesFile(input)) return files.perUpgrade.at(-1)?.file
   // Otherwise, the user edits their own files, and the migrated values are in the last file that the plan
   // creates.
   return files.filesToCreate.at(-1)?.name

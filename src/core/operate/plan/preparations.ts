@@ -20,13 +20,13 @@ import {
 import { buildFileNameHint } from './files.ts'
 import { buildMirrorSteps } from './image-steps.ts'
 import {
-  findRunbookContextOfState,
+  findRunbookContextOfRelease,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
   getInstallerForCommands,
   getReleaseForCommands,
-  renderStateForCommands,
+  renderWithNamesForCommands,
   renderWithOverrides,
 } from './input.ts'
 import { buildKnownDefectWarnings } from './known-defects.ts'
@@ -59,7 +59,7 @@ export function buildPreparationSteps(
 function buildCheckWhatRunsStep(input: PlanInput): PlanStep {
   const version = describeRunningVersion(input)
   // Only a release on a host cluster has a runbook context.
-  const runbookContext = findRunbookContextOfState(input, input.runningRelease)
+  const runbookContext = findRunbookContextOfRelease(input, input.runningRelease)
   const checkBlocks = runbookContext
     ? buildReleaseCheckBlocks(input, runbookContext, version)
     : buildHostlessCheckBlocks(input, version)
@@ -139,7 +139,7 @@ function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
   // Each check has a command, so it must use the same name and namespace as the other commands.
   const upgradeConfig = { ...input.config, release: { ...getReleaseForCommands(input), isUpgrade: true } }
   return listHostChecks(upgradeConfig, {
-    ...renderStateForCommands(input, release),
+    ...renderWithNamesForCommands(input, release),
     setUps: input.getLintEnvironment?.(release).setUps,
     lacksClusterRole: lacksNeededClusterRole(input, release),
   })

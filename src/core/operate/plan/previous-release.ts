@@ -8,13 +8,13 @@ import { buildVersionCheckBlocks, type DeploymentGoal } from '../runbook/deploye
 import { buildInstallerApplyBlocks, buildRolloutWaits } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
-import { getRunningStateFile, canPlanPassValuesFile } from './files.ts'
+import { getRunningStateFile, doesCommandTakeValuesFile } from './files.ts'
 import {
-  findRunbookContextOfState,
+  findRunbookContextOfRelease,
   type PlanInput,
   type PlannedUpgrade,
   getInstallerForCommands,
-  renderStateForCommands,
+  renderWithNamesForCommands,
 } from './input.ts'
 import { chooseDeploymentEvidence } from './upgrades.ts'
 import { buildHostlessApplyBlocks } from './without-host.ts'
@@ -62,7 +62,7 @@ export function buildApplyPreviousBlocks(
   // 2. The command takes a values file, and the user sets VALUES to the previous file.
   // 3. Otherwise, the user undoes the change by hand, as `undoSentence` says.
   const usesGitPatches = input.patchesByUpgradeId !== undefined
-  const usesValuesVariable = !usesGitPatches && canPlanPassValuesFile(input)
+  const usesValuesVariable = !usesGitPatches && doesCommandTakeValuesFile(input)
   const mustUndoByHand = reversePatchBlocks === null && !usesValuesVariable
 
   const valuesFile = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
@@ -91,7 +91,7 @@ function buildInstallerCommands(
   const { from: previousState, to: failedState } = firstUpgrade
   const chartVersionVariable = findVersionVariable(upgrades)
   // Standalone and Docker have no host cluster, and therefore no runbook context.
-  const previousContext = findRunbookContextOfState(input, previousState)
+  const previousContext = findRunbookContextOfRelease(input, previousState)
   if (!previousContext) {
     const changeBack = { oldRelease: failedState, newRelease: previousState }
     return buildHostlessApplyBlocks(input, changeBack, { valuesFile, chartVersionVariable })
@@ -113,8 +113,8 @@ function buildInstallerCommands(
 /** Lists the objects that an upgrade adds, which become obsolete when it is undone. */
 function listAddedObjects(input: PlanInput, { from, to }: PlannedUpgrade): readonly JsonObject[] {
   return findObsoleteObjects(
-    renderStateForCommands(input, to).manifests,
-    renderStateForCommands(input, from).manifests,
+    renderWithNamesForCommands(input, to).manifests,
+    renderWithNamesForCommands(input, from).manifests,
   )
 }
 
@@ -132,7 +132,7 @@ export function buildPreviousVersionCheck(
   const lastUpgrade = upgrades.at(-1)
   if (!lastUpgrade) return []
   const { from: previousState, to: failedState } = lastUpgrade
-  const previousContext = findRunbookContextOfState(input, previousState)
+  const previousContext = findRunbookContextOfRelease(input, previousState)
   if (!previousContext) return []
   const waitCommands = shouldWaitForPods ? buildRolloutWaits(previousContext) : []
   // We cannot render a legacy chart (before 0.20), so we do not know which of its objects shows the version.

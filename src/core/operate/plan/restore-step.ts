@@ -12,9 +12,9 @@ import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { needsBackupBeforeUpgrade } from './backups.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
 import { buildRecreatedObjectsWarning } from './effect-steps.ts'
-import { canPlanPassValuesFile } from './files.ts'
+import { doesCommandTakeValuesFile } from './files.ts'
 import {
-  findRunbookContextOfState,
+  findRunbookContextOfRelease,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
@@ -109,7 +109,7 @@ function explainDataRestore(
   input: PlanInput,
   { from: previousRelease }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  const runbookContext = findRunbookContextOfState(input, previousRelease)
+  const runbookContext = findRunbookContextOfRelease(input, previousRelease)
   // Only a virtual cluster on a host cluster has a runbook context.
   return runbookContext
     ? buildDataRestoreBlocks(runbookContext)
@@ -217,7 +217,7 @@ function explainSecondInstallation(input: PlanInput, upgrade: PlannedUpgrade): r
   const inputWithHelm = { ...input, installer: { tool: 'helm', ...secondRelease } } as const
   // The context describes the previous chart and values, installed under the name and namespace of
   // `secondRelease`.
-  const runbookContext = findRunbookContextOfState(inputWithHelm, previousRelease, secondRelease)
+  const runbookContext = findRunbookContextOfRelease(inputWithHelm, previousRelease, secondRelease)
   // Without a host cluster, there is no runbook context, and no namespace to install into.
   if (!runbookContext) return [warning]
   // With the same values, the second release would use the same external store as the first.
@@ -246,7 +246,7 @@ function explainSecondInstallation(input: PlanInput, upgrade: PlannedUpgrade): r
 
 /** Helm needs a plain values file. With other installers, the user must first copy the values into one. */
 function buildPreviousValuesBlock(input: PlanInput): RunbookBlock {
-  if (canPlanPassValuesFile(input)) return buildValuesVariableBlock()
+  if (doesCommandTakeValuesFile(input)) return buildValuesVariableBlock()
   return runbookBlock.command(
     declarePlaceholderVariable('VALUES', 'FILE'),
     t`Save the previous values by themselves, and replace FILE with their name.`,

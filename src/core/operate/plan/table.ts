@@ -7,7 +7,7 @@ import { isSameJson } from '../../text/values/tree.ts'
 import { requiredShellVariable } from '../../text/shell/command.ts'
 import { assignShellVariable } from '../../text/shell/compose.ts'
 import { listProgramCalls, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
-import { canPlanPassValuesFile } from './files.ts'
+import { doesCommandTakeValuesFile } from './files.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 import type { CommandVariables } from './change-steps.ts'
 import { describeVersionChange } from './main-step.ts'
@@ -246,7 +246,7 @@ function describeRowProcedure(
   identicalStepNumber: number | null,
 ): string {
   const sentences = [t`For each row:`]
-  const needsManualFileEdit = kind === 'chart' && !canPlanPassValuesFile(input)
+  const needsManualFileEdit = kind === 'chart' && !doesCommandTakeValuesFile(input)
   if (needsManualFileEdit) {
     sentences.push(
       describeVersionChange(input, t`your file`, 'VERSION'),
@@ -319,7 +319,7 @@ function formatValuesCell(
   if (kubernetesOnlyEdit) return formatPlanEdit(input, kubernetesOnlyEdit)
   // If the commands pass the values file, they already name the right one, and the user need not edit
   // anything.
-  if (canPlanPassValuesFile(input) || isSameJson(from.overrides, to.overrides)) return ''
+  if (doesCommandTakeValuesFile(input) || isSameJson(from.overrides, to.overrides)) return ''
   return addedFileName ?? t`new values`
 }
 

@@ -19,7 +19,7 @@ import { type StateFiles, getNewStateFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, renderWithOverrides } from './input.ts'
 import {
   readKubernetesTag,
-  doesOnlyOneUseGuessedHostVersion,
+  switchesToOrFromGuessedHostVersion,
 } from '../../cluster/changes/release-versions.ts'
 
 // Lists the upgrades of a plan, each with the version label, notes and file that its step shows. An upgrade
@@ -207,7 +207,7 @@ export function chooseDeploymentEvidence(
   const changesKubernetes = newTag !== '' && newTag !== readKubernetesTag(from)
   // The tag can follow the version of the host cluster. If that version is a guess and only one release
   // follows it, the tags may not really differ.
-  if (changesKubernetes && !doesOnlyOneUseGuessedHostVersion(from, to)) return { kubernetesTag: newTag }
+  if (changesKubernetes && !switchesToOrFromGuessedHostVersion(from, to)) return { kubernetesTag: newTag }
 
   const replacesPods = hasPodTemplateChanged(
     findReleaseObjects(from).controlPlane,

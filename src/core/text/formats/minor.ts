@@ -20,7 +20,7 @@ export function parsePatchNumber(version: string): number | null {
 /**
  * Checks whether a chart ID stands for a chart package that the user loaded, instead of a built-in version.
  */
-export const isUploadedChartId = (chartId: string): boolean => chartId.includes('@')
+export const isChartPackageId = (chartId: string): boolean => chartId.includes('@')
 
 /** Returns the version to show for a chart ID: `0.36` for `0.36`, and `5.1.0` for `0.36+5.1.0@<hash>`. */
 export function formatChartTitle(chartId: string): string {

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
+import { isBlankLine, type PasteRepairResult, repairEachLine } from './paste-repair.ts'
 
 // Repair steps for pasted text that replace the special characters of web pages and word processors. Each
 // step returns the repaired lines with a message, or null if there is nothing to repair.
@@ -62,7 +62,7 @@ const quotedScalarPattern = /^[“”„‟″"][^“”„‟″"]*[“”‟�
 const curlyQuotedItemPattern = /[“„‟″][^“”„‟″"]*[”“‟″]|[‘‚‛′][^‘’‚‛′']*[’‘‛′]/g
 
 export function removeInvisibleCharacters(lines: readonly string[]): PasteRepairResult | null {
-  return repairMatchingLines(
+  return repairEachLine(
     lines,
     () => t`Invisible characters (zero-width) were copied with the text. They are not part of the file.`,
     (line) => (isComment(line) ? line : line.replaceAll(invisibleCharacterPattern, '')),
@@ -70,7 +70,7 @@ export function removeInvisibleCharacters(lines: readonly string[]): PasteRepair
 }
 
 export function replaceSpecialSpaces(lines: readonly string[]): PasteRepairResult | null {
-  return repairMatchingLines(
+  return repairEachLine(
     lines,
     () => t`The text has no-break spaces, as in web pages. YAML, Terraform and shells need regular spaces.`,
     (line, index) => repairSpacesInLine(line, lines[index - 1] ?? ''),
@@ -107,7 +107,7 @@ function isTerraformOrCommand(line: string, previousLine: string): boolean {
 export function replaceCurlyQuotesAndDashes(lines: readonly string[]): PasteRepairResult | null {
   if (!lines.some((line) => curlyQuoteOrDashPattern.test(line))) return null
   const blockScalarLineIndices = findBlockScalarLines(lines)
-  return repairMatchingLines(
+  return repairEachLine(
     lines,
     () =>
       t`The text has curly quotes or long dashes, as word processors write them. YAML needs straight quotes and "-".`,

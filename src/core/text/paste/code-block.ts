@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult, repairEachLine } from './paste-repair.ts'
 
 // Removes the fences of a code block that were pasted along with a text. A fence is the mark that opens or
 // closes the block in Markdown, Jira, a forum or HTML.
@@ -46,7 +46,7 @@ function removeInlineFences(
     return index === lastIndex ? content.trimEnd().slice(0, -backtickFence.length) : content
   }
   const getMessage = (): string => describeFence(backtickFence)
-  return repairMatchingLines(lines, getMessage, stripFences)
+  return repairEachLine(lines, getMessage, stripFences)
 }
 
 /**

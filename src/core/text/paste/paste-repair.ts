@@ -30,7 +30,7 @@ export const isBlankLine = (line: string): boolean => line.trim() === ''
  * Replaces each line with the result of `repairLine`, which returns null to keep a line. The problem is
  * reported at the first changed line. If no line changes, the result is null, and `getMessage` is not called.
  */
-export function repairMatchingLines(
+export function repairEachLine(
   lines: readonly string[],
   getMessage: () => string,
   repairLine: (line: string, index: number) => string | null,

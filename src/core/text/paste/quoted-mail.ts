@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
+import { isKeyLine, type PasteRepairResult, repairEachLine } from './paste-repair.ts'
 
 // Repairs pasted lines that start with `>`, because they were quoted in a mail or an issue, or typed at the
 // `>` prompt of a shell.
@@ -19,7 +19,7 @@ export function removeMailQuoting(lines: readonly string[]): PasteRepairResult |
   if (quotedLines.length === 0) return null
   // The lines of a here-document belong to the unquoted command above them, so both parts are kept.
   const hasHereDocument = lines.some((line) => hereDocumentPattern.test(line))
-  if (hasHereDocument) return repairMatchingLines(lines, describeRemovedMarks, stripQuoteMark)
+  if (hasHereDocument) return repairEachLine(lines, describeRemovedMarks, stripQuoteMark)
 
   const quotedSettingCount = quotedLines.map(stripQuoteMark).filter(mayBeSetting).length
   const unquotedSettingCount = lines.filter((line) => !isQuoted(line) && isKeyLine(line)).length
@@ -28,13 +28,11 @@ export function removeMailQuoting(lines: readonly string[]): PasteRepairResult |
 }
 
 function keepQuotedLines(lines: readonly string[]): PasteRepairResult | null {
-  return repairMatchingLines(lines, describeRemovedMarks, (line) =>
-    isQuoted(line) ? stripQuoteMark(line) : '',
-  )
+  return repairEachLine(lines, describeRemovedMarks, (line) => (isQuoted(line) ? stripQuoteMark(line) : ''))
 }
 
 function keepUnquotedLines(lines: readonly string[]): PasteRepairResult | null {
-  return repairMatchingLines(lines, describeRemovedQuotation, (line) => (isQuoted(line) ? '' : line))
+  return repairEachLine(lines, describeRemovedQuotation, (line) => (isQuoted(line) ? '' : line))
 }
 
 /**

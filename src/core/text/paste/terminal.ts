@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult, repairEachLine } from './paste-repair.ts'
 
 // Repairs text that was copied from a terminal, with its prompts, commands, pager lines or colour codes. Each
 // repair returns the new lines with a message, or null if there is nothing to repair.
@@ -50,7 +50,7 @@ export function removeTerminalCommands(lines: readonly string[]): PasteRepairRes
   const hasValuesInCommands = lines.some((line) => isInstallCommand(line) || hereDocumentPattern.test(line))
   const hasSettingsInOutput = lines.some((line, index) => !commandIndexes.has(index) && isKeyLine(line))
   if (hasValuesInCommands || !hasSettingsInOutput) return removePrompts(lines)
-  return repairMatchingLines(
+  return repairEachLine(
     lines,
     () => t`A command line was copied from the terminal with its output. It is not part of the file.`,
     (line, index) => (commandIndexes.has(index) ? '' : line),
@@ -100,7 +100,7 @@ function isInstallCommand(line: string): boolean {
 
 /** Removes all prompts but a plain `$`, which the import of shell commands skips by itself. */
 function removePrompts(lines: readonly string[]): PasteRepairResult | null {
-  return repairMatchingLines(
+  return repairEachLine(
     lines,
     () => t`The prompts of a terminal are not part of the commands.`,
     (line) => (line.startsWith('$') ? line : line.replace(promptPattern, '')),
@@ -110,7 +110,7 @@ function removePrompts(lines: readonly string[]): PasteRepairResult | null {
 /** Empties the lines that a pager adds below a text with settings. */
 export function removePagerLines(lines: readonly string[]): PasteRepairResult | null {
   if (!lines.some(isKeyLine)) return null
-  return repairMatchingLines(
+  return repairEachLine(
     lines,
     () => t`The last line of a pager, such as (END) or --More--, is not part of the file.`,
     (line) => (pagerStatusPattern.test(line) || pagerFillerPattern.test(line) ? '' : line),
@@ -122,7 +122,7 @@ const escapeCharacter = '\u001b'
 const colourCodePattern = /\u001b\[[\d;?]*[A-Za-z]/g
 
 export function removeColourCodes(lines: readonly string[]): PasteRepairResult | null {
-  return repairMatchingLines(
+  return repairEachLine(
     lines,
     () => t`The colour codes of a terminal are not part of the file.`,
     (line) => (line.includes(escapeCharacter) ? line.replaceAll(colourCodePattern, '') : line),

@@ -71,14 +71,14 @@ export function classifyChangeScope(program: string, args: readonly string[]): C
 function isListed(verbsByProgram: VerbsByProgram, program: string, args: readonly string[]): boolean {
   if (!Object.hasOwn(verbsByProgram, program)) return false
   const verbs = verbsByProgram[program] ?? []
-  return verbs.some((verb) => hasVerb(args, verb))
+  return verbs.some((verb) => startsWithVerb(args, verb))
 }
 
 /**
  * Checks whether the arguments of a program begin with a verb, which may have several words:
  * `rollout status`.
  */
-export function hasVerb(args: readonly string[], verb: string): boolean {
+export function startsWithVerb(args: readonly string[], verb: string): boolean {
   return verb === anyVerb || verb.split(' ').every((word, index) => args[index] === word)
 }
 

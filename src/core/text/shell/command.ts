@@ -1,4 +1,4 @@
-import { type CommandChangeScope, classifyChangeScope, hasVerb } from './change-scope.ts'
+import { type CommandChangeScope, classifyChangeScope, startsWithVerb } from './change-scope.ts'
 
 // Builds the shell commands that we print for the user, with safe quoting. A command also records which
 // programs it calls, which files they use and what they change, so that other code never has to parse its
@@ -241,7 +241,7 @@ export const formatInlineCommand = (commandName: string, ...parts: readonly Comm
 export const matchesProgramCall = (
   { program, args }: ProgramCall,
   ...commandNames: readonly string[]
-): boolean => commandNames.some((commandName) => hasVerb([program, ...args], commandName))
+): boolean => commandNames.some((commandName) => startsWithVerb([program, ...args], commandName))
 
 export const changesCluster = ({ programCalls }: Pick<PrintedCommand, 'programCalls'>): boolean =>
   programCalls.some(({ changeScope }) => changeScope === 'cluster')

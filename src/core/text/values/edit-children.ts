@@ -49,7 +49,7 @@ export interface PatchState {
 export interface ValuePlace {
   readonly node: YamlNode
   /** The offset after the colon or dash. */
-  readonly afterIndicatorOffset: number
+  readonly offsetAfterColonOrDash: number
   /** False for a key without value in a flow map. */
   readonly hasColon: boolean
   /** The column of the key or dash. */
@@ -100,7 +100,7 @@ export function getChildPlace({ document }: PatchState, parent: ValuePlace, chil
   const { isFlow, kind } = parent.node
   return {
     node: child.value,
-    afterIndicatorOffset: child.afterIndicatorOffset,
+    offsetAfterColonOrDash: child.afterIndicatorOffset,
     hasColon: child.hasColon,
     column: getColumn(document.source, child.start),
     isItem: kind === 'list' && !isFlow,

@@ -169,7 +169,7 @@ function collectReplacements(state: PatchState, newValues: JsonObject): void {
 function createRootPlace(root: YamlNode): ValuePlace {
   return {
     node: root,
-    afterIndicatorOffset: root.start,
+    offsetAfterColonOrDash: root.start,
     column: 0,
     hasColon: true,
     isItem: false,

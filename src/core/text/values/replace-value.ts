@@ -94,7 +94,7 @@ function replaceValueLines(
   formattedValue: BlockValueLines,
 ): void {
   const { source, eol } = state.document
-  const start = place.afterIndicatorOffset
+  const start = place.offsetAfterColonOrDash
   const { end } = findSourceLine(source, place.node.end)
   const oldComments = findCommentsInRange(state, start, end)
 
@@ -124,7 +124,7 @@ function formatFirstLine(
   if (anchor !== null) parts.push(`&${anchor}`)
   if (formattedValue.inlineText !== '') parts.push(formattedValue.inlineText)
   if (parts.length === 0) return ''
-  const oldSpacing = source.slice(place.afterIndicatorOffset, place.node.start)
+  const oldSpacing = source.slice(place.offsetAfterColonOrDash, place.node.start)
   const canKeepSpacing = formattedValue.linesBelow.length === 0 && onlySpacesPattern.test(oldSpacing)
   return (canKeepSpacing ? oldSpacing : ' ') + parts.join(' ')
 }
@@ -138,7 +138,7 @@ function findTrailingCommentText(
   place: ValuePlace,
   oldComments: readonly YamlComment[],
 ): string {
-  const firstLineEnd = findSourceLine(source, place.afterIndicatorOffset).end
+  const firstLineEnd = findSourceLine(source, place.offsetAfterColonOrDash).end
   const lastLineEnd = findSourceLine(source, place.node.end).end
   const firstLineComment = oldComments.find(({ start }) => start < firstLineEnd)
   const lastLineComment = oldComments.find((comment) => comment.end === lastLineEnd && !comment.isOnOwnLine)

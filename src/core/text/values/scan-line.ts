@@ -48,7 +48,7 @@ export function scanLineKey(text: string, from: number, end: number): ScannedKey
 }
 
 function scanQuotedKey(text: string, from: number, end: number, quote: Quote): ScannedKey | null {
-  const quoteEnd = findClosingQuote(text, from + 1, end, quote)
+  const quoteEnd = findEndOfQuotedText(text, from + 1, end, quote)
   const isQuoteUnclosed = quoteEnd < 0
   if (isQuoteUnclosed) return null
   let colonOffset = quoteEnd
@@ -92,7 +92,7 @@ export function scanLineValue(text: string, from: number, end: number): ScannedV
   const isComment = firstCharacter === '#' && start > from
   if (start >= end || isComment) return { kind: 'none', start: from, end: from, continuation: null }
   if (isQuote(firstCharacter)) {
-    const quoteEnd = findClosingQuote(text, start + 1, end, firstCharacter)
+    const quoteEnd = findEndOfQuotedText(text, start + 1, end, firstCharacter)
     const isQuoteClosed = quoteEnd >= 0
     if (isQuoteClosed) return { kind: 'scalar', start, end: quoteEnd, continuation: null }
     return { kind: 'scalar', start, end, continuation: { kind: 'quote', quote: firstCharacter } }
@@ -121,7 +121,7 @@ function skipAnchorsAndTags(text: string, from: number): number {
 }
 
 /** Returns the offset after the closing quote, or -1 if there is none. `from` is inside the string. */
-export function findClosingQuote(text: string, from: number, end: number, quote: Quote): number {
+export function findEndOfQuotedText(text: string, from: number, end: number, quote: Quote): number {
   for (let offset = from; offset < end; offset++) {
     // Double-quoted strings escape with a backslash, and single-quoted ones by doubling the quote.
     const startsEscape = quote === '"' ? text[offset] === '\\' : text.startsWith("''", offset)
@@ -156,7 +156,7 @@ export function scanFlowBrackets(
     const startsComment = character === '#' && isWhiteSpaceAt(text, offset - 1)
     if (startsComment) break
     if (isQuote(character)) {
-      const quoteEnd = findClosingQuote(text, offset + 1, end, character)
+      const quoteEnd = findEndOfQuotedText(text, offset + 1, end, character)
       const isQuoteUnclosed = quoteEnd < 0
       if (isQuoteUnclosed) break
       // Jump to the closing quote, so that brackets inside the string are not counted.

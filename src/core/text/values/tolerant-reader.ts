@@ -1,6 +1,6 @@
 import { extractFirstDocument } from './documents.ts'
 import {
-  findClosingQuote,
+  findEndOfQuotedText,
   findLineCommentStart,
   isWhiteSpaceAt,
   scanFlowBrackets,
@@ -143,7 +143,7 @@ function extendValue(
   { start, end }: LineRange,
 ): void {
   if (continuation.kind === 'quote') {
-    const quoteEnd = findClosingQuote(state.text, start, end, continuation.quote)
+    const quoteEnd = findEndOfQuotedText(state.text, start, end, continuation.quote)
     const isClosed = quoteEnd >= 0
     node.valueEnd = isClosed ? quoteEnd : end
     if (isClosed) state.continuingValue = null

@@ -14,7 +14,7 @@ import {
   type MarkedValueFactory,
   markSerializedValue,
   unmarkDeeply,
-  unwrapAndStripMarkers,
+  unmarkScalar,
   unwrapMarkedValue,
 } from './marked-values.ts'
 import {
@@ -218,7 +218,7 @@ function callSortAlpha(call: FunctionCall): GoValue {
 function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
   const marker = findLastArgumentMarker(args)
   // For a shallow function, the content of lists and maps need not be unmarked.
-  const unmark = shallowFunctions.has(name) ? unwrapAndStripMarkers : unmarkDeeply
+  const unmark = shallowFunctions.has(name) ? unmarkScalar : unmarkDeeply
   const result = invoke(args.map((argument) => unmark(argument)))
   return marker === noMarker ? result : markAllScalars(result, marker)
 }

@@ -9,7 +9,7 @@ import {
   type Config,
 } from '../../../core/index.ts'
 import { listRequiredCharts } from '../../actions/perform.ts'
-import { charts, clicked, firstVisit, inputOf } from '../../actions/wander.fixture.ts'
+import { environment, clicked, firstVisit, inputOf } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { hasDisruptionBudgets } from '../high-availability/budgets.ts'
 import { distributionQuestion, describeDistroAndVersion, findOlderChartObstacleId } from './distribution.ts'
@@ -60,7 +60,8 @@ test.each([
   ['controlPlane.standalone.enabled', true, true],
   ['controlPlane.backingStore.etcd.external.enabled', true, true],
 ])('on an older chart, %s stays only if its error must be seen', (path, value, stays) => {
-  const write = (config: Config) => chartAndDistroQuestion.applyAnswer(inputOf(config), 'k8s@0.24', charts)
+  const write = (config: Config) =>
+    chartAndDistroQuestion.applyAnswer(inputOf(config), 'k8s@0.24', environment)
   expect(getDottedValue(write(file({ [path]: value })).overrides, path) !== undefined).toBe(stays)
 })
 

@@ -214,7 +214,7 @@ const hostManifestsSection: CollapsibleSection = {
       title: 'Extra host manifests',
       help: 'Has the disruption budgets that the chart cannot create.',
       example: yamlExamples.etcdBudget,
-      isTemplateWhen: always,
+      isGoTemplateWhen: always,
     },
   ],
 }

@@ -174,7 +174,7 @@ const extraVolumeFields: readonly FieldEntry[] = [
     title: 'Control-plane volumes',
     help: 'For example, Secrets with certificates.',
     example: yamlExamples.volumes,
-    isTemplateWhen: sinceVersion('0.22'),
+    isGoTemplateWhen: sinceVersion('0.22'),
   },
   {
     path: `${controlPlanePersistencePath}.addVolumeMounts`,

@@ -3,7 +3,7 @@ import type { HostFacts } from '../../../core/cluster/host/index.ts'
 import { applyPatch, getAtPath, type Config } from '../../../core/index.ts'
 import {
   acted,
-  charts,
+  environment,
   clicked,
   faultsOf,
   firstVisit,
@@ -60,7 +60,7 @@ test('a pool needs its name, covers components that come later, and follows the 
   expect([
     faultsOf(config),
     viewOf(config).valuesToFill,
-    summariseConfig(config, charts).unexplainedSettings,
+    summariseConfig(config, environment).unexplainedSettings,
   ]).toEqual([[], [], []])
   expect(clicked(config, 'which-nodes: any').overrides).toEqual(grown(small).overrides)
 })
@@ -71,7 +71,7 @@ test('no spot nodes: the same, with the labels of the present platform', () => {
     JSON.stringify(rules).match(/(?<="key":")[^"]+/g),
   )
   expect(keys).toEqual(inAllFour(['kubernetes.azure.com/scalesetpriority', 'karpenter.sh/capacity-type']))
-  expect([faultsOf(config), summariseConfig(config, charts).unexplainedSettings]).toEqual([[], []])
+  expect([faultsOf(config), summariseConfig(config, environment).unexplainedSettings]).toEqual([[], []])
   expect(clicked(config, 'which-nodes: any').overrides).toEqual(grown(small).overrides)
 })
 

@@ -63,7 +63,7 @@ export function patchAndRegeneratePreset(
       base: mergeBase,
       incoming: newPreset.values,
     }),
-    text: updateGeneratedComments(config, newPreset.text),
+    text: updateTextForNewPreset(config, newPreset.text),
     start: {
       ...config.start,
       presetId: selection.presetId,
@@ -121,7 +121,7 @@ export function getCustomVolumeSizeGi(config: Config): number | null {
  * Returns the text of the user's values file after the preset has changed. An unedited file is replaced by
  * `newPresetText`. In an edited file, only the comments that the preset wrote are replaced.
  */
-export function updateGeneratedComments(config: Config, newPresetText: string): string {
+export function updateTextForNewPreset(config: Config, newPresetText: string): string {
   const { text, start, invalidText } = config
   // While the editor holds invalid YAML, `text` is the last valid version. It must not change, because the
   // user's changes are found by comparing with it once the YAML is valid again.

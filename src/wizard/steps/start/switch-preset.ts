@@ -20,7 +20,7 @@ import {
   extractUserValues,
   getPresetBaseline,
   patchAndRegeneratePreset,
-  updateGeneratedComments,
+  updateTextForNewPreset,
 } from './regenerate-preset.ts'
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { buildStartingPointInput, generateStartingPointValues } from './write.ts'
@@ -95,7 +95,7 @@ export function withTeamValues(
   { title, values: teamValues }: { readonly title: string; readonly values: JsonObject },
 ): Config {
   const teamFileText = `# ${title.replaceAll(/\s+/g, ' ')}\n${dumpYamlFragment(teamValues)}\n`
-  const text = updateGeneratedComments(config, teamFileText)
+  const text = updateTextForNewPreset(config, teamFileText)
   const preparedConfig = revertConflictingEdits(config, teamValues)
   // Each of the user's remaining settings becomes one change, so that it can be kept or dropped. The edits to
   // the volume claim were not reverted above. They are dropped here if the team's values decide them.

@@ -10,7 +10,7 @@ import {
 import { buildQuestionFromEntry } from '../../actions/question-input.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { changeAnswer as give } from '../../actions/change-answer.ts'
-import { charts } from '../../actions/wander.fixture.ts'
+import { environment } from '../../actions/wander.fixture.ts'
 import type { QuestionEntry, FormState } from '../../form/step.ts'
 import {
   metricsSwitch,
@@ -38,7 +38,7 @@ async function open(chart: string, overrides: JsonObject = {}) {
   return {
     start: inputOf({ ...defaultConfig, chart, overrides }),
     choose: (input: FormState, entry: QuestionEntry, answer: string): FormState =>
-      inputOf({ ...give(input.config, buildQuestionFromEntry(entry), answer, charts), aside: [] }),
+      inputOf({ ...give(input.config, buildQuestionFromEntry(entry), answer, environment), aside: [] }),
   }
 }
 

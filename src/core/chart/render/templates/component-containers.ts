@@ -98,7 +98,7 @@ function buildComponentContainer(
  * has changed, the version of the distribution, the Kubernetes version of the host cluster, and the chart's
  * default tag.
  */
-export function preferHostVersionToDefaultTag(defaultTag: string): ChooseComponentImageTag {
+export function createHostVersionTagChooser(defaultTag: string): ChooseComponentImageTag {
   return (context, componentKey) => {
     const distroVersion = context.getValue('controlPlane.distro.k8s.version')
     const configuredTag = context.getValue(`controlPlane.distro.k8s.${componentKey}.image.tag`)

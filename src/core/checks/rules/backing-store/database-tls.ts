@@ -10,8 +10,8 @@ import { databaseExample, readExternalDataSource, usesExternalDatabase } from '.
 
 // These rules check TLS for the connection to an external database that stores the state of the virtual
 // cluster. The "data source" is the connection string, and kine is the component that connects the API server
-// to the database. `hiddenIfSeveralEnabled: 'store'` hides a rule if the values enable more than one backing
-// store.
+// to the database. `hiddenIfSeveralEnabled: 'backing-stores'` hides a rule if the values enable more than one
+// backing store.
 
 const docs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/database/external.mdx',
@@ -47,7 +47,7 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-none',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Unencrypted database connection',
     why: 'All data of the virtual cluster, including its Secrets, crosses the network without TLS.',
     docs,
@@ -67,7 +67,7 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-not-mounted',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Database certificates are not mounted',
     why: 'The control plane reads them as files in its container, and exits if they are missing. Mount them from a volume.',
     docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'],
@@ -87,7 +87,7 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-pair',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Incomplete client certificate',
     why: 'The control plane needs both the certificate and its key to log in to the database.',
     docs: ['k3s-io/kine pkg/tls/config.go'],
@@ -119,7 +119,7 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-verify-full',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The certificate must match the host name',
     why: 'Without an sslmode, kine uses verify-full as soon as certificate files are set.',
     docs: ['k3s-io/kine pkg/drivers/pgsql/pgsql.go'],

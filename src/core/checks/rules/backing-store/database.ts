@@ -10,7 +10,8 @@ import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 // backups, its connections and its password. The "data source" is the connection string, and kine is the
 // component that connects the API server to the database.
 //
-// `hiddenIfSeveralEnabled: 'store'` hides the findings of a rule if the values enable several backing stores.
+// `hiddenIfSeveralEnabled: 'backing-stores'` hides the findings of a rule if the values enable several
+// backing stores.
 
 const externalDatabaseDocs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/database/external.mdx',
@@ -28,7 +29,7 @@ export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-backup',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'This database is not managed by vCluster',
     why: 'The virtual cluster is only as available as its database.',
     docs: externalDatabaseDocs,
@@ -52,7 +53,7 @@ export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-connections',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The database may run out of connections',
     why: 'Each replica has its own connection pool. Since 0.26, kine flags can limit it.',
     docs: ['loft-sh/vcluster issue 64'],
@@ -73,7 +74,7 @@ export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-password-in-logs',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The log contains the database password',
     why: 'The control plane logs the full kine command, which the process list shows too. Restrict access to the log, and rotate the password.',
     docs: ['loft-sh/vcluster pkg/util/command/command.go@v0.36.1'],
@@ -91,7 +92,7 @@ export const databaseOperationRules: readonly Rule[] = [
     id: 'db-placeholder',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Placeholder in the database address',
     why: 'The address comes from the documentation and still contains its placeholders.',
     docs: externalDatabaseDocs,
@@ -116,7 +117,7 @@ export const databaseOperationRules: readonly Rule[] = [
   {
     id: 'db-plaintext-password',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Database password in plain text',
     why: 'The control plane logs the full kine command, and two Secrets on the host cluster contain the password too. A data source cannot reference a Secret: use a connector or an identity provider, or keep the values file out of Git and restrict access to the log.',
     docs: [

@@ -42,7 +42,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-persistence-off',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'etcd has no persistent storage',
     why: 'A single member loses everything. In a larger cluster, a replaced member starts empty and cannot rejoin.',
     docs: [etcdTemplateSource],
@@ -67,7 +67,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-quota-over-volume',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'etcd may fill its volume and crash',
     why: 'The quota must stop the database before the volume is full, and the WAL and snapshots need space too.',
     docs: ['etcd-io/website content/en/docs/v3.6/dev-guide/limit.md'],
@@ -98,7 +98,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-resources-tiny',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Low resource requests for etcd',
     why: 'The chart requests 20m CPU and 150Mi, which is enough to start. On a busy node, such a pod is slow and among the first to be evicted.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
@@ -136,7 +136,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-service-disabled',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'API server may use etcd members that are not ready',
     why: 'It connects through the headless Service instead, which also lists members that are not ready.',
     docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'],
@@ -156,7 +156,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-statefulset-disabled',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The chart deploys no etcd',
     why: 'It creates only the Services. You must deploy etcd pods with the labels and certificates that it expects.',
     docs: [etcdTemplateSource, 'loft-sh/vcluster chart/templates/etcd-service.yaml@v0.24.2'],
@@ -178,7 +178,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
 export const etcdDisruptionBudgetMissingRule: Rule = {
   id: 'etcd-no-pdb',
   severity: 'warning',
-  hiddenIfSeveralEnabled: 'store',
+  hiddenIfSeveralEnabled: 'backing-stores',
   title: 'Node drains can evict several etcd members at once',
   why: 'Without a quorum of members, the API is down. The chart has no disruption budget for etcd, and the one for the control plane does not cover it.',
   docs: ['loft-sh/vcluster chart/templates/pod-disruption-budget.yaml@v0.36.1'],

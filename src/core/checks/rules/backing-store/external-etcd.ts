@@ -18,7 +18,8 @@ import type { Edit } from '../../../config.ts'
 // These rules check the endpoint and the certificates of an external etcd, which the user runs and the chart
 // does not deploy.
 //
-// A rule with `hiddenIfSeveralEnabled: 'store'` does not apply if the values enable several backing stores.
+// A rule with `hiddenIfSeveralEnabled: 'backing-stores'` does not apply if the values enable several backing
+// stores.
 
 /** A certificate file in the container of the control plane, and the setting that names it. */
 interface CertificateFile {
@@ -69,7 +70,7 @@ export const externalEtcdRules: readonly Rule[] = [
     id: 'external-etcd-checklist',
     severity: 'info',
     versions: { from: '0.25' },
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'This etcd is not managed by vCluster',
     why: 'The usual recommendations for etcd apply: 3 or 5 members on SSDs, and regular snapshots.',
     docs: ['etcd-io/website content/en/docs/v3.6/op-guide/hardware.md'],
@@ -85,7 +86,7 @@ export const externalEtcdRules: readonly Rule[] = [
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { from: '0.25' },
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'No etcd endpoint',
     why: 'Without an endpoint, the address is just "https://", and the control plane exits.',
     docs: externalEtcdDocs,
@@ -104,7 +105,7 @@ export const externalEtcdRules: readonly Rule[] = [
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     versions: { from: '0.25' },
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Only one etcd endpoint is supported',
     why: 'The whole text is used as one address. Use a single DNS name for all members.',
     docs: externalEtcdDocs,
@@ -123,7 +124,7 @@ export const externalEtcdRules: readonly Rule[] = [
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { from: '0.25' },
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Invalid etcd endpoint',
     why: 'The control plane always connects with https. Any other scheme results in an invalid address.',
     docs: [...externalEtcdDocs, 'loft-sh/vcluster pkg/etcd/client.go@v0.36.1'],
@@ -147,7 +148,7 @@ export const externalEtcdRules: readonly Rule[] = [
     id: 'external-etcd-tls',
     severity: 'error',
     versions: { from: '0.25' },
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Missing certificates for etcd',
     why: 'The control plane needs the CA, a certificate and its key as files in its container. Mount them from a volume: there is no setting for a Secret.',
     docs: externalEtcdDocs,
@@ -165,7 +166,7 @@ export const externalEtcdRules: readonly Rule[] = [
     id: 'external-etcd-shared',
     severity: 'warning',
     versions: { from: '0.25' },
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Clusters that share an etcd overwrite each other',
     why: 'They all use the same key prefix, so each virtual cluster needs its own etcd.',
     docs: [...externalEtcdDocs, 'loft-sh/vcluster pkg/mappings/store/backend_etcd.go@v0.36.1'],

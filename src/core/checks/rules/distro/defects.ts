@@ -8,7 +8,7 @@ import {
 import { splitDottedPath } from '../../../text/values/tree.ts'
 import type { RuleContext, RawFinding, Rule } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { appendVersionsWithFix } from '../../engine/wording.ts'
+import { appendFixedInVersions } from '../../engine/wording.ts'
 
 // These rules warn about known bugs in the chosen vCluster release. The bugs are listed in
 // `core/chart/facts/defects.ts`.
@@ -70,7 +70,7 @@ export const certificatesNotRenewedRule: Rule = {
   docs: [`loft-sh/vcluster ${renewalDefect.source}`],
   check({ catalog: { chartVersion } }) {
     if (!hasDefect(chartVersion, 'certificates-not-renewed')) return []
-    const message = appendVersionsWithFix(
+    const message = appendFixedInVersions(
       t`This release does not renew its certificates, even at a restart. Upgrade, or run vcluster certs rotate (from 0.27 on) before they expire.`,
       ...listNewerFixedVersions(chartVersion, renewalDefect),
     )
@@ -82,7 +82,7 @@ export const certificatesNotRenewedRule: Rule = {
 function buildDefectFinding(context: RuleContext, defect: TriggeredDefect): RawFinding {
   const { warning } = defect
   const versionsWithFix = listNewerFixedVersions(context.catalog.chartVersion, defect)
-  const message = appendVersionsWithFix(
+  const message = appendFixedInVersions(
     `${translate(warning.title)}. ${translate(warning.workaround)}`,
     ...versionsWithFix,
   )

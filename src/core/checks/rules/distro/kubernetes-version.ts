@@ -26,7 +26,7 @@ import {
 } from './kubernetes-images.ts'
 import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { appendVersionsWithFix } from '../../engine/wording.ts'
+import { appendFixedInVersions } from '../../engine/wording.ts'
 
 // These rules check that the Kubernetes version of the virtual cluster (the "tenant") works with the vCluster
 // release and with the Kubernetes version of the host cluster. `tenantMinor`, `hostMinor` and `kubeMinor` are
@@ -44,7 +44,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
   {
     id: 'k8s-compat-untested',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'distro',
+    hiddenIfSeveralEnabled: 'distributions',
     title: 'Untested combination of Kubernetes versions',
     why: 'vCluster is tested with the same minor version in both clusters, and with certain versions only. Others usually work.',
     docs: ['loft-sh/vcluster-docs static/api/k8s-compatibility.json'],
@@ -69,7 +69,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
     id: 'k8s-endpointslice-skew',
     severity: 'warning',
     versions: { to: '0.30' },
-    hiddenIfSeveralEnabled: 'distro',
+    hiddenIfSeveralEnabled: 'distributions',
     hidesAllFindingsOf: ['k8s-compat-untested'],
     title: 'Services may have no endpoints',
     why: 'Kubernetes 1.34 changed EndpointSlices in a way that 1.30 and 1.31 cannot handle.',
@@ -90,7 +90,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
     id: 'k8s-skew-ready-false',
     severity: 'warning',
     versions: { to: '0.36' },
-    hiddenIfSeveralEnabled: 'distro',
+    hiddenIfSeveralEnabled: 'distributions',
     hidesAllFindingsOf: ['k8s-compat-untested'],
     title: 'Pods may never become ready',
     why: 'They run but stay Ready=False if the host cluster has 1.34 or later and the virtual cluster an earlier version. Fixed in 0.35.3 and 0.36.1.',
@@ -124,7 +124,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
     id: 'k8s-version-follows-host',
     severity: 'info',
     versions: { from: '0.21', to: '0.24' },
-    hiddenIfSeveralEnabled: 'distro',
+    hiddenIfSeveralEnabled: 'distributions',
     title: 'Kubernetes version follows the host cluster',
     why: 'Without a version, each upgrade uses that of the host cluster. If Helm has no access to the cluster, it renders yet another version.',
     docs: [initContainersSource],
@@ -138,7 +138,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
     id: 'k8s-version-unsupported',
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'distro',
+    hiddenIfSeveralEnabled: 'distributions',
     title: 'Unsupported Kubernetes version',
     why: 'vCluster publishes images for certain versions only. Others are untested and, since 0.25, usually cannot be pulled.',
     docs: [supportSource],
@@ -223,7 +223,7 @@ function checkEndpointSliceSkew(context: RuleContext): readonly RawFinding[] {
   const { kubeMinor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
   if (tenantMinor === null || !brokenTenantMinors.includes(tenantMinor)) return []
   const firstUnaffectedChartMinor = '0.31'
-  const message = appendVersionsWithFix(
+  const message = appendFixedInVersions(
     t`Kubernetes 1.${tenantMinor} on a 1.34 host cluster may not sync EndpointSlices.`,
     firstUnaffectedChartMinor,
   )
@@ -245,7 +245,7 @@ function checkPodReadinessSkew(context: RuleContext): readonly RawFinding[] {
   const { chartVersion } = context.catalog
   if (!hasSkew || !hasDefect(chartVersion, 'pods-never-ready')) return []
 
-  const message = appendVersionsWithFix(
+  const message = appendFixedInVersions(
     t`Pods of Kubernetes 1.${tenantMinor} may never become ready on a 1.${hostMinor} host cluster.`,
     ...listNewerFixedVersions(chartVersion, defects['pods-never-ready']),
   )
@@ -261,7 +261,7 @@ function checkVersionIsPinned(context: RuleContext): readonly RawFinding[] {
   const isVersionPinned = resolveTenantKubernetesVersion(context).tag !== ''
   if (isVersionPinned) return []
   const firstUnaffectedChartMinor = '0.25'
-  const message = appendVersionsWithFix(
+  const message = appendFixedInVersions(
     t`No version is set, so each upgrade uses the version of the host cluster.`,
     firstUnaffectedChartMinor,
   )

@@ -38,7 +38,7 @@ const templatePattern = /\{\{[^{}]*\}\}/
 export const budgetBelowQuorumRule: Rule = {
   id: 'etcd-pdb-below-quorum',
   severity: 'warning',
-  hiddenIfSeveralEnabled: 'store',
+  hiddenIfSeveralEnabled: 'backing-stores',
   title: 'Node drains can break the etcd quorum',
   why: 'A disruption budget in the host manifests must keep more than half of the etcd members, or the API goes down.',
   docs: ['etcd-io/website content/en/docs/v3.6/faq.md'],

@@ -70,7 +70,7 @@ export const budgetEffectRules: readonly Rule[] = [
     severity: 'warning',
     versions: { from: '0.31' },
     // The rule needs to know the backing store, so it does not apply if several stores are enabled.
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Node drains can break the etcd quorum',
     why: 'With embedded etcd, each control-plane pod is an etcd member. Without a quorum, the virtual cluster stops.',
     docs: ['etcd-io/website content/en/docs/v3.6/faq.md'],

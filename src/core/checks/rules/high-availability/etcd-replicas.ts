@@ -26,7 +26,7 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'embedded-even-replicas',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Even number of etcd members',
     why: 'With embedded etcd, each control-plane pod is a member. A fourth one raises the quorum from 2 to 3, so still only one may fail.',
     docs: [embeddedEtcdManual],
@@ -57,7 +57,7 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'embedded-helm-bootstrap',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Install one replica first, then scale',
     why: 'All members start at the same time, and each may form its own etcd cluster.',
     docs: ['loft-sh/vcluster-docs deploy/control-plane/sizing-and-performance.mdx'],
@@ -80,7 +80,7 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'embedded-single',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Only one etcd member',
     why: 'If its pod fails, the virtual cluster stops. You can scale to 3 members later without losing data.',
     docs: [embeddedEtcdManual],
@@ -109,7 +109,7 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'etcd-replicas-even',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Even number of etcd members',
     why: 'More than half of the members must run. A fourth member raises that quorum from 2 to 3, so it adds cost but no safety.',
     docs: [etcdFaq],
@@ -129,7 +129,7 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'etcd-replicas-many',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Too many etcd members',
     why: 'Every write waits for a quorum. Five members are usually enough.',
     docs: [etcdFaq, 'loft-sh/vcluster pkg/setup/initialize.go@v0.24.2'],
@@ -147,7 +147,7 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'etcd-replicas-one',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Single etcd member',
     why: 'All API servers depend on it, and its volume is the only copy of the data.',
     docs: ['loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/high-availability.mdx'],

@@ -33,7 +33,7 @@ export const haReplicaRules: readonly Rule[] = [
   {
     id: 'ha-cp-single-etcd-many',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Single control-plane pod for several etcd members',
     why: 'etcd survives the loss of a member, but the API is unavailable while the only control-plane pod restarts.',
     docs: [highAvailabilityGuide],
@@ -55,7 +55,7 @@ export const haReplicaRules: readonly Rule[] = [
   {
     id: 'ha-even-is-fine',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'An even number of replicas is fine here',
     why: 'These replicas need no quorum: one holds a lease, and any other can take over. Only etcd needs an odd number of members.',
     docs: [leaderElectionSource],
@@ -133,7 +133,7 @@ export const haReplicaRules: readonly Rule[] = [
   {
     id: 'ha-single-production',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Only one control-plane replica',
     why: 'If its node fails, the API is unavailable for minutes until the pod runs elsewhere. With 3 replicas on a shared store, another one takes over in about a minute.',
     docs: [highAvailabilityGuide],
@@ -202,7 +202,7 @@ export const haRequirementRules: readonly Rule[] = [
     id: 'ha-role-disabled',
     // Users who disable the Role usually create it elsewhere, so that is only a note.
     severity: ({ values }) => (isRoleDisabled(values) ? 'info' : 'warning'),
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Leader election fails, so nothing is synced',
     why: 'The replicas elect a leader through a Lease object, and only the chart’s Role grants access to it.',
     docs: ['loft-sh/vcluster chart/templates/role.yaml@v0.36.1'],

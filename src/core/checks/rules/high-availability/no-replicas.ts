@@ -43,7 +43,7 @@ export const noReplicasRules: readonly Rule[] = [
   {
     id: 'etcd-replicas-zero',
     severity: ({ topology }) => (topology.etcdReplicas < 0 ? 'error' : 'warning'),
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'No etcd members',
     why: 'The control plane waits 10 minutes for etcd and then exits. Kubernetes rejects negative numbers.',
     docs: ['loft-sh/vcluster pkg/etcd/util.go@v0.36.1'],

@@ -22,7 +22,7 @@ export const sqliteReplicasRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: (context) => (hasExternalStoreFromOldChart(context) ? 'warning' : 'error'),
   // If several backing stores are enabled, it is unclear which is used, so the rule does not apply.
-  hiddenIfSeveralEnabled: 'store',
+  hiddenIfSeveralEnabled: 'backing-stores',
   hidesAllFindingsOf: [
     'coredns-single',
     'cp-antiaffinity-missing',

@@ -31,7 +31,7 @@ export const hostClassRules: readonly Rule[] = [
     id: 'priorityclass-missing',
     severity: 'error',
     requiredHostFacts: ['priorityClasses'],
-    skipsGuessingRules: ['priorityclass-exists'],
+    replacedGuessingRuleIds: ['priorityclass-exists'],
     title: 'The priority class does not exist',
     why: 'Kubernetes creates no pod with an unknown priority class.',
     docs: ['https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/'],

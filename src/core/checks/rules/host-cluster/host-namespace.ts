@@ -39,7 +39,7 @@ export const hostNamespaceRules: readonly Rule[] = [
   {
     id: 'namespace-quota-exceeded',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store', // With several backing stores, the pods and volumes are unknown.
+    hiddenIfSeveralEnabled: 'backing-stores', // With several backing stores, the pods and volumes are unknown.
     requiredHostFacts: ['quotas'],
     title: 'The namespace quota is used up',
     why: 'Kubernetes rejects pods and volumes that exceed the quota.',

@@ -11,7 +11,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   formatUseOrCreateClassAdvice,
-  buildReplaceClassFixField,
+  suggestBetterClass,
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
@@ -52,7 +52,7 @@ export const hostStorageRules: readonly Rule[] = [
     severity: 'error',
     requiredHostFacts: ['storageClasses'],
     // These rules only guess what the host facts show, so they are skipped if the facts are known.
-    skipsGuessingRules: [
+    replacedGuessingRuleIds: [
       'storageclass-disk-type',
       'storageclass-newer-platform',
       'storageclass-not-builtin',
@@ -80,7 +80,7 @@ export const hostStorageRules: readonly Rule[] = [
     isSkippedIfPlatformChoosesStore: true,
     severity: 'error',
     requiredHostFacts: ['storageClasses', 'csiDrivers'],
-    skipsGuessingRules: ['storageclass-eks-driver'],
+    replacedGuessingRuleIds: ['storageclass-eks-driver'],
     title: 'The driver of the storage class is not installed',
     why: 'The class exists, but no volume is created, and the pod stays Pending. EKS Auto Mode has a driver of its own.',
     docs: ['https://docs.aws.amazon.com/eks/latest/userguide/create-storage-class.html'],
@@ -190,7 +190,7 @@ function reportUnusableClass(
   explanation: string,
 ): RawFinding {
   const advice = formatUseOrCreateClassAdvice(context, claimClass.className)
-  const fixField = buildReplaceClassFixField(claimClass, context)
+  const fixField = suggestBetterClass(claimClass, context)
   return { paths: [claimClass.path], message: `${explanation} ${advice}`, ...fixField }
 }
 

@@ -130,7 +130,7 @@ const storeRule: Rule = {
   severity: ({ topology }) => (topology.store === 'deployed-etcd' ? 'error' : 'info'),
   versions: { from: '0.26' },
   // The findings are hidden if several backing stores are enabled.
-  hiddenIfSeveralEnabled: 'store',
+  hiddenIfSeveralEnabled: 'backing-stores',
   title: 'Store is not supported without a host cluster',
   why: 'Without a host cluster, etcd cannot run in its own pods. SQLite works on one control-plane machine, and embedded etcd on several.',
   docs: [

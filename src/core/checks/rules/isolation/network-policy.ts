@@ -14,7 +14,7 @@ import {
   readPublicEgress,
 } from './egress.ts'
 import { editList, fix } from '../../engine/fixes.ts'
-import { appendVersionsWithFix } from '../../engine/wording.ts'
+import { appendFixedInVersions } from '../../engine/wording.ts'
 
 // These rules report traffic that the network policies of the chart block: to the API, to the DNS of
 // OpenShift, and to private networks.
@@ -158,7 +158,7 @@ function checkIngressToApi(context: RuleContext): readonly RawFinding[] {
   return [
     {
       paths: [networkPolicyEnabledPath, controlPlaneIngressPath],
-      message: appendVersionsWithFix(
+      message: appendFixedInVersions(
         t`The network policy blocks port 8443 from outside.`,
         ...versionsWithoutDefect,
       ),

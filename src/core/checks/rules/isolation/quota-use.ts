@@ -28,7 +28,7 @@ const twoReplicas = {
 export const quotaTooSmallRule: Rule = {
   id: 'quota-too-small',
   severity: 'error',
-  hiddenIfSeveralEnabled: 'store', // Several backing stores are an error of their own.
+  hiddenIfSeveralEnabled: 'backing-stores', // Several backing stores are an error of their own.
   title: 'Quota is too small for the virtual cluster',
   why: 'Its own pods, Secrets, Services and other objects count against the quota of the namespace, in addition to the workloads. Kubernetes rejects objects that exceed it.',
   docs: ['loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'],
@@ -92,7 +92,7 @@ export const quotaTooSmallRule: Rule = {
 export const quotaWithoutRoomRule: Rule = {
   id: 'quota-no-room',
   severity: 'warning',
-  hiddenIfSeveralEnabled: 'store',
+  hiddenIfSeveralEnabled: 'backing-stores',
   title: 'Quota leaves no room for tenants',
   why: 'The control plane, etcd and CoreDNS count against the quota. Kubernetes rejects a pod of a tenant that does not fit into the rest.',
   docs: ['loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'],

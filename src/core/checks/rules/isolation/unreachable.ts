@@ -64,7 +64,7 @@ export const unreachableRules: readonly Rule[] = [
   {
     id: 'netpol-external-store',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Network policy blocks the store',
     why: 'By default, the control plane may connect only to certain ports. It will not start if it cannot reach its external database or etcd.',
     docs: [networkPolicyTemplateSource, 'loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.24.2'],

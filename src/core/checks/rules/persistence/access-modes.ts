@@ -18,7 +18,7 @@ export const accessModeRules: readonly Rule[] = [
   {
     id: 'accessmodes-invalid',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Unusable access mode',
     why: 'Kubernetes accepts ReadWriteOnce, ReadWriteOncePod, ReadWriteMany and ReadOnlyMany, but a read-only volume cannot store data.',
     docs: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes'],
@@ -31,7 +31,7 @@ export const accessModeRules: readonly Rule[] = [
   {
     id: 'accessmodes-multiple',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Only one access mode is supported here',
     why: 'The chart renders the list without commas, so Kubernetes reads the unknown mode "ReadWriteOnce ReadWriteMany". Use volumeClaimTemplates to set several.',
     docs: [
@@ -50,7 +50,7 @@ export const accessModeRules: readonly Rule[] = [
   {
     id: 'accessmodes-rwx',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'ReadWriteMany volumes are slow and risky for databases',
     why: 'They are usually NFS, SMB or CephFS: slow to write, with file locks that SQLite and etcd cannot rely on. Each pod has its own volume, so none needs to be shared.',
     docs: ['etcd-io/website content/en/docs/v3.6/op-guide/hardware.md'],

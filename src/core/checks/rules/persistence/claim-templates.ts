@@ -22,7 +22,7 @@ export const claimTemplateRules: readonly Rule[] = [
   {
     id: 'vct-no-data',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'No volumeClaimTemplate named "data"',
     why: 'Your templates replace that of the chart, but the container still mounts "data". Without it, no pod is created.',
     docs: chartSources,
@@ -36,7 +36,7 @@ export const claimTemplateRules: readonly Rule[] = [
   {
     id: 'vct-overrides-claim',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Only volumeClaimTemplates take effect',
     why: 'With volumeClaimTemplates, only the retention policy of volumeClaim is used.',
     docs: chartSources,

@@ -38,7 +38,7 @@ export const claimSizeRules: readonly Rule[] = [
   {
     id: 'etcd-size-small',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     hidesSameSettingFindingsOf: ['etcd-quota-over-volume'],
     title: 'The etcd volume is too small',
     why: 'The etcd database can grow to 2 GiB, and its WAL and snapshots need space too. Small cloud disks are also slower.',
@@ -52,7 +52,7 @@ export const claimSizeRules: readonly Rule[] = [
   {
     id: 'size-invalid',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Invalid volume size',
     why: 'A size is a number with a unit and no space, such as 10Gi.',
     docs: ['https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'],
@@ -65,7 +65,7 @@ export const claimSizeRules: readonly Rule[] = [
   {
     id: 'size-no-unit',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     hidesSameSettingFindingsOf: ['etcd-size-small', 'etcd-quota-over-volume'],
     title: 'Volume is far too small',
     why: 'Storage providers reject volumes below 1Gi or round them up, and the store soon fills them. A number without a unit means bytes.',
@@ -85,7 +85,7 @@ export const claimSizeRules: readonly Rule[] = [
   {
     id: 'size-small',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The volume may fill up in production',
     why: 'The default is 5Gi. Embedded etcd alone can use 2 GiB plus its WAL, and small cloud disks are often slow.',
     docs: [

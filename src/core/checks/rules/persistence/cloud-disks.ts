@@ -19,7 +19,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   formatUseOrCreateClassAdvice,
-  buildReplaceClassFixField,
+  suggestBetterClass,
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 
@@ -167,7 +167,7 @@ function reportUnusableClass(context: RuleContext, setting: StorageClassSetting,
   return {
     paths: [setting.path],
     message: `${reason} ${advice}`,
-    ...buildReplaceClassFixField(setting, context),
+    ...suggestBetterClass(setting, context),
   }
 }
 
@@ -220,7 +220,7 @@ function reportPersistentDisk(context: RuleContext, setting: StorageClassSetting
   return {
     paths: [setting.path],
     message: `${reason} ${advice}.`,
-    ...buildReplaceClassFixField(setting, context),
+    ...suggestBetterClass(setting, context),
   }
 }
 

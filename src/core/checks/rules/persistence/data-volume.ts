@@ -20,8 +20,8 @@ import { editValue, editList, fix, buildSingleReplicaEdits } from '../../engine/
 // `topology.dataVolumeKind` says what provides `/data`: 'claim' is a claim template of the StatefulSet,
 // 'volume' is the setting `dataVolume`, and 'emptyDir' is the fallback without either.
 //
-// With `hiddenIfSeveralEnabled: 'store'`, a rule reports nothing while several backing stores are enabled,
-// because it must know which one is used.
+// With `hiddenIfSeveralEnabled: 'backing-stores'`, a rule reports nothing while several backing stores are
+// enabled, because it must know which one is used.
 
 const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const chartValuesSource = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
@@ -48,7 +48,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-ignored',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     hidesAllFindingsOf: ['datavolume-pvc-exists'],
     title: 'Your data volume is ignored',
     why: 'The StatefulSet creates its own volume named "data", which takes precedence. To reuse a volume, create the PersistentVolumeClaim data-NAME-0 before the installation.',
@@ -128,7 +128,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-replicas',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Replicas cannot share one volume',
     why: 'A ReadWriteOnce volume can be mounted on one node only. On a shared one, the replicas overwrite each other’s files.',
     docs: [statefulSetSource],
@@ -158,7 +158,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-rollout',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Upgrades cannot replace the pod safely',
     why: 'A Deployment keeps the old pod until the new one is ready. On another node, the new one cannot mount the volume; on the same node, both write to one database. Scale to 0 before an upgrade, or let a StatefulSet adopt the volume.',
     docs: [statefulSetSource],
@@ -186,7 +186,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-host-path',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The data is lost if the pod changes its node',
     why: 'A hostPath is another directory on each node. With an empty store, vCluster deletes all workloads.',
     docs: ['https://kubernetes.io/docs/concepts/storage/volumes/#hostpath'],
@@ -212,7 +212,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'embedded-shared-datavolume',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'etcd members cannot share a volume',
     why: 'Each pod is an etcd member with its own database, and needs its own volume.',
     docs: [statefulSetSource],

@@ -20,7 +20,7 @@ export const persistenceRules: readonly Rule[] = [
   {
     id: 'embedded-no-persistence',
     severity: ({ chartMinor }) => (chartMinor === 20 ? 'error' : 'warning'),
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Embedded etcd has no persistent storage',
     why: 'A replaced pod loses its etcd member, which cannot rejoin by itself. In 0.20, the members do not even find each other.',
     docs: [persistenceSource, 'loft-sh/vcluster PR 2158'],
@@ -42,7 +42,7 @@ export const persistenceRules: readonly Rule[] = [
   {
     id: 'kind-explained',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     onlyIfSetByUser: [
       splitDottedPath('controlPlane.backingStore'),
       splitDottedPath('controlPlane.statefulSet'),
@@ -66,7 +66,7 @@ export const persistenceRules: readonly Rule[] = [
     id: 'persistence-off-sqlite',
     // For development, storage without a volume can be intended.
     severity: ({ cluster }) => (cluster.intent === 'development' ? 'info' : 'warning'),
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'SQLite has no persistent storage',
     why: 'Every change to the values replaces the pod and leaves an empty virtual cluster. That is fine only for disposable clusters.',
     docs: [persistenceSource],
@@ -82,7 +82,7 @@ export const persistenceRules: readonly Rule[] = [
     // claims, which the user may need for something else.
     severity: ({ values, runningCluster }) =>
       runningCluster || hasClaimTemplates(values) ? 'info' : 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Unneeded persistent volumes',
     why: 'With this store, the control plane has no data of its own, but each replica would still wait for its volume at startup.',
     docs: [persistenceSource],

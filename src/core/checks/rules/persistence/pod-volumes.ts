@@ -34,7 +34,7 @@ export function listPodVolumeLayouts(context: RuleContext): readonly PodVolumeLa
 }
 
 /** Lists the folders that the chart mounts in the control-plane container. */
-export function listChartMountPaths({ values, chartMinor }: RuleContext): readonly string[] {
+export function listChartMountFolders({ values, chartMinor }: RuleContext): readonly string[] {
   const folders = ['/data', '/binaries', '/pki', '/.cache/helm', '/tmp']
   if (needsPluginVolume(values)) folders.push('/plugins')
   const configFolders =
@@ -49,7 +49,7 @@ function buildControlPlaneLayout(context: RuleContext): PodVolumeLayout {
     addMountsPath: valuePaths.addVolumeMounts,
     claimTemplatesPath: valuePaths.volumeClaimTemplates,
     chartVolumeNames: listControlPlaneVolumeNames(context),
-    chartMountFolders: listChartMountPaths(context),
+    chartMountFolders: listChartMountFolders(context),
     isDataVolumeAClaim: context.topology.dataVolumeKind === 'claim',
   }
 }

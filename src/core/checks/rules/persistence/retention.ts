@@ -25,7 +25,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-delete',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'An uninstall deletes the data',
     why: 'The volumes are deleted with the StatefulSet. That also happens if you rename the release, change the store, or recreate the StatefulSet to change an immutable field.',
     docs: [statefulSetSource, etcdStatefulSetSource],
@@ -46,7 +46,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-etcd-spelling',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Only the exact value Delete deletes etcd volumes',
     why: 'The chart treats every other value as Retain, without a warning.',
     docs: [etcdStatefulSetSource],
@@ -59,7 +59,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-invalid',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Invalid retention policy',
     why: 'The chart copies the value into the StatefulSet, and Kubernetes accepts only Retain and Delete.',
     docs: [statefulSetSource],
@@ -80,7 +80,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-old-host',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The host cluster keeps the volumes',
     why: 'Retention policies need Kubernetes 1.27 or later on the host cluster. Earlier versions always keep the volumes.',
     docs: [statefulSetSource],
@@ -106,7 +106,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-retain-leftover',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     onlyIfSetByUser: [
       splitDottedPath('controlPlane.backingStore'),
       splitDottedPath('controlPlane.statefulSet'),

@@ -40,7 +40,7 @@ export const snapshotRules: readonly Rule[] = [
   {
     id: 'snapshots-unsupported',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Scheduled snapshots do not protect this backing store',
     why: 'vCluster can only be relied on to restore snapshots of SQLite and embedded etcd. Other stores need their own backup.',
     docs: [snapshotManual, 'loft-sh/vcluster-docs manage/backup-restore/backup.mdx'],

@@ -6,7 +6,7 @@ import { findSsdAlternative, type StorageKind } from '../../../chart/facts/stora
 import { ruleExample } from '../../engine/example.ts'
 import {
   formatUseHostClassSuffix,
-  buildReplaceClassFixField,
+  suggestBetterClass,
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
@@ -62,7 +62,7 @@ export const storageClassRules: readonly Rule[] = [
       return findClassesOfKind(context, 'ssd-burst').map(({ claimClass }) => ({
         paths: [claimClass.path],
         message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatClaimOwner(claimClass)} once its burst credits are used up.`,
-        ...buildReplaceClassFixField(claimClass, context),
+        ...suggestBetterClass(claimClass, context),
       }))
     },
     examples: {
@@ -270,7 +270,7 @@ function suggestFasterClass(context: RuleContext, claimClass: StorageClassSettin
   const { platform } = context.cluster
   const isSpecificPlatform = platform !== null && platform !== 'other'
   const areAvailableClassesKnown = Boolean(context.host?.storageClasses) || isSpecificPlatform
-  if (areAvailableClassesKnown) return buildReplaceClassFixField(claimClass, context)
+  if (areAvailableClassesKnown) return suggestBetterClass(claimClass, context)
 
   // The name of the current class may still tell which cloud it is.
   const ssdClassName = findSsdAlternative(claimClass.className)
@@ -279,7 +279,7 @@ function suggestFasterClass(context: RuleContext, claimClass: StorageClassSettin
   }
   // For the platform "other", we can only guess a class. That is why the name of the current class came
   // first.
-  if (platform === 'other') return buildReplaceClassFixField(claimClass, context)
+  if (platform === 'other') return suggestBetterClass(claimClass, context)
   return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(claimClass.path)) }
 }
 
@@ -291,7 +291,7 @@ function reportFileStorage(context: RuleContext, resolvedClass: ResolvedClass): 
     ? t`${className} is not block storage, which ${owner} needs for reliable locks and writes.` +
       formatUseHostClassSuffix(context, className)
     : t`Judging by its name, ${className} is not block storage, which ${owner} needs for reliable locks and writes.`
-  return { paths: [claimClass.path], message, ...buildReplaceClassFixField(claimClass, context) }
+  return { paths: [claimClass.path], message, ...suggestBetterClass(claimClass, context) }
 }
 
 function reportLocalDisk({ claimClass, isSure: isKindCertain }: ResolvedClass): RawFinding {
@@ -316,7 +316,7 @@ function reportUnsetClass(context: RuleContext, claimClass: StorageClassSetting)
     message: t`Unless the host cluster has a default class, ${formatClaimOwner(claimClass)} will stay Pending.`,
   }
   if (context.cluster.platform === null) return { ...finding, missingFact: 'platform' }
-  return { ...finding, ...buildReplaceClassFixField(claimClass, context) }
+  return { ...finding, ...suggestBetterClass(claimClass, context) }
 }
 
 /** Returns "etcd" or "the control plane". */

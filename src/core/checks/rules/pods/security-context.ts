@@ -109,7 +109,7 @@ export const securityContextRules: readonly Rule[] = [
   {
     id: 'rootless-fsgroup',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The pod may not be able to write to its volume',
     why: 'A new volume belongs to root. Only fsGroup gives another user write access.',
     docs: [rootlessDocs],

@@ -23,7 +23,7 @@ export const slowStartRule: Rule = {
   id: 'init-container-slow-start',
   severity: 'info',
   // The path of the limit depends on the distribution, so the finding is hidden if several are enabled.
-  hiddenIfSeveralEnabled: 'distro',
+  hiddenIfSeveralEnabled: 'distributions',
   // The fix at most restarts the pod, so it need not be simulated on a running virtual cluster.
   skipsFixSimulation: true,
   title: 'Slow start of the control plane',

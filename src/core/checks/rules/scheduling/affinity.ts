@@ -88,7 +88,7 @@ export const antiAffinityNodeCountRules: readonly Rule[] = [
   {
     id: 'antiaffinity-surge-deadlock',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Rolling updates cannot finish on a single node',
     why: 'The new pod starts before the old one stops, but this rule does not let them share a node.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1 (strategy)'],

@@ -116,7 +116,7 @@ export const etcdAffinityRules: readonly Rule[] = [
   {
     id: 'etcd-affinity-drops-default',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'No anti-affinity for etcd',
     why: 'The chart spreads etcd members across nodes and zones only if affinity is empty.',
     docs: [etcdTemplateSource],
@@ -143,7 +143,7 @@ export const etcdAffinityRules: readonly Rule[] = [
   {
     id: 'etcd-antiaffinity-soft',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Anti-affinity of etcd is only preferred',
     why: 'The default anti-affinity is only preferred. If several members share a node, etcd can lose its quorum when that node fails.',
     docs: [etcdTemplateSource],

@@ -34,7 +34,7 @@ export const nodePoolRules: readonly Rule[] = [
   {
     id: 'etcd-outside-pool',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'etcd is outside the node pool',
     why: 'etcd does not inherit the node selector, affinity or tolerations of the control plane.',
     docs: ['loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'],
@@ -81,7 +81,7 @@ export const nodePoolRules: readonly Rule[] = [
   {
     id: 'store-on-spot-nodes',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'The backing store runs on spot nodes',
     why: 'A cloud can reclaim several spot nodes at once, regardless of disruption budgets.',
     docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms'],

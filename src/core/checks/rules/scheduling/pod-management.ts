@@ -18,7 +18,7 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'embedded-ordered-ready',
     severity: 'warning',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'etcd may not recover after a failure',
     why: 'If several members are down, OrderedReady starts only the first, which waits for a quorum. This cannot be changed on a running StatefulSet.',
     docs: [
@@ -33,7 +33,7 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'etcd-ordered-ready',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'etcd will not start',
     why: 'OrderedReady starts the second member only when the first is ready, but the first waits for a quorum.',
     docs: ['loft-sh/vcluster PR 229', 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'],
@@ -49,7 +49,7 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'podmanagement-invalid',
     severity: 'error',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Invalid pod management policy',
     why: 'A StatefulSet supports Parallel and OrderedReady.',
     docs: ['kubernetes/kubernetes pkg/apis/apps/validation/validation.go'],
@@ -62,7 +62,7 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'podmanagement-no-effect',
     severity: 'info',
-    hiddenIfSeveralEnabled: 'store',
+    hiddenIfSeveralEnabled: 'backing-stores',
     title: 'Pod management policy has no effect',
     why: 'Only a StatefulSet has one, and the control plane is a Deployment.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],

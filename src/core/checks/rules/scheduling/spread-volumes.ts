@@ -29,7 +29,7 @@ export const spreadZonalVolumesRule: Rule = {
   id: 'spread-zonal-volumes',
   severity: 'info',
   // If the values enable several backing stores, we cannot tell which volumes exist.
-  hiddenIfSeveralEnabled: 'store',
+  hiddenIfSeveralEnabled: 'backing-stores',
   title: 'Each volume stays in the zone where it was created',
   why: 'Its pod can run only there. With WaitForFirstConsumer, the pods are spread before the volumes are created; later, they cannot move.',
   docs: ['https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode'],

@@ -84,7 +84,7 @@ export const otherDistroSettingsRule: Rule = {
   alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   versions: { to: '0.32' },
-  hiddenIfSeveralEnabled: 'distro',
+  hiddenIfSeveralEnabled: 'distributions',
   hidesAllFindingsOf: ['distro-none-enabled'],
   title: 'Settings for a distribution that does not run',
   why: 'Only the section of the enabled distribution is read, or that of k8s if none is enabled. To keep the settings for later, set enabled to false.',

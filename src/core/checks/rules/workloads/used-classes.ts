@@ -78,7 +78,7 @@ function resolveClass(
  * The result is `{}` if there is none. The fix needs confirmation, because the class of an existing volume
  * cannot be changed.
  */
-export function buildReplaceClassFixField(
+export function suggestBetterClass(
   { path, className }: StorageClassSetting,
   context: RuleContext,
 ): Pick<RawFinding, 'fix'> {

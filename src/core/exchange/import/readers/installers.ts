@@ -47,10 +47,10 @@ export const readInstallInstructions: ImportReader = (input) => {
  * the key `deploy`, which the chart has too.
  */
 export const readInstructionsResemblingValues: ImportReader = (input) => {
-  const { selectedPlainValuesRelease, firstFailure } = input.getParsedYaml()
+  const { selectedPlainValuesRelease, firstSyntaxFailure } = input.getParsedYaml()
   if (!selectedPlainValuesRelease) return null
   const isRealValuesFile =
-    firstFailure === null && hasMostlyKnownKeys(selectedPlainValuesRelease.values, input.knownSettings)
+    firstSyntaxFailure === null && hasMostlyKnownKeys(selectedPlainValuesRelease.values, input.knownSettings)
   if (isRealValuesFile) return null
   const result = readInstallInstructions(input)
   return result && hasFoundReleases(result) ? result : null

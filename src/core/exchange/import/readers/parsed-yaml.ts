@@ -56,7 +56,7 @@ export function parseYamlReleases(
   options: ImportOptions,
 ): ParsedYaml {
   const { contents, releasesInObjects } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
-  const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstFailure === null
+  const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstSyntaxFailure === null
   // All plain values of the text together form one release.
   const possibleValues = { documents, plainMaps: contents.plainMaps, canBeValuesFile }
   const plainValuesRelease = mergeVclusterMapsIntoRelease(text, possibleValues, knownSettings)

@@ -35,7 +35,7 @@ export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
 export const readPlainValuesRelease: ImportReader = (input) => {
   const {
     selectedPlainValuesRelease: release,
-    firstFailure: syntaxFailure,
+    firstSyntaxFailure: syntaxFailure,
     plainMaps,
     parsedDocuments,
   } = input.getParsedYaml()
@@ -141,7 +141,7 @@ function listUnusedDocuments(
 function listUnreadableFailures(input: ReaderInput): readonly ImportFailure[] {
   const parsedYaml = input.getParsedYaml()
   const failures = parsedYaml.releasesInObjects.filter((result) => !result.ok)
-  const syntaxFailure = parsedYaml.firstFailure
+  const syntaxFailure = parsedYaml.firstSyntaxFailure
   if (syntaxFailure && isInVclusterDocument(syntaxFailure, input.getDocuments()))
     failures.unshift(syntaxFailure)
   return failures.filter(({ reason }) => reason === 'unreadable')

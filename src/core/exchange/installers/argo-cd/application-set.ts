@@ -10,7 +10,7 @@ import {
   type FleetStep,
   getFleetRepositoryUrl,
 } from '../fleet/writer.ts'
-import { chartSource } from '../shared/commands.ts'
+import { publicChartSource } from '../shared/commands.ts'
 import { createFileWithSecretsWarning, secretsFolder } from '../shared/private-files.ts'
 import type { DownloadFile } from '../shared/download-file.ts'
 import { buildIgnoreDifferences } from './application.ts'
@@ -54,7 +54,7 @@ export function buildApplicationTemplate(
 ): JsonObject {
   const helmSource = {
     repoURL: getArgoChartRepositoryUrl(config),
-    chart: chartSource.chart,
+    chart: publicChartSource.chart,
     targetRevision: chartVersion,
     helm: { releaseName, valueFiles: [`$files/${fleetFolder}/values.yaml`], values: valuesYaml },
   }

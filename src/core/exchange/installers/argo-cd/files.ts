@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
-import { chartSource } from '../shared/commands.ts'
+import { publicChartSource } from '../shared/commands.ts'
 import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
 import { hasNull, type DownloadInput, type DownloadResult } from '../shared/target.ts'
 import { getArgoApplication, buildIgnoreDifferences } from './application.ts'
@@ -35,7 +35,7 @@ function buildApplication(input: DownloadInput): JsonObject {
       project: 'default',
       source: {
         repoURL: getArgoChartRepositoryUrl(config),
-        chart: chartSource.chart,
+        chart: publicChartSource.chart,
         targetRevision: catalog.chartVersion,
         helm: { releaseName: release.name, ...buildHelmValuesField(allValues) },
       },
@@ -52,7 +52,7 @@ function buildApplication(input: DownloadInput): JsonObject {
  */
 export function getArgoChartRepositoryUrl(config: DownloadInput['config']): string {
   const offlineRegistryUrl = findOfflineChartRepositoryUrl(config)
-  return offlineRegistryUrl?.replace('oci://', '') ?? chartSource.repository
+  return offlineRegistryUrl?.replace('oci://', '') ?? publicChartSource.repository
 }
 
 /**

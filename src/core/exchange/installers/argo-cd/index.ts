@@ -59,7 +59,7 @@ export const argoCdInstaller: InstallerSupport = {
     writeNamedFleet: buildArgoNamedFleet,
     writePullRequestFleet: buildArgoPullRequestFleet,
     needsRepositoryUrl: true,
-    getClusterInstallerFields: getFleetMemberDetails,
+    getMemberDetails: getFleetMemberDetails,
   },
   operations: argoOperations,
 }

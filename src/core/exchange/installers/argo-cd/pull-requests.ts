@@ -5,7 +5,7 @@ import { formatCommandText } from '../../../text/shell/command.ts'
 import { mergeValues } from '../../../text/values/coalesce.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { listPullRequestEtcdWarnings } from '../fleet/etcd-advice.ts'
-import { placeholderRelease, replacePlaceholderReleaseName } from '../fleet/split.ts'
+import { madeUpRelease, replaceMadeUpName } from '../fleet/split.ts'
 import {
   createFleetFile,
   fleetFolder,
@@ -129,11 +129,11 @@ function buildGithubSection(repository: GitRepository): JsonObject {
  * values are built for a placeholder name, which is then replaced with `nameTemplate`.
  */
 function formatValuesTemplate({ getClusterOverrides, getSecretValues }: FleetInput): string {
-  const secretValues = getSecretValues?.(placeholderRelease.name) ?? {}
-  const values = mergeValues(secretValues, getClusterOverrides(placeholderRelease.name))
+  const secretValues = getSecretValues?.(madeUpRelease.name) ?? {}
+  const values = mergeValues(secretValues, getClusterOverrides(madeUpRelease.name))
   // The ApplicationSet would evaluate a `{{` in the user's values, so it is escaped.
   const escapedYaml = dumpYaml(values).replaceAll('{{', '{{ "{{" }}')
-  return replacePlaceholderReleaseName(escapedYaml, nameTemplate)
+  return replaceMadeUpName(escapedYaml, nameTemplate)
 }
 
 /**

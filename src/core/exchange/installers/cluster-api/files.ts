@@ -4,7 +4,7 @@ import { formatInlineCommand } from '../../../text/shell/command.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
-import { chartSource } from '../shared/commands.ts'
+import { publicChartSource } from '../shared/commands.ts'
 import {
   buildNamespaceObject,
   type DownloadInput,
@@ -53,7 +53,11 @@ function buildCluster(name: string, namespace: string): JsonObject {
 /** The provider installs the chart as a release with the name and namespace of the VCluster. */
 function buildVCluster(input: DownloadInput): JsonObject {
   const { name, namespace } = input.config.release
-  const chart = { name: chartSource.chart, repo: chartSource.repository, version: input.catalog.chartVersion }
+  const chart = {
+    name: publicChartSource.chart,
+    repo: publicChartSource.repository,
+    version: input.catalog.chartVersion,
+  }
   const { allValues } = buildDownloadValues(input)
   // The values are one YAML string, so a null that removes a chart default reaches Helm unchanged.
   const valuesYaml = dumpYaml(ensureNonEmptyValues(allValues))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { namePlaceholder } from '../../../cluster/assumptions/fleet.ts'
 import { getFleetValuesFilesField } from './cluster-files.ts'
-import { placeholderRelease } from './index.ts'
+import { madeUpRelease } from './index.ts'
 import { dataSource, previews, twoTeams, written } from './written.fixture.ts'
 
 const [shared, own] = ['vclusters/values.yaml', 'vclusters/clusters/blue.yaml']
@@ -24,7 +24,7 @@ test.each([
       'helm',
       fleet,
       {},
-      database ? dataSource(database === 'blue' ? placeholderRelease.name : database) : {},
+      database ? dataSource(database === 'blue' ? madeUpRelease.name : database) : {},
     )
     expect(Object.keys(texts)).toEqual(expect.arrayContaining([...valuesFiles]))
   },
@@ -33,11 +33,11 @@ test.each([
 test.each([
   ['helm', null, null],
   ['helm', 'shared', null],
-  ['helm', placeholderRelease.name, 'file in do-not-commit'],
-  ['terraform', placeholderRelease.name, 'file in do-not-commit'],
+  ['helm', madeUpRelease.name, 'file in do-not-commit'],
+  ['terraform', madeUpRelease.name, 'file in do-not-commit'],
   ['flux', null, null],
   ['flux', 'shared', 'Secret'],
-  ['argo-cd', placeholderRelease.name, null],
+  ['argo-cd', madeUpRelease.name, null],
 ] as const)(
   'with %s and the database %s, a later virtual cluster needs its own %s',
   (target, database, need) => {
@@ -60,7 +60,7 @@ test.each([
   ['argo-cd', previews],
 ] as const)('%s has private files only for secrets, and no secret in another file (%#)', (target, fleet) => {
   const filesWith = (secrets = {}) => written(target, fleet, { 'telemetry.enabled': false }, secrets).files
-  const files = filesWith(dataSource(placeholderRelease.name))
+  const files = filesWith(dataSource(madeUpRelease.name))
   const withSecret = files.filter(({ text }) => text.includes('hunter2'))
   expect(new Set(withSecret.map(({ name }) => name.split('/')[0]))).toEqual(new Set(['do-not-commit']))
   expect(filesWith().filter(({ name }) => /do-not-commit|gitignore/.test(name))).toEqual([])

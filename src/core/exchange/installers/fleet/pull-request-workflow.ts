@@ -12,7 +12,7 @@ import { helmDriverOption, buildValuesFileOptions } from '../shared/commands.ts'
 import { formatProgramInstallScript } from '../shared/get-programs.ts'
 import { githubSecretName, createFileWithSecretsWarning, secretValuesFile } from '../shared/private-files.ts'
 import { listPullRequestEtcdWarnings } from './etcd-advice.ts'
-import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
+import { madeUpRelease, replaceMadeUpName } from './split.ts'
 import {
   createFleetFile,
   fleetFolder,
@@ -222,7 +222,7 @@ function listTemporaryValuesFiles({
   const files: TemporaryValuesFile[] = []
   const hasSecretValues = getSecretValues !== null
   if (hasSecretValues) files.push(buildTemporarySecretsFile())
-  const nameDependentValues = getClusterOverrides(placeholderRelease.name)
+  const nameDependentValues = getClusterOverrides(madeUpRelease.name)
   if (Object.keys(nameDependentValues).length > 0) files.push(buildNameDependentFile(nameDependentValues))
   return files
 }
@@ -250,7 +250,7 @@ function buildTemporarySecretsFile(): TemporaryValuesFile {
 function buildNameDependentFile(valuesWithPlaceholder: JsonObject): TemporaryValuesFile {
   // GitHub would evaluate a `${{` in the user's values.
   const escapedYaml = dumpYaml(valuesWithPlaceholder).replaceAll('${{', escapedExpressionStart)
-  const valuesYaml = replacePlaceholderReleaseName(escapedYaml, nameExpression)
+  const valuesYaml = replaceMadeUpName(escapedYaml, nameExpression)
   return {
     envEntry: `OWN_VALUES: ${formatYamlBlock(valuesYaml, envValueIndent)}`,
     printCommand: `printf '%s' "$OWN_VALUES"`,

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
 import type { DownloadFormatId } from '../targets.ts'
-import { placeholderRelease } from './index.ts'
+import { madeUpRelease } from './index.ts'
 import { dataSource, previews, written } from './written.fixture.ts'
 
-const withHost = (domain: string) => ({ 'controlPlane.ingress.host': `${placeholderRelease.name}.${domain}` })
+const withHost = (domain: string) => ({ 'controlPlane.ingress.host': `${madeUpRelease.name}.${domain}` })
 const hosted = withHost('example.com')
 
 const firstFile = (values: JsonObject, target: DownloadFormatId, repository = previews.repository): string =>
@@ -84,7 +84,7 @@ describe.each([
     const {
       files: [file],
       texts,
-    } = written(target, previews, hosted, dataSource(placeholderRelease.name))
+    } = written(target, previews, hosted, dataSource(madeUpRelease.name))
     const { create } = workflow(file?.text).jobs
     const { calls, files } = runJob(create, { SECRET_VALUES: texts['do-not-commit/secrets.values.yaml'] })
     expect(calls[0]).toContain('--values=temp/secrets.yaml --values=temp/own.yaml')

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { findFleetSupport } from '../targets.ts'
-import { placeholderRelease } from './index.ts'
+import { madeUpRelease } from './index.ts'
 import { dataSource, previews, twoTeams, written } from './written.fixture.ts'
 
 const objectsIn = (text = '') => loadAll(text) as readonly JsonObject[]
 const textAt = (object: JsonObject | undefined, path: string): string =>
   read.string(object ?? {}, splitDottedPath(path))
-const secrets = dataSource(placeholderRelease.name)
+const secrets = dataSource(madeUpRelease.name)
 
 /** The APIs that serve each kind, from the manuals of Kubernetes, Kustomize, Flux and Argo CD. */
 const served = [
@@ -121,7 +121,7 @@ describe.each([twoTeams, previews])('Argo CD with $kind', (fleet) => {
   })
 
   test('has the ApplicationSet that plans and runbooks pause', () => {
-    const member = findFleetSupport('argo-cd')?.getClusterInstallerFields({
+    const member = findFleetSupport('argo-cd')?.getMemberDetails({
       name: 'blue',
       kind: fleet.kind,
       secrets: null,

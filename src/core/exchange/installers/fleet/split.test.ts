@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { placeholderRelease, splitFleetValues } from './split.ts'
+import { madeUpRelease, splitFleetValues } from './split.ts'
 
 const term = (name: string, more = {}) => ({
   labelSelector: { matchLabels: { app: 'etcd', release: name } },
@@ -8,8 +8,8 @@ const term = (name: string, more = {}) => ({
 
 test('a setting with the name belongs to each virtual cluster, and a list stays whole', () => {
   const values = {
-    a: { hosts: ['x', placeholderRelease.name], size: 1, none: {} },
-    b: { [placeholderRelease.name]: { on: true } },
+    a: { hosts: ['x', madeUpRelease.name], size: 1, none: {} },
+    b: { [madeUpRelease.name]: { on: true } },
     c: null,
   }
   const { sharedValues, getClusterOverrides } = splitFleetValues(values)
@@ -24,9 +24,9 @@ test('a selector loses the name only if it cannot match another release', () => 
   })
   const others = [term('other'), { labelSelector: {} }]
   const { sharedValues, getClusterOverrides } = splitFleetValues({
-    own: [term(placeholderRelease.name)],
+    own: [term(madeUpRelease.name)],
     others,
-    ...wide(placeholderRelease.name),
+    ...wide(madeUpRelease.name),
   })
   const labelSelector = {
     matchLabels: { app: 'etcd' },
@@ -35,13 +35,13 @@ test('a selector loses the name only if it cannot match another release', () => 
   expect(sharedValues).toEqual({ own: [{ labelSelector }], others })
   const tier = { key: 'tier', operator: 'Exists' }
   const narrow = {
-    labelSelector: { ...term(placeholderRelease.name).labelSelector, matchExpressions: [tier] },
+    labelSelector: { ...term(madeUpRelease.name).labelSelector, matchExpressions: [tier] },
   }
   expect(splitFleetValues(narrow).sharedValues).toHaveProperty('labelSelector.matchExpressions.0', tier)
   expect(getClusterOverrides('blue')).toEqual(wide('blue'))
 })
 
 test('a section whose settings all have the name leaves no empty section in the shared values', () => {
-  const { sharedValues } = splitFleetValues({ a: { b: { host: placeholderRelease.name } }, c: 1 })
+  const { sharedValues } = splitFleetValues({ a: { b: { host: madeUpRelease.name } }, c: 1 })
   expect(sharedValues).toEqual({ c: 1 })
 })

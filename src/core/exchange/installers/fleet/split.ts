@@ -9,14 +9,14 @@ import { isObject, type Json, type JsonArray, type JsonObject, asList } from '..
 // 3. The made-up name is replaced with the real name of each virtual cluster.
 
 /** A name that no setting contains by chance, so each setting that contains it depends on the name. */
-export const placeholderRelease = { name: 'qzprobeqz', namespace: addVclusterPrefix('qzprobeqz') } as const
+export const madeUpRelease = { name: 'qzprobeqz', namespace: addVclusterPrefix('qzprobeqz') } as const
 
 /**
  * Replaces the made-up name in a text with a real name. The replacement is a function, so that a `$` in the
  * name has no special meaning.
  */
-export const replacePlaceholderReleaseName = (text: string, name: string): string =>
-  text.replaceAll(placeholderRelease.name, () => name)
+export const replaceMadeUpName = (text: string, name: string): string =>
+  text.replaceAll(madeUpRelease.name, () => name)
 
 /** The values of a fleet, in two parts that Helm merges. */
 export interface SharedAndPerClusterValues {
@@ -54,7 +54,7 @@ function removeNameFromSelectors(value: Json): Json {
   const isForSameNamespace = !namespaces && !namespaceSelector
   if (isForSameNamespace && isObject(labelSelector) && isObject(labelSelector['matchLabels'])) {
     const { release, ...matchLabels } = labelSelector['matchLabels']
-    if (release === placeholderRelease.name) {
+    if (release === madeUpRelease.name) {
       const matchExpressions = [
         ...asList(labelSelector['matchExpressions']),
         { key: 'release', operator: 'Exists' },
@@ -74,8 +74,8 @@ function removeNameFromSelectors(value: Json): Json {
 function pickSettings(values: JsonObject, wantedGroup: 'with-name' | 'without-name'): JsonObject {
   const entries: (readonly [string, Json])[] = []
   for (const [key, value] of Object.entries(values)) {
-    const isNameInKey = key.includes(placeholderRelease.name)
-    const isNameInValue = JSON.stringify(value).includes(placeholderRelease.name)
+    const isNameInKey = key.includes(madeUpRelease.name)
+    const isNameInValue = JSON.stringify(value).includes(madeUpRelease.name)
     // Such a map may have entries of both groups.
     if (isObject(value) && isNameInValue && !isNameInKey) {
       const pickedEntries = pickSettings(value, wantedGroup)
@@ -89,20 +89,20 @@ function pickSettings(values: JsonObject, wantedGroup: 'with-name' | 'without-na
 }
 
 /** Replaces the `each-vcluster` that the user has typed with the made-up name. */
-export const insertPlaceholderReleaseName = (values: JsonObject): JsonObject =>
-  mapStrings(values, (text) => replaceName(text, namePlaceholder, placeholderRelease.name)) as JsonObject
+export const insertMadeUpName = (values: JsonObject): JsonObject =>
+  mapStrings(values, (text) => replaceName(text, namePlaceholder, madeUpRelease.name)) as JsonObject
 
 /** Replaces the made-up name in all keys and strings with a real name. */
 const replaceMadeUpNameInValues = (values: Json, name: string): JsonObject =>
-  mapStrings(values, (text) => replacePlaceholderReleaseName(text, name)) as JsonObject
+  mapStrings(values, (text) => replaceMadeUpName(text, name)) as JsonObject
 
 /** Returns all values of one virtual cluster: the shared settings together with those that have its name. */
 export const buildFleetMemberValues = (formValues: JsonObject, name: string): JsonObject =>
-  replaceMadeUpNameInValues(removeNameFromSelectors(insertPlaceholderReleaseName(formValues)), name)
+  replaceMadeUpNameInValues(removeNameFromSelectors(insertMadeUpName(formValues)), name)
 
 /** Splits the values that the form generates for `madeUpRelease`. */
 export function splitFleetValues(formValues: JsonObject): SharedAndPerClusterValues {
-  const values = removeNameFromSelectors(insertPlaceholderReleaseName(formValues)) as JsonObject
+  const values = removeNameFromSelectors(insertMadeUpName(formValues)) as JsonObject
   const nameDependentValues = pickSettings(values, 'with-name')
   return {
     sharedValues: pickSettings(values, 'without-name'),

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import type { Fleet } from '../../../config.ts'
 import { buildShellScript, joinScriptParts } from '../../../text/shell/script.ts'
 import type { InstallStep } from '../shared/install-step.ts'
-import { buildFleetInstallSteps, placeholderRelease } from './index.ts'
+import { buildFleetInstallSteps, madeUpRelease } from './index.ts'
 import { dataSource, previews, twoTeams, written } from './written.fixture.ts'
 
-const step = (id: string, commands = `${id} ${placeholderRelease.name}`): InstallStep => ({
+const step = (id: string, commands = `${id} ${madeUpRelease.name}`): InstallStep => ({
   id,
   title: id,
-  note: `For ${placeholderRelease.name}.`,
+  note: `For ${madeUpRelease.name}.`,
   result: 'ok',
   readsFiles: false,
   script: buildShellScript(commands, 'posix'),
@@ -41,16 +41,16 @@ test('each virtual cluster is checked and prepared, and the files replace the in
 })
 
 test('a command without the name runs once, and one of several lines stays whole, also in a remedy', () => {
-  const check = step('check', `once\nread |\nwrite \\\n${placeholderRelease.name} &&\nend`)
-  const remedies = [{ title: placeholderRelease.name, alternatives: [{ note: '', script: check.script }] }]
+  const check = step('check', `once\nread |\nwrite \\\n${madeUpRelease.name} &&\nend`)
+  const remedies = [{ title: madeUpRelease.name, alternatives: [{ note: '', script: check.script }] }]
   const script = buildShellScript(
     'once\nread |\nwrite \\\nblue &&\nend\nread |\nwrite \\\nred &&\nend',
     'posix',
   )
   const own = {
     id: 'role',
-    title: placeholderRelease.name,
-    expectedOutput: placeholderRelease.name,
+    title: madeUpRelease.name,
+    expectedOutput: madeUpRelease.name,
     script: check.script,
     remedies,
   }
@@ -108,19 +108,19 @@ test('a step without a note or a result gets no stray words', () => {
 })
 
 test('a row is for each name if its title or its command has it, and a remedy with input stays as it is', () => {
-  const withInput = { ...buildShellScript(`apply ${placeholderRelease.name}`, 'posix'), input: 'kind: Role' }
+  const withInput = { ...buildShellScript(`apply ${madeUpRelease.name}`, 'posix'), input: 'kind: Role' }
   const remedies = [
-    { title: 'Create it', alternatives: [{ note: `In ${placeholderRelease.name}.`, script: withInput }] },
+    { title: 'Create it', alternatives: [{ note: `In ${madeUpRelease.name}.`, script: withInput }] },
   ]
   const row = {
-    id: `role/${placeholderRelease.name}`,
+    id: `role/${madeUpRelease.name}`,
     title: 'Role',
     expectedOutput: '',
     script: buildShellScript('once', 'posix'),
     remedies,
   }
   const checklist = [
-    { ...row, title: placeholderRelease.name },
+    { ...row, title: madeUpRelease.name },
     { ...row, script: step('get').script },
   ]
   const named = {
@@ -137,7 +137,7 @@ test('a row is for each name if its title or its command has it, and a remedy wi
 test.each(['`', '\\', '|', '&&'])(
   'a line that ends with %s continues its command, as an indented line does',
   (end) => {
-    const check = step('check', `first ${end}\n${placeholderRelease.name}\n  last`)
+    const check = step('check', `first ${end}\n${madeUpRelease.name}\n  last`)
     expect(stepsFor(twoTeams, check, step('install'))[0]?.script.textBeforeInput).toBe(
       ['blue', 'red'].map((name) => `first ${end}\n${name}\n  last`).join('\n'),
     )

@@ -9,7 +9,7 @@ import {
   type Remedy,
 } from '../shared/install-step.ts'
 import { isInSecretsFolder } from '../shared/private-files.ts'
-import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
+import { madeUpRelease, replaceMadeUpName } from './split.ts'
 import type { FleetOutput, FleetStep } from './writer.ts'
 
 // Turns the install steps of one virtual cluster into those of a fleet. A fleet is a group of virtual
@@ -140,7 +140,7 @@ function repeatStep(step: InstallStep, names: readonly string[]): InstallStep {
 function showStepForFirstName(step: InstallStep, names: readonly string[]): InstallStep {
   const [firstName = '', ...otherNames] = names
   const script = repeatScript(step.script, [firstName])
-  const note = replacePlaceholderReleaseName(step.note, firstName)
+  const note = replaceMadeUpName(step.note, firstName)
   if (otherNames.length === 0) return { ...step, script, note }
   const otherClustersHint = t`Connect to the other virtual clusters in the same way.`
   return { ...step, script, note: `${note} ${otherClustersHint}`.trim() }
@@ -182,15 +182,15 @@ function repeatScript(script: Script, names: readonly string[]): Script {
   const repeatedCommands = names.flatMap((name, index) => {
     const isFirstName = index === 0
     const commands = isFirstName ? allCommands : nameDependentCommands
-    return commands.map((command) => replacePlaceholderReleaseName(command, name))
+    return commands.map((command) => replaceMadeUpName(command, name))
   })
   return { ...script, textBeforeInput: repeatedCommands.join('\n'), input: '', textAfterInput: '' }
 }
 
 function containsPlaceholder(text: string): boolean {
-  return text.includes(placeholderRelease.name)
+  return text.includes(madeUpRelease.name)
 }
 
 function insertGenericName(text: string): string {
-  return replacePlaceholderReleaseName(text, genericName)
+  return replaceMadeUpName(text, genericName)
 }

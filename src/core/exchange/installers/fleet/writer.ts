@@ -65,7 +65,7 @@ export interface FleetSupport {
    * Returns the details of the installer that differ for a member of a fleet, such as the name of its Argo CD
    * Application or its values files.
    */
-  readonly getClusterInstallerFields: (member: FleetMember) => Partial<InstallerDetails>
+  readonly getMemberDetails: (member: FleetMember) => Partial<InstallerDetails>
   /** The files contain the URL of the Git repository that they are committed to. */
   readonly needsRepositoryUrl?: true
   /**

@@ -3,7 +3,7 @@ import type { Json, JsonObject } from '../../../text/json.ts'
 import { setAtPath } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { toYamlFileName } from '../../../tool-names.ts'
-import { chartSource } from '../shared/commands.ts'
+import { publicChartSource } from '../shared/commands.ts'
 import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
 import { type InstallerObjectReference, getInstallerObjectOrDefault } from '../shared/owner.ts'
 import { createFileWithSecretsWarning, secretObjectsFile } from '../shared/private-files.ts'
@@ -80,8 +80,8 @@ function chooseChartSource(input: DownloadInput, namespace: string): FluxChartSo
   const version = input.catalog.chartVersion
   const ociChartUrl = findOciChartUrl(input)
   if (ociChartUrl === null) {
-    const repositorySpec = { interval: repositoryRefreshInterval, url: chartSource.repository }
-    return buildChartSource(repositorySpec, namespace, { chart: chartSource.chart, version })
+    const repositorySpec = { interval: repositoryRefreshInterval, url: publicChartSource.repository }
+    return buildChartSource(repositorySpec, namespace, { chart: publicChartSource.chart, version })
   }
   const { repositoryUrl, chartName } = ociChartPattern.exec(ociChartUrl)?.groups ?? {}
   if (repositoryUrl === undefined || chartName === undefined) return null
@@ -95,7 +95,7 @@ function chooseChartSource(input: DownloadInput, namespace: string): FluxChartSo
 function findOciChartUrl({ config, options }: DownloadInput): string | null {
   const offlineRepositoryUrl = findOfflineChartRepositoryUrl(config)
   const offlineChartUrl =
-    offlineRepositoryUrl === null ? null : `${offlineRepositoryUrl}/${chartSource.chart}`
+    offlineRepositoryUrl === null ? null : `${offlineRepositoryUrl}/${publicChartSource.chart}`
   return options.ociChart ?? offlineChartUrl
 }
 
@@ -110,7 +110,7 @@ function buildChartSource(
   { chart, version }: { readonly chart: string; readonly version: string },
 ): FluxChartSource {
   const kind = 'HelmRepository'
-  const name = chartSource.chart
+  const name = publicChartSource.chart
   return {
     helmRepository: {
       apiVersion: 'source.toolkit.fluxcd.io/v1',

@@ -10,7 +10,7 @@ import {
   type FleetWriter,
   formatKustomization,
 } from '../fleet/writer.ts'
-import { chartSource } from '../shared/commands.ts'
+import { publicChartSource } from '../shared/commands.ts'
 import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
 import { createFileWithSecretsWarning, secretObjectsFile } from '../shared/private-files.ts'
 import type { DownloadFile } from '../shared/download-file.ts'
@@ -112,9 +112,9 @@ function buildBaseObjects(input: FleetInput): readonly JsonObject[] {
   const ociRepositoryUrl = findOfflineChartRepositoryUrl(input.config)
   const repositorySpec = ociRepositoryUrl
     ? { type: 'oci', url: ociRepositoryUrl }
-    : { interval: '1h', url: chartSource.repository }
+    : { interval: '1h', url: publicChartSource.repository }
   const chart = {
-    spec: { chart: chartSource.chart, sourceRef: { kind: 'HelmRepository', name: baseObjectName } },
+    spec: { chart: publicChartSource.chart, sourceRef: { kind: 'HelmRepository', name: baseObjectName } },
   }
   const valuesFrom = [{ kind: 'ConfigMap', name: configMapName }]
   if (hasSecretValues(input)) valuesFrom.push({ kind: 'Secret', name: secretName })

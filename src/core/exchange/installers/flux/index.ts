@@ -48,7 +48,7 @@ export const fluxInstaller: InstallerSupport = {
     // For Flux, we write no files that create a virtual cluster for each pull request.
     writePullRequestFleet: null,
     // In a fleet, each HelmRelease is called `vcluster`.
-    getClusterInstallerFields: () => ({ name: 'vcluster' }),
+    getMemberDetails: () => ({ name: 'vcluster' }),
   },
   operations: fluxOperations,
 }

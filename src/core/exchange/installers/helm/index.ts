@@ -78,7 +78,7 @@ export const helmInstaller: InstallerSupport = {
   fleetSupport: {
     writeNamedFleet: (input) => writeFleetScript(fleetScriptCommands, input, /* installerNotes */ []),
     writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),
-    getClusterInstallerFields: getFleetValuesFilesField,
+    getMemberDetails: getFleetValuesFilesField,
   },
   operations: helmOperations,
 }

@@ -19,7 +19,7 @@ export const helmOperations: InstallerOperations = {
   ...createValuesFileOperations(buildHelmUpgradeCommand),
   allowsHelmCommands: true,
   // Returns the operations that replace these in cases 2 and 3, and undefined in case 1.
-  findWrapperOperations(installer) {
+  findIndirectInstallOperations(installer) {
     if (installer.isRendered) return kustomizeOperations
     const isWrapperChart = installer.wrapper !== undefined
     return isWrapperChart ? wrapperChartOperations : undefined

@@ -37,14 +37,14 @@ export function buildConnectCommand(
 }
 
 /** The public chart repository (vCluster documentation, "Deploy vCluster"). */
-export const chartSource = { repository: 'https://charts.loft.sh', chart: 'vcluster' } as const
+export const publicChartSource = { repository: 'https://charts.loft.sh', chart: 'vcluster' } as const
 
 interface ChartDetails {
   readonly chartVersion: ShellWord
   /** A chart package that the user has provided, which replaces the vCluster chart. */
   readonly userChart?: Catalog['userChart']
   /** The OCI repository that has the chart, such as `oci://host/path`; the public repository if missing. */
-  readonly folder?: string | null
+  readonly ociRepositoryUrl?: string | null
 }
 
 /** The chart to install. A string is a version of the public vCluster chart, such as `0.36.1`. */
@@ -128,11 +128,11 @@ export const buildHelmUpgradeCommand = (
 /** Returns the chart, its version and its repository, as Helm expects them. */
 export function buildChartArguments(chart: ChartVersionOrDetails): readonly (string | ShellOption)[] {
   const details: ChartDetails = typeof chart === 'string' ? { chartVersion: chart } : chart
-  const { chartVersion, userChart, folder: ociRepositoryUrl } = details
+  const { chartVersion, userChart, ociRepositoryUrl } = details
   if (userChart) return [`./${userChart.name}-${userChart.version}.tgz`]
   const versionOption: ShellOption = ['--version', chartVersion]
-  if (ociRepositoryUrl) return [`${ociRepositoryUrl}/${chartSource.chart}`, versionOption]
-  return [chartSource.chart, versionOption, ['--repo', chartSource.repository]]
+  if (ociRepositoryUrl) return [`${ociRepositoryUrl}/${publicChartSource.chart}`, versionOption]
+  return [publicChartSource.chart, versionOption, ['--repo', publicChartSource.repository]]
 }
 
 /**

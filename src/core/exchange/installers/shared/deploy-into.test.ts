@@ -1,7 +1,7 @@
 import { load } from 'js-yaml'
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
-import { buildFleetInstallSteps, placeholderRelease } from '../fleet/index.ts'
+import { buildFleetInstallSteps, madeUpRelease } from '../fleet/index.ts'
 import { type DownloadFormatId, getDownloadFormat } from '../targets.ts'
 import { buildGitOpsRegistrationSteps } from './deploy-into.ts'
 import { targetInput } from './target-input.fixture.ts'
@@ -67,7 +67,7 @@ test('Flux is said to need a CA only if the exported kubeconfig has none', () =>
 })
 
 test('several virtual clusters each get a whole command', () => {
-  const probed = { ...config, release: { ...config.release, ...placeholderRelease } }
+  const probed = { ...config, release: { ...config.release, ...madeUpRelease } }
   const single = buildGitOpsRegistrationSteps(
     getDownloadFormat('argo-cd').writeClusterRegistration,
     { config: probed, effectiveValues: {} },

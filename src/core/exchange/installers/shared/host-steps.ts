@@ -17,7 +17,7 @@ interface HostRequirements {
   readonly manifests: readonly Manifest[]
   readonly manualHostChecks: readonly HostCheck[]
   /** Whether the virtual cluster is part of a fleet, so that the user repeats the commands for each name. */
-  readonly isOneOfSeveral?: boolean
+  readonly mayOverwriteExistingRelease?: boolean
 }
 
 /** These patterns match the placeholders `USER` and `PASSWORD` as whole words. */
@@ -96,7 +96,7 @@ function buildUnusedNamespaceCheck(requirements: HostRequirements): HostCheck {
     requiredObject: { kind: 'Namespace', namespace: null, name: namespace },
     title: t`Nothing is installed in ${namespace} yet`,
     command,
-    expectedOutput: requirements.isOneOfSeveral
+    expectedOutput: requirements.mayOverwriteExistingRelease
       ? t`For each name, the last command should print “${kubectlMessage}”. If it does not, this tool would change the existing installation.`
       : t`The last command should print “${kubectlMessage}”. If it does not, choose another name: this tool would change the existing installation.`,
   }

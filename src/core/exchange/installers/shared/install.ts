@@ -42,7 +42,7 @@ export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'ch
    * Whether the virtual cluster is one of several in a fleet. It is only set if the fleet's installer would
    * overwrite an existing release of the same name.
    */
-  readonly isOneOfSeveral?: boolean
+  readonly mayOverwriteExistingRelease?: boolean
 }
 
 /** Returns all steps from the downloaded files to a virtual cluster that the user can reach. */
@@ -77,7 +77,9 @@ export function buildInstallSteps(
   const hasUpgradeStage = stages.length > 1
   // If the commands could overwrite a release of the same name, the user must first check that none exists.
   const canOverwriteRelease =
-    request.isOneOfSeveral === true || installer.takesOverExistingRelease(config.release) || hasUpgradeStage
+    request.mayOverwriteExistingRelease === true ||
+    installer.takesOverExistingRelease(config.release) ||
+    hasUpgradeStage
   const requestWithoutLicenceCheck = omitLicenceSecretCheck(request, platformConnection)
   return [
     buildHostCheckInstallStep(requestWithoutLicenceCheck, shell, { canOverwriteRelease }),

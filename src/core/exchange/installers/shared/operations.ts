@@ -88,7 +88,7 @@ export interface InstallerOperations {
    * `wrapper` is set if vCluster is a dependency of the user's own chart. `isRendered` is set if Kustomize
    * renders the chart.
    */
-  readonly findWrapperOperations?: (
+  readonly findIndirectInstallOperations?: (
     installer: Pick<InstallerDetails, 'wrapper' | 'isRendered'>,
   ) => InstallerOperations | undefined
   /** Users run Helm's own commands on the release, such as `helm rollback`. */

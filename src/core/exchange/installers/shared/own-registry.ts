@@ -3,7 +3,7 @@ import type { MirroredImage } from '../../../cluster/topology/images.ts'
 import type { Config } from '../../../config.ts'
 import { formatCommandText } from '../../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
-import { chartSource, type ChartVersionOrDetails } from './commands.ts'
+import { publicChartSource, type ChartVersionOrDetails } from './commands.ts'
 
 // Supports installations without internet access, where the images and the chart come from the user's own
 // registry.
@@ -33,7 +33,7 @@ export function toChartWithRepositoryUrl(
 ): ChartDetails {
   const chart = typeof chartOrVersion === 'string' ? { chartVersion: chartOrVersion } : chartOrVersion
   const ociRepositoryUrl = findOfflineChartRepositoryUrl(config)
-  return { ...chart, folder: ociRepositoryUrl }
+  return { ...chart, ociRepositoryUrl }
 }
 
 /**
@@ -52,7 +52,7 @@ export function formatMirrorCommands(
   // A chart package that the user has provided cannot be pulled from the public repository.
   const shouldCopyChart = offlineRepositoryUrl !== null && !userChart
   if (shouldCopyChart) {
-    const { repository: publicRepositoryUrl, chart: chartName } = chartSource
+    const { repository: publicRepositoryUrl, chart: chartName } = publicChartSource
     commands.push(
       formatCommandText('helm pull', chartName, ['--version', chartVersion], ['--repo', publicRepositoryUrl]),
       formatCommandText('helm push', `${chartName}-${chartVersion}.tgz`, offlineRepositoryUrl),

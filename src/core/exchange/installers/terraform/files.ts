@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { formatInlineCommand } from '../../../text/shell/command.ts'
-import { chartSource } from '../shared/commands.ts'
+import { publicChartSource } from '../shared/commands.ts'
 import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
 import type { DownloadFile } from '../shared/download-file.ts'
 import { type DownloadInput, type DownloadResult } from '../shared/target.ts'
@@ -46,8 +46,8 @@ function formatMainFile({ config, catalog }: DownloadInput, valuesFiles: readonl
 
 resource "helm_release" "vcluster" {
   name             = ${quoteHcl(name)}
-  repository       = ${quoteHcl(findOfflineChartRepositoryUrl(config) ?? chartSource.repository)}
-  chart            = ${quoteHcl(chartSource.chart)}
+  repository       = ${quoteHcl(findOfflineChartRepositoryUrl(config) ?? publicChartSource.repository)}
+  chart            = ${quoteHcl(publicChartSource.chart)}
   version          = ${quoteHcl(catalog.chartVersion)}
   namespace        = ${quoteHcl(namespace)}
   create_namespace = ${!isUpgrade}

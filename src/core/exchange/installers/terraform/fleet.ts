@@ -15,7 +15,7 @@ import {
   type FleetStep,
   type FleetWriter,
 } from '../fleet/writer.ts'
-import { chartSource } from '../shared/commands.ts'
+import { publicChartSource } from '../shared/commands.ts'
 import { findOfflineChartRepositoryUrl } from '../shared/own-registry.ts'
 import {
   explainFailedTerraformInstall,
@@ -58,8 +58,8 @@ resource "helm_release" "vcluster" {
   for_each = toset([for name in fileset("\${path.module}/clusters", "*.yaml") : trimsuffix(name, ".yaml")])
 
   name             = each.key
-  repository       = ${quoteHcl(findOfflineChartRepositoryUrl(input.config) ?? chartSource.repository)}
-  chart            = ${quoteHcl(chartSource.chart)}
+  repository       = ${quoteHcl(findOfflineChartRepositoryUrl(input.config) ?? publicChartSource.repository)}
+  chart            = ${quoteHcl(publicChartSource.chart)}
   version          = ${chartVersionExpression}
   namespace        = "${addVclusterPrefix(clusterNameExpression)}"
   create_namespace = true

@@ -26,7 +26,7 @@ export const terraformInstaller: InstallerSupport = {
     writeNamedFleet: writeTerraformFleet,
     writePullRequestFleet: null, // Terraform gets no files for one virtual cluster per pull request.
     // All virtual clusters of a fleet are in the same Terraform file.
-    getClusterInstallerFields: () => ({ fileName: `${fleetFolder}/${terraformFileName}` }),
+    getMemberDetails: () => ({ fileName: `${fleetFolder}/${terraformFileName}` }),
     failsIfReleaseExists: true,
   },
   operations: terraformOperations,

@@ -82,7 +82,7 @@ export const vclusterCliInstaller: InstallerSupport = {
       return writeFleetScript(fleetScriptCommands, input, [formatVersionNote(chartMinor)])
     },
     writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),
-    getClusterInstallerFields: getFleetValuesFilesField,
+    getMemberDetails: getFleetValuesFilesField,
   },
   operations: vclusterCliOperations,
   buildFiles(input) {

@@ -2,7 +2,7 @@ import { valuePaths } from '../../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../../text/json.ts'
 import { getAtPath, read } from '../../../../text/values/tree.ts'
 import type { RuleContext } from '../../../engine/rule.ts'
-import { listChartMountPaths } from '../../persistence/pod-volumes.ts'
+import { listChartMountFolders } from '../../persistence/pod-volumes.ts'
 
 // Works out from the volumes and mounts in the values whether a file is missing in the container of the
 // control plane. In case of doubt, the file counts as present.
@@ -59,7 +59,7 @@ function findDeepestMount(values: JsonObject, filePath: string): JsonObject | un
 function isProvidedByImageOrChart(context: RuleContext, filePath: string): boolean {
   if (builtInFolders.some((folder) => filePath.startsWith(folder))) return true
   if (caBundlePattern.test(filePath)) return true
-  return listChartMountPaths(context).some((folder) => isInFolder(filePath, folder))
+  return listChartMountFolders(context).some((folder) => isInFolder(filePath, folder))
 }
 
 function findCauseInMount(

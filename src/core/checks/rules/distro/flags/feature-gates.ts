@@ -61,7 +61,7 @@ export const featureGateRules: readonly Rule[] = [
     alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     // If several distributions are enabled, the Kubernetes version is unclear, so the rule does not apply.
-    hiddenIfSeveralEnabled: 'distro',
+    hiddenIfSeveralEnabled: 'distributions',
     title: 'Feature gate can no longer be changed',
     why: 'When a feature is stable, Kubernetes locks its gate, and later removes it. A component that gets the other value exits at startup.',
     docs: [featureGateDocs, 'loft-sh/vcluster issue 4091'],
@@ -90,7 +90,7 @@ export const featureGateRules: readonly Rule[] = [
       // not know.
       return isTableCompleteForVersion(getFeatureGates(), kubeMinor) ? 'error' : 'warning'
     },
-    hiddenIfSeveralEnabled: 'distro',
+    hiddenIfSeveralEnabled: 'distributions',
     title: 'Unknown feature gate',
     why: 'A component exits at startup if it gets a feature gate that it does not know. Kubernetes removes gates, so this often happens after an upgrade.',
     docs: [featureGateDocs],
