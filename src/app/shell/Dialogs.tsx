@@ -1,44 +1,25 @@
 import { closeDialog, useDialog } from '../base/state/open-dialog.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
-import { loadScreenImports } from './lazy-views.ts'
+import { importScreen } from './lazy-views.ts'
 
 const showNothingWhileLoading = { fallback: null }
 
-// Each dialog loads in two steps: first the table with the `import()` calls of all screens, then the dialog's
-// own module.
 const AboutDialog = createLazyComponent(async () => {
-  const screenImports = await loadScreenImports()
-  const helpDialogs = await screenImports.helpDialogs()
+  const helpDialogs = await importScreen('helpDialogs')
   return { default: helpDialogs.AboutDialog }
 }, showNothingWhileLoading)
 
 const ShortcutsDialog = createLazyComponent(async () => {
-  const screenImports = await loadScreenImports()
-  const helpDialogs = await screenImports.helpDialogs()
+  const helpDialogs = await importScreen('helpDialogs')
   return { default: helpDialogs.ShortcutsDialog }
 }, showNothingWhileLoading)
 
-const ChartDialog = createLazyComponent(
-  async () => (await loadScreenImports()).chartDialog(),
-  showNothingWhileLoading,
-)
-const HostDialog = createLazyComponent(
-  async () => (await loadScreenImports()).hostDialog(),
-  showNothingWhileLoading,
-)
-const SaveDialog = createLazyComponent(
-  async () => (await loadScreenImports()).saveDialog(),
-  showNothingWhileLoading,
-)
-const ShareDialog = createLazyComponent(
-  async () => (await loadScreenImports()).shareDialog(),
-  showNothingWhileLoading,
-)
-const TeamDialog = createLazyComponent(
-  async () => (await loadScreenImports()).teamDialog(),
-  showNothingWhileLoading,
-)
+const ChartDialog = createLazyComponent(() => importScreen('chartDialog'), showNothingWhileLoading)
+const HostDialog = createLazyComponent(() => importScreen('hostDialog'), showNothingWhileLoading)
+const SaveDialog = createLazyComponent(() => importScreen('saveDialog'), showNothingWhileLoading)
+const ShareDialog = createLazyComponent(() => importScreen('shareDialog'), showNothingWhileLoading)
+const TeamDialog = createLazyComponent(() => importScreen('teamDialog'), showNothingWhileLoading)
 
 /** Shows the dialog that is open, if any. The code of each dialog is loaded on first use. */
 export function Dialogs(): React.JSX.Element {

@@ -24,7 +24,7 @@ import {
   busyPlaceholder,
   createComponentLoadedAfterPaint,
 } from '../base/loading/lazy-component.tsx'
-import { loadScreenImports } from './lazy-views.ts'
+import { importScreen } from './lazy-views.ts'
 
 // The pane beside the form. It has Copy and Download buttons, and a tab for each output: the values file, the
 // file for the installer, the manifests and the comparison.
@@ -32,10 +32,10 @@ import { loadScreenImports } from './lazy-views.ts'
 const LazyValuesPane = createComponentLoadedAfterPaint(() => import('../output/ValuesPane.tsx'), {
   fallback: <ValuesEditorPlaceholder />,
 })
-const ManifestsPane = createLazyComponent(async () => (await loadScreenImports()).manifestsPane())
-const InstallerFilePane = createLazyComponent(async () => (await loadScreenImports()).toolPane())
-const YourFilesPane = createLazyComponent(async () => (await loadScreenImports()).yourFilesPane())
-const ComparePane = createLazyComponent(async () => (await loadScreenImports()).comparePane())
+const ManifestsPane = createLazyComponent(() => importScreen('manifestsPane'))
+const InstallerFilePane = createLazyComponent(() => importScreen('toolPane'))
+const YourFilesPane = createLazyComponent(() => importScreen('yourFilesPane'))
+const ComparePane = createLazyComponent(() => importScreen('comparePane'))
 
 interface OutputTab {
   /** `values`, `tool` (the files for the installer), `manifests` or `compare`. */

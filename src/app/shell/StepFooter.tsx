@@ -8,15 +8,15 @@ import { messages } from './messages.ts'
 import styles from './StepFoot.module.css'
 import { useTitledSteps } from './Steps.tsx'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
-import { loadScreenImports } from './lazy-views.ts'
+import { importScreen } from './lazy-views.ts'
 
 // The footer of each step, and its variant for phones. It says whether the configuration is ready to install,
 // and has the Back and Next buttons.
 
-const InstallActions = createLazyComponent(async () => (await loadScreenImports()).installFooterButton(), {
+const InstallActions = createLazyComponent(() => importScreen('installFooterButton'), {
   fallback: null,
 })
-const SharedLinkActions = createLazyComponent(async () => (await loadScreenImports()).sharedLinkFooter(), {
+const SharedLinkActions = createLazyComponent(() => importScreen('sharedLinkFooter'), {
   fallback: null,
 })
 

@@ -11,12 +11,12 @@ import { useVisibleSteps, useDeploymentMode } from '../base/state/deployment-mod
 import { messages } from './messages.ts'
 import styles from './Steps.module.css'
 import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
-import { loadScreenImports } from './lazy-views.ts'
+import { importScreen } from './lazy-views.ts'
 
 // The navigation on the left: the list of steps with their status, and links to the other views. On narrow
 // screens, a button opens it.
 
-const HostCheckStatus = createLazyComponent(async () => (await loadScreenImports()).hostFactsSummary(), {
+const HostCheckStatus = createLazyComponent(() => importScreen('hostFactsSummary'), {
   fallback: null,
 })
 const StepStatus = createComponentLoadedAfterPaint(() => import('./StepStatus.tsx'), {

@@ -1,24 +1,34 @@
 import { loadDiagnosisTranslations } from '../../i18n/languages.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import type { screenImports } from './screen-imports.ts'
 
 // The views of the page whose code is loaded on demand. A view's ID is the part of its URL after the `#`.
 
-export const loadScreenImports = async () => (await import('./screen-imports.ts')).screenImports
+type ScreenName = keyof typeof screenImports
+type ScreenModule<Name extends ScreenName> = Awaited<ReturnType<(typeof screenImports)[Name]>>
 
-export const LazyClusters = createLazyComponent(async () => (await loadScreenImports()).clusters())
-export const LazyFindings = createLazyComponent(async () => (await loadScreenImports()).findings())
-export const LazyInstall = createLazyComponent(async () => (await loadScreenImports()).install())
-export const LazySettings = createLazyComponent(async () => (await loadScreenImports()).settingsView())
-export const LazyChanges = createLazyComponent(async () => (await loadScreenImports()).changes())
-export const LazyRunbook = createLazyComponent(async () => (await loadScreenImports()).runbookPage())
-export const LazyOpenExisting = createLazyComponent(async () => (await loadScreenImports()).openExisting())
-export const LazySharedSummary = createLazyComponent(async () => (await loadScreenImports()).sharedSummary())
-export const LazyWhatIf = createLazyComponent(async () => (await loadScreenImports()).whatIf())
+/**
+ * Loads a view, pane or dialog in two steps: first the table of all `import()` calls, then its own module.
+ */
+export async function importScreen<Name extends ScreenName>(name: Name): Promise<ScreenModule<Name>> {
+  const table = await import('./screen-imports.ts')
+  return (await table.screenImports[name]()) as ScreenModule<Name>
+}
+
+export const LazyClusters = createLazyComponent(() => importScreen('clusters'))
+export const LazyFindings = createLazyComponent(() => importScreen('findings'))
+export const LazyInstall = createLazyComponent(() => importScreen('install'))
+export const LazySettings = createLazyComponent(() => importScreen('settingsView'))
+export const LazyChanges = createLazyComponent(() => importScreen('changes'))
+export const LazyRunbook = createLazyComponent(() => importScreen('runbookPage'))
+export const LazyOpenExisting = createLazyComponent(() => importScreen('openExisting'))
+export const LazySharedSummary = createLazyComponent(() => importScreen('sharedSummary'))
+export const LazyWhatIf = createLazyComponent(() => importScreen('whatIf'))
 
 export const LazyTroubleshoot = createLazyComponent(async () => {
   // If the translations fail to load, a diagnosis is in English.
   const translationsPromise = loadDiagnosisTranslations().catch(() => {})
-  const module = await (await loadScreenImports()).troubleshoot()
+  const module = await importScreen('troubleshoot')
   await translationsPromise
   return module
 })
