@@ -15,7 +15,8 @@ import { HideLicenceTagsContext, LicenceTag } from './LicenceTag.tsx'
 import { formMessages } from './messages.ts'
 import { FormFieldTable } from './FormFieldTable.tsx'
 import styles from './Questions.module.css'
-import { isFieldSetShown, isEntryChanged, isEntryShown } from './shown.ts'
+import { isFieldSetShown, isEntryChanged } from './shown.ts'
+import { isEntryShown } from '../base/state/visible-entries.ts'
 
 // Renders a collapsible section of a step, with its entries (fields and questions) and a summary of their
 // values. A section is one kind of "field set", which is any list of entries that are shown together.

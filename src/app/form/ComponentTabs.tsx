@@ -12,7 +12,8 @@ import { useDeepEqualSelector, useWizard, type WizardState } from '../base/state
 import { Entries } from './Entries.tsx'
 import { FieldFindings, FindingCards, useFieldFindings } from './FieldFindings.tsx'
 import { formMessages } from './messages.ts'
-import { isEntryChanged, isEntryShown } from './shown.ts'
+import { isEntryChanged } from './shown.ts'
+import { isEntryShown } from '../base/state/visible-entries.ts'
 
 // A collapsible section with the scheduling fields of several components, such as the control plane and etcd.
 // Each component has a tab, whose `entries` are its fields. An extra tab, "All", edits every component at

@@ -4,7 +4,7 @@ import type { StepEntry, FieldEntry, QuestionEntry } from '../../wizard/form/ste
 import { describeCollectionSize, formatQuantityWithSpace } from '../../wizard/form/format-values.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { controlMessages } from './messages.ts'
-import { isEntryShown } from './shown.ts'
+import { isEntryShown } from '../base/state/visible-entries.ts'
 
 // Builds the translated texts for the entries of the form, which are fields and multiple-choice questions:
 // their titles, the labels of their options, and short descriptions of their values.

@@ -7,7 +7,7 @@ import { allFieldSets } from '../../wizard/steps/field-index.ts'
 import { getWizardState, type WizardState } from '../base/state/store.ts'
 import { lookUpSetting } from '../base/text/look-up-setting.ts'
 import { toFormFieldName } from './field-name.ts'
-import { isFormLocationShown } from './shown.ts'
+import { isFormLocationShown } from '../base/state/visible-entries.ts'
 
 // Describes the form field of a chart setting without its React control. The page needs this to list and
 // correct invalid input whose field is not on the screen, for example after a reload.

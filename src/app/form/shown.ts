@@ -10,8 +10,6 @@ import { isEntryShown } from '../base/state/visible-entries.ts'
 // A step consists of groups. A group consists of "field sets": rows, collapsible sections and table cells. A
 // field set consists of "entries": fields and questions. Each of these parts may have a condition, `when`.
 
-export { isEntryShown, isFormLocationShown } from '../base/state/visible-entries.ts'
-
 type ConditionalEntries = Pick<FormRow, 'entries' | 'when'>
 
 /** The indexes of the entries of a field set that are shown; empty if its own condition fails. */

@@ -9,7 +9,7 @@ import {
 import { clicked, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
 import { searchSettings } from '../../wizard/search/search.ts'
 import { getEntryElementId, valueEditingSteps, listFieldSets } from '../../wizard/steps/field-index.ts'
-import { isEntryShown } from '../form/shown.ts'
+import { isEntryShown } from '../base/state/visible-entries.ts'
 import { listSearchGuides } from './guides.ts'
 import { findSearchResultTarget } from './search-result-target.ts'
 import { buildSearchIndex } from '../../wizard/search/search-index.ts'

@@ -8,7 +8,7 @@ import {
   findFormLocations,
   lensFieldsByElementId,
 } from '../../wizard/steps/field-index.ts'
-import { isFormLocationShown } from '../form/shown.ts'
+import { isFormLocationShown } from '../base/state/visible-entries.ts'
 
 // Decides where a click on a search result leads: to a form field in a step of the wizard or, if no such
 // field is visible, to the setting in the view "All settings".

@@ -17,9 +17,6 @@ function at(source: string, by: EditorChartData = language): readonly Completion
 const find = (source: string, label: string): Completion | undefined =>
   at(source).find((completion) => completion.label === label)
 
-const choices = (path: readonly string[]): readonly string[] | undefined =>
-  path.at(-1) === 'encoding' ? ['console', 'json'] : undefined
-
 const labels = (source: string, by?: EditorChartData): readonly string[] =>
   at(source, by).map(({ label }) => label)
 
@@ -161,13 +158,6 @@ describe('completionsAt', () => {
       expect(find('controlPlane:\n  advanced:\n    |', 'virtualScheduler')?.deprecated).toBe(true)
       expect(find(`${scheduling}      |`, 'tolerations')?.detail).toBe('list of Toleration · default []')
       expect(find(`${scheduling}      |`, 'affinity')?.detail).toBe('Affinity · default {}')
-    })
-
-    it('includes the given choices', () => {
-      expect(labels('logging:\n  encoding: |', { ...language, listExtraValues: choices })).toEqual([
-        'console',
-        'json',
-      ])
     })
   })
 

@@ -176,12 +176,10 @@ function needsLeadingSpace({ text, cursor }: CompletionRequest): boolean {
 function listSuggestedValues(chartData: EditorChartData, setting: TypedSetting): readonly Json[] {
   const type = getSettingValueType(setting)
   if (type === 'array' || type === 'object') return []
-  const extraTexts = chartData.listExtraValues?.(setting.path) ?? []
   const values = new Set<Json>([
     ...listSwitchValues(type),
     ...listKubernetesEnumValues(setting),
     ...listCommonFieldValues(setting),
-    ...extraTexts.map((text) => convertSwitchText(text, type)),
   ])
   const defaultValue = getSettingDefault(chartData, setting)
   const hasScalarDefault = defaultValue !== undefined && typeof defaultValue !== 'object'
@@ -194,12 +192,4 @@ function listSuggestedValues(chartData: EditorChartData, setting: TypedSetting):
 function listSwitchValues(type: SettingValueType): readonly Json[] {
   if (type === 'boolean') return [true, false]
   return type === 'string|boolean' ? ['auto', true, false] : []
-}
-
-/** Converts the texts `true` and `false` to booleans if the setting is a switch. */
-function convertSwitchText(text: string, type: SettingValueType): Json {
-  const isSwitch = type === 'boolean' || type === 'string|boolean'
-  if (isSwitch && text === 'true') return true
-  if (isSwitch && text === 'false') return false
-  return text
 }

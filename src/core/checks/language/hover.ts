@@ -88,9 +88,7 @@ function describeSetting(chartData: EditorChartData, setting: TypedSetting): rea
 function describeAllowedValues(chartData: EditorChartData, setting: TypedSetting): readonly string[] {
   const type = formatSettingTypeName(chartData, setting)
   const lines = [setting.isRequired ? t`Type: ${type}, required` : t`Type: ${type}`]
-  // These are suggestions that the schemas do not list.
-  const extraValues = chartData.listExtraValues?.(setting.path) ?? []
-  const values = new Set([...listKubernetesEnumValues(setting), ...extraValues])
+  const values = new Set(listKubernetesEnumValues(setting))
   values.delete('')
   if (values.size > 0) lines.push(t`Values: ${[...values].join(', ')}`)
   const defaultText = formatShortDefault(chartData, setting)

@@ -59,8 +59,6 @@ export interface EditorChartData {
   readonly knownSettings: KnownSettingsTree
   /** Returns the translated help for a setting, if there is any. */
   readonly findHelpText: (path: Path) => string | undefined
-  /** Suggests values beyond those in the schemas, in display order. */
-  readonly listExtraValues?: (path: Path) => readonly string[] | undefined
 }
 
 export type SettingValueType = ChartSettingType | KubernetesValueKind
