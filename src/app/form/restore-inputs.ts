@@ -1,29 +1,12 @@
-import * as z from 'zod/mini'
-import type { Json, JsonObject } from '../../core/index.ts'
+import type { JsonObject } from '../../core/index.ts'
 import { discardOutdatedInputs, lastEditsByFieldName, pageForm } from '../base/form/form.ts'
+import { type SavedInput, savedInputSchema } from '../base/form/saved-input.ts'
 import { textFields, type TextFieldName } from '../base/form/text-fields.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { createUnmountedSettingField } from './setting-field.ts'
 
 // Invalid text in a form field is not part of the config, so the browser tab saves it separately. This file
 // puts it back into the form after a reload.
-
-const savedInputSchema = z.object({
-  /** What the user typed: a text, or rows of cells. */
-  content: z.union([z.string(), z.array(z.looseObject({ cells: z.array(z.string()) }))]),
-  /** The value of the field in the config at that time. The invalid input did not replace it. */
-  value: z.optional(z.custom<Json>()),
-  /** Reminds the user of the invalid input: the error `message`, and the title and place of the field. */
-  reminder: z.object({
-    title: z.string(),
-    message: z.string(),
-    suggestion: z.optional(z.string()),
-    step: z.string(),
-    path: z.optional(z.array(z.string())),
-  }),
-})
-
-type SavedInput = z.infer<typeof savedInputSchema>
 
 export function restoreInvalidInputs(savedInputsByFieldName: JsonObject): void {
   for (const [fieldName, savedJson] of Object.entries(savedInputsByFieldName)) {

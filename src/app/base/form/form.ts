@@ -4,6 +4,7 @@ import { dispatch } from '../state/dispatch.ts'
 import { useInvalidInputStore, type ReportedInvalidInput } from '../state/invalid-inputs.ts'
 import { getWizardState, subscribeBeforePaint, type WizardState } from '../state/store.ts'
 import { type FormField, readSuggestion } from './field.ts'
+import type { SavedInput } from './saved-input.ts'
 
 // Tracks the input in form fields: what the user has typed, usually a text. Valid input is written to the
 // config at once. Invalid input stays in the form, and goes through two stages:
@@ -34,19 +35,6 @@ interface FieldEdit {
    * while the edit waits in the queue of `dispatch`, which may first have to load code.
    */
   configAfterEdit?: { readonly value: Json | undefined; readonly chart: string }
-}
-
-/** A field with invalid input, in the format in which the browser tab saves it for a reload. */
-interface SavedInvalidInput {
-  /** The input itself. */
-  readonly content: unknown
-  /** The value that the config had at the time. */
-  readonly value: Json | undefined
-  /**
-   * The entry for this input in the list of values to correct. `step` repeats `stepId`, because `step` is the
-   * key that is read after a reload.
-   */
-  readonly reminder: ReportedInvalidInput & { readonly step: string }
 }
 
 export const lastEditsByFieldName = new Map<string, FieldEdit>()
@@ -160,7 +148,7 @@ function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: Wizar
 function publishInvalidInputs(): void {
   const invalidInputs = listInvalidInputs()
   const inputsByFieldName = Object.fromEntries(
-    invalidInputs.map((input) => [input.reminder.fieldName, input]),
+    invalidInputs.map((input) => [input.fieldName, toSavedInput(input)]),
   )
   // Other code takes `undefined` in `allInputsByFieldName` to mean that no field has invalid input.
   useInvalidInputStore.setState({
@@ -170,37 +158,45 @@ function publishInvalidInputs(): void {
 }
 
 /** Lists the fields with invalid input, except those in dialogs. */
-function listInvalidInputs(): readonly SavedInvalidInput[] {
-  const invalidInputs: SavedInvalidInput[] = []
+function listInvalidInputs(): readonly ReportedInvalidInput[] {
+  const invalidInputs: ReportedInvalidInput[] = []
   for (const [name, edit] of lastEditsByFieldName) {
     const { title, step, path } = edit.field
     const message = pageForm.getFieldState(name).error?.message
     const isInDialog = !step
     if (!message || isInDialog) continue
     invalidInputs.push({
-      content: pageForm.getValues(name),
-      value: edit.configAfterEdit?.value,
-      reminder: {
-        fieldName: name,
-        title: title(),
-        message,
-        suggestion: edit.suggestion,
-        stepId: step,
-        step,
-        path,
-      },
+      fieldName: name,
+      title: title(),
+      message,
+      suggestion: edit.suggestion,
+      stepId: step,
+      path,
     })
   }
   return invalidInputs
 }
 
-/** Returns the entries for the list of values to correct: one for each input whose error is revealed. */
-function listReportedInputs(invalidInputs: readonly SavedInvalidInput[]): readonly ReportedInvalidInput[] {
+/** Converts an invalid input to the format in which the browser tab saves it for a reload. */
+function toSavedInput({
+  fieldName,
+  title,
+  message,
+  suggestion,
+  stepId,
+  path,
+}: ReportedInvalidInput): SavedInput {
+  return {
+    content: pageForm.getValues(fieldName) as SavedInput['content'],
+    value: lastEditsByFieldName.get(fieldName)?.configAfterEdit?.value,
+    reminder: { title, message, suggestion, step: stepId, path: path && [...path] },
+  }
+}
+
+/** Lists the invalid inputs whose errors are revealed. The form library calls their fields "touched". */
+function listReportedInputs(invalidInputs: readonly ReportedInvalidInput[]): readonly ReportedInvalidInput[] {
   const previousInputs = useInvalidInputStore.getState().reportedInputs
-  // The form library calls a field with a revealed error "touched".
-  const reportedInputs = invalidInputs
-    .map((input) => input.reminder)
-    .filter(({ fieldName }) => pageForm.getFieldState(fieldName).isTouched)
+  const reportedInputs = invalidInputs.filter(({ fieldName }) => pageForm.getFieldState(fieldName).isTouched)
   // An unchanged list keeps its identity, so that its components do not render again.
   const isUnchanged = JSON.stringify(reportedInputs) === JSON.stringify(previousInputs)
   return isUnchanged ? previousInputs : reportedInputs
