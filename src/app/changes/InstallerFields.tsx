@@ -1,4 +1,4 @@
-import { resolveInstaller, type InstallerId, installerTraitsById } from '../../core/index.ts'
+import { resolveInstaller, installerTraitsById } from '../../core/index.ts'
 import {
   formatUncheckedField,
   formatLocation,
@@ -75,14 +75,13 @@ export function InstallerFieldTable({ report }: ReportProps): React.JSX.Element 
   )
 }
 
-const installersWithOwnFields: readonly InstallerId[] = ['flux', 'argo-cd', 'terraform']
-
 /**
  * Lists the installer's fields that the page does not check, or says that it lacks the files to check any.
  */
 export function UncheckedInstallerFieldList({ report }: ReportProps): React.JSX.Element | null {
   const installerId = useWizard(({ config }) => resolveInstaller(config).tool)
-  const areFilesMissing = report === null && installersWithOwnFields.includes(installerId)
+  const hasOwnFile = installerTraitsById[installerId].mainFile !== undefined
+  const areFilesMissing = report === null && hasOwnFile
   const hasUncheckedFields = Boolean(report?.uncheckedFields.length)
   if (!areFilesMissing && !hasUncheckedFields) return null
   return (

@@ -1,4 +1,4 @@
-import { installerTraitsById } from '../../core/index.ts'
+import { installerSupportById } from '../../core/exchange/installers/index.ts'
 import type { ClusterDifference } from '../../repositories/index.ts'
 
 /**
@@ -12,15 +12,11 @@ export function describeRemoval({ latestSnapshot: removedRelease, removal }: Clu
   if (removal) return describeGitOpsRemoval(removal)
 
   const installerId = removedRelease.identity.tool
-  if (installerId === 'terraform') {
-    // `prevent_destroy` protects nothing once its block is removed (Terraform manual, "lifecycle").
-    return removedRelease.importedRelease.installer?.isProtected
-      ? 'Removed: Terraform refuses the plan while its block has prevent_destroy. Without that block or setting, it is uninstalled'
-      : 'Removed: Terraform will uninstall it'
-  }
+  const installer = installerId === undefined ? null : installerSupportById[installerId]
   // A release that a command has installed keeps running when the command is removed from its script.
-  const isInstalledByCommand = installerId === undefined || installerTraitsById[installerId].isCommand
-  if (isInstalledByCommand) return 'Removed from the repository'
+  if (!installer || installer.traits.isCommand) return 'Removed from the repository'
+  const isProtected = removedRelease.importedRelease.installer?.isProtected === true
+  if (installer.describeRemoval) return installer.describeRemoval({ isProtected })
   return 'Removed: its tool may uninstall it. These files do not show what applies it'
 }
 

@@ -1,3 +1,4 @@
+import { installerTraitsById } from '../../core/index.ts'
 import { type EvaluatedRepository, type TracedCluster, toNormalizedPath } from '../evaluate/index.ts'
 import { memoize } from '../evaluate/memoize.ts'
 import { traceInstallation } from './installer-cluster.ts'
@@ -146,7 +147,7 @@ function unwrapLocalChart(
   // The wrapper chart may contain more than vCluster. That content counts as an unknown input, because a Helm
   // command that we print would install the plain vCluster chart without it. For Terraform, we print no Helm
   // command.
-  const hasUnknownInputs = cluster.tool !== 'terraform'
+  const hasUnknownInputs = installerTraitsById[cluster.tool].isCommand === true
   return dependencies.map(({ version, versionRange, values, wrapperChart }) => ({
     ...cluster,
     hasUnknownInputs,

@@ -154,7 +154,7 @@ export function resolveDeploymentMode({
   // These two installers are deployment modes themselves.
   if (installerId === 'standalone' || installerId === 'docker') return installerId
   // vCluster Platform manages both pods and Standalone machines, so the values decide which of the two it is.
-  if (installerId === 'platform') {
+  if (installerTraitsById[installerId].managesMachines) {
     const isStandalone = detectDeploymentModeFromValues(runningRelease?.values ?? overrides) === 'standalone'
     return isStandalone ? 'standalone' : null
   }

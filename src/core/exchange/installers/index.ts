@@ -23,5 +23,5 @@ export {
   downloadFormatIds,
   getDownloadFormat,
 } from './targets.ts'
-export { isGitOps, getInstallerOperations } from './tools.ts'
+export { isGitOps, getInstallerOperations, installerSupportById } from './tools.ts'
 export { buildDownloadValues } from './shared/download-values.ts'

@@ -20,6 +20,11 @@ export interface InstallerSupport extends Omit<DownloadFormat, 'title'> {
    * time.
    */
   readonly fleetSupport: FleetSupport | null
+  /**
+   * Says what happens to a release when its definition is removed from the repository. It is missing if that
+   * depends on other files, as with Flux.
+   */
+  readonly describeRemoval?: (installer: { readonly isProtected: boolean }) => string
   /** How the tool upgrades, pauses and removes a release. */
   readonly operations: InstallerOperations
 }

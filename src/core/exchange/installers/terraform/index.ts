@@ -29,5 +29,10 @@ export const terraformInstaller: InstallerSupport = {
     getMemberDetails: () => ({ fileName: `${fleetFolder}/${terraformFileName}` }),
     failsIfReleaseExists: true,
   },
+  // `prevent_destroy` protects nothing once its block is removed (Terraform manual, "lifecycle").
+  describeRemoval: ({ isProtected }) =>
+    isProtected
+      ? 'Removed: Terraform refuses the plan while its block has prevent_destroy. Without that block or setting, it is uninstalled'
+      : 'Removed: Terraform will uninstall it',
   operations: terraformOperations,
 }
