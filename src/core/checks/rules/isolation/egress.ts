@@ -4,6 +4,7 @@ import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { buildAddHostManifestEdit, editList, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
+import { isObject } from '../../../text/json.ts'
 
 // These helpers tell which traffic the network policies of the chart allow, and build fixes that allow more.
 // An `egressRule` is one entry in the `egress` list of a Kubernetes NetworkPolicy.
@@ -79,10 +80,13 @@ export function allowsPort(trafficRule: Json, port: number): boolean {
 }
 
 /**
- * Checks whether an entry such as `{ port: 5000, endPort: 5432 }` includes a port. Returns false if the entry
- * has no port number.
+ * Checks an entry such as `{ port: 5000, endPort: 5432 }`. An entry without a port allows all ports of its
+ * protocol, of which only TCP counts here. A named port never matches.
  */
 function includesPort(portEntry: Json, port: number): boolean {
+  if (!isObject(portEntry)) return false
+  const hasPort = (portEntry['port'] ?? null) !== null
+  if (!hasPort) return (portEntry['protocol'] ?? 'TCP') === 'TCP'
   const firstPort = read.number(portEntry, ['port'])
   if (firstPort === null) return false
   const lastPort = read.number(portEntry, ['endPort']) ?? firstPort

@@ -56,6 +56,10 @@ export const networkPolicyRules: readonly Rule[] = [
         { ...defaultPolicyExample, chart: '0.33' },
         {},
         ruleExample.networkPolicy({ controlPlane: { ingress: [{ ports: [{ port: 8443 }] }] } }),
+        {
+          chart: '0.32',
+          ...ruleExample.networkPolicy({ controlPlane: { ingress: [{ ports: [{ protocol: 'TCP' }] }] } }),
+        },
       ],
     },
   },
