@@ -26,12 +26,8 @@ const apiGroupPattern = /^(?<group>.+)\//
  */
 function shouldCheckGroup(group: string): boolean {
   if (!group.includes('.')) return false
-  // The Gateway API, `gateway.networking.k8s.io`, ends in `.k8s.io` too, but must be installed.
-  if (group.startsWith('gateway.')) {
-    // Known limit: groups such as `gateway.envoyproxy.io` get no check, although they need a CRD.
-    return group.endsWith('.k8s.io')
-  }
-  return !group.endsWith('.k8s.io')
+  // The Gateway API ends in `.k8s.io` too, but must be installed.
+  return !group.endsWith('.k8s.io') || group.startsWith('gateway.')
 }
 
 /**

@@ -63,6 +63,13 @@ test.each<[JsonObject, string]>([
     { 'sleep.auto.afterInactivity': '1h' },
     'kubectl get secret/vcluster-platform-api-key --namespace=tenants',
   ],
+  [
+    {
+      'experimental.deploy.host.manifests':
+        'apiVersion: gateway.envoyproxy.io/v1alpha1\nkind: Backend\nmetadata: {name: a}',
+    },
+    'kubectl api-resources --api-group=gateway.envoyproxy.io',
+  ],
   [chart('oci://example.com/charts/'), 'helm show chart oci://example.com/charts/db --version=1.0.0'],
   [
     chart('https://me:secret@example.com?token=secret'),
