@@ -9,15 +9,16 @@ let language: EditorChartData
 
 let older: EditorChartData
 
-function at(source: string): readonly Completion[] {
+function at(source: string, by: EditorChartData = language): readonly Completion[] {
   const { text, offset } = marked(source)
-  return listCompletions(text, offset, language)
+  return listCompletions(text, offset, by)
 }
 
 const find = (source: string, label: string): Completion | undefined =>
   at(source).find((completion) => completion.label === label)
 
-const labels = (source: string): readonly string[] => at(source).map(({ label }) => label)
+const labels = (source: string, by?: EditorChartData): readonly string[] =>
+  at(source, by).map(({ label }) => label)
 
 /** The text after a completion was accepted. */
 function taken(source: string, label: string): string {
