@@ -11,14 +11,15 @@ import { getWizardState, useWizard } from '../base/state/store.ts'
 /**
  * Returns the report for the current state of the page. It keeps the previous report until a new one is
  * ready, also while the running release cannot be compared.
- * @returns null if the user's files are not open, and undefined until the first report is ready
+ * @returns null if the release does not come from the user's files, and undefined until the first report is
+ *   ready
  */
 export function useInstallerReport(): InstallerReport | null | undefined {
-  const changeAnalysis = useWizard(({ view }) => view.runningChanges)
+  const runningChanges = useWizard(({ view }) => view.runningChanges)
   const files = useUserFiles((state) => state.files)
   const [report, setReport] = useState<InstallerReport | null>()
   useEffect(() => {
-    if (!changeAnalysis) return undefined
+    if (!runningChanges) return undefined
     let isLatestRequest = true
     const storeIfLatest = (newReport: InstallerReport | null): void => {
       if (isLatestRequest) setReport(newReport)
@@ -28,11 +29,14 @@ export function useInstallerReport(): InstallerReport | null | undefined {
     return () => {
       isLatestRequest = false
     }
-  }, [changeAnalysis, files])
+  }, [runningChanges, files])
   return report
 }
 
-/** Builds the report for the current state of the page; null if the user's files are not open. */
+/**
+ * Builds the report for the current state of the page. Returns null if there is no running release to
+ * compare, or if that release does not come from the user's files.
+ */
 export async function buildCurrentInstallerReport(
   files = useUserFiles.getState().files,
 ): Promise<InstallerReport | null> {

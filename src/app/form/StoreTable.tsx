@@ -179,6 +179,7 @@ const minRedundantEtcdMembers = 3
  */
 function describeSurvival(store: StoreInfo, outlook: StoreOutlook): string {
   const survivesNodeFailure = store.survivesNodeFailure
+  // The answers 'yes', 'no' and 'depends' are also the English texts that the table shows.
   if (survivesNodeFailure === 'no') return translate(survivesNodeFailure)
   // Without a host cluster, the control planes are not pods, so the replica counts do not apply.
   if (!outlook.hasHost) return messages.onlyWithThreeControlPlanes()

@@ -33,7 +33,8 @@ export function toFindingsJson(findings: readonly Finding[], fixContext: FixCont
   return findings.map(({ rule, severity, paths, configField, message, fix }) => {
     const shouldIncludeValues = remainingCharacters > 0
     const fixJson = fix ? toFixJson(fix, fixContext, { shouldIncludeValues }) : null
-    remainingCharacters -= fixJson?.values?.length ?? 0
+    const fixedFileText = fixJson?.values ?? ''
+    remainingCharacters -= fixedFileText.length
     return {
       rule,
       severity,

@@ -16,8 +16,10 @@ export interface WithStderrLines {
 }
 
 /**
- * Runs an operation, and adds the lines that it writes to `err` to its result. Neither the result nor the
- * lines are redacted. A caller that shows them passes `io.secrets`, which collects the secrets to hide.
+ * Runs an operation, and adds the lines that it writes to `err` to its result.
+ *
+ * The result and the lines may contain secrets. To hide them, the caller passes a collector as `io.secrets`.
+ * The operation adds the secrets of its inputs to that collector, and the caller redacts them afterwards.
  */
 export async function collectStderrLines<Result extends object>(
   io: OperationIo,

@@ -31,8 +31,9 @@ const replaceMemberSteps: readonly RepairStep[] = [
 ]
 
 /**
- * Patterns for `proofPatternForRepairCommands`: commands that change something stay hidden until the user
- * pastes output that matches the pattern. The patterns are strings, so that placeholders can be replaced.
+ * Patterns for the field `proofPatternForRepairCommands` of a cause. The repair commands that change
+ * something stay hidden until the user pastes output that matches the pattern. The patterns are strings, so
+ * that placeholders can be replaced.
  */
 const checkOutputPatterns = {
   /** `etcdctl endpoint health` reports a healthy member. */

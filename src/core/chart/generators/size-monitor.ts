@@ -4,12 +4,13 @@ import { readEmbeddedManifest } from '../../text/values/manifest-text.ts'
 const monitorName = '{{ .Release.Name }}-etcd-size'
 
 /**
- * Builds the ServiceMonitor that scrapes the size of etcd for the alerts. The API server reports that size
- * since Kubernetes 1.28.
+ * Builds the Helm template of the ServiceMonitor that scrapes the size of etcd for the alerts. The API server
+ * reports that size since Kubernetes 1.28.
  *
- * It authenticates like the chart's own ServiceMonitor. We do not use that one, because it stores all
- * metrics, and because charts before 0.24 write its label `release` twice if the user sets that label too.
- * @param labels the labels by which Prometheus selects it, in the form `key=value,key=value`
+ * The chart has a ServiceMonitor too, and ours authenticates in the same way. We do not use the chart's
+ * monitor, because it stores all metrics. Also, charts before 0.24 write the label `release` twice if the
+ * user sets that label too.
+ * @param labels the labels by which Prometheus selects our monitor, in the form `key=value,key=value`
  */
 export const buildEtcdSizeServiceMonitor = (labels: string): string =>
   `{{ if or .Values.controlPlane.backingStore.etcd.deploy.enabled .Values.controlPlane.backingStore.etcd.embedded.enabled -}}

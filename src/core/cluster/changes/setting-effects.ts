@@ -18,7 +18,7 @@ type SyncDirection = 'toHost' | 'fromHost'
 
 /** Settings that cannot be changed after the installation. */
 interface InstallTimeSection {
-  readonly effectName: EffectId
+  readonly effectId: EffectId
   /** The first chart that has these settings: 26 stands for 0.26. */
   readonly sinceChartMinor: number
   readonly section: string
@@ -26,18 +26,18 @@ interface InstallTimeSection {
 }
 
 /**
- * Only `vcluster create --upgrade` rejects changes to these settings. Source: pkg/cli/create_helm.go of
- * loft-sh/vcluster.
+ * Helm accepts a change to these settings all the same. Only `vcluster create --upgrade` rejects it. Source:
+ * pkg/cli/create_helm.go of loft-sh/vcluster.
  */
 const installTimeSections: readonly InstallTimeSection[] = [
   {
-    effectName: 'namespaces-fixed',
+    effectId: 'namespaces-fixed',
     sinceChartMinor: 26,
     section: 'sync.toHost.namespaces',
     keys: ['enabled', 'mappingsOnly', 'mappings.byName', 'patches'],
   },
   {
-    effectName: 'vpn-fixed',
+    effectId: 'vpn-fixed',
     sinceChartMinor: 30,
     section: 'privateNodes.vpn',
     keys: ['enabled', 'nodeToNode.enabled'],
@@ -79,14 +79,14 @@ function hasPrivateNodes(release: RenderedRelease): boolean {
 function listInstallTimeEffects(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
-  { effectName, sinceChartMinor, section, keys }: InstallTimeSection,
+  { effectId, sinceChartMinor, section, keys }: InstallTimeSection,
 ): readonly ChangeEffect[] {
   const olderChartMinor = Math.min(getChartMinorNumber(runningRelease), getChartMinorNumber(newRelease))
   if (olderChartMinor < sinceChartMinor) return []
   const changedPaths = keys
     .map((key) => `${section}.${key}`)
     .filter((path) => isSettingChanged(runningRelease, newRelease, path))
-  return changedPaths.length > 0 ? [createEffect(effectName, changedPaths.map(splitDottedPath))] : []
+  return changedPaths.length > 0 ? [createEffect(effectId, changedPaths.map(splitDottedPath))] : []
 }
 
 const clusterDomainPath = 'networking.advanced.clusterDomain'

@@ -66,29 +66,34 @@ export function buildRelease(
   objectInDocument: ObjectInDocument,
   { layers, ...release }: DescribedRelease,
 ): FoundRelease | ImportFailure {
-  const { path: objectPath, document, omittedOuterLevels = 0 } = objectInDocument
   const { baseValues = {}, mainValuesSource, overridingValues = {}, setOptions = [] } = layers
   const mainLayer = readMainLayer(mainValuesSource, objectInDocument, release.kind)
   if (!mainLayer.ok) return mainLayer
   const mergedLayers = mergeValues(mergeValues(baseValues, mainLayer.values), overridingValues)
   const { values, notes: setOptionNotes } = applySetOptions(mergedLayers, setOptions)
-  // The user may have pasted only an excerpt of the object, such as the content of `spec`.
-  // `omittedOuterLevels` counts the enclosing keys that are then missing. Only a whole object is recorded as
-  // the definition of the release.
-  const isWholeObject = omittedOuterLevels === 0
-  const definitionField = isWholeObject
-    ? { definition: { format: 'yaml' as const, source: document, objectPath } }
-    : {}
   return {
     ...release,
     ok: true,
     values,
     valuesText: mainLayer.valuesText,
     valuesOrigin: mainLayer.valuesOrigin,
-    document,
-    ...definitionField,
+    document: objectInDocument.document,
+    ...buildDefinitionField(objectInDocument),
     notes: [...(mainLayer.notes ?? []), ...release.notes, ...setOptionNotes],
   }
+}
+
+/**
+ * Builds the field `definition`, which says where the installer's object is written. The field is left out if
+ * the user pasted only an excerpt of the object, such as the content of `spec`.
+ */
+function buildDefinitionField({
+  path,
+  document,
+  omittedOuterLevels = 0,
+}: ObjectInDocument): Pick<FoundRelease, 'definition'> {
+  const isExcerpt = omittedOuterLevels > 0
+  return isExcerpt ? {} : { definition: { format: 'yaml', source: document, objectPath: path } }
 }
 
 /** The values that an object itself contains. `valuesOrigin` is their place in the imported text. */
@@ -96,28 +101,40 @@ interface MainLayer extends Pick<FoundRelease, 'ok' | 'values' | 'valuesText' | 
   readonly notes?: readonly ImportNote[]
 }
 
-/** For these kinds, we can write a map of values into the object even if it has none yet. */
-const kindsWithValuesMap: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd'])
-
 function readMainLayer(
-  mainValues: ValueLayers['mainValuesSource'],
-  { path: objectPath, document, documentValue, omittedOuterLevels = 0 }: ObjectInDocument,
+  source: ValueLayers['mainValuesSource'],
+  objectInDocument: ObjectInDocument,
   kind: FoundRelease['kind'],
 ): MainLayer | ImportFailure {
-  if ('decodedValues' in mainValues)
-    return { ok: true, values: mainValues.decodedValues, valuesText: null, valuesOrigin: null }
-  // In an excerpt that lacks the outer level `spec`, the path `spec.values` becomes `values`.
-  const valuesPath = [...objectPath, ...mainValues.path.slice(omittedOuterLevels)]
-  // An object without values may still get an origin, which marks the place where new values can be written.
+  if ('decodedValues' in source)
+    return { ok: true, values: source.decodedValues, valuesText: null, valuesOrigin: null }
+  const { document, documentValue } = objectInDocument
+  const valuesPath = toPathInDocument(source.path, objectInDocument)
+  // We can add values to an object of Flux or Argo CD that has none yet. `valuesOrigin` then marks the place
+  // for the new values.
+  const canAddValues = kind === 'flux' || kind === 'argo-cd'
   const emptyLayer: MainLayer = {
     ok: true,
     values: {},
     valuesText: null,
-    valuesOrigin: kindsWithValuesMap.has(kind) ? createOrigin(valuesPath, document) : null,
+    valuesOrigin: canAddValues ? createOrigin(valuesPath, document) : null,
   }
   const placeholder = findValuesPlaceholder(documentValue, valuesPath)
   if (placeholder !== null) return { ...emptyLayer, notes: [buildValuesElsewhereNote(placeholder)] }
   return readInlineValues(valuesPath, document, documentValue) ?? emptyLayer
+}
+
+/**
+ * Converts a path that starts at the object to a path that starts at the top of the YAML document. For
+ * example, `spec.values` becomes:
+ * - `items.0.spec.values` if the object is the first item of a list
+ * - `values` if the user pasted only the content of `spec`, so that one outer level is omitted
+ */
+function toPathInDocument(
+  pathInObject: Path,
+  { path: pathToObject, omittedOuterLevels = 0 }: ObjectInDocument,
+): Path {
+  return [...pathToObject, ...pathInObject.slice(omittedOuterLevels)]
 }
 
 /** Matches a text that is only `{{ values }}` or `${VALUES}`. */
@@ -188,35 +205,32 @@ const formatFieldName = (path: Path): string => path.slice(-2).join('.')
 
 /**
  * Finds the line and column, both from 0, at which a string with YAML begins in the imported text. `path`
- * leads to the key of the string. The function takes the first line of the string that is not blank, and
- * searches for that line below the key.
+ * leads to the key of the string.
  */
 function locateStringValue(
   yamlText: string,
   path: Path,
   document: SourceDocument,
 ): Pick<TextOrigin, 'lineOffset' | 'columnOffset'> {
+  // Take the first line of the string that is not blank.
   const stringLines = yamlText.split('\n')
-  const indexInString = stringLines.findIndex((line) => line.trim() !== '')
-  const firstLine = stringLines[indexInString] ?? ''
-  const firstContent = firstLine.trim()
+  const searchedLineIndex = stringLines.findIndex((line) => line.trim() !== '')
+  const searchedLine = stringLines[searchedLineIndex] ?? ''
+  const searchedText = searchedLine.trim()
 
-  // The locator counts lines from 1. `startLine` is the line of the key, and `endLine` the last line of the
-  // string.
+  // Search for that line below the key. The locator counts from 1, and its range starts at the key.
   const { startLine, endLine } = createYamlLocator(document.text)(path) ?? { startLine: 1, endLine: 1 }
-  const keyIndex = startLine - 1
-  const documentLines = splitLinesCached(document.text)
-  let indexInDocument = keyIndex + 1
-  while (indexInDocument < endLine && documentLines[indexInDocument]?.trim() !== firstContent)
-    indexInDocument++
+  const keyLineOffset = document.linesBefore + startLine - 1
+  const linesBelowKey = splitLinesCached(document.text).slice(startLine, endLine)
+  const matchIndex = linesBelowKey.findIndex((line) => line.trim() === searchedText)
+  const matchingLine = linesBelowKey[matchIndex]
   // A string such as `values: "a: 1"` is not found below its key, because it begins on the line of the key.
-  const isNotFound = indexInDocument === endLine
-  if (isNotFound) return { lineOffset: document.linesBefore + keyIndex, columnOffset: 0 }
+  if (matchingLine === undefined) return { lineOffset: keyLineOffset, columnOffset: 0 }
 
-  const indentInDocument = (documentLines[indexInDocument] ?? '').indexOf(firstContent)
-  const indentInString = firstLine.search(/\S/)
+  // Go back from the match to the start of the string, over the string's own blank lines and indentation.
+  const matchLineOffset = keyLineOffset + 1 + matchIndex
   return {
-    lineOffset: document.linesBefore + indexInDocument - indexInString,
-    columnOffset: indentInDocument - indentInString,
+    lineOffset: matchLineOffset - searchedLineIndex,
+    columnOffset: matchingLine.indexOf(searchedText) - searchedLine.search(/\S/),
   }
 }

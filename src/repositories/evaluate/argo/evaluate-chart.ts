@@ -12,8 +12,8 @@ import { findVclusterDependencies } from './vcluster-dependencies.ts'
  * Returns the virtual clusters and the other objects that the chart in `folder` installs.
  * @param baseCluster the release name, namespace and values that the installer passes to Helm. Each virtual
  *   cluster in the result is a copy of it, with its own version and values.
- * @param chartWithCustomValues the chart with its final values. Without it, they are the chart's
- *   `values.yaml` with the values of `baseCluster` on top.
+ * @param chartWithCustomValues the chart with values that the caller has already merged. By default, the
+ *   values of `baseCluster` are merged over the chart's `values.yaml`.
  * @throws NotEvaluatedError if Helm rejects the chart
  */
 export function evaluateRepositoryChart(
@@ -23,6 +23,7 @@ export function evaluateRepositoryChart(
   chartWithCustomValues?: RepositoryChart,
 ): InstalledContent {
   const vclusterCopyVersion = findVclusterCopyVersion(repository, folder)
+  // Only a copy of vCluster's chart has such a version.
   if (vclusterCopyVersion) {
     const cluster = { ...baseCluster, ...toVersionOrRangeFields(vclusterCopyVersion) }
     return { clusters: [cluster], objects: [] }
