@@ -116,6 +116,7 @@ function findNamespaceInOutput(
   // A message from inside a virtual cluster names a namespace of the virtual cluster, which the host cluster
   // does not have.
   if (subject.isInsideVirtualCluster) return cluster?.namespace
+  // The list has an entry for every pasted line. A line that cannot show a fault is an empty string there.
   const errorLine = parsedOutput.faultCandidateLines[lineIndex] ?? ''
   return (
     subject.namespace ?? rejectedObjectPattern.exec(errorLine)?.groups?.['namespace'] ?? cluster?.namespace

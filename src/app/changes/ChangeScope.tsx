@@ -40,6 +40,8 @@ export function FleetScopeRows({ fileChange }: FleetScopeProps): React.JSX.Eleme
   const { otherClusterLabels, reasonAgainstChangingAll } = fileChange
   const canChangeAll = reasonAgainstChangingAll === null
   const clusterCount = otherClusterLabels.length + 1
+  // The change goes into the shared file. A virtual cluster can also have a file of its own, which stays as
+  // it is.
   const scopeNote = shouldChangeWholeFleet
     ? t`Each keeps the settings of its own file.`
     : describeUnchangedClusters(otherClusterLabels)

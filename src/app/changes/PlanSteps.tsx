@@ -73,8 +73,8 @@ function formatStepTitle({ title, edits }: PlanStep): string {
 }
 
 /**
- * The `edit-files…` steps change the user's files. If such a step has a command, that command applies a patch
- * file.
+ * Checks whether a step runs `git apply`. Only the steps with an ID such as `edit-files` or `edit-files-0.35`
+ * change the user's files. If such a step has a command, the command applies a patch file.
  */
 function appliesPatchFile({ id, blocks }: PlanStep): boolean {
   return id.startsWith('edit-files') && blocks.some((block) => block.kind === 'command')

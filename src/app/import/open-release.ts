@@ -32,8 +32,8 @@ export interface ParsedImport {
   /** The source files, unless the text was pasted. */
   readonly files?: readonly NamedFile[]
   /**
-   * Identifies the release in a table of all virtual clusters that the source files install. It is missing if
-   * the user did not choose the release from that table.
+   * Source files can install several releases, which the page then lists. This is the label of the release
+   * that the user chose from that list. It is missing if there was no such choice.
    */
   readonly label?: string
 }
@@ -57,23 +57,31 @@ export function openRunningRelease(
   const namespace = imported.release.namespace ?? enteredDetails.namespace
   const release = { ...buildRelease(imported, name, namespace), isUpgrade: true }
 
-  // Facts that are not listed here count as assumptions. The chart is always listed, because the text was
-  // parsed for that chart minor.
+  // The page treats a fact as an assumption unless it is confirmed here. The chart minor is always confirmed,
+  // because the text was parsed for it.
   const confirmedFactIds: AssumedFactId[] = []
   if (name && namespace) confirmedFactIds.push('name')
   if (imported.installer || enteredDetails.installerId) confirmedFactIds.push('installer')
   confirmedFactIds.push('chart')
 
   const runningRelease = buildRunningRelease(parsedImport, release, enteredDetails)
-  const markers = hasSettingsInSecondFile(imported) ? [incompletePreviousValuesMarker] : []
-  loadImportedValues(imported, {
+  openImportedValues(imported, {
     chart: parsedImport.chartMinor,
     release,
     cluster: { previous: runningRelease, confirmed: confirmedFactIds },
-    // The marker is not a check. It is kept in this list because editing the values does not reset the list.
-    confirmedChecks: markers,
+    ...buildIncompleteValuesPatch(imported),
   })
   setUserFiles(parsedImport.files ?? [])
+}
+
+/**
+ * Returns a patch that marks the running values as incomplete, if some of them are in a second file. The mark
+ * tells the page that the effects of a change are unknown.
+ */
+function buildIncompleteValuesPatch(imported: ImportedRelease): ConfigPatch {
+  if (!hasSettingsInSecondFile(imported)) return {}
+  // The mark has no field of its own. It is stored in `confirmedChecks`, which outlasts edits of the values.
+  return { confirmedChecks: [incompletePreviousValuesMarker] }
 }
 
 /** Opens imported values as a virtual cluster that is not installed yet. */
@@ -82,14 +90,14 @@ export function openAsNewCluster(
   chartMinor: string,
   enteredDetails: EnteredReleaseDetails,
 ): void {
-  // If the imported text names a release, the new virtual cluster must not reuse that name, and gets the
-  // default name. The user can enter a name only for a text that has none.
-  const isExistingRelease = imported.release.name !== undefined
-  const release = isExistingRelease
+  // A release name in the imported text belongs to an existing virtual cluster. The new virtual cluster must
+  // not reuse that name.
+  const namesExistingRelease = imported.release.name !== undefined
+  const release = namesExistingRelease
     ? defaultConfig.release
     : buildRelease(imported, enteredDetails.name, enteredDetails.namespace)
   const installerId = imported.installer?.tool ?? enteredDetails.installerId
-  loadImportedValues(imported, {
+  openImportedValues(imported, {
     chart: chartMinor,
     text: convertSecretsCommentToTodos(imported.valuesFileText ?? '', imported.values),
     release,
@@ -136,9 +144,11 @@ export function hasSettingsInSecondFile(imported: ImportedRelease): boolean {
 }
 
 /**
- * Replaces the current configuration with imported values. Only the facts about the host cluster are kept.
+ * Opens the imported values, and resets what belonged to the earlier values, such as muted findings. The
+ * fields of `releasePatch` take precedence. Fields that neither sets, such as the host facts, keep their
+ * values.
  */
-function loadImportedValues(imported: ImportedRelease, releasePatch: ConfigPatch): void {
+function openImportedValues(imported: ImportedRelease, releasePatch: ConfigPatch): void {
   const patch: ConfigPatch = {
     overrides: imported.values,
     text: imported.valuesFileText ?? '',
@@ -148,6 +158,7 @@ function loadImportedValues(imported: ImportedRelease, releasePatch: ConfigPatch
     ...releasePatch,
     cluster: { intent: defaultConfig.cluster.intent, fleet: undefined, ...releasePatch.cluster },
   }
+  // This adds the platform, the zones and the starting point, as far as the values file reveals them.
   const completedPatch = completeOpenFilePatch(getWizardState().config, patch)
   openConfiguration(completedPatch)
 }
@@ -162,10 +173,12 @@ function buildRunningRelease(
   const { installerId } = enteredDetails
   const exactChartVersion = enteredDetails.exactChartVersion ?? imported.exactChartVersion
   const completedImport = { ...imported, exactChartVersion }
-  if (label === undefined) return buildPreviousRelease(completedImport, chartMinor, release, installerId)
+  const isChosenFromList = label !== undefined
+  if (!isChosenFromList) return buildPreviousRelease(completedImport, chartMinor, release, installerId)
 
-  // A release from the table can come from many files, so the record does not keep the text of one (`file`).
-  // It keeps the label, with which the page asks for the files again after a reload.
+  // The record normally keeps the text of the imported file, in the field `file`. A release from a list can
+  // come from many files, so no text is kept. The record gets the label instead, which makes the page ask for
+  // the files again after a reload.
   const importWithoutFileText = { ...completedImport, file: null }
   return { ...buildPreviousRelease(importWithoutFileText, chartMinor, release, installerId), label }
 }

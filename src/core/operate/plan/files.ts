@@ -7,14 +7,18 @@ import { toYamlFileName, type InstallerId } from '../../tool-names.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { type PlanFile, type PlanInput, type PlannedUpgrade, getInstallerForCommands } from './input.ts'
 
-// Chooses the file that each upgrade of a plan applies. A state is a chart version with its values. A plan
-// leads from the running state, through any intermediate states, to the new state. The user has a file for
-// the new state, and sometimes a separate file for the running state. If neither file has the values of a
-// state, the plan creates a file.
+// Chooses the file that each upgrade of a plan applies.
+//
+// A "state" is a chart version with its values. A plan leads from the running state, through any intermediate
+// states, to the new state. The user has up to two files:
+// - The "new-state file" has the values of the new state.
+// - The "running-state file" has the values that run now. It can be the same file as the new-state file.
+//
+// If a state needs values that are in neither file, the plan creates a file.
 
 /**
- * `file` is the file that the commands of an upgrade apply. `addedFileName` is set if the plan creates a file
- * for this upgrade. The two differ if the user has to copy the created values into their own file.
+ * `file` is the file that the commands of an upgrade apply. `addedFileName` is the file that the plan creates
+ * for the upgrade, if any.
  */
 type UpgradeFile = Pick<PlannedUpgrade, 'file' | 'addedFileName'>
 
@@ -27,10 +31,7 @@ export interface StateFiles {
 type FileWithState = Pick<PlanFile, 'name' | 'state'>
 
 interface FileOptions {
-  /**
-   * Before the first upgrade, the plan has the user correct the file of the new state, to avoid an error or
-   * damage.
-   */
+  /** Whether the plan starts with steps in which the user corrects the new-state file. */
   readonly hasCorrections: boolean
 }
 
@@ -76,54 +77,54 @@ function chooseValuesFiles(
   return { perUpgrade, filesToCreate }
 }
 
-/**
- * Lists the user's files that a command can apply as they are: the one with the new state, and the one with
- * the running state.
- */
+/** Lists those of the user's two files that a command can apply as they are. */
 function listUsableUserFiles(
   input: PlanInput,
   states: readonly RenderedRelease[],
   { hasCorrections }: FileOptions,
 ): readonly FileWithState[] {
   const userFiles: FileWithState[] = []
-  const stateInNewStateFile = findStateInNewStateFile(input, states)
-  if (stateInNewStateFile) userFiles.push({ name: getNewStateFile(input), state: stateInNewStateFile })
+  const newState = states.at(-1)
+  if (newState && isNewStateFileUsable(input, states)) {
+    userFiles.push({ name: getNewStateFile(input), state: newState })
+  }
 
   const runningFileName = input.files?.runningStateFile
-  // A file in the values format of charts before 0.20 cannot be applied, because its values must be
-  // converted.
-  if (runningFileName === undefined || input.hasLegacyValuesFormat) return userFiles
-  // If the running state and the new state share one file, correcting that file overwrites the running
-  // values.
+  if (runningFileName === undefined) return userFiles
+  // Values in the format of charts before 0.20 must be converted before they can be applied.
+  if (input.hasLegacyValuesFormat) return userFiles
+  // If the user has only one file and corrects it, that file no longer has the running values.
   const isOverwritten = hasCorrections && runningFileName === input.files?.newStateFile
   if (!isOverwritten) userFiles.push({ name: runningFileName, state: input.runningRelease })
   return userFiles
 }
 
-/** Returns the new state if the user's file for it can be applied, and otherwise undefined. */
-function findStateInNewStateFile(
+/**
+ * Checks whether the last upgrade can apply the new-state file. If the new chart rejects the values in that
+ * file, they need a migration. Only a plan with a single upgrade has the user migrate the file itself.
+ */
+function isNewStateFileUsable(
   { migrationMessages = [] }: PlanInput,
   states: readonly RenderedRelease[],
-): RenderedRelease | undefined {
-  // If the new chart rejects the user's values, they must be migrated. In a plan with a single upgrade, the
-  // user does that in their own file. With several upgrades, the user's file stays unmigrated.
-  const hasSeveralUpgrades = states.length > 1
-  const staysUnmigrated = hasSeveralUpgrades && migrationMessages.length > 0
-  return staysUnmigrated ? undefined : states.at(-1)
+): boolean {
+  const needsMigration = migrationMessages.length > 0
+  const hasSingleUpgrade = states.length === 1
+  return !needsMigration || hasSingleUpgrade
 }
 
 /**
- * Chooses the files if the user edits their own file for each upgrade, such as a HelmRelease. If an upgrade
- * changes the values, the plan also creates a file, which only shows the user the new values.
+ * Chooses the files if the user edits a file by hand, such as a HelmRelease. Until the new-state file can be
+ * applied, the user edits and applies the running-state file for each upgrade. If such an upgrade needs other
+ * values, the plan creates a file from which the user copies them.
  */
 function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[]): StateFiles {
-  const stateInNewStateFile = findStateInNewStateFile(input, states)
+  const newState = states.at(-1)
   const perUpgrade: UpgradeFile[] = []
   const filesToCreate: PlanFile[] = []
   let previousState = input.runningRelease
   for (const [index, state] of states.entries()) {
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
-    if (state === stateInNewStateFile) {
+    if (state === newState && isNewStateFileUsable(input, states)) {
       perUpgrade.push({ file: getNewStateFile(input) })
     } else if (convertsLegacyFormat || haveValuesChanged(previousState, state)) {
       const fileToCreate = planFileForState(input, state)
@@ -147,28 +148,27 @@ function planFileForState(input: PlanInput, state: RenderedRelease): PlanFile {
     ? getInstallerOperations(input.installer).definitionFile
     : undefined
   const [stem = 'values', extension = 'yaml'] = installerFile?.usualName.split('.') ?? []
-  const name = chooseUnusedFileName(input, `${stem}-${state.catalog.minor}`, extension)
+  const name = chooseUnusedFilePath(input, `${stem}-${state.catalog.minor}`, extension)
   return { name, state, isWholeInstallerFile: installerFile !== undefined }
 }
 
 /**
- * Returns a file name that none of the user's files has, ignoring folders and letter case. For example, if
- * `values.yaml` exists, the result for `values` and `yaml` is `values.new.yaml`.
+ * Returns a path for a new file that overwrites none of the user's files. For example, if `values.yaml`
+ * exists in any folder and any letter case, the result for `values` and `yaml` is `values.new.yaml`.
  */
-function chooseUnusedFileName({ files }: PlanInput, stem: string, extension: string): string {
+function chooseUnusedFilePath({ files }: PlanInput, stem: string, extension: string): string {
   const usedNames = new Set(files?.allFileNames.map((file) => getBaseName(file).toLowerCase()))
-  let name = stem
-  while (usedNames.has(`${name}.${extension}`)) name += '.new'
-  // A file that the plan creates includes the secret values. If there is a secrets file, it goes into the
-  // same folder.
-  const folderPrefix =
-    files?.secretValuesFile === undefined ? '' : `${getFolderPath(files.secretValuesFile)}/`
-  return `${folderPrefix}${name}.${extension}`
+  let unusedStem = stem
+  while (usedNames.has(`${unusedStem}.${extension}`)) unusedStem += '.new'
+  const fileName = `${unusedStem}.${extension}`
+  if (files?.secretValuesFile === undefined) return fileName
+  // The new file will contain the secret values too, so it belongs in the folder of the user's secrets file.
+  return `${getFolderPath(files.secretValuesFile)}/${fileName}`
 }
 
 /**
- * Returns the name of the file from which the new state is applied. If the real name is unknown, returns a
- * likely name.
+ * Returns the name of the new-state file. If the real name is unknown, returns a name under which the user
+ * probably has the file, or can save it.
  */
 export function getNewStateFile(input: PlanInput): string {
   const { files, installer } = input
@@ -179,7 +179,7 @@ export function getNewStateFile(input: PlanInput): string {
   const { valuesFileInSourceFolder } = getInstallerOperations(installer)
   if (valuesFileInSourceFolder === 'kustomization.yaml') return valuesFileInSourceFolder
   const usesValuesFile = doesCommandTakeValuesFile(input) || valuesFileInSourceFolder === 'values.yaml'
-  if (usesValuesFile) return chooseUnusedFileName(input, 'values', 'yaml')
+  if (usesValuesFile) return chooseUnusedFilePath(input, 'values', 'yaml')
   // Otherwise, the file is named after the installer's object, such as a HelmRelease.
   return toYamlFileName(getInstallerForCommands(input))
 }

@@ -7,6 +7,7 @@ import type { ValuesDocument } from './read-document.ts'
 /** Returns the whole text with the replacements applied. If two of their ranges overlap, none is applied. */
 export function spliceDocument(document: ValuesDocument, replacements: readonly TextReplacement[]): string {
   const editedSource = applyTextReplacements(document.source, replacements)
+  // There is no edited source if two ranges overlap.
   return assembleFileText(document, editedSource ?? document.source)
 }
 

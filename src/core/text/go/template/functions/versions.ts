@@ -5,7 +5,10 @@ import { GoInt, GoObject, createGoError, type GoValue, type GoFunction } from '.
 
 // The functions of Helm's templates for semantic versions, which come from the Go library sprig.
 
-/** Lets a comparison get the version behind its argument, which is an object that `semver` has returned. */
+/**
+ * Maps each object that `semver` has returned to its parsed version. A method such as `Compare` receives such
+ * an object as its argument, and looks up the version here.
+ */
 const versionsByObject = new WeakMap<GoObject, SemanticVersion>()
 
 export const semverFunctions: GoFunctionTable = {
@@ -19,6 +22,7 @@ export const semverFunctions: GoFunctionTable = {
 function createVersionObject(version: SemanticVersion): GoObject {
   const versionObject = new GoObject({
     type: '*semver.Version',
+    // Templates can only call the methods or print the object, so it needs no data.
     data: null,
     methods: {
       Major: defineConstant(new GoInt(version.major, 'int64')),
