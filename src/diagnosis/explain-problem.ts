@@ -19,14 +19,16 @@ import { identifyDiagnosedCluster } from './diagnosed-cluster.ts'
 import { selectCausesForMode } from './without-host.ts'
 import type { ObjectOfLine } from './evidence/subject.ts'
 
-// Explains one problem, which is a known error message or state of one object in the pasted text. It builds
-// an answer for each possible cause, and chooses the command whose output the user should paste next.
+// Explains one problem. A problem is a symptom of one object in the pasted text, and that object is its
+// "subject". The explanation has an answer for each possible cause, and the command whose output the user
+// should paste next.
 //
-// That next command is one of two. The "check" of a cause is a command that confirms this cause. The "general
-// command" shows more about the problem, whatever its cause is.
+// There are two candidates for that command:
+// - The "check" of a cause confirms this one cause.
+// - The "general command" shows more about the problem, whatever its cause is.
 
 export interface ProblemExplanation {
-  /** The error message with an answer for each possible cause. */
+  /** The symptom, with an answer for each possible cause. */
   readonly recognizedMessage: DiagnosedMessage
   /** The command whose output would show more. */
   readonly nextCommand: string
@@ -38,34 +40,33 @@ export interface ProblemExplanation {
 
 interface SelectedCauses {
   /**
-   * The cause of the first answer. If no cause can be named, this is a fallback, which only suggests a check.
+   * The cause of the first answer. It may be a "fallback", which names no cause and only suggests a check.
    */
   readonly mainCause: LikelyCause
   readonly otherCauses: readonly LikelyCause[]
-  /**
-   * Set if the likeliest cause is only a guess. That cause is not shown, but the fallback suggests its check.
-   */
+  /** The likeliest cause, if it is only a guess and a fallback is shown in its place. Otherwise null. */
   readonly guessedCause: Cause | null
   readonly isCauseUnknown: boolean
 }
 
 export function explainProblem(
-  problem: ObservedProblem,
+  observedProblem: ObservedProblem,
   parsedInput: ParsedDiagnosisInput,
 ): ProblemExplanation {
-  const investigation = startInvestigation(problem, parsedInput)
+  const investigation = startInvestigation(observedProblem, parsedInput)
   const fileFacts = collectValuesFileFacts(investigation)
   const causes = selectCauses(investigation, fileFacts)
   const mainAnswer = buildCauseAnswer(causes.mainCause, investigation, fileFacts)
   const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
   const generalCommand = suggestGeneralCommand(investigation)
-  const pastedOutput: ParsedOutput = parsedInput.outputWithClusters.evidence
+  const parsedOutput = investigation.outputWithClusters.evidence
+  // Unlike `observedProblem`, this problem may have a guessed pod as its subject, if the text names none.
   const { symptom, lineIndex, subject } = investigation.problemDetails.problem
   return {
     recognizedMessage: {
-      ...describeSymptom(symptom, lineIndex, pastedOutput, subject),
-      about: describeFaultyObject(investigation),
-      answers: [replaceCheckIfAlreadyPasted(mainAnswer, generalCommand, pastedOutput), ...otherAnswers],
+      ...describeSymptom(symptom, lineIndex, parsedOutput, subject),
+      about: describeSubject(investigation),
+      answers: [replaceCheckIfAlreadyPasted(mainAnswer, generalCommand, parsedOutput), ...otherAnswers],
     },
     nextCommand: isMainCheckUseful(mainAnswer, causes, investigation)
       ? mainAnswer.check.command
@@ -75,11 +76,11 @@ export function explainProblem(
   }
 }
 
-/** Says what a known error message or state means, with the excerpt of the pasted text that shows it. */
+/** Says what a symptom means, with the excerpt of the pasted text that shows it. */
 export function describeSymptom(
   symptom: Symptom,
   lineIndex: number,
-  pastedOutput: ParsedOutput,
+  parsedOutput: ParsedOutput,
   subject: ObjectOfLine,
 ): SeenSymptom {
   const names = resolvePlaceholderValues({
@@ -90,7 +91,7 @@ export function describeSymptom(
   return {
     symptom: symptom.id,
     means: fillNamePlaceholders(translate(symptom.meaning), names),
-    excerpt: extractExcerpt(lineIndex, symptom.patterns, pastedOutput),
+    excerpt: extractExcerpt(lineIndex, symptom.patterns, parsedOutput),
   }
 }
 
@@ -115,9 +116,10 @@ function selectCauses(
   const { problem } = problemDetails
   const { symptom, subject } = problem
   const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
-  // Null means that the values file rules out some cause, and nothing in the pasted text points to any of the
-  // remaining causes.
+  // The ranking is null if no cause fits: the values file rules out some causes, and the pasted text speaks
+  // against the rest.
   const areCausesRuledOut = rankedCauses === null
+  // For Standalone and Docker, this can turn an empty list into a fallback that asks for the log.
   const [likeliestCause, ...otherCauses] = selectCausesForMode(
     outputWithClusters.deploymentMode,
     rankedCauses ?? [],
@@ -150,7 +152,7 @@ function suggestGeneralCommand({
   return suggestNextCommand(outputWithClusters, { ...subject, cluster }, lineIndex)
 }
 
-function describeFaultyObject({ problemDetails, diagnosedCluster }: ProblemInvestigation): MessageSubject {
+function describeSubject({ problemDetails, diagnosedCluster }: ProblemInvestigation): MessageSubject {
   const { subject } = problemDetails.problem
   return {
     name: subject.name ?? null,
@@ -167,17 +169,17 @@ function describeFaultyObject({ problemDetails, diagnosedCluster }: ProblemInves
 function replaceCheckIfAlreadyPasted(
   answer: CauseAnswer,
   generalCommand: string,
-  pastedOutput: ParsedOutput,
+  parsedOutput: ParsedOutput,
 ): CauseAnswer {
   const { command, expected } = answer.check
-  if (!containsCommandOutput(command, pastedOutput)) return answer
-  if (containsCommandOutput(generalCommand, pastedOutput)) return answer
+  if (!containsCommandOutput(command, parsedOutput)) return answer
+  if (containsCommandOutput(generalCommand, parsedOutput)) return answer
   const notes = [...answer.notes]
   if (expected !== null) notes.unshift(t`Compare with the output that you already have: ${expected}`)
   return { ...answer, check: { command: generalCommand, expected: null }, notes }
 }
 
-/** Matches the word that a printed command has in place of an unknown name. */
+/** A printed command has the word `NAME` where the user must fill in a name. */
 const unknownNamePattern = /\bNAME\b/
 
 /** Returns true if the check of the main cause is the best command to ask for next. */
@@ -199,10 +201,9 @@ function isMainCheckUseful(
   if (isCheckConditional) return false
   if (containsCommandOutput(command, investigation.outputWithClusters.evidence)) return false
   if (showsLessThanDescribingRelease(commandTemplate, investigation)) return false
-  // If we know the name of the faulty object, a command in which the user must fill in a name is a poor
-  // choice.
-  const isObjectNameKnown = investigation.problemDetails.problem.subject.name !== undefined
-  if (isObjectNameKnown && unknownNamePattern.test(command)) return false
+  // The general command can use the name of the subject, so it is better than a check that lacks a name.
+  const isSubjectNameKnown = investigation.problemDetails.problem.subject.name !== undefined
+  if (isSubjectNameKnown && unknownNamePattern.test(command)) return false
   return true
 }
 

@@ -24,6 +24,7 @@ export function buildAddHostFactsPatch(config: Config, newFacts: HostFacts, read
   const fillableQuestionIds = listFillableQuestionIds(config)
   const newAnswers = Object.fromEntries(fillableQuestionIds.map((id) => [id, answersFromFacts[id] ?? null]))
   const autoFilledQuestionIds = fillableQuestionIds.filter((id) => answersFromFacts[id] !== null)
+  // `answers` is the stored name for the IDs of these questions.
   const readRecord: HostReadRecord = { at: readTimeMs, answers: autoFilledQuestionIds }
   return { cluster: newAnswers, host: { ...allFacts, reading: readRecord } }
 }

@@ -5,7 +5,8 @@ interface CachedCall<Args, Result> {
 
 /**
  * Wraps a pure function so that it reuses the results of its last `cacheSize` different calls; by default,
- * only the last one. This helps because a text is often edited, searched and checked in turn.
+ * only the last one. For example, a text that is edited, searched and checked in turn need only be parsed
+ * once.
  */
 export function memoizeRecent<Args extends readonly unknown[], Result>(
   compute: (...args: Args) => Result,

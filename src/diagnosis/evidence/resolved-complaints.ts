@@ -98,8 +98,8 @@ function buildKey({ kubeContext, namespace, kind, name }: PastedEvent['object'],
 const creationPattern = /\b[Cc]reate (?<kindAndName>(?:Pod|Claim) \S+)/
 
 /**
- * Returns the key for a `SuccessfulCreate` event of a workload. A `FailedCreate` event gives the same key, so
- * that the success can be looked up for the failure.
+ * Returns the key of a workload's `SuccessfulCreate` event. If it is given a `FailedCreate` event, it returns
+ * the key of the success that would resolve that failure.
  *
  * For a StatefulSet, the key includes the name of the pod or claim. The pods of other workloads replace each
  * other, so their key has no such name.
@@ -151,8 +151,8 @@ function isLaterByAge(event: PastedEvent, other: PastedEvent): boolean {
 }
 
 /**
- * Checks whether `event` happened after `other`. If the ages are too close or unknown (NaN), the order of the
- * pasted lines decides.
+ * Checks whether `event` happened after `other`. If the ages are unknown (NaN) or equal, or `event` is
+ * younger only within the clock skew, the order of the pasted lines decides.
  */
 function isLaterByAgeOrLine(event: PastedEvent, other: PastedEvent): boolean {
   if (isLaterByAge(event, other)) return true

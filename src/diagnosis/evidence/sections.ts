@@ -29,10 +29,7 @@ export interface OutputSection {
 
 /** The sections of a text, and what they contain. */
 export interface SectionedText {
-  /**
-   * A copy of all lines. A line that cannot report a fault, such as configuration, is replaced by an empty
-   * string.
-   */
+  /** A copy of all lines, in which those that cannot report a fault, such as configuration, are blank. */
   readonly faultCandidateLines: string[]
   readonly sections: OutputSection[]
   readonly objects: PastedObject[]
@@ -40,6 +37,14 @@ export interface SectionedText {
   readonly rowObjectsByLine: Map<number, PastedObject>
   /** The events that are not in a table. */
   readonly events: PastedEvent[]
+}
+
+/** What a row of `helm history` inherits from the rows above it. */
+interface InheritedRevisionFacts {
+  /** The name of the release. */
+  readonly name: string | undefined
+  /** True if any of the older revisions failed. */
+  readonly hasFailure: boolean
 }
 
 /** Matches a line between the rows of a table, such as `-----+-----`. */
@@ -66,10 +71,9 @@ class SectionReader {
   /** The kind in the title of the current table of `helm status`; empty outside of that output. */
   #helmTableKind = ''
   /**
-   * The line of the `helm history` row that was read last, possibly in an earlier table. It is 0 before the
-   * first such row.
+   * The line of the last `helm history` row that was read in the current section; null before the first row.
    */
-  #lastRevisionLineIndex = 0
+  #lastRevisionLineIndex: number | null = null
 
   constructor(lines: readonly string[]) {
     this.#lines = lines
@@ -91,8 +95,9 @@ class SectionReader {
   /** Reads a command, a description or a single line, and returns the index of the line after it. */
   #readNextPart(lineIndex: number): number {
     const line = this.#lines[lineIndex] ?? ''
-    const wasClearedAsConfiguration = line !== '' && this.#result.faultCandidateLines[lineIndex] === ''
-    if (wasClearedAsConfiguration || isDatedLogLine(line)) return lineIndex + 1
+    // The constructor has blanked the lines that are configuration, such as those of a values file.
+    const isConfiguration = line !== '' && this.#result.faultCandidateLines[lineIndex] === ''
+    if (isConfiguration || isDatedLogLine(line)) return lineIndex + 1
 
     const commandMatch = findCommandAtLine(this.#lines, lineIndex)
     if (commandMatch) {
@@ -119,6 +124,7 @@ class SectionReader {
       tableHeading: null,
       ...content,
     }
+    this.#lastRevisionLineIndex = null
     this.#result.sections.push(this.#section)
     if (this.#section.describedObject) this.#result.objects.push(this.#section.describedObject)
   }
@@ -173,40 +179,43 @@ class SectionReader {
   }
 
   /**
-   * Reads a row of `helm history`, and discards the row above it, because only the last revision counts. The
-   * result records whether an earlier revision failed.
+   * Reads a row of `helm history`. Each row is a revision of the same release. Only the newest revision
+   * counts, so this row replaces the revision above it.
    */
   #readHelmRevision(tableLine: TableLine): PastedObject | null {
     const { line, lineIndex } = tableLine
-    const previousRevision = this.#findPreviousRevisionInTable()
-    const nameInPreviousRow = previousRevision ? this.#removeLastRow(previousRevision)?.name : undefined
-    this.#excludePreviousRevisionLines(lineIndex)
+    const olderRevision = this.#discardOlderRevision(lineIndex)
     this.#lastRevisionLineIndex = lineIndex
 
+    // The table has no column for the name of the release.
     const { command } = this.#section
     const nameInCommand = command?.verb === 'history' ? command.namedObject.name : undefined
     const releaseName =
-      nameInCommand ?? nameInPreviousRow ?? releaseInHistoryPattern.exec(line)?.groups?.['name']
+      nameInCommand ?? olderRevision?.name ?? releaseInHistoryPattern.exec(line)?.groups?.['name']
     const revision = parseTableRow(tableLine, releaseName)
-    const hasEarlierFailure = previousRevision?.hasFailedRevision || previousRevision?.status === 'failed'
-    if (revision && hasEarlierFailure) revision.hasFailedRevision = true
+    if (revision && olderRevision?.hasFailure) revision.hasFailedRevision = true
     return revision
   }
 
-  #findPreviousRevisionInTable(): PastedObject | undefined {
-    const isInCurrentTable = this.#lastRevisionLineIndex > this.#section.start
-    return isInCurrentTable ? this.#result.rowObjectsByLine.get(this.#lastRevisionLineIndex) : undefined
-  }
-
   /**
-   * The error of the previous revision is outdated, and must not be reported. It may fill all lines up to the
-   * current row.
+   * Removes the revision above a row of `helm history` from the result. Returns what the row inherits from
+   * that revision, or null if there is no such revision.
    */
-  #excludePreviousRevisionLines(currentRowLineIndex: number): void {
+  #discardOlderRevision(rowLineIndex: number): InheritedRevisionFacts | null {
+    const olderLineIndex = this.#lastRevisionLineIndex
+    // The error of an older revision is outdated. It may fill all lines down to the new row.
     const lineIndexBelowHeading = this.#section.start + 1
-    // For the first row of a table, the last revision is in an earlier table, whose lines must stay.
-    const start = Math.max(lineIndexBelowHeading, this.#lastRevisionLineIndex)
-    this.#excludeFromFaultCandidates(start, currentRowLineIndex)
+    this.#excludeFromFaultCandidates(olderLineIndex ?? lineIndexBelowHeading, rowLineIndex)
+    if (olderLineIndex === null) return null
+
+    const { rowObjectsByLine, objects } = this.#result
+    const olderRevision = rowObjectsByLine.get(olderLineIndex)
+    if (!olderRevision) return null
+    rowObjectsByLine.delete(olderLineIndex)
+    // The older revision is the object that was added last.
+    const removedObject = objects.pop()
+    const hasFailure = olderRevision.hasFailedRevision || olderRevision.status === 'failed'
+    return { name: removedObject?.name, hasFailure }
   }
 
   /** Reads a row that was pasted without its heading, or an event without its description. */
@@ -228,12 +237,6 @@ class SectionReader {
   #addRow(object: PastedObject): void {
     this.#result.rowObjectsByLine.set(object.lineIndex, object)
     if (object.kind !== 'event') this.#result.objects.push(object)
-  }
-
-  /** Undoes the last `#addRow`, and returns the object that it takes off the list. */
-  #removeLastRow({ lineIndex }: PastedObject): PastedObject | undefined {
-    this.#result.rowObjectsByLine.delete(lineIndex)
-    return this.#result.objects.pop()
   }
 
   #excludeFromFaultCandidates(start: number, end: number): void {

@@ -11,8 +11,8 @@ import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.
 /** Returns the repository without the chart versions that come from header comments. */
 export function ignoreHeaderVersions(repository: RepositorySnapshot): RepositorySnapshot {
   const clusters = repository.clusters.map((cluster) => {
-    const isVersionFromComment = getVersionKnownOnlyFromHeader(cluster.importedRelease) !== undefined
-    if (!isVersionFromComment) return cluster
+    const isVersionFromHeader = getVersionKnownOnlyFromHeader(cluster.importedRelease) !== undefined
+    if (!isVersionFromHeader) return cluster
     return { ...cluster, version: null, importedRelease: dropHeaderVersion(cluster.importedRelease) }
   })
   return { ...repository, clusters }
@@ -27,7 +27,7 @@ export function preventDowngradeByHeader(
   after: ClusterSnapshot | null,
 ): ClusterSnapshot | null {
   if (!after || before.version === null) return after
-  const isCommentOutdated = canHeaderVersionCauseDowngrade(after.importedRelease, before.version)
-  if (!isCommentOutdated) return after
+  const wouldHeaderDowngrade = canHeaderVersionCauseDowngrade(after.importedRelease, before.version)
+  if (!wouldHeaderDowngrade) return after
   return { ...after, version: before.version, importedRelease: dropHeaderVersion(after.importedRelease) }
 }

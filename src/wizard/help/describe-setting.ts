@@ -92,10 +92,7 @@ export function describeSettingType({ type, itemType }: Pick<ChartSetting, 'type
   return typeNames[type]()
 }
 
-/**
- * Describes which chart versions have a setting: `in versions 0.20 to 0.32`. Versions before the oldest
- * supported one are unknown.
- */
+/** Describes which of the supported chart versions have a setting: `in versions 0.20 to 0.32`. */
 export function describeSettingVersions({ first: firstMinor, last }: Lifetime): string {
   const newestMinor = chartMinorsNewestFirst[0] ?? firstMinor
   const oldestMinor = chartMinorsNewestFirst.at(-1)

@@ -19,16 +19,13 @@ import {
 /** What the browser remembers for a URL that contains the configuration. It survives a reload. */
 export interface HistoryEntry {
   /**
-   * The route, such as `settings/sync.toHost`; empty for the first step. The key is called `view` because
-   * existing browser histories use that name.
+   * The whole route, such as `settings/sync.toHost`; empty for the first step. The key cannot be renamed,
+   * because browsers have stored it.
    */
   readonly view: string
   /** The open tab of the output pane, such as `values`. */
   readonly tab: string
 }
-
-/** Where a share link leads: `step` is the ID of any view, and `tab` is a tab of the output pane. */
-export type LinkDestination = Extract<DecodedLink, { readonly ok: true }>['place']
 
 const allStepIds = wizardStepOutlines.map(({ id }) => id)
 
@@ -59,13 +56,13 @@ const nestedRoutePattern = /^(?<view>settings|broken)(?:\/|$)/
 const replacedFragmentListeners = new Set<(fragment: string) => void>()
 
 /**
- * Opens a route with a new entry in the browser history. Does nothing if the route is the ID of the current
- * view, except for `settings`. That exception lets the user go from `settings/sync.toHost` back to the list
- * of all settings, although both are the same view.
+ * Opens a route with a new entry in the browser history, unless the route only names the view that is open.
  */
 export function navigate(route: string): void {
-  const isCurrentView = route === readRequestedView()
-  if (isCurrentView && !route.startsWith('settings')) return
+  const namesOpenView = route === readRequestedView()
+  // The route `settings` is always opened, because it leads from a single setting, such as
+  // `settings/sync.toHost`, back to the list of all settings.
+  if (namesOpenView && !route.startsWith('settings')) return
   location.hash = route
 }
 
@@ -75,9 +72,12 @@ export function useView(stepIds: readonly string[]): string {
   return readValidView(stepIds, requestedView)
 }
 
-/** Returns `view` if such a view exists, and otherwise the first step. */
-export function readValidView(stepIds: readonly string[], view = readRequestedView()): string {
-  return isKnownView(view, stepIds) ? view : (stepIds[0] ?? '')
+/**
+ * Returns the requested view if it exists, and otherwise the first step. By default, it checks the view of
+ * the current route.
+ */
+export function readValidView(stepIds: readonly string[], requestedView = readRequestedView()): string {
+  return isKnownView(requestedView, stepIds) ? requestedView : (stepIds[0] ?? '')
 }
 
 /** Returns the current route, even if the URL shows a share link. */
@@ -96,10 +96,9 @@ export function readFragment(): string {
 export function readSavedHistoryEntry(): HistoryEntry | null {
   // The browser clears `history.state` if the user enters the same URL again, so session storage has a copy.
   const savedState: unknown = history.state ?? parseStoredObject(readSessionStorage(historyEntryStorageKey))
-  const { fragment, view, tab } = (savedState ?? {}) as JsonObject
-  const isForCurrentUrl = fragment === readFragment()
-  if (!isForCurrentUrl) return null
-  return typeof view === 'string' && typeof tab === 'string' ? { view, tab } : null
+  const { fragment: savedFragment, view: route, tab } = (savedState ?? {}) as JsonObject
+  if (savedFragment !== readFragment()) return null
+  return typeof route === 'string' && typeof tab === 'string' ? { view: route, tab } : null
 }
 
 /**
@@ -124,8 +123,8 @@ export function subscribeToReplacedFragment(listener: (fragment: string) => void
 }
 
 /**
- * Calls `listener` when the user navigates. Two views of the same configuration have the same URL, so
- * `hashchange` is not enough.
+ * Calls `listener` when the user navigates. With a share link in the URL, two history entries can differ only
+ * in their state. Going back then fires `popstate`, but no `hashchange`.
  */
 export function subscribeToNavigation(listener: () => void): () => void {
   const events = ['hashchange', 'popstate']
@@ -133,8 +132,13 @@ export function subscribeToNavigation(listener: () => void): () => void {
   return () => events.forEach((event) => window.removeEventListener(event, listener))
 }
 
-/** Returns the view that a share link leads to; null if the link names no view, or an unknown one. */
-export function resolveLinkView({ step: linkedView }: LinkDestination): string | null {
+/** The view and the tab of the output pane that a share link opens. */
+export type LinkDestination = Extract<DecodedLink, { readonly ok: true }>['place']
+
+/** Returns the view that a share link opens; null if the link names no view, or an unknown one. */
+export function resolveLinkView(destination: LinkDestination): string | null {
+  // Links store the view under the key `step`, even if the view is not a step.
+  const linkedView = destination.step
   if (linkedView === undefined) return null
   const view = resolveRenamedView(linkedView)
   return isKnownView(view, allStepIds) ? view : null

@@ -66,7 +66,7 @@ const useWaitingRequests = create<readonly ChangeRequest[]>()(() => [])
 let lastUndoGroup: string | undefined
 let isProcessingQueue = false
 
-/** The usual environment of an action: it provides the catalogs and manifests of the loaded charts. */
+/** Gives actions the catalogs and manifests of the charts that the page has loaded. */
 export const loadedChartAccess: ActionEnvironment = {
   getCatalog: getChartCatalog,
   renderManifests: getConfigManifests,
@@ -162,7 +162,7 @@ export async function loadActionsModule(): Promise<void> {
 }
 
 function enqueueRequest(request: ChangeRequest): void {
-  // Until now, the page may show findings that the build computed for the initial config.
+  // The page starts with findings that the build computed for the initial config. A change outdates them.
   discardPrecomputedResults()
   // If the user changes one control several times in a row, only the last request counts.
   const repeatsLastControl = request.controlId !== undefined && queue.at(-1)?.controlId === request.controlId
@@ -174,37 +174,38 @@ function enqueueRequest(request: ChangeRequest): void {
 
 /**
  * Performs the queued requests in order. It is synchronous unless something must be loaded. Each request
- * takes four steps:
- * 1. Load what the actions need in order to run: their code, and the charts that they read.
- * 2. Compute the next config.
- * 3. If the next config uses other charts, load what the page needs to show that config.
- * 4. Remove the request from the queue, and show the next config.
+ * takes four steps.
  */
 async function processQueue(): Promise<void> {
   isProcessingQueue = true
   try {
+    // The queue can change during each `await`. A failed load drops its request, and a newer request for the
+    // same control replaces it.
     while (queue[0]) {
       const request = queue[0]
+
+      // 1. Load what the actions need in order to run: their code, and the charts that they read.
       const loadForActions = startLoadForActions(request)
       if (loadForActions) {
-        // The queue can change during the wait, so the loop starts again with whatever is first by then.
-        await awaitLoad(request, loadForActions)
+        await awaitLoadOrDropRequest(request, loadForActions)
         continue
       }
 
+      // 2. Compute the next config.
       const outcome = computeOutcome(request)
+
+      // 3. If the next config uses other charts than the current config, load them and switch the page to
+      //    them.
+      let catalog = getWizardState().catalog
       const loadForNextConfig = outcome.nextConfig ? loadConfigCharts(outcome.nextConfig) : null
-      if (!loadForNextConfig) {
-        finishRequest(request, outcome, getWizardState().catalog)
-        continue
+      if (loadForNextConfig) {
+        const switchToLoadedChart = await awaitLoadOrDropRequest(request, loadForNextConfig)
+        const isStillQueued = queue[0] === request
+        if (!switchToLoadedChart || !isStillQueued) continue
+        catalog = switchToLoadedChart()
       }
 
-      // The load yields a function that makes the loaded chart the current one, and returns its catalog.
-      const switchToLoadedChart = await awaitLoad(request, loadForNextConfig)
-      // The request has left the queue if the load failed, or if the user changed the same control again.
-      const wasRequestDropped = queue[0] !== request
-      if (wasRequestDropped) continue
-      const catalog = switchToLoadedChart?.() ?? getWizardState().catalog
+      // 4. Remove the request from the queue, and show the next config.
       finishRequest(request, outcome, catalog)
     }
   } finally {
@@ -231,7 +232,10 @@ async function loadOtherChart(chartId: string): Promise<void> {
 }
 
 /** Waits for a load. If it fails, the request is dropped and the result is null. */
-async function awaitLoad<Result>(request: ChangeRequest, load: Promise<Result>): Promise<Result | null> {
+async function awaitLoadOrDropRequest<Result>(
+  request: ChangeRequest,
+  load: Promise<Result>,
+): Promise<Result | null> {
   useWaitingRequests.setState(queue, true)
   return holdExportsDuringLoad(load).catch((error: unknown) => {
     reportLoadFailure(error)
@@ -270,14 +274,14 @@ function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome,
   queue = queue.slice(1)
   if (nextConfig) {
     lastUndoGroup = request.undoGroup
-    // The page marks the lines of the values file that differ from `viewBeforeEdit`. With null, it marks
-    // none. The user needs no marks while stepping through the undo history, or after replacing the whole
-    // text.
-    const isInsideUndoHistory = history.redoStack.length > 0
-    const isTextReplaced = nextConfig.text !== stateBefore.config.text
-    const viewBeforeEdit = isInsideUndoHistory || isTextReplaced ? null : stateBefore.view
-    // To keep typing fast, the field and the values file are shown early. The findings and manifests follow
-    // one frame later.
+    // The page marks the lines that the edit has changed in the values file, by comparing with
+    // `viewBeforeEdit`. Null turns the marks off: while there are undone steps, and after the user has
+    // written the file by hand.
+    const hasUndoneSteps = history.redoStack.length > 0
+    const isFileRewritten = nextConfig.text !== stateBefore.config.text
+    const viewBeforeEdit = hasUndoneSteps || isFileRewritten ? null : stateBefore.view
+    // To keep typing fast, an edit in a field first updates only the field and the values file. The findings
+    // and manifests follow by themselves one frame later.
     const isFieldInput = listActions(request)[0]?.type === 'field'
     const wasShownEarly = isFieldInput && showValuesEarlyIfPossible(nextConfig, history)
     if (!wasShownEarly) showConfig(nextConfig, catalog, { ...history, viewBeforeEdit })
@@ -311,7 +315,7 @@ function getConfigManifests(config: Config): ReturnType<ActionEnvironment['rende
   // A chart package of the user renders asynchronously in a worker, so the manifests that are shown now are
   // used instead.
   if (isChartPackageId(config.chart)) return state.view.manifests
-  // For one frame after a keystroke, the view still has the manifests from before that edit.
+  // An edit in a field is "pending" for one frame, during which the view still has the old manifests.
   const areShownManifestsOutdated = Boolean(state.stateBeforePendingEdit)
   if (config === state.config && !areShownManifestsOutdated) return state.view.manifests
 
