@@ -36,9 +36,12 @@ import type { SymptomMatch } from './causes/match-collector.ts'
 // - A problem is a symptom of one object.
 // - An unknown failure is a line that reports a fault, but matches no symptom.
 //
-// Each symptom has a rank (`rankedAs`). The ranks roughly follow the start of a virtual cluster: from
-// rejected input, over the start of the control plane and its backing store, to the features of a running
-// cluster. The symptom with the earliest rank is taken for the cause of the others.
+// A text often shows several problems. Each symptom has a rank (`rankedAs`), and the problem with the
+// earliest rank is taken for the cause of the others. The ranks follow the start of a virtual cluster:
+// 1. Failures up to the moment when the control plane checks its settings, such as a pod without a node.
+// 2. From the rank `store-or-dependency-failure` on: later failures of the control plane.
+// 3. From the rank `feature-failure` on: failures in a virtual cluster that runs, and vague messages.
+// 4. The rank `harmless`: messages that need no action.
 
 /** A log of this length is read within seconds. */
 const maxCharacters = 20 * 1024 * 1024
@@ -61,7 +64,7 @@ export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisRef
   })
   // Only these two kinds of diagnosis have `state`, a list of sentences about the state of the cluster.
   if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
-  // If the text has a timeout, more sentences say what the user's network policy blocks.
+  // A network policy can cause timeouts. If the text has one, add sentences on what the user's policy blocks.
   return { ...diagnosis, state: [...diagnosis.state, ...explainPolicyTimeouts(input)] }
 }
 
@@ -107,8 +110,9 @@ function explainMainFault(parsedInput: ParsedDiagnosisInput): Diagnosis {
 }
 
 /**
- * Finds the symptoms in a text. If all are harmless, the text may come from a screenshot, so it tries again
- * after repairing the characters that OCR confuses.
+ * Finds the symptoms in a text. If it finds none, or only harmless ones, it searches again with typical OCR
+ * errors repaired. For example, a text that was copied from a screenshot may have `CrashLoopBack0ff` with a
+ * zero.
  */
 function findSymptomsWithOcrRepair(
   { evidence, deploymentMode }: OutputWithClusters,
@@ -158,9 +162,8 @@ function mayExplainMissingPod(
 }
 
 /**
- * Adds a problem at the front if the control plane has rejected its settings. The control plane checks its
- * settings before it connects to its backing store. So only a problem that ranks before the failures of the
- * store can matter more.
+ * Makes the unknown failure the first problem if it says that the control plane has rejected its settings. A
+ * problem that occurs even earlier in the start, such as a pod without a node, stays first.
  */
 function prependRejectedConfig(
   problems: readonly ObservedProblem[],
@@ -171,21 +174,23 @@ function prependRejectedConfig(
   const isConfigRejected = unknownFailure?.vclusterMessage?.origin === 'start-check'
   if (!isConfigRejected) return problems
   const [firstProblem] = problems
-  const failsBeforeSettingsCheck =
-    firstProblem !== undefined && isRankedBefore(firstProblem.symptom.rankedAs, 'store-or-dependency-failure')
-  if (failsBeforeSettingsCheck) return problems
+  if (firstProblem && occursNoLaterThanSettingsCheck(firstProblem)) return problems
   return [createProblemAtLine('config-refused', unknownFailure.lineIndex, outputWithClusters), ...problems]
 }
 
+/** The control plane checks its settings just before it connects to its backing store. */
+function occursNoLaterThanSettingsCheck({ symptom }: ObservedProblem): boolean {
+  return isRankedBefore(symptom.rankedAs, 'store-or-dependency-failure')
+}
+
 /**
- * Checks whether an unknown fatal error follows a problem, and matters more. It never matters more than a
- * problem that keeps the cluster from running at all. Such problems rank before the failures of single
- * features.
+ * Checks whether an unknown fatal error matters more than a problem. That is the case if the problem lets the
+ * virtual cluster run, and the fatal error comes later in the text.
  */
 function isOutweighedByFatalLine(problem: ObservedProblem, fatalLineIndex: number | null): boolean {
-  const isFollowedByFatalLine = fatalLineIndex !== null && fatalLineIndex > problem.lastLineIndex
   const keepsClusterFromRunning = isRankedBefore(problem.symptom.rankedAs, 'feature-failure')
-  return isFollowedByFatalLine && !keepsClusterFromRunning
+  if (keepsClusterFromRunning) return false
+  return fatalLineIndex !== null && fatalLineIndex > problem.lastLineIndex
 }
 
 /**
@@ -218,16 +223,18 @@ function diagnoseProblem(
     outputWithClusters: { ...outputWithClusters, deploymentMode },
   })
   const { recognizedMessage, conflict } = explanation
+  const mainSymptomId = recognizedMessage.symptom
   const otherSymptoms = describeSymptoms(allProblems, outputWithClusters).filter(
-    ({ symptom }) => symptom !== recognizedMessage.symptom,
+    ({ symptom: symptomId }) => symptomId !== mainSymptomId,
   )
   const commonFields = { state: summariseClusterState(outputWithClusters), also: otherSymptoms, conflict }
   const isInconclusive = explanation.isCauseUnknown || isMerelyResultOfFault(mainProblem.symptom)
   if (!isInconclusive) return { kind: 'cause', recognizedMessage, ...commonFields }
+  // The kind `unknown` means that the cause is unknown. The symptom is known here, so the fields for a text
+  // without a known symptom stay empty: `message`, `setting`, `reason` and `choices`.
   return {
     kind: 'unknown',
     recognizedMessage,
-    // The empty fields are only filled in if the text has no message that we know.
     message: null,
     setting: null,
     reason: null,

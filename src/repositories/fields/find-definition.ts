@@ -15,12 +15,12 @@ import type { InstallerDefinition, InstallerObject } from './installer-object.ts
 import { convertToInstallerObjects, readInstallerObjectsInDocument } from './kubernetes-objects.ts'
 import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.ts'
 
-// Collects the objects that install a release, such as its HelmRelease with its sources and the
-// Kustomizations that apply it. The result is called an "installer" here (`InstallerDefinition`), and has the
-// same form for Flux, Argo CD, Terraform and Helmfile.
+// Finds out how a release is installed, in two steps:
+// 1. Take the declaration of the release: a Terraform block, a Helmfile entry, or a Kubernetes object such as
+//    a HelmRelease.
+// 2. Collect the objects that belong to the declaration, such as the HelmRepository of a HelmRelease.
 //
-// The search starts at the "declaration" of the release (`ReleaseDefinition`): a Terraform block, a Helmfile
-// entry or a Kubernetes object.
+// The resulting "installer" has the name of the tool and all these objects.
 
 /** Where a release is declared, and which other files may belong to its installer. */
 interface ReleaseFiles {
@@ -32,16 +32,6 @@ interface ReleaseFiles {
   readonly fluxSourceFiles: readonly NamedFile[]
   /** Set if the release is in a Terraform module that another module calls. */
   readonly moduleCall?: TerraformCall | null
-}
-
-/**
- * What an installer says about its files if they were read one by one, without evaluating their folder.
- * `getFileName` turns the file of a traced value into the name that the user knows. These files are parsed
- * under that name, so it stays as it is.
- */
-const unevaluatedFileFacts = {
-  isWholeFolderEvaluated: false,
-  getFileName: (fileName: string): string => fileName,
 }
 
 const indexFilesByPath = memoizePerObject(
@@ -83,8 +73,10 @@ export function findInstallerOfCluster(
   }: Pick<ImportedCluster, 'file' | 'importedRelease' | 'tracedCluster'>,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
+  // `tracedCluster` is set if the whole folder of the cluster was evaluated, as Flux or Terraform would do
+  // it.
   if (tracedCluster) return findInstallerInEvaluatedFolder(tracedCluster, allFiles)
-  // The cluster was read from a single file, so only that file can have its Flux sources.
+  // Otherwise, the cluster was read from a single file, so only that file can have its Flux sources.
   const declaration = importedRelease.definition
   if (!declaration) return null
   return readInstaller(declaration, { declaringFile: file, allFiles, fluxSourceFiles: [file] })
@@ -106,28 +98,39 @@ export function findInstallerOfImportedRelease(
 }
 
 function findInstallerInEvaluatedFolder(
-  { tracedOwnerObjects = [], installingBlock, getFile }: TracedClusterWithFiles,
+  tracedCluster: TracedClusterWithFiles,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
-  // `installingBlock` is the Terraform block or Helmfile entry that installs the release. Flux and Argo CD
-  // have no such block. For them, `tracedOwnerObjects` already has the release's object and the objects that
-  // apply it.
-  if (!installingBlock) {
-    return createGitOpsInstaller(convertToInstallerObjects(tracedOwnerObjects), {
+  const { installingBlock, getFile } = tracedCluster
+  // Only Terraform and Helmfile install a release with a block.
+  const isFluxOrArgoCd = !installingBlock
+  if (isFluxOrArgoCd) {
+    // The evaluation has already collected the object that declares the release, and the objects that apply
+    // it.
+    const objects = convertToInstallerObjects(tracedCluster.tracedOwnerObjects ?? [])
+    return createGitOpsInstaller(objects, {
       isWholeFolderEvaluated: true,
+      // These objects refer to files by their path in the repository. Messages show the name of the opened
+      // file.
       getFileName: (filePath) => getFile(filePath).name,
     })
   }
-  const { call } = installingBlock
-  const moduleCall = call && { ...call, file: getFile(call.file) }
+  const moduleCall = installingBlock.call
   const installer = readInstaller(installingBlock.definition, {
     declaringFile: getFile(installingBlock.file),
     allFiles,
     fluxSourceFiles: [],
-    moduleCall,
+    moduleCall: moduleCall && { ...moduleCall, file: getFile(moduleCall.file) },
   })
   // `readInstaller` reads the files one by one, and does not know that their folder was evaluated.
   return installer && { ...installer, isWholeFolderEvaluated: true }
+}
+
+/** The fields that all installers get whose files are read one by one. */
+const fieldsForSeparateFiles = {
+  isWholeFolderEvaluated: false,
+  // The objects already refer to their files by the names that messages show.
+  getFileName: (fileName: string): string => fileName,
 }
 
 /** Reads an installer, starting from the declaration of its release. */
@@ -138,7 +141,7 @@ function readInstaller(
   const { declaringFile, allFiles, fluxSourceFiles, moduleCall = null } = releaseFiles
   if (declaration.format === 'hcl') {
     const blocks = collectTerraformBlocks(declaration, declaringFile, moduleCall, allFiles)
-    return { ...blocks, tool: 'Terraform', ...unevaluatedFileFacts }
+    return { ...blocks, tool: 'Terraform', ...fieldsForSeparateFiles }
   }
 
   const [document] = parseDocumentIfMap(declaration.source, declaringFile.name)
@@ -149,7 +152,7 @@ function readInstaller(
 
   const possibleFluxSources = fluxSourceFiles.flatMap(parseFileAsMaps)
   const objects = readInstallerObjectsInDocument(document, releasePath, possibleFluxSources)
-  return createGitOpsInstaller(objects, unevaluatedFileFacts)
+  return createGitOpsInstaller(objects, fieldsForSeparateFiles)
 }
 
 function readHelmfileInstaller(
@@ -164,7 +167,7 @@ function readHelmfileInstaller(
   }
   const [release, ...otherSections] = collectHelmfileSections(document, releasePath, readMapsOfFile)
   if (!release) return null
-  return { tool: 'Helmfile', objects: [release, ...otherSections], ...unevaluatedFileFacts }
+  return { tool: 'Helmfile', objects: [release, ...otherSections], ...fieldsForSeparateFiles }
 }
 
 /**
@@ -173,9 +176,9 @@ function readHelmfileInstaller(
  */
 function createGitOpsInstaller(
   [releaseObject, ...relatedObjects]: readonly InstallerObject[],
-  fileFacts: Pick<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>,
+  fileFields: Pick<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>,
 ): InstallerDefinition | null {
   if (!releaseObject) return null
   const tool = releaseObject.kind.startsWith('Application') ? 'Argo CD' : 'Flux'
-  return { tool, objects: [releaseObject, ...relatedObjects], ...fileFacts }
+  return { tool, objects: [releaseObject, ...relatedObjects], ...fileFields }
 }

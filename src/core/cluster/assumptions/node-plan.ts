@@ -4,20 +4,20 @@ import type { Config, ConfigPatch } from '../../config.ts'
 // stored as an ID in `confirmedChecks`, such as `nodes/add/2/3` (has 2, needs 3). The ID includes the counts,
 // so the user is asked again if they change.
 
-const startWithFewerPrefix = 'nodes/start/'
+const acceptedShortagePrefix = 'nodes/start/'
 const addNodesPrefix = 'nodes/add/'
 
 /** The part of the config that holds the IDs of the user's decisions, about nodes and other things. */
 type StoredDecisions = Pick<Config, 'confirmedChecks'>
 
 /**
- * The ID of the rule that reports too few nodes as a finding. It concerns the same shortage as the decision.
+ * The ID of the rule that reports too few nodes. Its finding is hidden once the user accepts the shortage.
  */
 export const missingNodesRuleId = 'antiaffinity-needs-nodes'
 
 /** Returns the ID of the decision to start with fewer nodes than all pods need. */
 export function buildAcceptedShortageId(currentCount: number, neededCount: number): string {
-  return `${startWithFewerPrefix}${currentCount}/${neededCount}`
+  return `${acceptedShortagePrefix}${currentCount}/${neededCount}`
 }
 
 /** Accepts that some pods wait until more nodes join. Changes no setting. */
@@ -62,6 +62,6 @@ export function readPlannedNodeGrowth({
 /** Lists the IDs of the decisions that are not about nodes. */
 function listOtherDecisions({ confirmedChecks }: StoredDecisions): readonly string[] {
   return confirmedChecks.filter(
-    (id) => !id.startsWith(startWithFewerPrefix) && !id.startsWith(addNodesPrefix),
+    (id) => !id.startsWith(acceptedShortagePrefix) && !id.startsWith(addNodesPrefix),
   )
 }

@@ -19,12 +19,12 @@ export function matchesLabelSelector(
 
 function matchesExpression(expression: Json, labels: Readonly<Record<string, string>>): boolean {
   const labelValue = labels[read.string(expression, ['key'])]
-  const isListed = read.list(expression, ['values']).includes(labelValue ?? null)
+  const isListed = labelValue !== undefined && read.list(expression, ['values']).includes(labelValue)
   switch (read.string(expression, ['operator'])) {
     case 'In':
-      return labelValue !== undefined && isListed
+      return isListed
     case 'NotIn':
-      return labelValue === undefined || !isListed
+      return !isListed
     case 'Exists':
       return labelValue !== undefined
     case 'DoesNotExist':

@@ -74,8 +74,8 @@ export function buildVersionCheckBlocks(
  */
 function buildChartVersionCheck(goal: DeploymentGoal): readonly PrintedCommand[] {
   const { kindAndName, chartLabel } = chooseChartLabelSource(goal.contextAfterChange)
-  // Only the end of the label is compared, because it starts with the alias in a wrapper chart. Flux may
-  // append a digest, as in `tenant-0.36.1_5f2c`.
+  // Only the version in the label is compared, because the name before it varies: a wrapper chart may give
+  // vCluster an alias such as `tenant`. Flux may append a digest, as in `tenant-0.36.1_5f2c`.
   const pattern = concatShellWords(chooseVersionPattern(goal, chartLabel), '(_|$)')
   return buildFieldCheck(goal.contextAfterChange, {
     kindAndName,
@@ -135,6 +135,7 @@ function buildFieldCheck(
   const matchCommand = pipeCommands(printFieldCommand, buildShellCommand('grep -E', pattern))
   return [
     assignShellVariable('deployed', readFieldCommand),
+    // If the field does not match, the assertion prints the field and then the message.
     buildShellAssertion(matchCommand, 'the wanted version is not deployed.', printFieldCommand),
   ]
 }

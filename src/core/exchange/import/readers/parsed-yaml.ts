@@ -9,7 +9,7 @@ import { mergeVclusterMapsIntoRelease } from '../values-file.ts'
 import { memoizeRecent } from '../../../text/memoize-recent.ts'
 import { chooseRelease } from '../choose-release.ts'
 
-// Parses a text as YAML once for all import readers, and selects the vCluster release in it.
+// Finds the releases in a YAML text, and selects the vCluster release. All import readers share the result.
 //
 // A release can come from a Kubernetes object, such as a HelmRelease, or from "plain values". Plain values
 // are maps with vCluster settings that are not inside a Kubernetes object, as in a values file.
@@ -58,8 +58,11 @@ export function parseYamlReleases(
   const { contents, releasesInObjects } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
   const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstSyntaxFailure === null
   // All plain values of the text together form one release.
-  const possibleValues = { documents, plainMaps: contents.plainMaps, canBeValuesFile }
-  const plainValuesRelease = mergeVclusterMapsIntoRelease(text, possibleValues, knownSettings)
+  const plainValuesRelease = mergeVclusterMapsIntoRelease(
+    text,
+    { documents, plainMaps: contents.plainMaps, canBeValuesFile },
+    knownSettings,
+  )
 
   const readableReleases = releasesInObjects.filter((result) => result.ok)
   const candidates = omitUsedTemplates(readableReleases, { requestedTitle: options.release })

@@ -19,19 +19,19 @@ export function fleetHasSeveralEtcdMembers({ sharedValues }: FleetInput): boolea
 }
 
 /**
- * Puts the advice to start with 1 etcd member before the note of a step, if the advice applies. It is meant
- * for installers that read from Git.
+ * Puts the advice to start with 1 etcd member before the text of an installation step, if the advice applies.
+ * The advice is meant for installers that read from Git.
  * @param clusterValuesKey where the file of one virtual cluster has its values, such as `spec.values`
  */
 export function prependEtcdStartAdvice(
   input: FleetInput,
   clusterValuesKey: string,
-  stepNote: string,
+  stepText: string,
 ): string {
-  if (!fleetHasSeveralEtcdMembers(input)) return stepNote
+  if (!fleetHasSeveralEtcdMembers(input)) return stepText
   const replicasKey = [clusterValuesKey, ...valuePaths.controlPlaneReplicas].join('.')
   const advice = t`Several etcd members that start at the same time may form separate clusters. First set ${replicasKey} to 1 for each new virtual cluster, and push. Remove that setting when its pod is ready.`
-  return `${advice} ${stepNote}`
+  return `${advice} ${stepText}`
 }
 
 /**
