@@ -39,6 +39,7 @@ export const messages = {
   missingNamesHint: () => t`Without name and namespace, the commands have placeholders.`,
   prefilledFromCommentsHint: () =>
     t`Filled in from the comments of the file. Check that this is what is running.`,
+  /** `do-not-commit` is the folder for the files with secrets. */
   settingsInSecondFileWarning: () =>
     t`Some settings are in a second file, in do-not-commit. To plan an upgrade, paste the output of helm get values instead.`,
   installerLabel: () => t`Installed with`,

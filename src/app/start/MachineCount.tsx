@@ -18,7 +18,7 @@ export default function MachineCount({ config }: { readonly config: Config }): R
   // The current count is offered even if it is not a usual one.
   const offeredCounts = [...new Set([...usualCounts, currentCount])].map(String)
   const canRunSeveralControlPlanes = backingStore !== 'sqlite'
-  // Several control planes need at least three machines.
+  // With fewer than three machines, the plan has only one control plane, even if the store allows several.
   const hasTooFewMachinesForReplicas = canRunSeveralControlPlanes && controlPlaneCount === 1
   return (
     <div className={styles['count']}>

@@ -21,7 +21,9 @@ import { resolveDeploymentMode } from './assumptions/assume.ts'
 
 // Works out what a config would do to a virtual cluster that is already running (`config.cluster.previous`).
 // It renders the chart twice, with the running values and with the new ones, and compares the results.
-// The optional parameter `fastEncodings`, which many functions pass on, only speeds up the rendering.
+//
+// Many functions pass on `fastEncodings`. These are optional encoders, such as for base64, that only speed up
+// the rendering.
 
 /** Caches the rendered running release, which most edits do not affect. */
 const runningReleaseCache = new WeakMap<
@@ -51,15 +53,15 @@ export function analyseRunningChanges(
   renderedConfig?: RenderedConfig,
   followsUpgradePlan = false,
 ): ChangeAnalysis | null {
-  const releaseOfRunningValues = renderRunningRelease(config, loadedChart, fastEncodings)
-  if (!releaseOfRunningValues) return null
+  const runningReleaseAsRendered = renderRunningRelease(config, loadedChart, fastEncodings)
+  if (!runningReleaseAsRendered) return null
   const newRelease = toRenderedRelease(
     config,
     renderedConfig ?? renderConfig(config, loadedChart, fastEncodings),
   )
-  // A cluster on the Docker driver is often created without values. Only the new values then show how it
-  // runs.
-  const runningRelease = withDeploymentMode(releaseOfRunningValues, newRelease.deploymentMode)
+  // The running values may not show the deployment mode: a cluster on the Docker driver is often created
+  // without any values. So the running release takes the mode of the new release.
+  const runningRelease = withDeploymentMode(runningReleaseAsRendered, newRelease.deploymentMode)
   const effects = followsUpgradePlan
     ? listStepwiseUpgradeEffects(
         runningRelease,
@@ -77,10 +79,7 @@ export function analyseRunningChanges(
   }
 }
 
-/**
- * Renders a config so that it can be compared with another one. If the config keeps the minor version that
- * runs, it also keeps the running patch release, unless the user has asked for the latest one.
- */
+/** Renders a config into a release that can be compared with another release. */
 export function renderReleaseForComparison(
   config: Config,
   loadedChart: LoadedChart,
@@ -89,28 +88,34 @@ export function renderReleaseForComparison(
   return toRenderedRelease(config, renderConfig(config, loadedChart, fastEncodings))
 }
 
-/** Renders `overrides` with exactly the version of `loadedChart`, such as 0.24.2, even if 0.24.1 runs. */
+/**
+ * Renders `overrides` with exactly the version of `loadedChart`. For example, if 0.24.2 is loaded and 0.24.1
+ * runs, it renders 0.24.2.
+ */
 export function renderReleaseWithGivenPatchVersion(
   config: Config,
   loadedChart: LoadedChart,
   overrides: JsonObject,
   fastEncodings?: ChartRenderEncoders,
 ): RenderedRelease {
-  const cluster = withPatchChoice(config.cluster, { keepsRunningPatch: false })
-  const configToRender = { ...config, cluster, chart: loadedChart.catalog.minor, overrides }
+  const configToRender = {
+    ...withPatchRelease(config, 'loaded'),
+    chart: loadedChart.catalog.minor,
+    overrides,
+  }
   return renderReleaseForComparison(configToRender, loadedChart, fastEncodings)
 }
 
 /**
- * Overrules the user's choice of whether to keep the running patch release. The config stores the opposite of
- * that choice as `previous.isPatched`.
+ * Returns a config that is rendered with the patch release of the loaded chart (such as 0.24.2), or with the
+ * patch release that runs (such as 0.24.1).
  */
-function withPatchChoice(
-  cluster: Config['cluster'],
-  { keepsRunningPatch }: { readonly keepsRunningPatch: boolean },
-): Config['cluster'] {
-  if (!cluster.previous) return cluster
-  return { ...cluster, previous: { ...cluster.previous, isPatched: !keepsRunningPatch } }
+function withPatchRelease(config: Config, patchRelease: 'loaded' | 'running'): Config {
+  const { cluster } = config
+  if (!cluster.previous) return config
+  // `isPatched` is the stored name for "upgrade to the patch release of the loaded chart".
+  const previous = { ...cluster.previous, isPatched: patchRelease === 'loaded' }
+  return { ...config, cluster: { ...cluster, previous } }
 }
 
 function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): RenderedRelease {
@@ -150,8 +155,11 @@ function renderRunningRelease(
     cached?.config.release === config.release && cached.config.cluster.kubeVersion === kubeVersion
   if (isCacheValid) return cached.release
 
-  const cluster = withPatchChoice(config.cluster, { keepsRunningPatch: true })
-  const runningConfig = { ...config, cluster, chart: runningMinor, overrides: runningValues }
+  const runningConfig = {
+    ...withPatchRelease(config, 'running'),
+    chart: runningMinor,
+    overrides: runningValues,
+  }
   const release = {
     ...renderReleaseForComparison(runningConfig, runningChart, fastEncodings),
     firstInstalledMinor,

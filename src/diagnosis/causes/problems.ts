@@ -7,7 +7,7 @@ import type { ParsedOutput } from '../evidence/evidence.ts'
 import { listObjectsWithClusters } from '../evidence/object-membership.ts'
 import { type ObjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { getSymptomById } from './symptom-lookup.ts'
-import { comparePrecedenceGroups, isRankedBefore } from '../symptoms/precedence-groups.ts'
+import { comparePrecedenceGroups } from '../symptoms/precedence-groups.ts'
 import type { PastedObject } from '../evidence/seen-object.ts'
 import type { SymptomMatch } from './match-collector.ts'
 
@@ -26,17 +26,20 @@ export interface ObservedProblem extends Pick<SymptomMatch, 'symptom' | 'logSour
   readonly proofNote?: string
 }
 
-/** The parsed text, and the virtual clusters that it is about. */
+/** The pasted text, and the virtual clusters that it is about. */
 export interface OutputWithClusters {
   /** The lines and objects of the pasted text. */
   readonly evidence: ParsedOutput
-  /** Virtual clusters that the text itself names. */
+  /** The virtual clusters whose names appear in the pasted text. */
   readonly clustersNamedInText: VirtualClusters
-  /** The cluster that the user's file and options name; null if they name none. */
+  /**
+   * The virtual cluster that the user asks about, with a values file or with options. Null if there is none.
+   */
   readonly requestedCluster: VirtualCluster | null
   /**
-   * The clusters to which objects can be assigned. These are the clusters that the text names. The requested
-   * cluster is added if the text shows its objects, or names no other cluster.
+   * The virtual clusters to which an object in the text may belong:
+   * - all of `clustersNamedInText`
+   * - `requestedCluster`, if the text shows its objects or names no other cluster
    */
   readonly knownClusters: VirtualClusters
   /** Null if the control plane runs in a host cluster, or if that is unknown. */
@@ -70,9 +73,6 @@ interface RankedProblem extends ObservedProblem {
   readonly matchLength: number
 }
 
-/** Matches the lines that vCluster and etcd log when they start. */
-const programStartPattern = /\tvCluster version\t|"msg":"starting an etcd server"/
-
 /**
  * Lists all problems, with causes before their consequences.
  * @param stateProblems problems that were concluded from the state of objects instead of from a message
@@ -82,10 +82,7 @@ export function findProblems(
   stateProblems: readonly ObservedProblem[],
   output: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  // The list has an entry for every line of the text, so its indices are line indices.
-  const latestRestartLineIndex = output.evidence.faultCandidateLines.findLastIndex((text) =>
-    programStartPattern.test(text),
-  )
+  const latestRestartLineIndex = findLatestRestartLineIndex(output.evidence)
   const matchedProblems = symptomMatches
     .filter(({ symptom }) => symptom.rankedAs !== 'harmless')
     .map((symptomMatch) => toRankedProblem(symptomMatch, output))
@@ -97,9 +94,18 @@ export function findProblems(
   const problems = [...matchedProblems, ...rankedStateProblems].toSorted((a, b) =>
     compareProblems(a, b, latestRestartLineIndex),
   )
-  // The text proves this problem, so it comes before all others.
+  // A pod that calls an old address of the Kubernetes API is a proven cause, so that problem comes first.
   const oldAddressProblem = findOldAddressProblem(output)
   return oldAddressProblem ? [oldAddressProblem, ...problems] : problems
+}
+
+/** Matches the lines that vCluster and etcd log when they start. */
+const programStartPattern = /\tvCluster version\t|"msg":"starting an etcd server"/
+
+/** Returns the index of the last line at which vCluster or etcd starts, or -1 if there is none. */
+function findLatestRestartLineIndex({ faultCandidateLines }: ParsedOutput): number {
+  // `faultCandidateLines` is the whole text, in which lines such as outdated events are made empty.
+  return faultCandidateLines.findLastIndex((text) => programStartPattern.test(text))
 }
 
 /** Puts the more likely root cause first. */
@@ -133,8 +139,7 @@ const maxExaminedLines = 200
  */
 function toRankedProblem(symptomMatch: SymptomMatch, output: OutputWithClusters): RankedProblem {
   const { symptom, logSources, lineIndices, lastLineIndex, longestMatchLength } = symptomMatch
-  // A node that is not ready matters only if an affected pod runs on it. Null means that no node is ruled
-  // out.
+  // A node that is not ready matters only if an affected pod runs on it. With null, every node matters.
   const relevantNodes = symptom.id === 'node-not-ready' ? findRelevantNodes(output) : null
   const examineLine = (lineIndex: number): Occurrence => {
     const subject = findObjectOfLine(lineIndex, output.evidence, output.knownClusters)
@@ -152,23 +157,30 @@ function toRankedProblem(symptomMatch: SymptomMatch, output: OutputWithClusters)
   return { symptom, logSources, lastLineIndex, matchLength: longestMatchLength, ...closest }
 }
 
+/** Returns how close the object on a line is to the virtual cluster. */
 function measureDistance(
   { role }: ObjectOfLine,
   lineIndex: number,
-  { rankedAs }: Symptom,
+  symptom: Symptom,
   { evidence, clustersNamedInText }: OutputWithClusters,
 ): Distance {
   const objectOnLine = evidence.rowObjectsByLine.get(lineIndex)
   // An event proves no recovery, because Kubernetes reports some faults of volume claims as normal events.
   if (objectOnLine?.isReady === true && objectOnLine.kind !== 'event') return 'recovered'
-  const isOutsideVcluster = role === 'other'
-  if (isOutsideVcluster) return 'foreign'
-  // Symptoms with the rank `effect-of-another-fault` or a later rank are unspecific. For example, they only
-  // say that a pod is waiting.
-  const isUnspecificSymptom = !isRankedBefore(rankedAs, 'effect-of-another-fault')
-  const belongsToNoNamedCluster = role === 'unknown' && clustersNamedInText.size > 0
-  if (isUnspecificSymptom && belongsToNoNamedCluster) return 'unrelated'
-  return role === 'workload' ? 'workload' : 'own'
+  // The role `other` means that the object is proven not to belong to vCluster.
+  if (role === 'other') return 'foreign'
+  if (role === 'workload') return 'workload'
+  // An object with an unknown role is taken for a part of the virtual cluster, with one exception: the text
+  // names virtual clusters, nothing links the object to them, and the symptom could have any cause.
+  const isLinkedToNoNamedCluster = role === 'unknown' && clustersNamedInText.size > 0
+  return isLinkedToNoNamedCluster && isVagueSymptom(symptom) ? 'unrelated' : 'own'
+}
+
+/** Checks whether a symptom names no cause, such as "the pod is waiting". */
+function isVagueSymptom({ rankedAs }: Symptom): boolean {
+  // Symptoms are ranked in groups, from the specific to the vague.
+  const firstVagueGroup = 'effect-of-another-fault'
+  return comparePrecedenceGroups(rankedAs, firstVagueGroup) >= 0
 }
 
 /**

@@ -112,9 +112,9 @@ function buildFileInput(
   const redactedConfig = decision.foundSecrets.redactedConfig
   const secretsToMove = { redactedSecrets: decision.foundSecrets.inValues }
   if (decision.secretHandling === 'separateFiles') {
-    // The values keep their real secrets, because the separate files need them. But the committed files get
-    // the user's comments from `config.text`, and a comment may contain a secret. So the view, which has the
-    // YAML for these files, is derived from the redacted text.
+    // The values keep their real secrets, because the separate files need them. But the user's comments in
+    // `config.text` may contain a secret too, and the view copies those comments into the committed files. So
+    // the view is derived from the redacted text.
     const viewWithRedactedComments = operations.deriveView({ ...config, text: redactedConfig.text })
     return { ...unchangedInput, secrets: secretsToMove, view: viewWithRedactedComments }
   }
@@ -219,6 +219,7 @@ function buildInstallerGuide(fleet: Fleet | null, context: DeliveryContext): Ins
   const placeholderSteps = hasPlaceholders
     ? listStepsToReplacePlaceholders(secretStepsInput, secretPlaceholder)
     : []
+  // This list is empty unless the guide has separate files with secrets.
   const separateFileSteps = listStepsToStoreSecrets(secretStepsInput)
   return {
     ...guide,

@@ -108,8 +108,8 @@ function pickBestPathEndMatches(entries: readonly SearchEntry[], query: string):
   const matchesInThisVersion = matches.filter(({ onlyInOtherVersions }) => !onlyInOtherVersions)
   // A key in camel case, such as `dnsConfig`, is specific. A key in lowercase, such as `name`, may be meant
   // as an ordinary word.
-  const areAllKeysLowerCase = matches.every(({ path }) => path.at(-1) === lowerCaseQuery)
-  const isOrdinaryWord = areAllKeysLowerCase && !isPathQuery(query)
+  const areAllMatchedKeysLowerCase = matches.every(({ path }) => path.at(-1) === lowerCaseQuery)
+  const isOrdinaryWord = areAllMatchedKeysLowerCase && !isPathQuery(query)
   if (isOrdinaryWord) return matchesInThisVersion.slice(0, maxOrdinaryWordMatches)
   return matchesInThisVersion.length > 0 ? matchesInThisVersion : matches
 }
@@ -135,9 +135,9 @@ function findEntriesOfGoals(indexes: readonly SearchIndex[], query: string): Goa
 }
 
 /**
- * Ranks the entries for goals that only a part of the query describes. A setting is better than these entries
- * if its path, title or synonyms contain every word of the query. If there is no better setting, the entries
- * count as direct matches.
+ * Ranks the entries for goals that only a part of the query describes. A full-text hit is a better result if
+ * its path, title or synonyms contain every word of the query. Such hits are put before the goals. Without
+ * such hits, the goals count as direct matches.
  */
 function rankPartialGoals(
   goalEntries: readonly SearchEntry[],

@@ -53,17 +53,17 @@ export function joinItems(path: string, items: readonly KeyedItem[]): Json | und
 /**
  * Removes all items that have `key`, and inserts `newItems` at the first of these positions that exists:
  * 1. where the last item with `key` was
- * 2. before the first item for which `mustFollowNewItems` is true
+ * 2. before the first item for which `belongsAfterNewItems` is true
  * 3. at the end
  */
 export function replaceItems(
   items: readonly KeyedItem[],
   key: string,
   newItems: readonly KeyedItem[],
-  mustFollowNewItems: (item: KeyedItem) => boolean = () => false,
+  belongsAfterNewItems: (item: KeyedItem) => boolean = () => false,
 ): readonly KeyedItem[] {
   let insertIndex = items.findLastIndex((item) => item.key === key)
-  if (insertIndex === -1) insertIndex = items.findIndex(mustFollowNewItems)
+  if (insertIndex === -1) insertIndex = items.findIndex(belongsAfterNewItems)
   if (insertIndex === -1) insertIndex = items.length
   const hasOtherKey = (item: KeyedItem): boolean => item.key !== key
   const itemsBefore = items.slice(0, insertIndex).filter(hasOtherKey)
@@ -82,10 +82,10 @@ export function withKeyedItem(
   keyOrder: readonly string[] = [],
 ): JsonObject {
   // A key that is not in `keyOrder` has the index -1, so its item comes before all listed ones.
-  const mustFollowItem = (other: KeyedItem): boolean =>
+  const belongsAfterItem = (other: KeyedItem): boolean =>
     keyOrder.indexOf(other.key) > keyOrder.indexOf(item.key)
   const oldItems = splitSettingIntoItems(path, getDottedValue(values, path))
-  const newItems = replaceItems(oldItems, item.key, [item], mustFollowItem)
+  const newItems = replaceItems(oldItems, item.key, [item], belongsAfterItem)
   return withDottedValue(values, path, joinItems(path, newItems))
 }
 

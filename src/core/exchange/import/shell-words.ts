@@ -115,7 +115,7 @@ const parenthesesSource = /\((?:[^()\n]|\([^()\n]*\))*\)/.source
 
 /**
  * Matches a command that prints the folder of the script, or one above it: `$(dirname "$0")`,
- * `$(cd … && pwd)`.
+ * `$(cd … && pwd)`. The lookahead checks the name of the command, and the rest matches the whole `$(…)`.
  */
 const scriptFolderCommandPattern = new RegExp(
   String.raw`(?=\$\( ?(?:dirname|cd|git rev-parse) )\$\((?:[^()\n]|${parenthesesSource}){1,200}\)`,
@@ -150,6 +150,7 @@ function replaceByGroups(
   pattern: RegExp,
   replace: (groups: NamedGroups, match: string) => string,
 ): string {
+  // `replaceAll` passes the named groups as the last argument of its callback.
   return text.replaceAll(pattern, (match, ...details: unknown[]) =>
     replace(details.at(-1) as NamedGroups, match),
   )

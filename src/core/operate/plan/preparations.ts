@@ -37,8 +37,8 @@ import { buildHostlessCheckBlocks } from './without-host.ts'
 // The steps of an upgrade plan that come before the first change in the cluster: checks, copies of images,
 // permissions and a maintenance window.
 //
-// The plan may only assume the name or namespace of the release. Its commands then have the placeholders NAME
-// and NAMESPACE instead. The imported functions that end in `ForCommands` put in these placeholders.
+// Sometimes we do not know the real name or namespace of the release. The printed commands then contain the
+// placeholder NAME or NAMESPACE, which the user replaces.
 
 /** Returns all steps before the first change of the virtual cluster. */
 export function buildPreparationSteps(
@@ -80,15 +80,13 @@ function describeRunningVersion({ hasLegacyValuesFormat, runningRelease: { catal
   return catalog.userChart?.version ?? catalog.chartVersion
 }
 
-/**
- * Tells the user to replace NAME and NAMESPACE, as far as the plan only assumes them. Without a host cluster,
- * there is no namespace to replace.
- */
+/** Tells the user to replace NAME and NAMESPACE. Returns no block if the commands contain neither. */
 function buildPlaceholderHint({
   assumedReleaseFields = [],
   runningRelease,
 }: PlanInput): readonly RunbookBlock[] {
   const hasHostCluster = !runningRelease.deploymentMode
+  // Without a host cluster, the commands contain no namespace.
   const fieldsInCommands = hasHostCluster
     ? assumedReleaseFields
     : assumedReleaseFields.filter((field) => field === 'name')
@@ -99,16 +97,15 @@ function buildPlaceholderHint({
   ]
 }
 
-/**
- * Returns commands that confirm the context, the release and its replicas. Unlike `helm list`, `helm history`
- * fails if the release is missing.
- */
+/** Returns commands that show the kubectl context, the status of the release, and its replicas. */
 function buildReleaseCheckBlocks(
   input: PlanInput,
   runbookContext: RunbookContext,
   version: string,
 ): readonly RunbookBlock[] {
   const commands = [buildShellCommand('kubectl config current-context')]
+  // We print `helm history` instead of `helm list`, because only `helm history` fails if the release is
+  // missing.
   const releaseStatusCommand = isReleaseKnownToHelm(runbookContext)
     ? buildReleaseHelmCommand(runbookContext, 'history', ['--max', '1'])
     : getInstallerOperations(input.installer).buildStatusCommand?.(getInstallerForCommands(input))
@@ -135,14 +132,16 @@ export function findNewHostChecks(input: PlanInput, newRelease: RenderedRelease)
   return omitAlreadyCoveredChecks(openChecks, runningChecks)
 }
 
+/** Lists the checks for everything that a release needs from the host cluster. */
 function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
-  // Each check has a command, so it must use the same name and namespace as the other commands.
-  const upgradeConfig = { ...input.config, release: { ...getReleaseForCommands(input), isUpgrade: true } }
-  return listHostChecks(upgradeConfig, {
-    ...renderWithNamesForCommands(input, release),
-    setUps: input.getLintEnvironment?.(release).setUps,
-    lacksClusterRole: lacksNeededClusterRole(input, release),
-  })
+  // Each check prints a command. Like all commands of the plan, it needs the placeholders NAME and NAMESPACE
+  // if the real names are unknown. So both the config and the manifests get those placeholders.
+  const config = { ...input.config, release: { ...getReleaseForCommands(input), isUpgrade: true } }
+  const { manifests, effectiveValues } = renderWithNamesForCommands(input, release)
+  // A set-up, such as a proxy, can add checks of its own.
+  const setUps = input.getLintEnvironment?.(release).setUps
+  const lacksClusterRole = lacksNeededClusterRole(input, release)
+  return listHostChecks(config, { manifests, effectiveValues, setUps, lacksClusterRole })
 }
 
 /**
@@ -169,12 +168,11 @@ function buildHostCheckSteps(hostChecks: readonly HostCheck[]): readonly PlanSte
   return [{ id: 'check-host', title: t`Check the host cluster`, blocks }]
 }
 
-/**
- * Returns the command that creates a missing Secret. A help of the kind `preparation` has this command as its
- * text. For any other check, the list is empty.
- */
+/** Returns the command that creates the Secret that a check requires. Returns no blocks for other checks. */
 function buildCreateSecretBlocks({ requiredObject, help }: HostCheck): readonly RunbookBlock[] {
-  if (requiredObject.kind !== 'Secret' || help?.kind !== 'preparation') return []
+  if (requiredObject.kind !== 'Secret') return []
+  // The kind `preparation` means that `help.text` is the command that creates the required object.
+  if (help?.kind !== 'preparation') return []
   return [
     runbookBlock.introduction(
       t`If the Secret ${requiredObject.name} is missing, fill in its values and create it:`,

@@ -50,8 +50,9 @@ export const nodeSelectionSetUp: SetUp = {
 }
 
 /**
- * Returns the overrides after a change of the form, in which etcd and CoreDNS are updated. A component that
- * the change turns on gets the user's answer. A component that it turns off is reset to `any`.
+ * Keeps etcd and CoreDNS in line with the user's answer after a change of the form, and returns the new
+ * overrides. For example, the answer is `no-spot` and the change turns on etcd. Then etcd gets `no-spot` too.
+ * A component that the change turns off is reset to `any`.
  */
 function applyAnswerToEtcdAndCoreDns(before: FormState, after: FormState): JsonObject {
   let values = after.config.overrides
@@ -66,13 +67,14 @@ function applyAnswerToEtcdAndCoreDns(before: FormState, after: FormState): JsonO
   // These list the components that are turned on and follow the answer.
   const activePathsBefore = listSchedulingPaths(before)
   const activePathsAfter = listSchedulingPaths(after)
-  // The control plane can get a pool name that the other components lack, for example when the wizard
-  // restores an earlier name. The answer is then written again, which copies the name.
-  const mustCopyPoolName = answerBefore === 'pool' && !hasPoolName(before) && hasPoolName(after)
+  // If the change names the pool of the control plane, etcd and CoreDNS need that name too.
+  const wasPoolJustNamed = answerBefore === 'pool' && !hasPoolName(before) && hasPoolName(after)
   for (const schedulingPath of [schedulingPathByComponent.etcd, schedulingPathByComponent.coredns]) {
     const wasOn = activePathsBefore.includes(schedulingPath)
     const isOn = activePathsAfter.includes(schedulingPath)
-    if (isOn === wasOn && !mustCopyPoolName) continue
+    const needsUpdate = isOn !== wasOn || wasPoolJustNamed
+    if (!needsUpdate) continue
+    // Writing the answer `pool` copies the pool name from the control plane in `sourceConfig`.
     values = writeComponentNodesAnswer(values, {
       schedulingPath,
       answer: isOn ? answerBefore : 'any',
@@ -82,6 +84,7 @@ function applyAnswerToEtcdAndCoreDns(before: FormState, after: FormState): JsonO
   return values
 }
 
+/** Checks whether the node selector of the control plane has the name of a pool. */
 function hasPoolName({ config }: FormState): boolean {
   const selector = getDottedValue(config.overrides, `${schedulingPathByComponent.controlPlane}.nodeSelector`)
   return poolNameLens.read(selector) !== undefined
@@ -130,8 +133,11 @@ function translateNodeLabels(oldValues: JsonObject, change: PlatformChange): Jso
 }
 
 /**
- * Replaces the label that selects the node pool with the usual label of the new platform. Two kinds of label
- * are kept: a custom label, and a label that works on the new platform too, such as Karpenter's.
+ * Replaces the label that selects the node pool with the usual label of the new platform. It replaces only:
+ * - the usual label of the old platform
+ * - any other well-known pool label that does not work on the new platform
+ *
+ * So a custom label is kept.
  */
 function translatePoolLabel(
   selector: Json | undefined,
@@ -142,9 +148,9 @@ function translatePoolLabel(
   const newPlatformLabels = listPossibleNodeProvisioners(newPlatform).map(
     (provisioner) => provisioner.poolLabel,
   )
-  const isLabelOfOtherPlatform = poolLabels.includes(labelKey) && !newPlatformLabels.includes(labelKey)
-  if (!isUsualLabelOfOldPlatform && !isLabelOfOtherPlatform) return selector
-  return withNodePool(selector, { labelKey: getPoolLabel(newPlatform), name })
+  const isUnsupportedPoolLabel = poolLabels.includes(labelKey) && !newPlatformLabels.includes(labelKey)
+  const shouldReplace = isUsualLabelOfOldPlatform || isUnsupportedPoolLabel
+  return shouldReplace ? withNodePool(selector, { labelKey: getPoolLabel(newPlatform), name }) : selector
 }
 
 /** Changes the spot labels to those of the new platform, unless the user has edited them. */
