@@ -145,7 +145,8 @@ function useTitleAndFocus(
     const requestedTarget = takeFocusRequest()
     const isTypingSearch = useSearchQuery.getState().text !== ''
     if (isTypingSearch) return
-    const shouldFocusViewTitle = hasJustOpened.current && document.activeElement?.id !== 'search'
+    const isSearchBoxFocused = document.activeElement?.id === 'search'
+    const shouldFocusViewTitle = hasJustOpened.current && !isSearchBoxFocused
     // The focus falls to the body if its element was removed with the previous setting.
     const isFocusLost = document.activeElement === document.body
     hasJustOpened.current = false
@@ -166,6 +167,7 @@ function handleFocusRequest(): void {
 
 function focusDetailPane(target: FocusTarget): void {
   if (target === 'control') retryUntilRendered(tryToFocusControl)
+  // The heading needs no retry. But this call also cancels an earlier wait for a control.
   else retryUntilRendered(focusHeading)
 }
 

@@ -20,7 +20,6 @@ import {
   type ClusterDifference,
   findInstallerHeadline,
   mergeValuesThatFluxPreserves,
-  isHarmful,
   listInstallerFieldEffects,
   describeReplacement,
   type UnknownReason,
@@ -34,10 +33,13 @@ import type { AffectedCluster } from './repositories-report.ts'
 
 // Works out what the change of a repository does to one of its virtual clusters, which may be replaced,
 // added, removed or changed.
+//
+// A `ClusterDifference` has a snapshot of the virtual cluster `before` and `after` the change. One of them is
+// null if the cluster is added or removed. `latestSnapshot` is `after`, or `before` for a removed cluster.
 
 interface RenderedChange {
-  readonly before: RenderedRelease
-  readonly after: RenderedRelease
+  readonly oldRendering: RenderedRelease
+  readonly newRendering: RenderedRelease
   /** The paths of values that have errors only after the change. */
   readonly invalidPaths: readonly Path[]
   readonly warnings: readonly PlanReportWarning[]
@@ -120,10 +122,8 @@ function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCl
   const { installerReport } = difference
   const installerEffects = listInstallerFieldEffects(installerReport)
   // Only a harmful change of the installer matters more than the unknown version.
-  const isHarmRequired = true
-  const installerTitle = installerReport.changes.some(isHarmful)
-    ? findInstallerHeadline(installerReport, isHarmRequired)
-    : null
+  const requiresHarmfulChange = true
+  const installerTitle = findInstallerHeadline(installerReport, requiresHarmfulChange)
   return {
     ...createEmptyAssessment(difference),
     change: getUpdateKind(installerEffects),
@@ -136,15 +136,16 @@ function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCl
 /** Compares the installer's fields and the rendered objects of a release that keeps its identity. */
 function assessUpdate(
   difference: ClusterDifference,
-  { before, after, invalidPaths, warnings }: RenderedChange,
+  { oldRendering, newRendering, invalidPaths, warnings }: RenderedChange,
 ): AffectedCluster {
-  const releaseEffects = [...listChangeEffects(before, after, invalidPaths)]
+  const releaseEffects = [...listChangeEffects(oldRendering, newRendering, invalidPaths)]
   if (difference.losesNamespace) releaseEffects.unshift(namespacePrunedEffect)
-  const rows = buildChangeRows(before, after, releaseEffects)
+  const rows = buildChangeRows(oldRendering, newRendering, releaseEffects)
   const allEffects = addInstallerEffects(releaseEffects, difference.installerReport)
   const title = chooseUpdateTitle(difference, { allEffects, releaseEffects, rows })
 
   const notes = listUnknownTitles(difference).filter((unknownTitle) => unknownTitle !== title)
+  // `isInstallerFound` is null if we cannot tell, which needs no note.
   if (difference.latestSnapshot.isInstallerFound === false)
     notes.push('We did not find what installs it. The effects apply if it runs.')
   notes.push(...warnings.map(formatWarning))
@@ -174,8 +175,8 @@ function chooseUpdateTitle(
   const [unknownTitle] = listUnknownTitles(difference)
   if (unknownTitle !== undefined && !hasHarmfulEffect(update.allEffects)) return unknownTitle
   // If the release itself is harmed, a change of the installer gives the title only if it is harmful too.
-  const isHarmRequired = hasHarmfulEffect(update.releaseEffects)
-  const installerTitle = findInstallerHeadline(difference.installerReport, isHarmRequired)
+  const requiresHarmfulChange = hasHarmfulEffect(update.releaseEffects)
+  const installerTitle = findInstallerHeadline(difference.installerReport, requiresHarmfulChange)
   return installerTitle ?? buildChangeHeadline(update.rows, update.releaseEffects).title
 }
 
@@ -209,14 +210,13 @@ async function renderSingleRelease(
 ): Promise<RenderedRelease | null> {
   const renderedChange = await renderChange(release, release, fallbackChartVersion)
   if (!renderedChange) return null
-  const isAcceptedByChart = renderedChange.before.helmRejections.length === 0
-  return isAcceptedByChart ? renderedChange.before : null
+  const isAcceptedByChart = renderedChange.oldRendering.helmRejections.length === 0
+  return isAcceptedByChart ? renderedChange.oldRendering : null
 }
 
 /**
- * Renders the values before and after the change, each with its chart; null if a chart version is not
- * available. A side without a version takes that of the other side, else `fallbackChartVersion`, else the
- * newest that fits the old values.
+ * Renders the values before and after the change, each with its chart. Returns null if a chart version is not
+ * available. A release without a version takes the version of the other release.
  */
 async function renderChange(
   oldRelease: ImportedRelease,
@@ -225,6 +225,7 @@ async function renderChange(
 ): Promise<RenderedChange | null> {
   const oldVersion = getChartVersion(oldRelease)
   const newVersion = getChartVersion(newRelease)
+  // This version is used if neither release has one. `targetMinor` is then a version that fits the values.
   const assumedVersion = fallbackChartVersion ?? oldRelease.targetMinor
   const oldChart = await loadBuiltInChart(oldVersion ?? newVersion ?? assumedVersion)
   const newChart = await loadBuiltInChart(newVersion ?? oldVersion ?? assumedVersion)
@@ -234,13 +235,13 @@ async function renderChange(
     ...defaultConfig,
     release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
   }
-  const before = renderReleaseWithGivenPatchVersion(
+  const oldRendering = renderReleaseWithGivenPatchVersion(
     configForRendering,
     oldChart,
     oldRelease.values,
     nodeJsEncodings,
   )
-  const after = renderReleaseWithGivenPatchVersion(
+  const newRendering = renderReleaseWithGivenPatchVersion(
     configForRendering,
     newChart,
     newRelease.values,
@@ -249,15 +250,15 @@ async function renderChange(
   const { errors, warnings } = collectFindingsForReport(
     {
       config: defaultConfig,
-      runningRelease: before,
+      runningRelease: oldRendering,
       chart: { ...newChart, runningChart: oldChart },
       getLintEnvironment: createCliDeriveOptions,
     },
-    after,
+    newRendering,
   )
   // The first path of a finding is its most relevant one.
   const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
-  return { before, after, warnings, invalidPaths }
+  return { oldRendering, newRendering, warnings, invalidPaths }
 }
 
 function getChartVersion({ exactChartVersion, declaredChart }: ImportedRelease): string | undefined {

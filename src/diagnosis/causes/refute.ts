@@ -22,7 +22,7 @@ export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
  * of a workload.
  */
 function isIrrelevantToFaultyComponent(cause: Cause, fileFacts: ValuesFileFacts): boolean {
-  // The settings do not decide if the cause lists its components explicitly. Nor do they for a defect of
+  // A cause that lists its components explicitly is not judged by its settings. Neither is a defect of
   // vCluster, which can affect any component.
   if (cause.appliesToComponents || cause.requiredChartDefect) return false
   const paths = listSettingsOfCause(cause)
@@ -77,8 +77,7 @@ function isRefutedByPermissions(cause: Cause, { isDeniedPermissionRendered }: Va
  */
 function isRefutedByLintRules({ lintRuleId }: Cause, fileFacts: ValuesFileFacts): boolean {
   if (lintRuleId === undefined) return false
-  // A rule is in this list if a cause of the error names it, and it reports the setting that the error
-  // mentions.
+  // These are the rules that detect a cause of the error and have a finding on the setting in the error.
   const { violatedRuleIds } = fileFacts
   const isAnyCauseConfirmed = violatedRuleIds.length > 0
   const isThisCauseConfirmed = violatedRuleIds.includes(lintRuleId)

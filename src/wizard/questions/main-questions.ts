@@ -48,17 +48,13 @@ import {
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
 // has its own React component, unlike the questions that are entries of a step's form.
 //
-// The properties of a declaration:
-// - `behaviour` reads and writes the answer. The imported objects such as `presetQuestion` and
-//   `backingStoreQuestion` are such behaviours; this file adds how they are shown.
+// A declaration joins two halves. Its `behaviour` reads and writes the answer, and is mostly imported. The
+// other properties say where and how the question is shown:
 // - `paths` lists the settings that hold the answer. It is empty if no particular settings do.
 // - `dependsOnPaths` lists other settings that are read when an answer is applied.
-// - `describe` puts the current answer into words, and `describeForStepList` does so for the wizard's list of
-//   steps.
-//
-// Some questions are "delegating". Such a question converts its answer with `toTargetAnswer`, and lets
-// `targetQuestion` write it. For example, the answer `k3s` is passed on as `k3s@0.32` to a question about
-// both the distribution and the chart version.
+// - `describe` puts the current answer into words.
+// - `describeForStepList` does the same for the wizard's list of steps.
+// - `summary` adjusts how the wizard's summary shows the answer.
 
 /** A possible answer, with its title in English. */
 interface AnswerRow {
@@ -85,9 +81,9 @@ const deploymentModeQuestion = defineQuestion({
   behaviour: {
     id: 'mode',
     read: ({ config }) => resolveDeploymentMode(config) ?? '',
+    // Every question must have `applyAnswer`. But when the user picks an answer, the wizard prefers
+    // `applyCombinedAnswer`, which may answer other questions too. Here it also selects a starting point.
     applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
-    // Switching the mode also answers the question about the starting point. For an answer that changes other
-    // answers too, the wizard calls `applyCombinedAnswer` instead of its usual procedure.
     applyCombinedAnswer: switchDeploymentMode,
   },
   step: 'start',
@@ -128,7 +124,7 @@ const hostPlatformQuestion = defineQuestion({
     hasHostCluster(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
 })
 
-/** What differs between the on/off options of a starting point, by option ID. */
+/** What differs between the on/off options of a starting point (preset), by option ID. */
 const displayByPresetOption = {
   offline: { paths: [defaultImageRegistryPath], answers: listOnOffAnswers },
   rootless: {
@@ -149,6 +145,10 @@ const presetOptionQuestions = availablePresetOptions.map(({ id, title }) =>
     ...displayByPresetOption[id],
   }),
 )
+
+// The distribution and the chart version depend on each other. So the next two questions delegate: each
+// converts its answer, and lets `chartAndDistroQuestion` write both. For example, the answer `k3s` is passed
+// on as `k3s@0.32`.
 
 const kubernetesDistroQuestion = defineQuestion({
   behaviour: buildDelegatingQuestion({
@@ -181,7 +181,7 @@ const chartVersionQuestion = defineQuestion({
   describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
 })
 
-const displayedBackingStoreQuestion = defineQuestion({
+const storeTableQuestion = defineQuestion({
   behaviour: backingStoreQuestion,
   step: 'backing-store',
   title: 'Backing store',
@@ -192,17 +192,19 @@ const displayedBackingStoreQuestion = defineQuestion({
   describeForStepList: describeBackingStore,
 })
 
-const displayedNodeFailuresQuestion = defineQuestion({
+const toleratedFailuresQuestion = defineQuestion({
   behaviour: buildDelegatingQuestion({
     id: 'failures',
     read: readIntendedToleranceAnswer,
     targetQuestion: nodeFailuresQuestion,
-    // The three answers below are shown as cards. The target question has finer answers: it distinguishes
-    // `none` with SQLite from `none` with another store.
+    // The user sees the three answers below as cards. The target question also remembers whether SQLite was
+    // the store, so it has a second answer for the card `none`.
     toTargetAnswer: convertCardToFailuresAnswer,
   }),
   step: 'high-availability',
   title: 'Nodes that may fail',
+  // The summary has a row for this step, with a note such as `Control plane × 3, etcd × 3`. So the summary
+  // need not list the replicas and volumes again as single settings.
   summary: {
     listEditsShownInStepRow: listSummarisedReplicasAndVolumes,
     formatStepNote: describeReplicaCounts,
@@ -219,7 +221,7 @@ const displayedNodeFailuresQuestion = defineQuestion({
   describeForStepList: describeAvailability,
 })
 
-const displayedHardeningQuestion = defineQuestion({
+const sharedNodesQuestion = defineQuestion({
   behaviour: hardeningQuestion,
   step: 'isolation',
   title: 'Harden shared nodes',
@@ -244,9 +246,9 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
   ...presetOptionQuestions,
   kubernetesDistroQuestion,
   chartVersionQuestion,
-  displayedBackingStoreQuestion,
-  displayedNodeFailuresQuestion,
-  displayedHardeningQuestion,
+  storeTableQuestion,
+  toleratedFailuresQuestion,
+  sharedNodesQuestion,
 ]
 
 const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effectiveValues }) =>

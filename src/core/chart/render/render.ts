@@ -26,6 +26,7 @@ interface TemplateFile {
   readonly template: Template
 }
 
+/** Null stands for a YAML document that contains only comments. */
 type ObjectsByFileName = Map<string, readonly (KubernetesObject | null)[]>
 
 /** Matches `1.31`, `v1.31.1` and `v1.31.1-gke.100+build`. */
@@ -46,6 +47,7 @@ export function renderTemplates(input: TemplatesInput): RenderResult {
     values: input.values,
     release: input.release,
     chart: { name: 'vcluster', version: input.chartVersion },
+    // The caller may ask for the templates of another version than the one that the objects name.
     templatesVersion: input.templatesVersion ?? input.chartVersion,
     kubeVersion,
     versionSpecific: chartTemplates.versionSpecific,

@@ -23,6 +23,7 @@ export function dependsOnCliVersion(blocks: readonly RunbookBlock[]): boolean {
  * Returns the runbook block that installs the vCluster CLI in the version of a chart, or no block for
  * Standalone. The CLI finds a version only by its exact tag. Source: loft-sh/vcluster pkg/upgrade/upgrade.go
  * at v0.20.0 and v0.36.0.
+ * @param version a shell variable, if the plan keeps the chart version in one
  */
 export function buildCliSwitchBlocks(
   { catalog, deploymentMode }: RenderedRelease,

@@ -13,8 +13,8 @@ import { buildCommentPatchBlocks, buildEditFilesSteps } from './patch-steps.ts'
 import { buildPointOfNoReturnWarning } from './recovery-steps.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
-// The main step of an upgrade applies the new chart and values. This file writes the step's title, and the
-// text before its commands.
+// A plan consists of one or more upgrades. The main step of an upgrade applies its chart and values. This
+// file writes the step's title, and the text before its commands.
 //
 // The new chart and values reach the installer in one of three ways:
 // - The plan has Git patches, which change the user's files.
@@ -23,8 +23,18 @@ import { formatPlanEdit } from './upgrades.ts'
 
 /** The ID of the upgrade that leads to the new chart and values, and not to an intermediate version. */
 export const lastChartUpgradeId = 'upgrade'
-/** An upgrade that changes only Kubernetes has an ID such as `kubernetes-1.34`. */
-const kubernetesIdPrefix = 'kubernetes-'
+
+/**
+ * An upgrade is direct if it leads from the running chart to the new one, without an intermediate version.
+ */
+function isDirectUpgrade(input: PlanInput, { id, from }: PlannedUpgrade): boolean {
+  const startsAtRunningChart = from.catalog === input.runningRelease.catalog
+  return startsAtRunningChart && id === lastChartUpgradeId
+}
+
+function hasGitPatches(input: PlanInput): boolean {
+  return input.patchesByUpgradeId !== undefined
+}
 
 /**
  * Returns a title such as "Upgrade to 0.31". If only values change, or if the user makes a direct upgrade by
@@ -36,18 +46,17 @@ export function chooseMainStepTitle(
   installerTitle: string,
 ): string {
   const { id, targetVersionLabel } = upgrade
-  const changesOnlyValues = targetVersionLabel === ''
+  const changesAnyVersion = targetVersionLabel !== ''
+  if (!changesAnyVersion) return installerTitle
   const mustEditFilesByHand = !doesCommandTakeValuesFile(input) && !hasGitPatches(input)
-  const isDirectUpgradeByHand = mustEditFilesByHand && isDirectUpgrade(input, upgrade)
-  if (changesOnlyValues || isDirectUpgradeByHand) return installerTitle
+  if (mustEditFilesByHand && isDirectUpgrade(input, upgrade)) return installerTitle
   const changesOnlyKubernetes = upgrade.kubernetesOnlyEdit !== undefined
-  if (!changesOnlyKubernetes) return t`Upgrade to ${targetVersionLabel}`
-  const kubeMinor = id.slice(kubernetesIdPrefix.length)
-  return t`Upgrade Kubernetes to ${kubeMinor}`
-}
-
-function hasGitPatches(input: PlanInput): boolean {
-  return input.patchesByUpgradeId !== undefined
+  if (changesOnlyKubernetes) {
+    // Such an upgrade has an ID like `kubernetes-1.34`.
+    const kubeMinor = id.slice('kubernetes-'.length)
+    return t`Upgrade Kubernetes to ${kubeMinor}`
+  }
+  return t`Upgrade to ${targetVersionLabel}`
 }
 
 /** Returns everything in the main step that precedes the installer's commands. */
@@ -55,9 +64,9 @@ export function buildMainStepIntroduction(
   input: PlanInput,
   upgrade: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  // If an earlier step applies a Git patch, the warning about the point of no return is shown in that step.
-  const hasPatchStep = buildEditFilesSteps(input, upgrade).length > 0
-  const warningBlocks = hasPatchStep ? [] : buildPointOfNoReturnWarning(upgrade)
+  // A separate step may edit the user's files before the main step. The warning is then shown in that step.
+  const hasEditFilesStep = buildEditFilesSteps(input, upgrade).length > 0
+  const warningBlocks = hasEditFilesStep ? [] : buildPointOfNoReturnWarning(upgrade)
   return [
     ...warningBlocks,
     ...buildImageChangeBlocks(input, upgrade),
@@ -66,14 +75,6 @@ export function buildMainStepIntroduction(
     ...buildEditInstructions(input, upgrade),
     ...buildCommentPatchBlocks(input, upgrade),
   ]
-}
-
-/**
- * Checks whether the upgrade leads from the running chart to the new one, without an intermediate version.
- */
-function isDirectUpgrade(input: PlanInput, { id, from }: PlannedUpgrade): boolean {
-  const startsAtRunningChart = from.catalog === input.runningRelease.catalog
-  return startsAtRunningChart && id === lastChartUpgradeId
 }
 
 /**
@@ -95,8 +96,8 @@ function buildImageChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): read
 function buildValueChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const valueChanges = upgrade.changes
   if (valueChanges.length === 0 || hasGitPatches(input)) return []
-  // The values are in a file that the plan adds for this upgrade, or else in the file that the commands
-  // apply.
+  // The plan adds a file if none of the user's files has the values of this upgrade, as for an intermediate
+  // version. `upgrade.file` is the file that the commands apply.
   const changedFileName = upgrade.addedFileName ?? upgrade.file
   return [
     runbookBlock.introduction(t`${changedFileName} has these changes:`),
@@ -128,12 +129,13 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
 }
 
 /** Returns how the instructions refer to the file that the user must edit: by its name, or as "your file". */
-function getFileLabel(input: PlanInput, { file: fileName }: PlannedUpgrade): string {
-  if (doesCommandTakeValuesFile(input)) return fileName
-  const isFileNameKnown = input.files?.newStateFile !== undefined
-  // A values file has no chart version, so it would be the wrong file to name for a change of the version.
-  const isValuesFile = getInstallerOperations(input.installer).takesValuesFile
-  return isFileNameKnown && !isValuesFile ? fileName : t`your file`
+function getFileLabel(input: PlanInput, upgrade: PlannedUpgrade): string {
+  if (doesCommandTakeValuesFile(input)) return upgrade.file
+  // The user must edit the file that sets the chart version. We can name that file only if the user gave it
+  // to us. With an installer such as Helm, the user gave us only a values file, which has no chart version.
+  const hasUserFile = input.files?.newStateFile !== undefined
+  const isOnlyValuesFile = getInstallerOperations(input.installer).takesValuesFile
+  return hasUserFile && !isOnlyValuesFile ? upgrade.file : t`your file`
 }
 
 /** Returns an empty text if the values stay the same. */

@@ -24,7 +24,7 @@ export const etcdClientMountSetUp: SetUp = {
     if (newFolder === null || newFolder === findCommonFolder(oldState.config.overrides)) return overrides
     const oldMounts = asList(getDottedValue(overrides, mountsPath))
     const newMounts = planMountsWithEtcdCertificate(overrides, newFolder)
-    // Null means that the mount cannot be moved, and a longer list that it was added instead.
+    // `newMounts` is null if the mount cannot be moved. It is longer than `oldMounts` if a mount was added.
     const isMountMoved = newMounts !== null && newMounts.length === oldMounts.length
     return isMountMoved ? withDottedValue(overrides, mountsPath, newMounts) : overrides
   },
