@@ -11,7 +11,12 @@ import { Button } from '../../ui/Button.tsx'
 import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
 import { openWhatIf } from '../base/state/what-if.ts'
 import { hasValuesFileError } from './file-problem.ts'
-import { chooseDiagramHeadline, isUnableToRun, describeNodeFailure } from './headline.ts'
+import {
+  chooseDiagramHeadline,
+  type DiagramHeadline,
+  isUnableToRun,
+  describeNodeFailure,
+} from './headline.ts'
 import { usePlannedInstallation, useSimulatedFailure } from './simulated-failure.ts'
 import { MachinesDiagram } from './MachinesDiagram.tsx'
 import { messages } from './messages.ts'
@@ -53,6 +58,7 @@ interface PodDiagramProps {
   readonly installation: InstallationModel | null
   /** The CPU, memory and storage that the pods request. */
   readonly footprint: Footprint
+  /** The result of checking the values, with a title such as "2 errors". */
   readonly readiness: Readiness
   readonly hasValuesError: boolean
 }
@@ -64,32 +70,26 @@ const PodDiagram = memo(function PodDiagram({
   readiness,
   hasValuesError,
 }: PodDiagramProps): React.JSX.Element {
-  // While the values file has an error, the last valid installation stays on the screen. If there has been
-  // none yet, the current installation is drawn despite the error.
-  const lastValid = useLastValidInstallation(hasValuesError ? null : installation, footprint)
-  const drawnPlacement = useWorstPlacement(lastValid?.installation ?? installation)
-  const drawnFootprint = lastValid?.footprint ?? footprint
-
-  const canSimulate = installation !== null && !isUnableToRun(readiness)
+  const drawing = usePodDrawing(installation, footprint, hasValuesError)
   const simulation = useNodeFailureSimulation(installation)
+  const canSimulate = installation !== null && !isUnableToRun(readiness)
   const failure = canSimulate ? simulation.failure : null
+  const failureDescription =
+    drawing && failure ? describeNodeFailure(drawing.placement.installation, failure) : null
 
-  // The headline describes the simulated failure. Without a failure, it says which failures the pods would
-  // survive. If the current values give no pods, it shows the result of the checks (`readiness`), such as "2
-  // errors".
-  const failureHeadline =
-    drawnPlacement && failure ? describeNodeFailure(drawnPlacement.installation, failure) : null
-  const hasCurrentPods = drawnPlacement !== null && installation !== null
-  const headlineWithoutFailure = hasCurrentPods
-    ? chooseDiagramHeadline(readiness, drawnPlacement.verdict)
-    : readiness
+  const chooseHeadline = (): DiagramHeadline => {
+    if (failureDescription) return failureDescription
+    // If the current values give no pods, only the result of the checks can be shown.
+    if (!installation || !drawing) return { tone: readiness.tone, title: readiness.title }
+    return chooseDiagramHeadline(readiness, drawing.placement.verdict)
+  }
 
   const footer = hasValuesError ? (
-    lastValid && <span>{messages.showsLastWorkingFile()}</span>
+    drawing?.isFromValidValues && <span>{messages.showsLastWorkingFile()}</span>
   ) : (
     <PodDiagramFooter
       installation={installation}
-      worstPlacement={drawnPlacement}
+      worstPlacement={drawing?.placement ?? null}
       footprint={footprint}
       canSimulate={canSimulate}
       onZoneFailure={simulation.failZone}
@@ -97,25 +97,49 @@ const PodDiagram = memo(function PodDiagram({
   )
   return (
     <DiagramFrame
-      headline={failureHeadline ?? headlineWithoutFailure}
-      headlineButton={drawnPlacement && <WhatIfButton clearFailure={simulation.clearFailure} />}
+      headline={chooseHeadline()}
+      headlineButton={drawing && <WhatIfButton clearFailure={simulation.clearFailure} />}
       isStale={hasValuesError || !installation}
       isBusy={readiness.state === 'loading'}
-      failureDetail={failureHeadline?.detail ?? ''}
+      failureDetail={failureDescription?.detail ?? ''}
       footer={footer}
     >
-      {drawnPlacement && (
+      {drawing && (
         <PodGrid
-          installation={drawnPlacement.installation}
+          installation={drawing.placement.installation}
           failure={failure}
           onSelectFailure={canSimulate ? simulation.changeFailedNodes : undefined}
-          volumeSizesByWorkload={formatVolumeSizesByWorkload(drawnFootprint)}
-          crowdedPodNames={drawnPlacement.verdict.crowdedPodNames}
+          volumeSizesByWorkload={formatVolumeSizesByWorkload(drawing.footprint)}
+          crowdedPodNames={drawing.placement.verdict.crowdedPodNames}
         />
       )}
     </DiagramFrame>
   )
 })
+
+/** The pods that are on the screen. They may come from an earlier version of the values file. */
+interface PodDrawing {
+  readonly placement: WorstPlacement
+  readonly footprint: Footprint
+  readonly isFromValidValues: boolean
+}
+
+/**
+ * Returns the pods to draw, or null if there are none. While the values file has an error, the pods of the
+ * last valid values stay on the screen. If the values have never been valid, the current pods are drawn
+ * despite the error.
+ */
+function usePodDrawing(
+  installation: InstallationModel | null,
+  footprint: Footprint,
+  hasValuesError: boolean,
+): PodDrawing | null {
+  const lastValid = useLastValidInstallation(hasValuesError ? null : installation, footprint)
+  const chosen = lastValid ?? { installation, footprint }
+  const placement = useWorstPlacement(chosen.installation)
+  if (!placement) return null
+  return { placement, footprint: chosen.footprint, isFromValidValues: lastValid !== null }
+}
 
 interface ValidInstallation {
   readonly installation: InstallationModel
@@ -145,43 +169,46 @@ function useWorstPlacement(installation: InstallationModel | null): WorstPlaceme
 }
 
 interface NodeFailureSimulation {
-  /** The failed nodes. Other kinds of failure, which the "What if" page offers, count as none. */
+  /** The failed nodes, or null if no node has failed. */
   readonly failure: Failure | null
-  /** Handles a click on a node. `newFailure` is null if no failed node is left. */
+  /**
+   * Handles a click on a node. `newFailure` has the nodes that are down after the click, or is null if none
+   * is.
+   */
   readonly changeFailedNodes: (newFailure: Failure | null) => void
-  /** Fails all nodes of a zone. Restoring any node afterwards ends the whole failure. */
+  /** Fails all nodes of a zone. */
   readonly failZone: (zoneFailure: Failure) => void
   readonly clearFailure: () => void
 }
 
 function useNodeFailureSimulation(installation: InstallationModel | null): NodeFailureSimulation {
-  const { failure: anyFailure, selectFailure } = useSimulatedFailure(installation)
-  // This tells whether the current failure began with `failZone`.
-  const [isZoneDown, setZoneDown] = useState(false)
-  const failure = anyFailure && 'nodes' in anyFailure ? anyFailure : null
+  const { failure, selectFailure } = useSimulatedFailure(installation)
+  const [didBeginWithZone, setDidBeginWithZone] = useState(false)
+  // The "What if" page can also select other kinds of failure, such as a lost disk. The diagram ignores them.
+  const nodeFailure = failure && 'nodes' in failure ? failure : null
 
+  const startNewSimulation = (firstFailure: Failure | null): void => {
+    selectFailure(firstFailure)
+    setDidBeginWithZone(false)
+  }
   const changeFailedNodes = (newFailure: Failure | null): void => {
-    const startsOrEndsFailure = !failure || !newFailure
-    if (startsOrEndsFailure) {
-      selectFailure(newFailure)
-      setZoneDown(false)
+    const isFirstNodeFailing = nodeFailure === null
+    const isLastNodeRestored = newFailure === null
+    if (isFirstNodeFailing || isLastNodeRestored) {
+      startNewSimulation(newFailure)
       return
     }
-    const isNodeRestored = listFailedNodes(newFailure).length < failure.nodes.length
-    if (isZoneDown && isNodeRestored) {
-      // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores
-      // the whole zone.
-      selectFailure(null)
-      setZoneDown(false)
-      return
-    }
-    selectFailure(newFailure)
+    // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores all
+    // nodes.
+    const isNodeRestored = listFailedNodes(newFailure).length < listFailedNodes(nodeFailure).length
+    if (didBeginWithZone && isNodeRestored) startNewSimulation(null)
+    else selectFailure(newFailure)
   }
   const failZone = (zoneFailure: Failure): void => {
     selectFailure(zoneFailure)
-    setZoneDown(true)
+    setDidBeginWithZone(true)
   }
-  return { failure, changeFailedNodes, failZone, clearFailure: () => selectFailure(null) }
+  return { failure: nodeFailure, changeFailedNodes, failZone, clearFailure: () => selectFailure(null) }
 }
 
 /** Opens the "What if" page, which simulates more kinds of failure. */

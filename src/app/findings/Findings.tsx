@@ -79,11 +79,11 @@ function doesStatusRepeatHeading(readiness: Readiness, view: DerivedView): boole
   // For example, the status and the heading both say "2 warnings".
   const warningsHeading = messages.headingsBySeverity.warning(readiness.warningCount)
   if (readiness.title === warningsHeading) return true
-  // The status says "Effect unknown" if the page's URL has left out some values. No heading says that.
+  // If the page's URL has left out some values, the status says "Effect unknown". No heading says that.
   if (view.runningChanges?.hasMissingValues) return false
-  // A status such as "2 values to correct" repeats the heading of the group that lists those values.
-  const doesStatusCountValues = readiness.state === 'unfilled'
-  return doesStatusCountValues
+  // In the state `unfilled`, the status says "1 value to fill in" or "2 values to correct". The groups that
+  // list these values have the same headings.
+  return readiness.state === 'unfilled'
 }
 
 /**

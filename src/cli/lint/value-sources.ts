@@ -11,10 +11,15 @@ import { doPathsOverlap } from '../../core/index.ts'
 // details that rules need: duplicate keys, and how each scalar was written (`1.30` or `"1.30"`). This file
 // restores both.
 
-/** A virtual cluster from a repository, whose values know the file and line that set them. */
+/**
+ * A virtual cluster that was evaluated from a repository. Its values know the file and line that set them.
+ */
 export type EvaluatedCluster = NonNullable<ImportedCluster['tracedCluster']>
 
-/** `places` are the YAML texts from which the values of the release were merged. */
+/**
+ * `places` are the YAML texts from which the values of the release were merged. The `block` of a place is its
+ * parsed YAML.
+ */
 export function addDuplicateKeysAndSpellings(
   release: ImportedRelease,
   cluster: EvaluatedCluster,
@@ -41,7 +46,7 @@ function listDuplicateKeyNotes({ file, block, keysAboveValues }: PlaceWithValues
     doPathsOverlap(path, keysAboveValues),
   )
   return duplicateKeys.map(({ path, line }) => ({
-    // Notes of this kind warn that the text may be read differently than the user expects.
+    // The kind `changed` warns that the text may be read differently than the user expects.
     kind: 'changed',
     path: path.slice(keysAboveValues.length),
     message: `This key appears twice; Helm uses the one in line ${line}.`,

@@ -41,9 +41,7 @@ export interface ParsedOutput {
  */
 export const kubeletPodPattern = /\bpod(?:[= ]|: ")(?<pod>[a-z0-9-]+)_(?<namespace>[a-z0-9-]+)\(/
 
-/**
- * The kubelet's messages tell the namespaces of pods. To save time, longer texts are not searched for them.
- */
+/** To save time, a text with more lines is not searched for messages of the kubelet. */
 const maxSearchedLineCount = 20_000
 
 /** Finds the commands and objects in the pasted lines, and which lines can report a current fault. */
@@ -95,8 +93,8 @@ function completeObjectsFromCommands(
 }
 
 /**
- * An event whose problem is over must not count as a fault. This blanks its line and, if it is a row of a
- * table, forgets that the row was not ready.
+ * Blanks the line of an event whose problem is over, so that the event does not count as a fault. In a table,
+ * the row of a Warning event is also marked with `isReady: false`. That mark is removed.
  */
 function ignoreOutdatedEvent(
   lineIndex: number,

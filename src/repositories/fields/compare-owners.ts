@@ -27,33 +27,37 @@ export function reportLostOwnersAndSources(comparison: InstallerComparison): rea
 /**
  * Reports the first owner that no longer applies the object that it applied before.
  *
- * The owners form a chain. For example, the Kustomization `apps` applies a HelmRelease, and the Kustomization
- * `root` applies `apps`. The old and new chains are compared in this order, from the release outwards. A new
- * owner at the outer end of the chain is harmless.
+ * The owners form a chain. For example, the Kustomization `root` applies the Kustomization `apps`, and `apps`
+ * applies a HelmRelease. The old and the new chain are compared from the release outwards: first `apps`, then
+ * `root`.
  */
 function reportLostOwner(comparison: InstallerComparison): readonly InstallerChange[] {
-  const newInstaller = comparison.after.definition
+  const newDefinition = comparison.after.definition
   const oldOwners = comparison.before.definition.objects.filter(({ isOwner }) => isOwner)
-  const newOwners = newInstaller.objects.filter(({ isOwner }) => isOwner)
+  const newOwners = newDefinition.objects.filter(({ isOwner }) => isOwner)
 
-  const oldOwner = oldOwners.find((owner, index) => owner.pairingKey !== newOwners[index]?.pairingKey)
-  if (!oldOwner) return []
-  const changedIndex = oldOwners.indexOf(oldOwner)
-
-  // The first owner applies the release object, and each further owner applies the owner before it.
-  const [releaseObject] = newInstaller.objects
-  const ownedObject = newOwners[changedIndex - 1] ?? releaseObject
-  // Several owners can apply the same object, but a chain shows only one of them. So the old owner may still
-  // apply the object, although it is not in the new chain. The chains then cannot be compared any further.
-  const isStillOwner = ownedObject.directOwnerKeys?.includes(oldOwner.pairingKey)
-  if (isStillOwner) return []
-  return [
-    {
-      ...locateObject('owner', ownedObject, newInstaller),
-      ...judgeLostOwner(oldOwner, comparison),
-      ...formatOwnerNames(oldOwner, newOwners[changedIndex]),
-    },
-  ]
+  // The first object of a definition is the release object, such as the HelmRelease.
+  let appliedObject = newDefinition.objects[0]
+  for (const [index, oldOwner] of oldOwners.entries()) {
+    const newOwner = newOwners[index]
+    if (newOwner && newOwner.pairingKey === oldOwner.pairingKey) {
+      // This owner is unchanged. Next, check who applies this owner.
+      appliedObject = newOwner
+      continue
+    }
+    // Two Kustomizations can apply the same object, but a chain shows only one of them. If the old owner is
+    // the one that is not shown, nothing is lost.
+    const isStillOwner = appliedObject.directOwnerKeys?.includes(oldOwner.pairingKey)
+    if (isStillOwner) return []
+    return [
+      {
+        ...locateObject('owner', appliedObject, newDefinition),
+        ...judgeLostOwner(oldOwner, comparison),
+        ...formatOwnerNames(oldOwner, newOwner),
+      },
+    ]
+  }
+  return []
 }
 
 function formatOwnerNames(
@@ -89,17 +93,17 @@ function judgeLostOwner(owner: InstallerObject, comparison: InstallerComparison)
   )
 }
 
-/** Reports each source that is gone, although the object that referred to it is still there. */
+/** Reports each source that is gone, although the object that referred to the source is still there. */
 function reportLostSources({ before, after }: InstallerComparison): readonly InstallerChange[] {
   const remainingKeys = new Set(after.definition.objects.map(({ pairingKey }) => pairingKey))
   const isLostSource = ({ pairingKey, kind, referringField }: InstallerObject): boolean => {
-    if (!referringField) return false
-    const referringObjectKey = referringField.key
-    // A HelmRelease can name its chart in its own fields instead of in a HelmChart. `compareInstallers`
-    // reports changes of those fields.
+    // A source is an object to which another object refers, as a HelmRelease refers to its HelmRepository.
+    const referringObjectKey = referringField?.key
+    if (referringObjectKey === undefined) return false
+    // A HelmChart may be gone because the HelmRelease now names the chart itself. That is reported elsewhere,
+    // as a change of the HelmRelease.
     if (kind === 'HelmChart') return false
-    const doesReferringObjectRemain = remainingKeys.has(referringObjectKey)
-    return doesReferringObjectRemain && !remainingKeys.has(pairingKey)
+    return remainingKeys.has(referringObjectKey) && !remainingKeys.has(pairingKey)
   }
   return before.definition.objects.filter(isLostSource).map((source) => ({
     ...locateObject('source', source, before.definition),
@@ -142,12 +146,16 @@ function isAddressKeptOrMoved(
   newParts: readonly string[],
   movedAddresses: readonly string[],
 ): boolean {
-  const isMoved = (part: string): boolean => movedAddresses.some((address) => hasAddressPart(address, part))
+  const isNamedInMovedBlock = (part: string): boolean =>
+    movedAddresses.some((address) => hasAddressPart(address, part))
+  // If `helm_release.shop` becomes `helm_release.store`, a block must name the lost part `helm_release.shop`.
   const lostParts = oldParts.filter((part) => !newParts.includes(part))
-  if (lostParts.length > 0) return lostParts.every(isMoved)
-  if (oldParts.length === newParts.length) return true
-  // The address has gained a part, as when the release moves into a module.
-  return oldParts.some(isMoved)
+  if (lostParts.length > 0) return lostParts.every(isNamedInMovedBlock)
+
+  // If `helm_release.shop` becomes `module.tenants.helm_release.shop`, no part is lost. A block may then name
+  // any of the old parts.
+  const hasGainedParts = newParts.length !== oldParts.length
+  return hasGainedParts ? oldParts.some(isNamedInMovedBlock) : true
 }
 
 /** `module.tenants["a"].helm_release.shop` has the part `module.tenants`, but not `module.tenant`. */

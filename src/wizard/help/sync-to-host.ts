@@ -14,6 +14,17 @@ interface ToHostKindTexts {
   readonly switchHelp: string
 }
 
+/** Builds the help for one kind of object that is synced to the host cluster, and puts it below `path`. */
+function buildToHostKindHelp({ path, pluralName, switchHelp }: ToHostKindTexts): HelpTable {
+  const sectionHelp = buildSyncedKindHelp({
+    title: pluralName,
+    pluralName,
+    direction: 'to',
+    switchHelp,
+  })
+  return nestHelp(path, sectionHelp)
+}
+
 /** Gateway API objects synced to the host cluster. */
 export const gatewayApiToHostHelp: HelpTable = nestHelp('sync.toHost.gatewayApi', {
   ...buildSyncedKindHelp({
@@ -258,14 +269,4 @@ export const syncToHostHelp: HelpTable = {
     ...nestHelp('namespaces', namespaceMappingsHelp),
     ...nestHelp('customResources', customResourcesHelp),
   }),
-}
-
-function buildToHostKindHelp({ path, pluralName, switchHelp }: ToHostKindTexts): HelpTable {
-  const sectionHelp = buildSyncedKindHelp({
-    title: pluralName,
-    pluralName,
-    direction: 'to',
-    switchHelp,
-  })
-  return nestHelp(path, sectionHelp)
 }

@@ -6,8 +6,10 @@ import { type AffectedVersions, defects, isInVersionRange } from './defects.ts'
 
 /**
  * A behaviour lasts from the chart version `since`, or from the start, until `fixedIn`, which lists the first
- * patch without it for each minor version. Source: chart/templates at every tag of loft-sh/vcluster from
- * v0.20.0 to v0.36.1.
+ * patch without it for each minor version. A behaviour that is also a known defect takes its versions from
+ * `defects`.
+ *
+ * Source: chart/templates at every tag of loft-sh/vcluster from v0.20.0 to v0.36.1.
  */
 const oldBehaviours = {
   /** `headlessService.enabled` can turn off the headless Service of deployed etcd. */

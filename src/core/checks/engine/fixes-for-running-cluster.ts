@@ -83,8 +83,8 @@ function shouldAdaptFixes({ rule, fix }: Finding, context: RuleContext): boolean
   if (changeEffectRuleIds.has(rule)) return false
   // Helm rejects unknown keys, so a file with such a key was never installed. The fix moves the key to its
   // right place, which cannot harm anything that runs.
-  const fixesFileNeverInstalled = !isKnownToBeRunning(context) && rule === 'value-key-unknown'
-  return !fixesFileNeverInstalled
+  const wasFileNeverInstalled = !isKnownToBeRunning(context) && rule === 'value-key-unknown'
+  return !wasFileNeverInstalled
 }
 
 /**
@@ -124,7 +124,8 @@ function applyOutcomes(finding: Finding, fixes: readonly FixWithOutcome[], conte
       : remainingFix.fix,
   )
   const { fix: _fix, alternatives: _alternatives, message, ...otherFields } = finding
-  const findingWithoutFix = { ...otherFields, message: appendCaution(message, remainingFixes[0]?.outcome) }
+  const mainOutcome = remainingFixes[0]?.outcome
+  const findingWithoutFix = { ...otherFields, message: appendCaution(message, mainOutcome) }
   if (!mainFix) return findingWithoutFix
   if (alternatives.length === 0) return { ...findingWithoutFix, fix: mainFix }
   return { ...findingWithoutFix, fix: mainFix, alternatives }

@@ -8,7 +8,7 @@ import type { OffsetRange } from '../../text/values/positions.ts'
 export interface TextPlace {
   /** Whether the text has the setting itself. */
   readonly isSettingInText: boolean
-  /** Null for items and the root. */
+  /** Null for a list item and for the root, which have no key. */
   readonly key: YamlNode | null
   readonly value: YamlNode
   /** The entries of the map that contains it. */
@@ -27,8 +27,9 @@ export function locateSettingInText(root: YamlNode, path: Path): TextPlace {
 }
 
 /**
- * Returns the range to underline for a setting: its key, the value of a scalar, or the first line of an item
- * without a key.
+ * Returns the range to underline for a setting. `part` says whether to underline the key or the value, with
+ * two exceptions. For a map or a list, the key is always underlined. If there is no key, the value is
+ * underlined. Of a value, only the first line is underlined.
  */
 export function getUnderlineRange(
   text: string,

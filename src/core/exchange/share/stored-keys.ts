@@ -3,13 +3,13 @@ import type { Config } from '../../config.ts'
 // Some fields of `Config` have other names in the browser's storage. This file converts between both forms.
 
 /**
- * Drafts and the state of a tab store these fields under these keys. The keys never change, because older
- * versions of the wizard reject any other.
+ * Maps the name of a field in the code to its key in the browser's storage. The stored keys never change,
+ * because older versions of the wizard reject any other.
  */
 const configRenames = { invalidText: 'unread', confirmedChecks: 'ticks' } as const
 const startingPointRenames = { presetId: 'card', presetOptions: 'boxes' } as const
 
-/** The new key for each old key. */
+/** Maps each key to the key that replaces it. */
 type KeyRenames = Readonly<Record<string, string>>
 /** The type `Fields`, with each key that `Renames` lists replaced by its new name. */
 type Renamed<Fields, Renames extends KeyRenames> = {
