@@ -8,22 +8,19 @@ import type { ObjectOfLine } from '../evidence/subject.ts'
 import { isRankedBefore } from '../symptoms/precedence-groups.ts'
 
 // A symptom in the pasted text can have several causes. This file collects the details from the text that
-// help to choose between them.
-//
-// A "problem" is a symptom of one Kubernetes object. That object is the `subject` of the problem, and has the
-// type `ObjectOfLine`. `evidence` is the parsed text.
+// help to choose between the causes.
 
-/** The details of one problem. */
 export interface ProblemDetails {
+  /** A symptom, together with its `subject`: the Kubernetes object that has the symptom. */
   readonly problem: ObservedProblem
-  /** The text around the problem. */
+  /** The whole pasted text. Of a very long log, only the lines around the problem. */
   readonly nearbyText: string
-  /** The setting that the message names. */
+  /** The setting that the error message names. */
   readonly settingPath: Path | null
   /** The chart versions that have this setting, if only some do: "from 0.24 on". */
   readonly settingVersionRemark: string | null
   readonly failedDnsLookup: FailedDnsLookup | null
-  /** Something in the text belongs to a virtual cluster, although the object itself may not. */
+  /** Whether the pasted text links the problem to a virtual cluster. */
   readonly involvesVirtualCluster: boolean
 }
 
@@ -31,8 +28,8 @@ export interface ProblemDetails {
 interface FailedDnsLookup {
   readonly hostname: string
   /**
-   * Whether the name of a Service was looked up from inside or outside a cluster. It is null for a public
-   * name.
+   * For the name of a Kubernetes Service, whether the lookup came from inside or outside a cluster. Null for
+   * any other hostname.
    */
   readonly origin: 'inside' | 'outside' | null
 }
@@ -53,7 +50,7 @@ export function collectProblemDetails(
   const { evidence } = outputWithClusters
   const problem = { ...foundProblem, subject: completeSubject(foundProblem, outputWithClusters) }
   const { symptom, logSources, lineIndex } = problem
-  // `faultCandidateLines` has all lines of the text, but those that cannot report a fault are blank.
+  // `faultCandidateLines` is the pasted text, with the lines that cannot report a fault left blank.
   const message = evidence.faultCandidateLines[lineIndex] ?? ''
   const nearbyText = extractNearbyText(evidence, lineIndex)
   // Helm's schema errors span several lines, so the setting may be on another line than the message.
@@ -76,12 +73,12 @@ export function collectProblemDetails(
   }
 }
 
-/** A text with more lines is a log, of which only the lines around the problem count. */
 const maxFullySearchedLines = 3000
 const nearbyLineCount = 60
 
 function extractNearbyText({ allLines }: ParsedOutput, lineIndex: number): string {
-  if (allLines.length <= maxFullySearchedLines) return allLines.join('\n')
+  const isLongLog = allLines.length > maxFullySearchedLines
+  if (!isLongLog) return allLines.join('\n')
   return allLines.slice(Math.max(0, lineIndex - nearbyLineCount), lineIndex + nearbyLineCount).join('\n')
 }
 
@@ -97,14 +94,14 @@ function hasLinkToVirtualCluster(
   nearbyText: string,
 ): boolean {
   if (subject.cluster !== undefined || logSources.has('syncer')) return true
-  // Hints elsewhere in the text count only if the subject is unknown.
+  // A subject that has a name but no cluster is not linked, whatever the rest of the text mentions.
   if (subject.name !== undefined) return false
   return knownClusters.size > 0 || deploymentMode !== null || vclusterMentionPattern.test(nearbyText)
 }
 
 /**
- * Returns the subject of a problem. If the user pasted a log without the name of its pod, the pod is guessed:
- * it is the only pod that is not ready, or else the only pod that the user mentions.
+ * Returns the subject of a problem. The subject has no name if the user pasted a log without the name of its
+ * pod. In that case, the pod is guessed from the rest of the text.
  */
 function completeSubject(
   { symptom, subject }: ObservedProblem,
@@ -115,18 +112,24 @@ function completeSubject(
     const membership = findClusterMembership(name, namespace, evidence, knownClusters)
     return { ...subject, name, namespace: namespace ?? membership.cluster?.namespace, ...membership }
   }
-  // Symptoms are ranked in the order in which an installation can fail. Up to the rank `rejected-object`,
-  // Kubernetes has not created a pod yet.
-  const canPodExist = isRankedBefore('rejected-object', symptom.rankedAs)
-  const unreadyPod = canPodExist ? findOnlyUnreadyPod(evidence) : undefined
+
+  // The first guess is the only pod that is not ready.
+  const unreadyPod = occursAfterPodCreation(symptom) ? findOnlyUnreadyPod(evidence) : undefined
   if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
 
+  // The second guess is the only pod that the user mentions. This guess is needed only for a symptom that any
+  // pod can have, because the pod's name then shows whether the problem is about vCluster.
   if (symptom.alsoOccursWithoutVcluster) {
-    // The name of the pod may then show whether the message is about vCluster at all.
     const mentionedPod = findOnlyMentionedPod(evidence.faultCandidateLines)
     if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
   }
   return subject
+}
+
+/** A symptom's `rankedAs` is the stage of an installation at which the symptom occurs. */
+function occursAfterPodCreation({ rankedAs: symptomStage }: ObservedProblem['symptom']): boolean {
+  const lastStageWithoutPods = 'rejected-object'
+  return isRankedBefore(lastStageWithoutPods, symptomStage)
 }
 
 function findOnlyUnreadyPod({ objects }: ParsedOutput): ParsedOutput['objects'][number] | undefined {
@@ -134,13 +137,13 @@ function findOnlyUnreadyPod({ objects }: ParsedOutput): ParsedOutput['objects'][
   return unreadyPods.length === 1 ? unreadyPods[0] : undefined
 }
 
-/** Only a text with fewer lines can be the user's description of the problem in their own words. */
+/** A text with this many lines or more is too long to be the user's own description of the problem. */
 const handwrittenTextLineLimit = 200
 /** Matches "pod web-0 in namespace shop", also without the namespace. */
 const podMentionPattern =
   /\b[Pp]od (?:is |called )?"?(?<name>[a-z0-9][a-z0-9-]*-\d+)\b(?:.*\bnamespace "?(?<namespace>[a-z0-9-]+))?/
 
-/** Finds the pod in a person's own description, if all mentions name the same one. */
+/** Finds the pod that the user's own description mentions, if all mentions name the same pod. */
 function findOnlyMentionedPod(lines: readonly string[]): PodName | undefined {
   if (lines.length >= handwrittenTextLineLimit) return undefined
   let firstMention: PodName | undefined
@@ -170,7 +173,9 @@ function parseFailedLookup(line: string, logSources: ObservedProblem['logSources
 const clusterDnsServerPattern = /\.0\.10$|^169\.254\.20\.10$/
 /** Matches an address of the computer itself or of a home network. */
 const localAddressPattern = /^(?:127|192\.168)\./
-/** Argo CD and Flux run in a cluster, and an unknown program may do so. */
+/**
+ * Programs whose lookups are assumed to come from inside a cluster, unless the DNS server shows otherwise.
+ */
 const inClusterLogSources = ['argo-cd', 'flux', 'unknown'] as const
 
 function isLookupFromCluster(dnsServer: string, logSources: ObservedProblem['logSources']): boolean {

@@ -18,9 +18,7 @@ export interface ImportProblem extends Pick<ImportFailure, 'line' | 'column' | '
   readonly isGap?: true
   /** True for a gap in which nothing is known to be broken or missing. */
   readonly isPossiblyValid?: boolean
-  /**
-   * True for a gap that cannot hide a virtual cluster, because the file is a template or a copy of the chart.
-   */
+  /** True if the gap is known to contain no virtual cluster, such as a template that is not installed. */
   readonly hidesNoCluster?: true
   /** The files that a gap uses. A change to any of these files has an unknown effect. */
   readonly affectedFiles?: readonly NamedFile[]
@@ -107,7 +105,7 @@ function collapseProblemsOfOneFile(problems: readonly ImportProblem[]): readonly
   if (!placeholderProblem) return problems
   const message = t`The virtual cluster in this template is not evaluated.`
   const templateGap: ImportProblem = {
-    // Keep `affectedFiles` and `hidesNoCluster` of the problem. The next line overwrites all other fields.
+    // Only `affectedFiles` and `hidesNoCluster` remain of the problem. The gap overwrites all other fields.
     ...placeholderProblem,
     ...createGapProblem(placeholderProblem.file, message, { line: placeholderProblem.line }),
   }

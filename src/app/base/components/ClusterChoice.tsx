@@ -19,8 +19,8 @@ interface FleetMemberSelectProps {
 }
 
 /**
- * A drop-down that selects which virtual cluster of a fleet is shown. If the default is the values that they
- * all share, those are an option too, with the empty name as its value.
+ * A drop-down that selects which virtual cluster of a fleet is shown. If the default view is the shared
+ * values, the drop-down has an extra option for them, whose value is the empty string.
  */
 export function FleetMemberSelect({ defaultView }: FleetMemberSelectProps): React.JSX.Element | null {
   const memberNames = useDeepEqualSelector(({ config }) => listFleetNames(config))

@@ -14,22 +14,15 @@ type DefaultConfigFields = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'
 
 /** The JSON that the build embeds in the page. */
 export interface VisitorDefaults {
-  /** The fields of the config. Despite the name, these are more than the Helm values. */
   readonly values: DefaultConfigFields
-  /** The text of the values file, with its header. */
+  /** The values file as the page shows it: the config's `text` with a header comment above it. */
   readonly file: string
-  /** The results of checking this config, computed at build time. */
+  /** The results of the checks, which the build has run on the config. */
   readonly verdict?: PrecomputedResults
 }
 
 /** The ID of the script element that contains the JSON. */
 export const visitorDefaultsElementId = 'first-start'
-
-/**
- * A script in the page (see `scripts/build/verdict-guard.ts`) sets this attribute if the embedded check
- * results may not apply to this visit, for example because the site has rules of a team.
- */
-const unreliableResultsSelector = '[data-in-doubt]'
 
 /** The embedded values file; null if there is none for the default chart version. */
 let embeddedValuesFile: string | null = null
@@ -43,17 +36,24 @@ export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults(
   const isForDefaultChart = embeddedConfigFields?.chart === initialConfig.chart
   embeddedValuesFile = isForDefaultChart ? (defaults?.file ?? null) : null
 
-  // The build has rendered the HTML with the check results. React's hydration must render the same HTML, so
-  // the results are always set. Discarding them takes effect only after hydration.
+  // React's first render must match the HTML from the build, which shows the check results. The first render
+  // therefore needs the results even if they are wrong for this visit.
   setPrecomputedResults(defaults?.verdict)
-  const areResultsReliable =
-    isForDefaultChart && !globalThis.document?.querySelector(unreliableResultsSelector)
-  if (!areResultsReliable) discardPrecomputedResults()
+  // Discarding the results affects only the renders after the first one.
+  if (!isForDefaultChart || areResultsMarkedAsDoubtful()) discardPrecomputedResults()
 
   const configFields = isForDefaultChart
     ? embeddedConfigFields
     : await computeDefaultConfigFields(initialConfig)
   setInitialConfig({ ...initialConfig, ...configFields })
+}
+
+/**
+ * A script in the page (see `scripts/build/verdict-guard.ts`) marks the check results as doubtful if they may
+ * not apply to this visit. For example, the site may have rules of a team that the build did not know.
+ */
+function areResultsMarkedAsDoubtful(): boolean {
+  return Boolean(globalThis.document?.querySelector('[data-in-doubt]'))
 }
 
 /**
@@ -65,7 +65,7 @@ export async function computeDefaultConfigFields(config: Config): Promise<Defaul
   const { generateStartingPointFile } = await import('../../../wizard/steps/start/write.ts')
   const highlyAvailable = { presetId: 'ha', presetOptions: [] }
   const { text, values: overrides } = generateStartingPointFile(highlyAvailable, config)
-  // `isGiven` records that the page, and not the user, has chosen the starting point.
+  // The stored field `isGiven` means that the page has chosen the starting point, and not the user.
   const start = { ...highlyAvailable, text, isGiven: true }
   return { chart: config.chart, overrides, text, start }
 }

@@ -23,8 +23,8 @@ export interface ScriptLine {
   /** Where the content starts in the script. */
   readonly contentOffset: number
   /**
-   * The block of the line. Within a YAML map of variables, it is the block of the map's key, to which the
-   * variables apply.
+   * The block that contains the line. The entries below a key such as `env:` get the block of that key
+   * instead, because the variables are used in that block.
    */
   readonly block: IndentedBlock
   /** Whether the line is an entry of a YAML map of variables, such as `NAME: a` below `env:`. */
@@ -74,7 +74,10 @@ export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
   }
 }
 
-/** Returns the map of variables if a line with this indentation is still inside it, and otherwise null. */
+/**
+ * Returns the map of variables if a line with this indentation is still inside it, and otherwise null. The
+ * first line inside the map also sets the map's `entryIndent`.
+ */
 function continueVariableMap(variableMap: VariableMap | null, indent: number): VariableMap | null {
   if (!variableMap || indent <= variableMap.keyIndent) return null
   variableMap.entryIndent ??= indent

@@ -9,16 +9,9 @@ import { importText } from './import-text.ts'
 import type { ImportedRelease, ImportOptions } from './result.ts'
 import { replaceEmbeddedText } from './replace-embedded-text.ts'
 
-// Writes changed values back into the file from which they were imported, such as a HelmRelease, and keeps
-// the rest of the file as it is.
-//
-// The `valuesOrigin` of an import says where the values are. Its `text` is the YAML that contains them, which
-// is the whole file or a piece of it, such as a here-document. Its `valuesPath` leads to the values within
-// that YAML, such as `spec.values`.
-//
-// Each of the first three functions builds on the next one: `patchChangedValues` edits the file,
-// `patchAndVerifyEmbeddedValues` also checks the result, and `writeValuesBackOrExtract` falls back to a plain
-// values file.
+// Writes changed values back into the file from which they were imported, and keeps the rest of the file as
+// it is. The file is either a plain values file, or a file with embedded values, such as a HelmRelease or a
+// shell script.
 
 export interface TextWithNewValues {
   readonly text: string
@@ -29,40 +22,38 @@ export interface TextWithNewValues {
   readonly isWholeFile: boolean
 }
 
-const lineBreakPattern = /\r\n?|\n/
-/** Matches `<<EOF` and `<<-EOF`, but not `<<'EOF'`. */
-const unquotedHereDocumentPattern = /<<-?[ \t]*\w/
-/** Matches what a shell or Terraform may expand in a here-document: `$`, a backtick, a backslash or `%{`. */
-const expandableSyntaxPattern = /[$`\\]|%\{/g
-
 /**
- * Returns the imported file with new values. If they cannot be written into the file, returns them as a plain
+ * Returns the imported file with new values. If the values cannot be written into the file, returns a plain
  * values file instead.
  * @param options the options with which the file was imported
  */
 export async function writeValuesBackOrExtract(
   fileText: string,
-  { isValuesFile, convertedFromDistro, valuesFileText }: ImportedRelease,
+  release: ImportedRelease,
   newValues: JsonObject,
   options: ImportOptions,
 ): Promise<TextWithNewValues> {
-  if (!isValuesFile) {
-    const patchedFileText = await patchAndVerifyEmbeddedValues(fileText, newValues, options)
-    if (patchedFileText !== null) return { text: patchedFileText, isWholeFile: true }
-  }
-  // Patching an existing text keeps its comments and its order of keys. If the values were converted from the
-  // format before 0.20, the only such text is the imported file.
-  const isConverted = convertedFromDistro !== null
-  const textToPatch = isConverted ? fileText : (valuesFileText ?? '')
-  const patchedText = patchValuesText(textToPatch, newValues)
-  // A values file has nothing around its values, so its new text is the whole file.
-  return { text: patchedText, isWholeFile: isValuesFile }
+  if (release.isValuesFile)
+    return { text: writePlainValuesFile(fileText, release, newValues), isWholeFile: true }
+
+  const patchedFileText = await patchAndVerifyEmbeddedValues(fileText, newValues, options)
+  if (patchedFileText !== null) return { text: patchedFileText, isWholeFile: true }
+
+  return { text: writePlainValuesFile(fileText, release, newValues), isWholeFile: false }
+}
+
+/** Writes the new values as a plain values file, with the comments and the key order of the old values. */
+function writePlainValuesFile(fileText: string, release: ImportedRelease, newValues: JsonObject): string {
+  // The import converts values from the format before chart 0.20. Their comments then remain only in the
+  // imported file.
+  if (release.convertedFromDistro !== null) return patchValuesText(fileText, newValues)
+  // `valuesFileText` is the YAML of the old values alone. It is null if they were not written as YAML.
+  return patchValuesText(release.valuesFileText ?? '', newValues)
 }
 
 /**
- * Changes the values within a file of any supported format, and imports the result again to verify it.
- * Returns null if the file does not contain the values as YAML, or if something else in it overrides them.
- * @param newValues the new values, as `importText` returns them
+ * Returns the file with the new values, after importing the result again to verify it. Returns null if the
+ * file does not contain the values as YAML, or if something else in the file overrides them.
  */
 export async function patchAndVerifyEmbeddedValues(
   fileText: string,
@@ -91,6 +82,8 @@ export function patchChangedValues(
   newValues: JsonObject,
 ): string | null {
   if (!valuesOrigin) return null
+  // `valuesOrigin` says where the values are. Its `text` is the YAML that contains them: the whole file, or a
+  // piece such as a here-document. Its `valuesPath` leads to the values within that YAML.
   const { text: yamlText, valuesPath } = valuesOrigin
   const parsedYaml = readValues(yamlText)
   const valuesInYaml = parsedYaml.ok ? getAtPath(parsedYaml.values, valuesPath) : undefined
@@ -111,6 +104,8 @@ function applyChanges(values: JsonObject, changes: ReturnType<typeof diffValues>
   }
   return result
 }
+
+const lineBreakPattern = /\r\n?|\n/
 
 /**
  * Returns the file with the whole text of its values, including comments, replaced with `valuesText`. Returns
@@ -141,6 +136,11 @@ export function replaceWholeValuesText(
   ]
   return replaceEmbeddedText(fileText, valuesOrigin, newLines.join('\n'))
 }
+
+/** Matches `<<EOF` and `<<-EOF`, but not `<<'EOF'`. */
+const unquotedHereDocumentPattern = /<<-?[ \t]*\w/
+/** Matches what a shell or Terraform may expand in a here-document: `$`, a backtick, a backslash or `%{`. */
+const expandableSyntaxPattern = /[$`\\]|%\{/g
 
 /**
  * Checks whether a file has an unquoted here-document, and an edit adds characters that a shell or Terraform
