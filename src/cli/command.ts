@@ -21,8 +21,8 @@ export interface NamedText {
   readonly name: string
   readonly text: string
   /**
-   * It is null for a binary file, whose `text` is empty. It may be missing if a caller passed the text
-   * instead of a file.
+   * The encoding of the file; null for a binary file, whose `text` is empty. It may be missing if a caller
+   * passed the text instead of a file.
    */
   readonly encoding?: FileEncoding | null
 }
@@ -129,7 +129,7 @@ export const createCliDeriveOptions = (): DeriveOptions => ({
 /**
  * The options of a command for the library and the MCP server, which may pass the text of a file instead of
  * its path. `Options` are the options that the command has in the terminal. `FileKeys` are the names of the
- * options that take a list of files, such as `'file' | 'cluster'`.
+ * options that take a list of files, such as `'file' | 'cluster'`. The option `config` takes a single file.
  */
 export type OptionsWithInlineFiles<Options, FileKeys extends keyof Options> = Omit<
   Options,

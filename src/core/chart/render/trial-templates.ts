@@ -9,13 +9,14 @@ import type { ChartTemplates, Template, TemplateContext } from './context.ts'
 const valuesReferencePattern = /\bValues(?:\.\w+)*|\binclude\b|\btemplate "/g
 
 /**
- * Returns templates that leave `config.yaml` and its hash empty, and cache the host manifests. They take a
- * third of the usual time.
+ * Returns faster templates, which take a third of the usual time. They leave `config.yaml` and its hash
+ * empty, and cache the host manifests.
  */
 export const createTrialTemplates = memoizePerObject((chart: ChartTemplates): ChartTemplates => {
   const templates = { ...chart.templates }
   const { 'config-secret.yaml': configSecretTemplate, 'manifests.yaml': hostManifestsTemplate } = templates
   if (configSecretTemplate) {
+    // This template writes all values into `config.yaml`, so it is given none.
     templates['config-secret.yaml'] = (context) => configSecretTemplate({ ...context, values: {} })
   }
   if (hostManifestsTemplate) templates['manifests.yaml'] = memoizeHostManifests(hostManifestsTemplate)
@@ -23,8 +24,8 @@ export const createTrialTemplates = memoizePerObject((chart: ChartTemplates): Ch
 })
 
 /**
- * Wraps the template of the user's extra manifests (`experimental.deploy.host`) so that it runs again only if
- * one of its inputs has changed. Parsing those manifests takes longer than all other templates.
+ * Wraps the template of the host manifests (`experimental.deploy.host`) so that it runs again only if one of
+ * its inputs has changed. Parsing those manifests takes longer than all other templates.
  */
 function memoizeHostManifests(template: Template): Template {
   let lastRun: { readonly inputs: readonly unknown[]; readonly objects: ReturnType<Template> } | undefined

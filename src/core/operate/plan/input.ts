@@ -17,9 +17,7 @@ import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 //
 // A plan leads through "states". A state is a chart version with its values and rendered objects, and has the
 // type `RenderedRelease`. The first state is `runningRelease`, the last is `newRelease`, and intermediate
-// versions may lie between them.
-//
-// The type `Release` is something else: the name and namespace under which all states are installed.
+// versions may lie between them. All states are installed under one name and namespace, `config.release`.
 
 /** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
@@ -28,7 +26,7 @@ export interface PlanStep extends RunbookSection {
   readonly isOptional?: true
 }
 
-/** A file that the plan adds, for a state whose values are in none of the user's files. */
+/** A file that the plan adds, because none of the user's files has the values of a state. */
 export interface PlanFile {
   readonly name: string
   readonly state: RenderedRelease
@@ -106,7 +104,9 @@ export interface PlanInput {
   readonly files?: InputFiles
   /** The patch for each upgrade, by upgrade ID. Set if the plan edits the user's files in place. */
   readonly patchesByUpgradeId?: ReadonlyMap<string, FilePatch>
-  /** What was changed in `newRelease`, because its chart rejects the user's file. */
+  /**
+   * Describes the settings that were migrated in the user's values, because the new chart would reject them.
+   */
   readonly migrationMessages?: readonly string[]
   /**
    * Damage that the new files would cause apart from the chart and its values. If there is any, the plan has
@@ -145,21 +145,21 @@ export interface PlannedUpgrade extends Upgrade {
 export const listRequiredStepIds = ({ effects }: Upgrade): ReadonlySet<RemedyStepId> =>
   new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ remedySteps }) => remedySteps))
 
-/** Returns the loaded chart that belongs to a state of the plan. */
+/** Returns the loaded chart that belongs to a state. */
 export function findChartOfState(
   { chart }: Pick<PlanInput, 'chart'>,
   { catalog }: RenderedRelease,
 ): LoadedChart {
-  // The new chart carries the running chart and those between them.
-  const matchingChart = [chart.runningChart, ...(chart.intermediateCharts ?? [])].find(
-    (candidate) => candidate?.catalog.minor === catalog.minor,
-  )
-  return { ...(matchingChart ?? chart), catalog }
+  const olderCharts = [chart.runningChart, ...(chart.intermediateCharts ?? [])]
+  const olderChart = olderCharts.find((candidate) => candidate?.catalog.minor === catalog.minor)
+  // A loaded chart serves a whole minor version. The catalog of the state selects the patch release.
+  return { ...(olderChart ?? chart), catalog }
 }
 
 /**
- * Builds a state by rendering exactly this chart with `overrides`. Every state gets the deployment mode
- * (Standalone, Docker or none) of the running state, even if `overrides` do not show that mode.
+ * Creates a state from a chart and values. It uses the patch release in `chart.catalog`, even if another one
+ * runs. The state inherits the deployment mode of the running state, because `overrides` may not show that
+ * mode.
  */
 export const renderChartForPlan = (
   { config, codec, runningRelease }: PlanInput,
@@ -171,7 +171,7 @@ export const renderChartForPlan = (
   deploymentMode: runningRelease.deploymentMode,
 })
 
-/** Renders the chart version of a state with other values. */
+/** Returns a state that has the chart version of `state`, but other values. */
 export const renderWithOverrides = (
   input: PlanInput,
   state: RenderedRelease,
@@ -205,8 +205,8 @@ export function getInstallerForCommands(input: PlanInput): InstallerDetails {
 }
 
 /**
- * Returns the state as it is rendered under the name and namespace of the printed commands. That differs from
- * `state` if, for example, the commands use the placeholder NAME.
+ * Returns a state with the object names that printed commands use. If the commands have the placeholder NAME
+ * or NAMESPACE, the state is rendered again with that placeholder.
  */
 export function renderWithNamesForCommands(
   input: PlanInput,
@@ -256,7 +256,7 @@ function buildClusterWithInstaller(
 
 /**
  * Checks whether the plan has already stopped the installer from undoing manual changes. A plan turns off the
- * installer's automatic rollback or sync, and for some installers that has this side effect.
+ * installer's automatic rollback or sync. For Argo CD, for example, that also pauses the installer.
  */
 function isInstallerPausedByPlan(installer: InstallerDetails): boolean {
   const { automaticRollbackOrSync } = getInstallerOperations(installer)

@@ -20,6 +20,9 @@ import { isSameJson } from './tree.ts'
 // Walks the syntax tree of a YAML text, and collects in a `PatchState` the text replacements that change its
 // values while keeping its formatting and comments. "Flow" style uses braces and brackets, and "block" style
 // uses indentation.
+//
+// An anchor (`&base`) names a value, and an alias (`*base`) repeats that value. A map with a merge key
+// (`<<: *base`) inherits the entries of the named map.
 
 type FlowStyle = ReturnType<typeof detectFlowStyle>
 
@@ -31,37 +34,47 @@ interface MapEdit {
   readonly removedChildren: Set<YamlChild>
 }
 
-/** Matches a key that can replace another one as it is, such as `scheduler`. */
-const simpleKeyPattern = /^[a-z][\w-]*$/i
-
 /**
  * Changes the value at a place in the text from `oldValue` to `newValue`. Parts that are equal in both are
  * not touched.
  */
 export function patchValue(state: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
-  const { node, depth } = place
   const isUnchanged = isSameJson(oldValue, newValue)
-  // With aliases, even an unchanged value needs a visit: it may define an anchor, or use one that changes.
   if (isUnchanged && !state.document.hasAliases) return
-  if (node.kind === 'alias') return patchAlias(state, place, oldValue, newValue)
-  // The caller can limit how deep a value is edited part by part. Below that, a changed value is written
-  // anew.
-  const mustRewriteChange = depth >= state.wholeRewriteDepth || node.hasUnsupportedSyntax
-  if (!isUnchanged && mustRewriteChange) return replaceWholeValue(state, place, newValue)
+  if (place.node.kind === 'alias') return patchAlias(state, place, oldValue, newValue)
+  if (isUnchanged) return visitUnchangedValue(state, place, oldValue, newValue)
+  patchChangedValue(state, place, oldValue, newValue)
+}
 
-  const arePartsPatched = tryPatchChildren(state, place, oldValue, newValue)
-  if (!isUnchanged && !arePartsPatched) return replaceWholeValue(state, place, newValue)
-  if (node.anchor === null) return
+/**
+ * Handles an unchanged value in a text with aliases. The value may define an anchor, or contain an alias
+ * whose anchor changes.
+ */
+function visitUnchangedValue(state: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
+  tryPatchChildren(state, place, oldValue, newValue)
+  const { anchor } = place.node
   // Aliases further down in the text must know which value their anchor will have.
+  if (anchor !== null) state.valuesByAnchor.set(anchor, newValue)
+}
+
+/** Edits a changed value child by child if that is possible, and otherwise writes it anew. */
+function patchChangedValue(state: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
+  const { node, depth } = place
+  const mustRewrite = depth >= state.wholeRewriteDepth || node.hasUnsupportedSyntax
+  if (mustRewrite) return replaceWholeValue(state, place, newValue)
+  const areChildrenPatched = tryPatchChildren(state, place, oldValue, newValue)
+  if (!areChildrenPatched) return replaceWholeValue(state, place, newValue)
+  if (node.anchor === null) return
   state.valuesByAnchor.set(node.anchor, newValue)
-  if (!isUnchanged) state.hasChangedAnchors = true
+  state.hasChangedAnchors = true
 }
 
 /** Keeps an alias if its anchor will have the new value, and otherwise writes the value in its place. */
 function patchAlias(state: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
+  // In the node of an alias, `anchor` is the name that the alias refers to.
   const anchorName = place.node.anchor ?? ''
-  // `patchValue` records the new value of each anchor that it visits, and `dropAnchors` records undefined for
-  // a removed anchor. An anchor without a record keeps its old value.
+  // `valuesByAnchor` has the new value of each visited anchor, and undefined for a removed anchor. An anchor
+  // without a record keeps its old value.
   const isAnchorRecorded = state.valuesByAnchor.has(anchorName)
   const anchorValue = isAnchorRecorded ? state.valuesByAnchor.get(anchorName) : oldValue
   const isAnchorRemoved = anchorValue === undefined
@@ -98,6 +111,8 @@ function patchList(state: PatchState, place: ValuePlace, oldList: JsonArray, new
   // Added items go after the last child that stays. At the start of the list, that child is undefined.
   const addedItemsByPreviousChild = new Map<YamlChild | undefined, Json[]>()
   let previousChild: YamlChild | undefined
+  // Each pair of indexes matches an old item with a new one. An added item has no old index, and a removed
+  // item has no new index.
   for (const { oldIndex, newIndex } of alignLists(oldList, newList)) {
     const oldChild = oldIndex === null ? undefined : place.node.children[oldIndex]
     const newItem = newIndex === null ? undefined : newList[newIndex]
@@ -127,6 +142,7 @@ function patchMap(state: PatchState, place: ValuePlace, oldValue: JsonObject, ne
   const removedChildren = new Set(
     map.children.filter((child) => (child.isMerge ? shouldRemoveMergeKey : !isKeyKept(child.key))),
   )
+  // The new value may have only new keys. Removing all old entries would then leave no map to add them to.
   const areAllRemoved = removedChildren.size === map.children.length
   if (areAllRemoved && !canLoseAllEntries(place)) return replaceWholeValue(state, place, newValue)
 
@@ -184,6 +200,9 @@ function listAddedEntries(
 function listOrdinaryEntries(map: YamlNode): readonly YamlChild[] {
   return map.children.filter(({ isMerge }) => !isMerge)
 }
+
+/** Matches a key that needs no quotes, such as `scheduler`. */
+const simpleKeyPattern = /^[a-z][\w-]*$/i
 
 /**
  * Renames a removed key to an added one if they have the same value, or share a part of it. This keeps the
@@ -257,6 +276,7 @@ function insertEntries(
   const entryTexts = Object.entries(addedValues).map(
     ([key, value]) => `${formatFlowValue(key, keyStyle)}: ${formatFlowValue(value, valueStyle)}`,
   )
+  // Unlike lines in block style, flow entries are joined with commas, so they must follow a child that stays.
   const lastKeptChild = map.children.findLast((child) => !removedChildren.has(child))
   insertFlowChildren(state, map, lastKeptChild, entryTexts)
 }

@@ -27,6 +27,7 @@ const etcdLimits: readonly NeededLimit[] = [
 /**
  * Returns the limits that the wizard is responsible for: those that `values` lack, and those that it has
  * added earlier. The caller can thus update or remove them later. A limit of the user is never included.
+ * @param mayBeAddedByWizard checks whether the value at a path could have come from the wizard
  */
 export function buildControlPlaneLimits(
   values: JsonObject,
