@@ -18,9 +18,12 @@ const placeholderNames = [
   'VC',
   // The pod with the fault, whichever component it belongs to.
   'POD',
-  // A pod of the control plane or of etcd: the pod with the fault if it is such a pod, or else the first one.
+  // The pod of the control plane or of etcd on which a repair works. It is the pod with the fault, if that
+  // pod belongs to one of the two. Otherwise it is pod 0: `team-a-etcd-0` for a fault of etcd, or else
+  // `team-a-0`.
   'MEMBER',
-  // The URLs of all etcd members, separated by commas. They do not depend on which pod `$MEMBER` is.
+  // Despite its name, this is not a list of `$MEMBER` pods. It has the URLs of all etcd members, separated by
+  // commas.
   'MEMBERS',
   // The StatefulSet that runs etcd.
   'ETCD',
@@ -78,10 +81,7 @@ export interface PlaceholderSources {
   readonly hasEmbeddedEtcd?: boolean
 }
 
-/**
- * `$MEMBERS` is used for faults between etcd members, so it lists at least the 3 members of the smallest
- * highly available etcd.
- */
+/** The size of the smallest highly available etcd. */
 const minEtcdMembers = 3
 
 /**
@@ -94,21 +94,22 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
   const releaseName = keepIfValidWord('name', cluster?.name ?? releaseInSubject) ?? 'NAME'
   const namespace = keepIfValidWord('namespace', sources.namespace) ?? 'NAMESPACE'
   const nodeName = subject.kind === 'node' ? subject.name : subject.node
-  const memberPod = findControlPlaneOrEtcdPod(subject, releaseName)
-  const memberStatefulSet = getStatefulSetName(memberPod)
+  const statefulPod = findControlPlaneOrEtcdPod(subject, releaseName)
+  const statefulSet = getStatefulSetName(statefulPod)
+  const volumeClaims = listVolumeClaims(statefulSet, sources)
   const etcdStatefulSet = sources.hasEmbeddedEtcd ? releaseName : `${releaseName}-etcd`
-  const volumeClaims = listVolumeClaims(memberStatefulSet, sources)
-  // In a fault between etcd members, `memberStatefulSet` runs etcd, and has one volume claim for each member.
+  // Only the texts about a fault between etcd members use `$MEMBERS`. For such a fault, the volume claims are
+  // those of etcd, one for each member, and etcd is highly available.
   const etcdMemberCount = Math.max(minEtcdMembers, volumeClaims.length)
   return {
     NS: namespace,
     VC: releaseName,
     POD: findSubjectPodName(subject, releaseName) ?? 'POD',
-    MEMBER: memberPod,
+    MEMBER: statefulPod,
     MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, etcdMemberCount),
     ETCD: etcdStatefulSet,
-    STS: memberStatefulSet,
-    PVC: getClaimName(memberPod),
+    STS: statefulSet,
+    PVC: getClaimName(statefulPod),
     NODE: keepIfValidWord('name', nodeName) ?? 'NODE',
     HOST: keepIfValidWord('host', sources.unresolvedHostname) ?? 'ADDRESS',
     OBJECT: findMentionedObject(sources.errorLine ?? '') ?? 'KIND/OBJECT',
@@ -117,7 +118,7 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
     SETTING: sources.setting ?? 'a setting',
     podComponent: findPodComponent(sources),
     volumeClaims,
-    etcdPods: findEtcdPodsByHealth(etcdStatefulSet, memberPod, sources),
+    etcdPods: findEtcdPodsByHealth(etcdStatefulSet, statefulPod, sources),
   }
 }
 
@@ -196,7 +197,7 @@ const maxReplicas = 15
  * shows that claim or its pod.
  */
 function listVolumeClaims(statefulSet: string, sources: PlaceholderSources): readonly string[] {
-  const replicaCount = findReplicaCount(statefulSet, sources)
+  const replicaCount = findExpectedReplicaCount(statefulSet, sources)
   const isInOutput = (name: string): boolean => (sources.evidence?.findObjectsByName(name).length ?? 0) > 0
   const claimNames: string[] = []
   for (let ordinal = 0; ordinal < maxReplicas; ordinal++) {
@@ -209,41 +210,44 @@ function listVolumeClaims(statefulSet: string, sources: PlaceholderSources): rea
   return claimNames
 }
 
-/**
- * Returns the replica count of the StatefulSet of `$MEMBER`, from the output or else from the Helm values.
- */
-function findReplicaCount(
-  statefulSet: string,
-  { evidence, values, subject, hasEmbeddedEtcd }: PlaceholderSources,
-): number {
-  const latestObjectWithReplicas = evidence
-    ?.findObjectsByName(statefulSet)
-    .findLast(({ replicas }) => replicas)
-  const countInOutput = latestObjectWithReplicas?.replicas?.desired
-  // `$MEMBER` is a pod of deployed etcd only if the error is about deployed etcd.
-  const component = subject.role === 'etcd' && !hasEmbeddedEtcd ? 'etcd' : 'control-plane'
-  return countInOutput ?? Number(getAtPath(values ?? {}, replicaCountPaths[component]) ?? 1)
+/** Returns the replica count of a StatefulSet from the pasted output, or else from the Helm values. */
+function findExpectedReplicaCount(statefulSetName: string, sources: PlaceholderSources): number {
+  const objectsInOutput = sources.evidence?.findObjectsByName(statefulSetName)
+  const latestObjectWithReplicas = objectsInOutput?.findLast(({ replicas }) => replicas)
+  return latestObjectWithReplicas?.replicas?.desired ?? readReplicaCountFromValues(sources)
 }
 
 /**
- * Finds a broken and a healthy pod of etcd. The pod that the error is about counts as broken, unless etcdctl
- * calls it healthy. Otherwise, a pod counts as broken if it is the only one that etcdctl calls unhealthy.
+ * Reads the replica count of deployed etcd if the error is about deployed etcd, and else that of the control
+ * plane.
  */
+function readReplicaCountFromValues({ values, subject, hasEmbeddedEtcd }: PlaceholderSources): number {
+  const isAboutDeployedEtcd = subject.role === 'etcd' && !hasEmbeddedEtcd
+  const path = replicaCountPaths[isAboutDeployedEtcd ? 'etcd' : 'control-plane']
+  return Number(getAtPath(values ?? {}, path) ?? 1)
+}
+
+/** Finds a broken and a healthy pod of etcd, from the error and from the health that etcdctl reports. */
 function findEtcdPodsByHealth(
   etcdStatefulSet: string,
-  memberPod: string,
+  statefulPod: string,
   { evidence, subject }: PlaceholderSources,
 ): PlaceholderValues['etcdPods'] {
   const healthByPod = readEndpointHealth(evidence?.allLines ?? [], etcdStatefulSet)
   const pods = [...healthByPod.keys()]
-  const healthyPod = pods.find((pod) => healthByPod.get(pod) === 'healthy')
+  const healthyPod = pods.find((pod) => healthByPod.get(pod) === 'healthy') ?? null
+
+  // An etcd pod is broken if the error is about that pod or its claim, unless etcdctl calls the pod healthy.
+  const isEtcdPod = getStatefulSetName(statefulPod) === etcdStatefulSet
+  const isNamedInError = subject.name === statefulPod || subject.name === getClaimName(statefulPod)
+  if (isEtcdPod && isNamedInError && healthByPod.get(statefulPod) !== 'healthy') {
+    return { broken: statefulPod, healthy: healthyPod }
+  }
+
+  // Otherwise, the broken pod is known only if etcdctl calls exactly one pod unhealthy.
   const unhealthyPods = pods.filter((pod) => healthByPod.get(pod) === 'unhealthy')
   const onlyUnhealthyPod = unhealthyPods.length === 1 ? unhealthyPods[0] : undefined
-  const runsEtcd = getStatefulSetName(memberPod) === etcdStatefulSet
-  const isNamedInError = subject.name === memberPod || subject.name === getClaimName(memberPod)
-  const isMemberPodBroken = runsEtcd && isNamedInError && healthByPod.get(memberPod) !== 'healthy'
-  const brokenPod = isMemberPodBroken ? memberPod : onlyUnhealthyPod
-  return { broken: brokenPod ?? null, healthy: healthyPod ?? null }
+  return { broken: onlyUnhealthyPod ?? null, healthy: healthyPod }
 }
 
 /** Matches `https://a-etcd-0.a-etcd-headless:2379 is healthy`, from `etcdctl endpoint health`. */

@@ -30,7 +30,7 @@ export interface LintTarget {
   readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
   /**
    * Set if the virtual cluster was evaluated across files, as Flux, Argo CD or Kustomize would build it.
-   * `traced` knows the file and line of each value. `files` are all files of the folder.
+   * `traced` knows the file and line of each value. `files` is the same list as `folderFiles`.
    */
   readonly repository?: { readonly traced: EvaluatedCluster; readonly files: readonly NamedFile[] }
   /** The files that contribute values. It is set together with `repository`. */
@@ -115,7 +115,8 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
 
 /** Whether the file of a problem also fails when it is imported without the rest of its folder. */
 async function isBrokenByItself({ file, isGap }: ImportProblem): Promise<boolean> {
-  // A part that we do not evaluate, such as a remote Kustomize base, is no fault of the file.
+  // `isGap` marks a part that we do not evaluate, such as a remote Kustomize base. That is no fault of the
+  // file. Any other problem is a failed import, whose cause may also lie in another file.
   if (isGap || file.unreadReason) return false
   // Import it as if the user had named it on the command line.
   const importResult = await importIfAboutVcluster(file, { isNamedByUser: true })

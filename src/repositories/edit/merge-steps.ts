@@ -29,9 +29,13 @@ export interface ClusterSteps {
 /** The destinations with which Argo CD means the cluster in which it runs itself. */
 const localArgoDestinations = new Set([undefined, 'in-cluster', 'https://kubernetes.default.svc'])
 
-/** The ID of the step "Check what runs". It comes early in a plan, so the introduction is put at its top. */
+/**
+ * The merged plan begins with an introduction that lists the clusters. It is put into the step with this ID,
+ * "Check what runs", which comes early in a plan.
+ */
 const introducingStepId = 'check'
 
+/** Returns one list of steps for all clusters. Steps with the same ID become one step. */
 export function mergeSteps(clusters: readonly ClusterSteps[]): readonly PlanStep[] {
   if (clusters.length === 1) return clusters[0]?.steps ?? []
   const hasOneKubeContext = canAssumeOneKubeContext(clusters)
@@ -44,8 +48,8 @@ export function mergeSteps(clusters: readonly ClusterSteps[]): readonly PlanStep
   return steps.map((step) => {
     const blocksOfClusters = clusters.flatMap((cluster): ClusterBlocks[] => {
       const names = pickNamesForScripts(cluster, { needsAppVariable })
-      const sameSteps = cluster.steps.filter(({ id }) => id === step.id)
-      return sameSteps.map(({ blocks }) => ({ label: cluster.label, names, blocks }))
+      const stepsWithThisId = cluster.steps.filter(({ id }) => id === step.id)
+      return stepsWithThisId.map(({ blocks }) => ({ label: cluster.label, names, blocks }))
     })
     const blocks = mergeStepBlocks(step, blocksOfClusters, mergeOptions)
     if (step.id !== introducingStepId) return { ...step, blocks }

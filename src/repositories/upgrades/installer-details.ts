@@ -9,21 +9,16 @@ import type { InstallerDetails } from '../../core/index.ts'
 // file derives the details that these commands need from the user's files:
 // - `valuesFiles`: the values files, for an installer whose command takes them, such as Helm.
 // - `fileName`: the file that defines the installation, such as that of an Argo CD Application.
-// - `areInputsKnown`: whether these files are all that the command needs. If the field is missing, it counts
-//   as true for values files, and as false for an Application.
+// - `areInputsKnown`: whether the command needs nothing but these files. It is set only where it differs from
+//   what a plan assumes. A plan assumes that values files are complete, and that the file of an Application
+//   is not.
 // - `isAutomatic`: whether the installer syncs or rolls back on its own.
-
-/** Matches a file in the `templates` folder of a Helm chart, such as `chart/templates/application.yaml`. */
-const chartTemplateFilePattern = /(?:^|\/)templates\//
-
-/** Matches the start of a placeholder: `${name}` or `{{ name }}`. */
-const anyPlaceholderPattern = /\$\{|\{\{/
-
-/**
- * Matches `${name}`, `.Values` and `.Release`, but not the `{{ name }}` that an ApplicationSet fills in by
- * itself.
- */
-const variableOrHelmPlaceholderPattern = /\$\{|\.(?:Values|Release)\b/
+//
+// Two facts about a virtual cluster in a repository are used below:
+// - Its "owners" are the chain of Flux or Argo CD objects that install it. The nearest owner is its
+//   HelmRelease or Application. Each further owner applies the one before.
+// - Its `comparisonKey` is the path of the file in which the installation starts. If an owner installs into a
+//   remote host cluster, the key also has the name of that cluster.
 
 /**
  * Returns the details that the files of a virtual cluster reveal. All other details are left out.
@@ -92,8 +87,7 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
 function findStartingFilePath(cluster: TracedClusterWithFiles): string {
   const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (outermostOwner) return outermostOwner.file
-  // `comparisonKey` consists of the path of the starting file and, for Argo CD, possibly a host cluster.
-  // There is no Argo CD object here, so the key is just the path.
+  // Without an owner, the key is just the path.
   return cluster.comparisonKey ?? cluster.file
 }
 
@@ -105,6 +99,18 @@ function syncsOrRollsBackAutomatically({ fields }: GitOpsObject): boolean {
   )
 }
 
+/** Matches a file in the `templates` folder of a Helm chart, such as `chart/templates/application.yaml`. */
+const chartTemplateFilePattern = /(?:^|\/)templates\//
+
+/** Matches the start of a placeholder: `${name}` or `{{ name }}`. */
+const anyPlaceholderPattern = /\$\{|\{\{/
+
+/**
+ * Matches `${name}`, `.Values` and `.Release`, but not the `{{ name }}` that an ApplicationSet fills in by
+ * itself.
+ */
+const variableOrHelmPlaceholderPattern = /\$\{|\.(?:Values|Release)\b/
+
 /**
  * Checks whether the outermost Argo CD object can be updated with a plain `kubectl apply` of its file,
  * because no other tool changes that file on its way to the cluster.
@@ -112,11 +118,10 @@ function syncsOrRollsBackAutomatically({ fields }: GitOpsObject): boolean {
 function isAppliedAsWritten({ gitOpsOwners, comparisonKey, getFile }: TracedClusterWithFiles): boolean {
   const outermostOwner = gitOpsOwners?.at(-1)
   if (!outermostOwner) return false
-  // `comparisonKey` normally equals the path of the owner's file. It differs in two cases:
-  // - A kustomization lists that file, so the installation starts in the kustomization.
-  // - Argo CD runs in another cluster than the virtual cluster's host, so we know no kubectl context for it.
-  const isInKustomizationOrOtherCluster = comparisonKey !== outermostOwner.file
-  if (isInKustomizationOrOtherCluster) return false
+  // The key differs from the path in two cases, and `kubectl apply` fits neither:
+  // - The installation starts in a kustomization, which may change the file.
+  // - The host cluster is remote, so we know no kubectl context for the cluster of Argo CD.
+  if (comparisonKey !== outermostOwner.file) return false
   // kubectl would put an object without a namespace into the namespace of the current context.
   if (!outermostOwner.fields.hasField('metadata', 'namespace')) return false
 

@@ -43,8 +43,8 @@ export function buildFieldEdits(
   if (!lens) return paths.map((path) => buildEdit(path, value))
   const hasMirrors = listMirroredPaths !== undefined
   if (hasMirrors) {
-    // Only the part of the lens is the same in all of these settings. Each keeps the rest of its own
-    // override.
+    // For example, one flag goes into the argument lists of several components. The lists can have different
+    // other flags, so each list is edited on its own.
     return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
   }
   const newWholeSetting = lens.write(readWholeSetting(setting, state), value)
@@ -52,10 +52,11 @@ export function buildFieldEdits(
 }
 
 /**
- * Returns the edits that write a value into the user's overrides of a setting and its mirrors. If the user
- * has not set a list, the result has only the new part, whereas `buildFieldEdits` may keep the default items.
+ * Returns the edits that write the part of a lens into the overrides of a setting and its mirrors. It never
+ * copies default items of a list into the overrides. The summary uses it to repeat a value that it has read
+ * from the user's overrides.
  *
- * The field should have a lens. Without one, the value is ignored and the settings are reset.
+ * It is meant for fields with a lens. For any other field, the edits reset the settings.
  */
 export function buildLensOverrideEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,

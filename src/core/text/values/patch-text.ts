@@ -15,12 +15,9 @@ import { formatBlockValue } from './format-value.ts'
 import type { YamlNode } from './nodes.ts'
 import { assembleFileText } from './splice-document.ts'
 
-// Edits the text of a values file so that it has new values, and keeps the user's comments and formatting.
-// Each attempt is verified by parsing its result. These are tried in order, until one works:
-// 1. Apply all changes at once, in up to three variants of formatting.
-// 2. Bisect: apply the first half of the changes, and then the second half.
-// 3. Rewrite larger and larger parts around the change that fails.
-// 4. Rewrite the whole document.
+// Edits the text of a values file so that it has new values, and keeps the user's comments and formatting. An
+// edit can go wrong in unusual YAML, so each attempt is verified by parsing its result. If an attempt fails,
+// the next one keeps less of the formatting. The last resort is to rewrite the whole document.
 
 type PatchOptions = Partial<Pick<PatchState, 'wholeRewriteDepth' | 'shouldAlignComments'>>
 
@@ -59,40 +56,44 @@ function collapseIntoFirstDocument(document: ValuesDocument, newValues: JsonObje
  */
 function patchSingleDocument(oldText: string, oldDocument: ValuesDocument, newValues: JsonObject): string {
   const changeValuesInText = (text: string): string => {
-    const patchedText = patchAtOnceOrInHalves(text, newValues)
+    const patchedText = tryPartialEdits(text, newValues)
     return patchedText ?? rewriteWholeDocument(parseValuesDocumentCached(text) ?? oldDocument, newValues)
   }
-  // `patchAndMoveComments` only moves the comments, and leaves the values to the function above.
+  // This cuts the comments that move out of `oldText`, passes the remaining text to `changeValuesInText`, and
+  // inserts the comments at their new keys.
   return patchAndMoveComments({ oldText, oldDocument, newValues, patchText: changeValuesInText })
 }
 
-/** Does steps 1 to 3 of the list at the top. Returns null if none of them works. */
-function patchAtOnceOrInHalves(text: string, newValues: JsonObject): string | null {
+/** Gives a text the new values by editing only parts of it. Returns null if no attempt works. */
+function tryPartialEdits(text: string, newValues: JsonObject): string | null {
   const document = parseValuesDocumentCached(text)
   if (!document) return null
   if (isSameJson(document.values, newValues)) return text
-  const patchedText = tryFormattingVariants(document, newValues)
+  const patchedText = tryAllChangesAtOnce(document, newValues)
   if (patchedText !== null) return patchedText
 
+  // Some change has failed. Bisecting narrows that change down, so that only the text around it is rewritten.
   const changedPaths = findChangedPaths(document.values, newValues)
   const changeCount = changedPaths.length
   const shouldBisect = changeCount > 1 && changeCount <= maxChangesToBisect
   if (!shouldBisect) return tryRewriteAroundChanges(document, newValues, changedPaths)
+
+  // Apply the first half of the changes, and then the rest.
   const halfChangedValues = applyFirstChanges(document.values, newValues, Math.floor(changeCount / 2))
-  const halfPatchedText = patchAtOnceOrInHalves(text, halfChangedValues)
-  return halfPatchedText === null ? null : patchAtOnceOrInHalves(halfPatchedText, newValues)
+  const halfPatchedText = tryPartialEdits(text, halfChangedValues)
+  return halfPatchedText === null ? null : tryPartialEdits(halfPatchedText, newValues)
 }
 
 /**
  * Applies all changes at once. If that fails, it tries again with comments moved to the column of their keys,
  * and then also with multi-line strings in quotes.
  */
-function tryFormattingVariants(document: ValuesDocument, newValues: JsonObject): string | null {
+function tryAllChangesAtOnce(document: ValuesDocument, newValues: JsonObject): string | null {
   const quotingStyle: YamlStyle = { ...document.style, shouldQuoteMultilineStrings: true }
   return (
-    patchAndVerify(document, newValues) ??
-    patchAndVerify(document, newValues, { shouldAlignComments: true }) ??
-    patchAndVerify({ ...document, style: quotingStyle }, newValues, { shouldAlignComments: true })
+    editAndVerify(document, newValues) ??
+    editAndVerify(document, newValues, { shouldAlignComments: true }) ??
+    editAndVerify({ ...document, style: quotingStyle }, newValues, { shouldAlignComments: true })
   )
 }
 
@@ -109,7 +110,7 @@ function tryRewriteAroundChanges(
   const singlePath = changedPaths.length === 1 ? changedPaths[0] : undefined
   const startDepth = singlePath ? singlePath.length : topLevelDepth
   for (let depth = startDepth; depth >= topLevelDepth; depth--) {
-    const patchedText = patchAndVerify(document, newValues, {
+    const patchedText = editAndVerify(document, newValues, {
       wholeRewriteDepth: depth,
       shouldAlignComments: true,
     })
@@ -122,7 +123,7 @@ function tryRewriteAroundChanges(
  * Makes one attempt to give a document the new values, and reads the result to verify it. Returns null if
  * that fails.
  */
-function patchAndVerify(
+function editAndVerify(
   document: ValuesDocument,
   newValues: JsonObject,
   options: PatchOptions = {},
@@ -143,6 +144,7 @@ function patchAndVerify(
   return patchedDocument && isSameJson(patchedDocument.values, newValues) ? patchedText : null
 }
 
+/** Adds the text replacements that give the document the new values to `state.replacements`. */
 function collectReplacements(state: PatchState, newValues: JsonObject): void {
   const { document, replacements } = state
   const { root, source, eol } = document
@@ -152,8 +154,9 @@ function collectReplacements(state: PatchState, newValues: JsonObject): void {
   if (root) {
     patchValue(state, createRootPlace(root), document.values, newValues)
   } else {
-    const { linesBelow } = formatBlockValue(newValues, document.style, 'own-lines')
-    appendText(linesBelow.map((line) => line + eol).join(''))
+    // The document is empty or has only comments, so all values are appended as new lines.
+    const { linesBelow: newLines } = formatBlockValue(newValues, document.style, 'own-lines')
+    appendText(newLines.map((line) => line + eol).join(''))
   }
   // An empty first document needs `{}` if other documents follow, or the second document would become the
   // first. A root in braces ("flow style") keeps its braces anyway.

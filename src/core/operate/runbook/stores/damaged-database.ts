@@ -37,6 +37,7 @@ export function buildMoveDatabaseScript(context: RunbookContext): PrintedCommand
   const moveFilesCommand = buildExecCommandForImage('busybox', 'sh', '-ec', moveFilesScript, dataFolder)
   return buildFailFastSubshell(
     buildControlPlaneStoppedCheck(context),
+    // These commands make the volumes of the workloads outlive their claims.
     ...buildRetainVolumesCommands(context),
     buildWaitForNoPodsCommand(context, controlPlane),
     ...helperPod.startCommands,
