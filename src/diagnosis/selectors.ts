@@ -4,8 +4,11 @@ import { hasKnownPodName, hasKnownReleaseName } from './template-words.ts'
 // A diagnosis often does not know the name of the object that a command is about. This file rewrites command
 // templates to use label selectors then.
 //
-// In a template, `$VC` is the release name, `$NS` its namespace, and `$POD` the faulty pod. `$VC-0` stands
-// for a pod of the control plane, and `$ETCD-0` for a pod of etcd.
+// A template has these placeholders. `names` holds their values, such as `names.VC` for `$VC`.
+// - `$VC` is the release name, and `$NS` its namespace.
+// - `$ETCD` is the StatefulSet that runs etcd.
+// - `$VC-0` is any pod of the control plane, and `$ETCD-0` any pod of etcd.
+// - `$POD` is the faulty pod.
 
 /**
  * A template about one pod, in parts: `kubectl logs $POD --tail=50` has the verb `logs`, the placeholder
@@ -61,8 +64,8 @@ export function replaceUnknownNamesWithSelectors(template: string, names: Placeh
 }
 
 /**
- * Rewrites a template about one pod. The result names the faulty pod if the placeholder can stand for it, and
- * otherwise selects all pods of the component.
+ * Rewrites a template about one pod. The result uses `$POD` if the faulty pod is known and suits the command.
+ * Otherwise, it selects all pods of the component, such as all etcd pods.
  */
 function selectPod(template: string, names: PlaceholderValues): string {
   const podCommand = parsePodCommand(template)
@@ -71,7 +74,7 @@ function selectPod(template: string, names: PlaceholderValues): string {
   const component = findComponent(podPlaceholder, names)
   // For a pod of an unknown component, there is no selector.
   if (component === null) return template
-  if (canStandForFaultyPod(podPlaceholder, component, names)) {
+  if (canUseFaultyPod(podPlaceholder, component, names)) {
     // The replacement is a function, because `$` has a special meaning in a replacement string.
     return template.replace(podPlaceholder, () => '$POD')
   }
@@ -95,17 +98,19 @@ function findComponent(podPlaceholder: string, names: PlaceholderValues): Faulty
   return podPlaceholder === '$ETCD-0' && !hasEmbeddedEtcd ? 'etcd' : 'control-plane'
 }
 
-/** Checks whether the name of the faulty pod is known, and the placeholder asks for such a pod. */
-function canStandForFaultyPod(
+/**
+ * Checks whether a command can be aimed at the faulty pod. For example, `kubectl logs $VC-0` can be aimed at
+ * the control plane's pod `my-vcluster-1`, but not at a pod of etcd or of a tenant.
+ */
+function canUseFaultyPod(
   podPlaceholder: string,
   component: FaultyComponent,
   names: PlaceholderValues,
 ): boolean {
   if (!hasKnownPodName(names)) return false
   if (podPlaceholder === '$POD') return true
-  // `$VC-0` and `$ETCD-0` can stand for a faulty pod such as `my-vcluster-1`, but not for a tenant's pod.
-  const { POD: faultyPodName, MEMBER: controlPlaneOrEtcdPodName } = names
-  const isFaultInControlPlaneOrEtcd = faultyPodName === controlPlaneOrEtcdPodName
+  // `names.MEMBER` always names a pod of the control plane or of etcd, and prefers the faulty pod.
+  const isFaultInControlPlaneOrEtcd = names.MEMBER === names.POD
   return isFaultInControlPlaneOrEtcd && names.podComponent === component
 }
 
@@ -136,6 +141,5 @@ function selectStatefulSetOrDeployment(template: string): string {
  * into `--selector=release`, which matches any value.
  */
 function removeReleaseNameFromSelector(template: string): string {
-  const templateWithoutSecondLabel = template.replace(',release=$VC', '')
-  return templateWithoutSecondLabel.replace(releaseSelectorPattern, '$<selectorWithoutValue>')
+  return template.replace(',release=$VC', '').replace(releaseSelectorPattern, '$<selectorWithoutValue>')
 }

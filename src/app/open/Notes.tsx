@@ -5,8 +5,8 @@ import type { ParsedImport } from '../import/open-release.ts'
 import { groupImportNotes } from './note-groups.ts'
 
 /**
- * Lists the notes of an import: which settings were unknown, missing, changed or moved. Only the unknown ones
- * are expanded.
+ * Lists what an import says about single settings: which were unknown, missing, changed or moved. Only the
+ * group of unknown settings is expanded.
  */
 export function ImportNotes({ parsedImport }: { readonly parsedImport: ParsedImport }): React.JSX.Element {
   return (

@@ -40,16 +40,8 @@ const addressOptionsPattern = /\?.*$/s
 /** Matches the credentials in an address, such as `://user:password@`. */
 const addressCredentialsPattern = /:\/\/.*@/s
 
-/** From this chart minor on, a new installation no longer records which store it uses. */
-const firstMinorWithoutStoreRecord = 33
-const firstMinorRecordingDeployedEtcd = 25
-const firstMinorAllowingMoveToDeployedEtcd = 25
-const firstMinorAllowingMoveToDatabase = 24
-
-/**
- * If the store is empty, these chart minors fill it with the objects that were synced to the host cluster.
- */
-const minorsRestoringHostObjects = { first: 21, last: 23 }
+/** From chart 0.33 on, a new installation no longer gets a store record. */
+const storeRecordDroppedInMinor = 33
 
 /** Lists what the change does to the stored data. */
 export function listStoreChangeEffects(
@@ -61,20 +53,26 @@ export function listStoreChangeEffects(
   if (oldStore === newStore)
     return [...listAddressEffects(oldRelease, newRelease), ...listDataVolumeEffects(oldRelease, newRelease)]
 
-  const oldStoreSectionPath = storeEnabledPaths[oldStore].slice(0, -1)
-  // An effect lists the settings that cause it, so that the user can revert them.
-  const causingPaths = [
-    storeEnabledPaths[newStore],
-    oldStoreSectionPath,
-    splitDottedPath(etcdMigrationDottedPath),
-  ]
+  const causingPaths = listStoreSwitchPaths(oldStore, newStore)
   if (!isStoreChangeAllowed(oldRelease, newRelease))
     return listForbiddenStoreChangeEffects(oldRelease, newRelease, causingPaths)
+
+  // The control plane starts with the new store. Only two kinds of switch copy the data, and vCluster does
+  // not officially support the second.
   if (isDeployedEtcdDataCopied(oldRelease, newRelease)) return [createEffect('store-copied', causingPaths)]
-  // The control plane starts after this switch, but the migration of the data is not officially supported.
   const isFromSqliteToEmbeddedEtcd = oldStore === 'sqlite' && newStore === 'embedded-etcd'
   if (isFromSqliteToEmbeddedEtcd) return [createEffect('store-copy-unsupported', causingPaths)]
   return [createEmptyStoreEffect(newRelease, causingPaths)]
+}
+
+/**
+ * Lists the settings that cause a switch of the store. An effect names them, so that the user can revert
+ * them.
+ */
+function listStoreSwitchPaths(oldStore: Store, newStore: Store): readonly Path[] {
+  // Without its last key, a path such as `….etcd.deploy.enabled` covers all settings of that store.
+  const oldStoreSectionPath = storeEnabledPaths[oldStore].slice(0, -1)
+  return [storeEnabledPaths[newStore], oldStoreSectionPath, splitDottedPath(etcdMigrationDottedPath)]
 }
 
 export function getReleaseStore({ topology }: RenderedRelease): Store {
@@ -94,16 +92,21 @@ export function isDeployedEtcdDataCopied(oldRelease: RenderedRelease, newRelease
 }
 
 /**
- * Returns the chart minor with which the virtual cluster was first installed, or null if it is unknown.
- *
- * If the user has not stated that minor, a running minor before 0.33 serves as an estimate. The estimate is
- * good enough to tell that there is a store record.
+ * Returns the chart minor with which the virtual cluster was first installed, such as `0.30`. Returns null if
+ * the user has not stated it, and there is no useful estimate.
  */
 export function estimateFirstInstalledMinor(runningRelease: RenderedRelease): string | null {
-  const isOldChartRunning = getChartMinorNumber(runningRelease) < firstMinorWithoutStoreRecord
+  // A cluster that still runs a chart before 0.33 was also installed with such a chart, so it has a store
+  // record. The running minor is then a good enough estimate.
+  const isOldChartRunning = getChartMinorNumber(runningRelease) < storeRecordDroppedInMinor
   const estimatedMinor = isOldChartRunning ? runningRelease.catalog.minor : null
   return runningRelease.firstInstalledMinor ?? estimatedMinor
 }
+
+// These numbers are chart minors: 25 stands for 0.25.
+const deployedEtcdRecordedSinceMinor = 25
+const moveToDeployedEtcdSinceMinor = 25
+const moveToDatabaseSinceMinor = 24
 
 /**
  * Checks whether a control plane with a store record still starts after this change of the store. That does
@@ -116,18 +119,20 @@ function isStoreChangeAllowed(oldRelease: RenderedRelease, newRelease: RenderedR
   if (oldStore === newStore) return true
 
   const newMinor = getChartMinorNumber(newRelease)
-  const canMoveToEtcd = oldStore === 'sqlite' || oldStore === 'deployed-etcd' || oldStore === 'external-etcd'
-  if (newStore === 'embedded-etcd') return canMoveToEtcd
-  if (newStore === 'deployed-etcd') return canMoveToEtcd && newMinor >= firstMinorAllowingMoveToDeployedEtcd
+  const isFromSqliteOrSeparateEtcd =
+    oldStore === 'sqlite' || oldStore === 'deployed-etcd' || oldStore === 'external-etcd'
+  if (newStore === 'embedded-etcd') return isFromSqliteOrSeparateEtcd
+  if (newStore === 'deployed-etcd')
+    return isFromSqliteOrSeparateEtcd && newMinor >= moveToDeployedEtcdSinceMinor
   const isFromSqliteToDatabase = oldStore === 'sqlite' && newStore === 'external-database'
-  return isFromSqliteToDatabase && newMinor >= firstMinorAllowingMoveToDatabase
+  return isFromSqliteToDatabase && newMinor >= moveToDatabaseSinceMinor
 }
 
 /** Returns the store as the control plane records it. Old charts record deployed etcd as external etcd. */
 function getRecordedStore(release: RenderedRelease): Store {
   const store = getReleaseStore(release)
   const isRecordedAsExternal =
-    store === 'deployed-etcd' && getChartMinorNumber(release) < firstMinorRecordingDeployedEtcd
+    store === 'deployed-etcd' && getChartMinorNumber(release) < deployedEtcdRecordedSinceMinor
   return isRecordedAsExternal ? 'external-etcd' : store
 }
 
@@ -145,10 +150,13 @@ function listForbiddenStoreChangeEffects(
   const emptyStoreEffect = createEmptyStoreEffect(newRelease, causingPaths)
   const isRecordUncertain = firstInstalledMinor === null
   if (isRecordUncertain) return [createEffect('store-perhaps-unchecked', causingPaths), emptyStoreEffect]
-  const hasStoreRecord = !isMinorAtLeast(firstInstalledMinor, `0.${firstMinorWithoutStoreRecord}`)
+  const hasStoreRecord = !isMinorAtLeast(firstInstalledMinor, `0.${storeRecordDroppedInMinor}`)
   if (hasStoreRecord) return [createEffect('store-refused', causingPaths)]
   return [createEffect('store-unchecked', causingPaths), emptyStoreEffect]
 }
+
+/** Charts 0.21 to 0.23 fill an empty store with the objects that were synced to the host cluster. */
+const minorsRestoringHostObjects = { first: 21, last: 23 }
 
 /**
  * Creates the effect of starting with an empty store. Most charts then delete all workloads
@@ -209,8 +217,9 @@ function listDataVolumeEffects(
     const isPodRecreated = hasPodTemplateChanged(oldWorkload, newWorkload)
     return isPodRecreated ? listRecreatedPodEffects(oldLocation, newLocation, newRelease) : []
   }
-  // SQLite can move between a StatefulSet and a Deployment, but etcd always runs in a StatefulSet. Kubernetes
-  // rejects a change of its claim templates, so no data is lost. Another check reports that rejection.
+  // The volume differs. If the change is in the claim templates of a StatefulSet, Kubernetes rejects it, and
+  // no data is lost. Another check reports that rejection. SQLite is an exception, because the chart can
+  // replace its StatefulSet with a Deployment, or the other way round.
   const isRejectedByKubernetes =
     getReleaseStore(newRelease) !== 'sqlite' &&
     !isSameJson(oldWorkload.claimTemplates, newWorkload.claimTemplates)
@@ -250,6 +259,7 @@ function createReplacedVolumeEffect(newRelease: RenderedRelease): ChangeEffect {
     return createEmptyStoreEffect(newRelease, etcdVolumePaths)
   }
   const claimEnabledPath = [...persistencePath, 'volumeClaim', 'enabled']
-  // If the claim was not switched on or off, another setting in the persistence section is the cause.
+  // If the setting `volumeClaim.enabled` has not changed, the effect names the whole persistence section
+  // instead.
   return createEmptyStoreEffect(newRelease, [claimEnabledPath], { fallbackSectionPath: persistencePath })
 }

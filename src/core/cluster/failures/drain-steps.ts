@@ -26,7 +26,7 @@ export function listDrainSteps(
   failure: Failure,
   { hasPendingPods }: { readonly hasPendingPods: boolean },
 ): readonly FailureRecoveryStep[] {
-  const blockedEvictions = predictFailureOutcome(installation, failure).refused
+  const { refused: blockedEvictions } = predictFailureOutcome(installation, failure)
   const steps = listBlockedEvictionSteps(installation, blockedEvictions)
   return hasPendingPods ? [...steps, buildUncordonStep()] : steps
 }
@@ -46,8 +46,8 @@ export function listNodeUpgradeSteps(
   )
   const steps = [...listBlockedEvictionSteps(installation, blockedEvictions)]
 
-  const { api } = predictFailureOutcome(installation, { upgrade: true }, initialPods)
-  const isApiDownUntilNodeReturns = api.until === 'node'
+  const { api: apiOutage } = predictFailureOutcome(installation, { upgrade: true }, initialPods)
+  const isApiDownUntilNodeReturns = apiOutage.until === 'node'
   if (isApiDownUntilNodeReturns) steps.push(buildUncordonStep())
   steps.push(...listUpgradePrecautions(installation))
 

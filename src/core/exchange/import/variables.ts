@@ -9,9 +9,13 @@ import {
   type ShellVariableLookup,
 } from './shell-words.ts'
 
-// Tracks the variables of a script, Makefile, Dockerfile or pipeline without running it. Indentation stands
-// in for control flow: an assignment that is indented more than the previous assignment of its variable is
-// taken to be in a branch. A "block" is a run of lines with at least the same indentation, such as a branch.
+// Tracks the variables of a script, Makefile, Dockerfile or pipeline without running it.
+//
+// Indentation stands in for control flow. A "block" is a run of lines with at least the same indentation,
+// such as the body of an `if`. An assignment certainly applies until its block ends.
+//
+// Most variables are set by the shell. Some are set by a tool before the shell runs, such as Make or GitHub
+// Actions.
 
 interface RecordedAssignment {
   readonly lineIndex: number
@@ -24,7 +28,7 @@ interface RecordedAssignment {
 /** What is known about the variables of one script. It grows while the script is read from top to bottom. */
 interface VariableHistory {
   readonly scriptText: string
-  /** The variables that the script tests with `[ -z "$NAME" ]`. */
+  /** The variables that the script tests with `[ -z "$NAME" ]`, in any line. */
   readonly namesTestedForEmptiness: ReadonlySet<string | undefined>
   readonly assignmentsByName: Map<string, RecordedAssignment[]>
   readonly namesWithSeveralValues: Set<string>
@@ -87,15 +91,16 @@ function findApplicableAssignment(
   const previousAssignment = assignments[earlierCount - 1]
   const nextAssignment = assignments[earlierCount]
 
-  // An assignment applies until its block ends. `lineIndexBelow` is the first line after the block.
-  const isInBlockOfPrevious =
+  const isBeforeEndOfPreviousBlock =
     previousAssignment !== undefined && lineIndex < previousAssignment.block.lineIndexBelow
-  if (isInBlockOfPrevious) return previousAssignment
+  if (isBeforeEndOfPreviousBlock) return previousAssignment
 
-  // A variable that a tool sets before the shell runs applies from the start of its block. For example, the
-  // `env:` of a pipeline step may stand below its `run:`.
-  const isInBlockOfNext = nextAssignment !== undefined && nextAssignment.block.lineIndexAbove <= lineIndex
-  if (isInBlockOfNext && nextAssignment.value?.isSetBeforeShellRuns) return nextAssignment
+  // A variable that a tool sets also applies in the earlier lines of its block, and in the line that opens
+  // the block. For example, the `env:` of a pipeline step may stand below its `run:`.
+  if (nextAssignment?.value?.isSetBeforeShellRuns) {
+    const openingLineIndex = nextAssignment.block.lineIndexAbove
+    if (lineIndex >= openingLineIndex) return nextAssignment
+  }
 
   // Outside the blocks of its assignments, a variable is only known if it always has the same value.
   if (history.namesWithSeveralValues.has(name)) return undefined
@@ -105,9 +110,9 @@ function findApplicableAssignment(
 /** Matches a value that starts with an argument of the script: `${1}` or `${OPTARG}`. */
 const scriptArgumentPattern = /^\$\{(?:\d|OPTARG)/
 
-/** Adds an assignment to the history, unless it has no effect that we could know. */
+/** Adds an assignment to the history. The first of the four cases below that applies decides how. */
 function recordAssignment(history: VariableHistory, assignment: ParsedAssignment, line: ScriptLine): void {
-  const { name, isAppended, followsCondition } = assignment
+  const { name, isAppended } = assignment
   const assignments = history.assignmentsByName.get(name) ?? []
   history.assignmentsByName.set(name, assignments)
   const record = (value: ShellVariable | undefined, block: IndentedBlock): void => {
@@ -115,9 +120,11 @@ function recordAssignment(history: VariableHistory, assignment: ParsedAssignment
   }
   const previousAssignment = assignments.at(-1)
   const knownValue = isOnlyKnownAtRunTime(history, assignment) ? undefined : assignment.value
+  // Only a reassignment can count as a branch: it is indented more than the previous assignment, or has a
+  // condition in the same line, as in `test && NAME=b`.
   const isInBranch =
     previousAssignment !== undefined &&
-    (followsCondition === true || line.block.indent > previousAssignment.block.indent)
+    (assignment.followsCondition === true || line.block.indent > previousAssignment.block.indent)
 
   // Case 1: `-n) NAME=$2` lets an argument of the script override the earlier value. We do not know the
   // arguments, so the earlier value stays.
@@ -142,12 +149,13 @@ function recordAssignment(history: VariableHistory, assignment: ParsedAssignment
     return
   }
 
-  // Case 4: `NAME=b` applies in its own block. But after `test && NAME=b`, the variable can have the old or
-  // the new value.
+  // Case 4: `NAME=b` applies in its own block.
   const changesValue = previousAssignment !== undefined && previousAssignment.value?.text !== knownValue?.text
   if (changesValue) history.namesWithSeveralValues.add(name)
-  const isUncertain = isInBranch && followsCondition
-  record(isUncertain ? undefined : knownValue, line.block)
+  // A branch such as `test && NAME=b` has no block of its own. In the following lines, the variable can have
+  // the old or the new value.
+  const isOneLineBranch = isInBranch && assignment.followsCondition
+  record(isOneLineBranch ? undefined : knownValue, line.block)
 }
 
 /** Matches a value that is only a placeholder, such as `${1}`. */
@@ -170,6 +178,7 @@ function isOnlyKnownAtRunTime(history: VariableHistory, { name, value }: ParsedA
 /** How many characters before and after the start of a line are searched for a test of its variable. */
 const emptinessTestSearchLength = 80
 
+/** Checks whether `-z $NAME` stands so close to a line that it is probably the condition of that line. */
 function isNearEmptinessTest(scriptText: string, line: ScriptLine, name: string): boolean {
   const searchStart = Math.max(0, line.contentOffset - emptinessTestSearchLength)
   const nearbyText = scriptText.slice(searchStart, line.contentOffset + emptinessTestSearchLength)
@@ -186,14 +195,14 @@ function appendToVariable(
   { isInBranch }: { readonly isInBranch: boolean },
 ): ShellVariable {
   const addedText = isInBranch ? createShellPlaceholder(addition.text.trim()) : addition.text
-  // A shell joins strings directly. A space goes before our placeholder for a branch, before the items of an
-  // array, and before what a tool such as Make appends.
-  const isAppendedByTool = addition.isSetBeforeShellRuns === true
-  const isSeparateWord = isInBranch || addition.words !== undefined || isAppendedByTool
+  // A shell joins strings directly. The addition is separated by a space in three cases: it is the
+  // placeholder for a branch, it is an array, or a tool such as Make appends it.
+  const isArray = addition.words !== undefined
+  const isSeparateWord = isInBranch || isArray || addition.isSetBeforeShellRuns === true
   const text = isSeparateWord ? `${oldValue.text} ${addedText}` : oldValue.text + addedText
   if (!addition.words) return { ...oldValue, text }
 
-  const oldWords = oldValue.words ?? [oldValue.text]
-  const addedWords = isInBranch ? [addedText] : addition.words
-  return { text, words: [...oldWords, ...addedWords] }
+  const oldItems = oldValue.words ?? [oldValue.text]
+  const addedItems = isInBranch ? [addedText] : addition.words
+  return { text, words: [...oldItems, ...addedItems] }
 }

@@ -8,7 +8,8 @@ import { splitSettingIntoItems, withKeyedItem } from '../../set-ups/items.ts'
 export const apiServerArgsPath = 'controlPlane.distro.k8s.apiServer.extraArgs'
 
 /**
- * The volumes of the files that the API server reads are written in this order, whichever was added first.
+ * The API server reads some files from volumes. The values list these volumes in a fixed order, so that it
+ * does not matter which feature the user enables first.
  */
 export const apiServerVolumeOrder = [
   apiServerMountedFiles.auditPolicy.configMapName,
@@ -42,7 +43,8 @@ export function buildTextFlagLens(flagName: string): Lens {
     read: (args) => parseFlagList(asList(args)).findLast(({ name }) => name === flagName)?.value,
     write: (args, typedText) => {
       const flagValue = typeof typedText === 'string' ? typedText.trim() : ''
-      // `withApiServerFlag` works on whole values, so the list is put into empty ones and taken out again.
+      // `withApiServerFlag` expects complete Helm values, so the list is wrapped in values that set nothing
+      // else.
       const oldValues = withDottedValue({}, apiServerArgsPath, args)
       const newValues = withApiServerFlag(oldValues, flagName, flagValue)
       return getDottedValue(newValues, apiServerArgsPath)

@@ -28,7 +28,7 @@ export const createFileWithSecretsWarning = (name: string, text: string): Downlo
   language: 'yaml',
 })
 
-/** Returns the files unchanged if none of them is in the secrets folder. */
+/** Adds a `.gitignore` that hides the whole secrets folder from Git, if that folder has any files. */
 export function addGitignoreToSecretsFolder(files: readonly DownloadFile[]): readonly DownloadFile[] {
   const hasSecretsFolder = files.some(({ name }) => isInSecretsFolder(name))
   if (!hasSecretsFolder) return files
