@@ -38,8 +38,10 @@ import { loadBuiltInChartOrThrow, warnIfVersionUnverified } from './built-in-cha
 // chart.
 //
 // `--chart` names either a version of our built-in chart, or the path of a chart that the user supplies
-// (`userChart`). That may be a wrapper chart, which has vCluster as a dependency. The values files of a
-// wrapper chart have vCluster's values below a key, such as `vcluster:`.
+// (`userChart`). The user's chart may be a wrapper chart, which has vCluster as a dependency. The values
+// files of a wrapper chart have vCluster's values below a key, such as `vcluster:`.
+//
+// The "header" of a values file is the comment at its top. It may state the chart version.
 
 /** Options that identify the virtual cluster and its values. */
 export interface ReleaseInput extends HelmSetOptionValues {
@@ -51,21 +53,21 @@ export interface ReleaseInput extends HelmSetOptionValues {
    */
   readonly release?: string | undefined
   /**
-   * Set if the command was given a folder, and has already merged the values of this release from the files
-   * in it. The release is used as it is, and no file is imported.
+   * Set if a scan of a folder has found the release, and has already merged its values. No file is imported
+   * then.
    */
   readonly releaseFromRepository?: ImportedRelease | undefined
   /**
-   * Set if the command was given a folder, and all values of this release are in one file. That file is
-   * imported as usual. Only the name, version and installer are taken from here, because another file in the
-   * folder may state them.
+   * Set if a scan of a folder has found the release in a single file. That file is imported as usual, but the
+   * name, version and installer are taken from this field. Other files in the folder may have supplied those
+   * three.
    */
   readonly releaseFromSingleFile?: ImportedRelease | undefined
   /** The file's content, if it has already been read. Replaces `file`. */
   readonly alreadyReadFile?: NamedText | undefined
   /** Objects in other files, such as ConfigMaps and Secrets, from which the file may take values. */
   readonly valuesSources?: readonly ValuesSource[] | undefined
-  /** Ignores the chart version that a header comment states. Setting `chart` has that effect too. */
+  /** Ignores the chart version in the header. Setting `chart` has that effect too. */
   readonly ignoresHeader?: boolean
   readonly name?: string | undefined
   readonly namespace?: string | undefined
@@ -92,7 +94,7 @@ export interface LoadedRelease {
     values: JsonObject,
   ) => Promise<TextWithNewValues | null>
   readonly chart: LoadedChart
-  /** The chart version, if a header comment has decided it. */
+  /** The chart version, if only the header states it. */
   readonly versionFromComment: string | undefined
   readonly release: Pick<Release, 'name' | 'namespace'>
   /**
@@ -136,34 +138,35 @@ export async function loadRelease(
   // Report an unknown chart first, whatever the files contain.
   const chartOption = input.chart === undefined ? null : await loadChartOption(io, input.chart)
   await warnIfVersionUnverified(io, input.chart)
-  const userChart = chartOption?.userChart ?? null
-  const { vclusterFiles, wrapperValuesByFile, insertIntoWrapperValues } = await splitFiles(
-    await readInputFiles(io, input),
-    chartOption,
-  )
+  const userChart = chartOption?.userChart
+  const files = await readInputFiles(io, input)
+  const { vclusterFiles, wrapperValuesByFile, insertIntoWrapperValues } = await splitFiles(files, chartOption)
+  const importedFiles = await importFiles(io, input, vclusterFiles, chartOption)
 
-  const { importResult: resultBeforeSetOptions, referencedFiles } = await importFiles(
-    io,
-    input,
-    vclusterFiles,
-    chartOption,
-  )
-  const { importResult, wrapperValues } = await applySetOptionsIfImported(io, input, {
-    importResult: resultBeforeSetOptions,
-    vclusterPath: userChart?.valuesPrefix ?? [],
-    wrapperValues: mergeValuesInOrder(wrapperValuesByFile),
-  })
+  // Options such as `--set` can change the values of vCluster and those of a wrapper chart.
+  let { importResult } = importedFiles
+  let wrapperValues = mergeValuesInOrder(wrapperValuesByFile)
+  if (importResult.ok) {
+    const vclusterPath = userChart?.valuesPrefix ?? []
+    const changed = await applyHelmSetOptions(io, input, {
+      imported: importResult,
+      vclusterPath,
+      wrapperValues,
+    })
+    importResult = changed.imported
+    wrapperValues = changed.wrapperValues
+  }
   // Registers the secrets in the values, so that they are hidden in the output.
   if (importResult.ok) io.secrets?.addInput(importResult.values)
 
-  const chart = userChart
-    ? userChart.withWrapperValues(wrapperValues)
-    : (chartOption?.chart ?? (await chooseChart(io, input, vclusterFiles, importResult)))
-  const versionFromComment = reportHeaderVersion(io, vclusterFiles, importResult)
+  // The user's chart needs the wrapper's values to render. Without `--chart`, the files decide the chart.
+  const requestedChart = userChart ? userChart.withWrapperValues(wrapperValues) : chartOption?.chart
+  const chart = requestedChart ?? (await chooseChart(io, input, vclusterFiles, importResult))
+  const versionFromComment = reportVersionFromHeader(io, vclusterFiles, importResult)
   return {
     inputFiles: vclusterFiles,
     insertIntoWrapperValues,
-    referencedFiles,
+    referencedFiles: importedFiles.referencedFiles,
     importResult,
     rewriteValuesInFile: createFileRewriter(
       vclusterFiles[0] ?? emptyValuesFile,
@@ -173,28 +176,6 @@ export async function loadRelease(
     versionFromComment,
     ...resolveNames(input, importResult, defaultNames),
   }
-}
-
-/**
- * Applies options such as `--set` to the values of vCluster and of a wrapper chart, unless the import has
- * failed.
- */
-async function applySetOptionsIfImported(
-  io: ReadingIo,
-  input: ReleaseInput,
-  {
-    importResult,
-    vclusterPath,
-    wrapperValues,
-  }: {
-    readonly importResult: ImportResult
-    readonly vclusterPath: readonly string[]
-    readonly wrapperValues: JsonObject
-  },
-): Promise<{ readonly importResult: ImportResult; readonly wrapperValues: JsonObject }> {
-  if (!importResult.ok) return { importResult, wrapperValues }
-  const result = await applyHelmSetOptions(io, input, { imported: importResult, vclusterPath, wrapperValues })
-  return { importResult: result.imported, wrapperValues: result.wrapperValues }
 }
 
 /** Returns the release name and namespace, each only if the options or the files give it. */
@@ -299,22 +280,21 @@ async function chooseChart(
   importResult: ImportResult,
 ): Promise<LoadedChart> {
   if (!importResult.ok) return loadBuiltInChartOrThrow(defaultConfig.chart)
-  const { declaredChart: statedChart, targetMinor: newestFittingMinor } = importResult
-  if (statedChart) {
+  const { declaredChart, targetMinor } = importResult
+  if (declaredChart) {
     const patchVersion = importResult.exactChartVersion?.match(patchVersionPattern)?.[0]
-    return loadBuiltInChartOrThrow(patchVersion ?? statedChart.minor)
+    return loadBuiltInChartOrThrow(patchVersion ?? declaredChart.minor)
   }
-  if (!isFromFolderScan(input) && newestFittingMinor !== defaultConfig.chart) {
-    const message = `Chart ${newestFittingMinor} is used, the newest one with all of these settings.`
+  // The files name no chart, so the import has set `targetMinor` to the newest version that fits the values.
+  if (!isFromFolderScan(input) && targetMinor !== defaultConfig.chart) {
+    const message = `Chart ${targetMinor} is used, the newest one with all of these settings.`
     printRemarks(io, files, [{ kind: 'note', message }])
   }
-  return loadBuiltInChartOrThrow(newestFittingMinor)
+  return loadBuiltInChartOrThrow(targetMinor)
 }
 
-/**
- * If the header comment of a file has decided the chart version, this prints a note and returns that version.
- */
-function reportHeaderVersion(
+/** If only the header states the chart version, this prints a note and returns that version. */
+function reportVersionFromHeader(
   io: ReadingIo,
   files: readonly NamedText[],
   importResult: ImportResult,
@@ -330,8 +310,8 @@ function resolveNames(
   defaultNames: ReleaseNames,
 ): Pick<LoadedRelease, 'release' | 'defaultedFields'> {
   const namesInFiles = importResult.ok ? importResult.release : {}
-  // A command that imitates `helm template` passes `helmTemplateDefaults`, and keeps those names whatever the
-  // values say. Other commands default to the name that selectors in the values use.
+  // The values may reveal the release name, in a label selector that contains it. That name is better than
+  // the default. But a command that imitates `helm template` must keep Helm's default names.
   const imitatesHelmTemplate = defaultNames === helmTemplateDefaults
   const fallbackNames =
     importResult.ok && !imitatesHelmTemplate

@@ -115,9 +115,9 @@ function saveDraftIfChanged(): void {
   // The copy is saved first, so that it is never older than the draft.
   trySaveTabState()
   const result = saving.writeDraft(draftId, config)
-  const isNewResult = result !== saving.lastResult
+  const hasResultChanged = result !== saving.lastResult
   if (result === 'saved') saving.savedConfig = config
-  else if (isNewResult) notify({ tone: 'error', text: saveErrorTexts[result]() })
+  else if (hasResultChanged) notify({ tone: 'error', text: saveErrorTexts[result]() })
   saving.lastResult = result
 }
 

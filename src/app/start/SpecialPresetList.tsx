@@ -14,8 +14,8 @@ import { messages } from './messages.ts'
 import styles from './Options.module.css'
 
 /**
- * The list "More starting points" on the first step. It offers the presets (ready-made configurations) for
- * special purposes. The chosen one may link to a field that the user must fill in.
+ * The list "More starting points" on the first step. It offers the starting points for special purposes,
+ * which the code calls presets. The chosen preset may link to a field that the user must fill in.
  */
 export default function SpecialPresetList(): React.JSX.Element {
   const chartMinor = useWizard((state) => state.config.chart)

@@ -111,7 +111,8 @@ export function formatValueUnlessSecret({
   const isShown = isBoolean || (displayableFieldPattern.test(dottedPath) && isShortName)
   if (!isOptionOrFinalizer) return isShown ? text : null
 
-  // An option is shown as `Replace=true`. A finalizer has the same text as key and value, and is shown once.
+  // An option is shown as `Replace=true`. For a finalizer, the key and the value are both its name, so only
+  // the key is shown.
   const key = path.at(-1) ?? ''
   return key === text ? key : `${key}=${isShown ? text : '…'}`
 }

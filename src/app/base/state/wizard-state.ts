@@ -21,8 +21,14 @@ import { initialConfig } from './initial-config.ts'
 import { getTodayIsoDate } from '../text/dates.ts'
 
 // Owns the state of the page, and is the only module that writes it. Components use `store.ts` and
-// `dispatch.ts` instead. The "engine" (rules and chart templates) derives the "view" (values file, findings
-// and manifests) from the config. The engine is loaded after the first paint.
+// `dispatch.ts` instead.
+//
+// The "view" is what is derived from the config: the values file, the findings and the manifests. The
+// findings and the manifests are called the "outputs". They need the "engine", which consists of the rules
+// and the chart's templates. The engine is large, so it is loaded after the first paint.
+//
+// An edit in a field is shown in two stages: the values file at once, and the outputs one frame later. In
+// between, the edit is "pending". A state without a pending edit is "settled".
 
 export interface UndoHistory {
   readonly undoStack: readonly Config[]
@@ -35,21 +41,14 @@ export interface WizardState extends UndoHistory {
   /** The settings and defaults of the config's chart. */
   readonly catalog: Catalog
   readonly view: DerivedView
-  /**
-   * False until rules and templates are loaded after the first paint. Until then, there are no findings or
-   * outputs.
-   */
+  /** False until the engine is loaded. Until then, the view has no findings or manifests. */
   readonly areOutputsReady: boolean
   /**
    * The view before the last edit, used to mark changed lines. Null after a preset, an import, typed text or
    * undo.
    */
   readonly viewBeforeEdit: DerivedView | null
-  /**
-   * An edit in a field is shown in two stages: the values file at once, and the findings and manifests one
-   * frame later. In between, this is the last fully derived state, whose findings and manifests `view` still
-   * has. At any other time, it is null.
-   */
+  /** While an edit is pending, this is the last settled state. At any other time, it is null. */
   readonly stateBeforePendingEdit: WizardState | null
 }
 
@@ -58,7 +57,7 @@ export interface WizardState extends UndoHistory {
  */
 export const wizardStore = create<WizardState | null>()(() => null)
 
-/** The store that components read. It has the last state whose findings and manifests match its config. */
+/** The store that components read. It has the last settled state. */
 export const settledStore = create<WizardState | null>()(() => null)
 
 // At first, the page shows findings that were computed for `initialConfig` at build time. They are wrong for
@@ -68,7 +67,11 @@ wizardStore.subscribe((state, previousState) => {
   if (!isInitialState) discardPrecomputedResults()
 })
 
-wizardStore.subscribe((state) => settledStore.setState(state?.stateBeforePendingEdit ?? state, true))
+wizardStore.subscribe((state) => settledStore.setState(state && getSettledState(state), true))
+
+function getSettledState(state: WizardState): WizardState {
+  return state.stateBeforePendingEdit ?? state
+}
 
 /** The current state. It throws until the start of the page has called `initialiseState`. */
 export function getWizardState(): WizardState {
@@ -77,7 +80,10 @@ export function getWizardState(): WizardState {
   return state
 }
 
-/** Rules and templates. Loaded after the first paint, and again when the chart version changes. */
+/**
+ * The rules and the chart's templates. Loaded after the first paint, and again when the chart version
+ * changes.
+ */
 interface Engine extends Pick<
   typeof Deriving,
   'deriveIncrementally' | 'deriveWithLastFindings' | 'deriveManifests' | 'warmUpDerive'
@@ -132,24 +138,22 @@ export function setTeam(teamPolicy: TeamPolicy | undefined): void {
   updateViewFromScratch()
 }
 
-/**
- * Derives the view of a config. Until the rules and templates of its chart are loaded, the view has no
- * findings or manifests.
- */
+/** Derives the view of a config. Until the engine for its chart is loaded, the view has no outputs. */
 export function deriveConfigView(config: Config, catalog = getWizardState().catalog): DerivedView {
   const matchingEngine = findMatchingEngine(config)
   if (!matchingEngine) return deriveValuesOnly(config, catalog)
   const state = wizardStore.getState()
-  const lastDerivedState = state?.areOutputsReady ? (state.stateBeforePendingEdit ?? state) : null
+  // The engine reuses whatever is unchanged since the last settled state.
+  const settledState = state?.areOutputsReady ? getSettledState(state) : null
   return matchingEngine.deriveIncrementally(
-    lastDerivedState,
+    settledState,
     config,
     matchingEngine.chart,
     buildPageEnvironment(),
   )
 }
 
-/** Renders the manifests of a config. The list is empty until the templates of its chart are loaded. */
+/** Renders the manifests of a config. The list is empty until the engine for its chart is loaded. */
 export function renderConfigManifests(config: Config, chart = engine?.chart): DerivedView['manifests'] {
   if (!engine || !chart || !isChartOfConfig(chart, config)) return []
   return engine.deriveManifests(config, chart)
@@ -175,14 +179,13 @@ export function showConfig(
 ): void {
   const areOutputsReady = findMatchingEngine(config) !== null
   const view = deriveConfigView(config, catalog)
-  // `catalog` may belong to any patch release. The config installs the latest patch release, unless a running
-  // release stays on an earlier one.
-  const latestPatchCatalog = getLatestPatchCatalog(catalog)
-  const installedCatalog = getCatalogToInstall(config, latestPatchCatalog)
+  // `catalog` may belong to any patch release, such as 0.36.0 or 0.36.1. The state needs the patch release
+  // that the config installs. That is the latest one, unless a running release stays on an earlier one.
+  const catalogToInstall = getCatalogToInstall(config, getLatestPatchCatalog(catalog))
   wizardStore.setState(
     {
       config,
-      catalog: installedCatalog,
+      catalog: catalogToInstall,
       view,
       areOutputsReady,
       undoStack,
@@ -196,14 +199,14 @@ export function showConfig(
 }
 
 /**
- * Shows the values and the file of a config at once, and derives findings and manifests after the next frame.
- * If rules and templates are not loaded, it does nothing and returns false.
+ * Shows an edit in two stages: the values file at once, and the outputs after the next frame. If the engine
+ * is not loaded, it does nothing and returns false.
  */
 export function showValuesEarlyIfPossible(config: Config, history: UndoHistory): boolean {
   const state = getWizardState()
   if (!engine || !state.areOutputsReady) return false
   const view = engine.deriveWithLastFindings(state.view, config, engine.chart)
-  const settledState = state.stateBeforePendingEdit ?? state
+  const settledState = getSettledState(state)
   wizardStore.setState(
     {
       ...state,
@@ -218,16 +221,13 @@ export function showValuesEarlyIfPossible(config: Config, history: UndoHistory):
   runAfterNextFrame(() => {
     const latestState = getWizardState()
     const isEditStillPending = latestState.stateBeforePendingEdit !== null && latestState.config === config
-    if (isEditStillPending) updateViewIncrementally(latestState, latestState.catalog)
+    if (isEditStillPending) deriveAndShowView(latestState, latestState.catalog)
   })
   return true
 }
 
-/**
- * Derives the view of a state, reusing what is unchanged. The undo history and `viewBeforeEdit` stay as they
- * are.
- */
-function updateViewIncrementally(
+/** Derives the view of a state again and shows it. The undo history and `viewBeforeEdit` stay as they are. */
+function deriveAndShowView(
   { config, undoStack, redoStack, viewBeforeEdit }: WizardState,
   catalog: Catalog,
 ): void {
@@ -267,8 +267,8 @@ function mustLoadRunningChart(config: Config): boolean {
 export let whenRulesLoaded = Promise.resolve()
 
 /**
- * Loads the engine and derives findings and outputs, in small tasks that let input through. Call it once the
- * form is visible.
+ * Loads the engine and derives the outputs. It works in short tasks, so that the page still reacts to input.
+ * Call it once the form is visible.
  */
 export function loadRulesAndTemplates(): Promise<void> {
   whenRulesLoaded = holdExportsDuringLoad(loadAndDerive())
@@ -304,7 +304,7 @@ function showFirstFullView(config: Config, catalog: Catalog, view: DerivedView):
   // A change of the chart version derives its own view, with its own engine.
   if (latestState.config.chart !== config.chart) return
   // Any other edit may have derived a view with findings already.
-  if (!latestState.areOutputsReady) updateViewIncrementally(latestState, catalog)
+  if (!latestState.areOutputsReady) deriveAndShowView(latestState, catalog)
 }
 
 /** Derives the view again, because an input other than the config has changed. */

@@ -37,8 +37,8 @@ const routineEffects: ReadonlySet<EffectId> = new Set([
 ])
 
 /**
- * These effects get a note although their severity is only `info`. They explain that etcd first gets a late
- * patch release of 3.5, and then goes to 3.6.
+ * These effects get a note although their severity is only `info`. They explain why etcd is upgraded twice:
+ * first to a recent 3.5.x, and only then to 3.6.
  */
 const etcdVersionEffects: ReadonlySet<EffectId> = new Set(['patch-first', 'etcd-minor'])
 
@@ -205,8 +205,8 @@ export function chooseDeploymentEvidence(
 
   const newTag = readKubernetesTag(to)
   const changesKubernetes = newTag !== '' && newTag !== readKubernetesTag(from)
-  // The tag can follow the version of the host cluster. If that version is a guess and only one release
-  // follows it, the tags may not really differ.
+  // A release can take its Kubernetes version from the host cluster, and we may only have guessed that
+  // version. The tags may then differ only because of our guess.
   if (changesKubernetes && !switchesToOrFromGuessedHostVersion(from, to)) return { kubernetesTag: newTag }
 
   const replacesPods = hasPodTemplateChanged(

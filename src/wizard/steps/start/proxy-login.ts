@@ -44,5 +44,6 @@ export function withLoginVariables(variables: JsonArray, secretName: string): Js
     const currentKey = readSecretKeyRef(findVariable(variables, variableName))?.key
     return buildSecretVariable(variableName, secretName, currentKey ?? defaultKey)
   })
+  // Kubernetes expands `$(PROXY_PASSWORD)` only if that variable comes before the variable with the URL.
   return sortByVariableReferences([...otherVariables, ...loginVariables])
 }

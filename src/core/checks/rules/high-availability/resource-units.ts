@@ -210,8 +210,8 @@ const probableMillicoresPattern = /^\d+M?$/
 /** Matches `512` and `512m`. */
 const probableMebibytesPattern = /^(?<digits>\d+)m?$/
 /**
- * A number of memory in this range probably means mebibytes. Outside the range, we do not guess. For example,
- * 4 may mean 4Gi, and 1000000 may really mean bytes.
+ * For memory, a number in this range probably means mebibytes. Outside the range, we do not guess. For
+ * example, 4 may mean 4Gi, and 1000000 may really mean bytes.
  */
 const usualMebibytes = { min: 16, max: 65_536 }
 
