@@ -20,6 +20,7 @@ export function CannotUpgradePanel({ analysis, plan }: CannotUpgradePanelProps):
   const worstEffect = analysis.describeWorstEffect()
   // A step with edits reverts one setting.
   const revertingSteps = plan.steps.filter(({ edits }) => edits !== undefined)
+  // Despite its name, this class only gives a message its padding and muted text.
   const messageBoxClass = styles['same']
   return (
     <Panel className={messageBoxClass}>

@@ -2,7 +2,10 @@ import { t } from '../../i18n/index.ts'
 
 // The texts of the output pane, which shows the values file and the manifests.
 
-/** The texts of the buttons beside the output tabs. They are separate because the page needs them at once. */
+/**
+ * The texts of the buttons beside the output tabs. The first render needs them, while the other texts can
+ * load later.
+ */
 export const outputToolbarMessages = {
   /** Follows the words "Copy" and "Download". */
   manifestsNoun: () => t`manifests`,

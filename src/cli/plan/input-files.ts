@@ -81,7 +81,7 @@ function findSingleUsableFile(
   if (inputs?.length !== 1) return undefined
   const [input] = inputs
   if (!isFileOnDisk(input)) return undefined
-  // `isRendered` means that Kustomize renders the chart, instead of Helm installing it.
+  // `isRendered` means that Kustomize renders the chart. The installer then has other commands.
   const { takesValuesFile } = getInstallerOperations({ tool, isRendered })
   const isUsable = takesValuesFile ? isValuesFileForHelm(side) : isReadFromInstallerFile(side)
   return isUsable ? input : undefined

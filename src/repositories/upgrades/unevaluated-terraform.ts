@@ -22,6 +22,7 @@ interface Definition {
   /** The path of the file. */
   readonly path: string
   readonly name: string
+  /** For a `variable` block, this is the pair `[default, type]`, with null for a missing part. */
   readonly value: Json
 }
 
@@ -56,24 +57,10 @@ interface PartlyEvaluatedCode {
   readonly hasUnknownLoop: boolean
 }
 
-/**
- * Returns everything that may decide the value of a name such as `var.size`. The result is only written into
- * the fingerprint, so its shape does not matter.
- */
-type NameResolver = (name: string) => Json
+/** Looks up what may decide the value of a name such as `var.size`. The result may have any shape. */
+type ValueLookup = (name: string) => Json
 
 const terraformFilePattern = /\.(?:tf|tfvars|hcl)$/
-/** Matches Terraform files in JSON syntax, which we do not read: `main.tf.json` and `prod.tfvars.json`. */
-const jsonSyntaxFilePattern = /\.tf(?:vars)?\.json$/
-/**
- * Matches `prod.tfvars`, which needs `-var-file`, but not `terraform.tfvars` or `prod.auto.tfvars`, which
- * Terraform reads by itself.
- */
-const explicitVarFilePattern = /(?<!\bterraform|\.auto)\.tfvars$/
-/** Matches `"source":"../vcluster` in the JSON text of a module call. */
-const moduleSourcePattern = /"source":"(?<source>[^"]*)/
-/** Matches `${file("${path.module}/values.yaml")}`. */
-const yamlFileCallPattern = /^\$\{file\("(?:\$\{path\.module\}\/)?(?<relativePath>[\w./-]+\.ya?ml)"\)\}$/
 
 export function indexTerraform(textsByFilePath: TextsByFilePath): TerraformIndex {
   const definitions = [...textsByFilePath]
@@ -113,8 +100,9 @@ export function fingerprintTerraformRelease(
 }
 
 /**
- * Returns the fingerprint of the loops in a file whose items we do not list. A loop is named after its block,
- * such as `loop.kubernetes_manifest.team`.
+ * Returns the fingerprint of some loops in a file. It is for loops whose items we do not list.
+ * @param loopNames names such as `loop.kubernetes_manifest.team`. Each name is an expression that refers to
+ *   the `for_each` or `count` of a block.
  */
 export function fingerprintTerraformLoops(
   terraform: TerraformIndex,
@@ -133,39 +121,38 @@ export function fingerprintTerraformLoops(
 }
 
 /**
- * Builds a fingerprint from the JSON texts of the unevaluated expressions, of the definitions that they
- * depend on, and of the hidden inputs. A hidden input can change the release although no unevaluated
- * expression refers to it.
+ * Builds a fingerprint from the unevaluated expressions, all definitions that they depend on, and three more
+ * inputs that can change a release without our seeing it:
+ * - the keys of the current loop items
+ * - variables from a `.tfvars` file that we have not used
+ * - files in JSON syntax, which we do not read
  */
 function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode): string {
   const outerCalls = findOuterCalls(terraform, code.callerFolder)
   const moduleFolders = new Set([...outerCalls.folders, getFolderPath(code.filePath)])
-  const isInRelevantModule = (filePath: string): boolean => moduleFolders.has(getFolderPath(filePath))
-  const listDefinedValues: NameResolver = (name) => {
+  const lookUpInFiles: ValueLookup = (name) => {
     const definitions = terraform.definitionsByName.get(name) ?? []
-    return definitions.filter(({ path }) => isInRelevantModule(path)).map(({ value }) => value)
+    return definitions.filter(({ path }) => moduleFolders.has(getFolderPath(path))).map(({ value }) => value)
   }
 
-  const allUnevaluatedExpressions = listAllUnevaluatedExpressions(terraform, code, outerCalls.names)
-  const jsonSyntaxFiles = [...terraform.textsByFilePath].filter(
-    ([path]) => jsonSyntaxFilePattern.test(path) && isInRelevantModule(path),
-  )
-  const hiddenInputs = [
+  const expressions = listAllUnevaluatedExpressions(terraform, code, outerCalls.names)
+  const otherInputs = [
     listInstanceKeys(code.loopItems),
-    listUnreadVarFileDefinitions(terraform, code, outerCalls.names, listDefinedValues),
-    jsonSyntaxFiles,
+    listUnreadVarFileDefinitions(terraform, code, outerCalls.names, lookUpInFiles),
+    listJsonSyntaxFiles(terraform, moduleFolders),
   ]
-  const isFullyEvaluated =
-    allUnevaluatedExpressions.length === 0 && hiddenInputs.every((list) => list.length === 0)
+  const isFullyEvaluated = expressions.length === 0 && otherInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
 
-  // This follows the references in the expressions, then those in the definitions that it finds, and so on.
-  const jsonTextsByName = collectDependencyJsonByName(
-    allUnevaluatedExpressions,
-    createNameResolver(code, listDefinedValues),
+  // The result has the JSON text of the expressions, of the definitions that they refer to, and so on.
+  const jsonTextsByName = collectDependencyJsonByName(expressions, (name) =>
+    lookUpAnywhere(name, code, lookUpInFiles),
   )
-  return [...jsonTextsByName.values(), JSON.stringify(hiddenInputs)].join('\n')
+  return [...jsonTextsByName.values(), JSON.stringify(otherInputs)].join('\n')
 }
+
+/** Matches `"source":"../vcluster` in the JSON text of a module call. */
+const moduleSourcePattern = /"source":"(?<source>[^"]*)/
 
 /**
  * Finds the calls of the module in `moduleFolder`, the calls of its callers, and so on. Returns the names of
@@ -204,6 +191,9 @@ function listAllUnevaluatedExpressions(
   return expressions.filter((expression) => !readsExistingValuesFile(terraform, expression, code.filePath))
 }
 
+/** Matches `${file("${path.module}/values.yaml")}`. */
+const yamlFileCallPattern = /^\$\{file\("(?:\$\{path\.module\}\/)?(?<relativePath>[\w./-]+\.ya?ml)"\)\}$/
+
 function readsExistingValuesFile(
   { textsByFilePath }: TerraformIndex,
   expression: string,
@@ -225,6 +215,12 @@ function listInstanceKeys(loopItems: readonly Json[]): readonly Json[] {
 }
 
 /**
+ * Matches `prod.tfvars`, which needs `-var-file`, but not `terraform.tfvars` or `prod.auto.tfvars`, which
+ * Terraform reads by itself.
+ */
+const explicitVarFilePattern = /(?<!\bterraform|\.auto)\.tfvars$/
+
+/**
  * Lists the variables that the code uses and that a file such as `prod.tfvars` sets, except those whose value
  * we have already evaluated.
  */
@@ -232,11 +228,11 @@ function listUnreadVarFileDefinitions(
   terraform: TerraformIndex,
   code: PartlyEvaluatedCode,
   outerCallNames: readonly string[],
-  listDefinedValues: NameResolver,
+  lookUpInFiles: ValueLookup,
 ): readonly Definition[] {
   const textsToSearch = [...code.blockTexts, ...outerCallNames, ...code.unevaluatedExpressions]
   // These are all names that the texts refer to, directly or through other definitions.
-  const usedNames = [...collectDependencyJsonByName(textsToSearch, listDefinedValues).keys()]
+  const usedNames = [...collectDependencyJsonByName(textsToSearch, lookUpInFiles).keys()]
   return usedNames
     .flatMap((name) => terraform.definitionsByName.get(name) ?? [])
     .filter((definition) => explicitVarFilePattern.test(definition.path))
@@ -261,31 +257,37 @@ function isEvaluatedDefinition(
 
 /** Checks whether a definition is a `variable` block that has no default, or an empty one. */
 function hasEmptyDefault({ value }: Definition): boolean {
-  // For a `variable` block, the index stores the pair `[default, type]` as the value. A missing default is
-  // null.
   const isVariableBlock = Array.isArray(value) && value.length >= 2
   if (!isVariableBlock) return false
   const [defaultValue] = asList(value)
   return ['null', '{}', '[]'].includes(JSON.stringify(defaultValue))
 }
 
-/**
- * Creates a resolver that adds the loop items and the arguments of the direct call to the values that the
- * files define.
- */
-function createNameResolver(
+/** Matches `main.tf.json` and `prod.tfvars.json`. */
+const jsonSyntaxFilePattern = /\.tf(?:vars)?\.json$/
+
+function listJsonSyntaxFiles(
+  { textsByFilePath }: TerraformIndex,
+  folders: ReadonlySet<string>,
+): readonly (readonly [path: string, text: string])[] {
+  return [...textsByFilePath].filter(
+    ([path]) => jsonSyntaxFilePattern.test(path) && folders.has(getFolderPath(path)),
+  )
+}
+
+/** Looks up a name in the loop items, in the arguments of the direct call, and in the files. */
+function lookUpAnywhere(
+  name: string,
   { loopItems, moduleArguments }: PartlyEvaluatedCode,
-  listDefinedValues: NameResolver,
-): NameResolver {
-  return (name) => {
-    if (name.startsWith('each.')) return loopItems
-    const argument = name.startsWith('var.') ? moduleArguments[name.slice('var.'.length)] : undefined
-    // An argument without expressions decides the variable alone.
-    const isLiteralArgument = argument !== undefined && !JSON.stringify(argument).includes('${')
-    if (isLiteralArgument) return argument
-    const possibleSources = [argument ?? null, listDefinedValues(name)]
-    return possibleSources
-  }
+  lookUpInFiles: ValueLookup,
+): Json {
+  if (name.startsWith('each.')) return loopItems
+  const argument = name.startsWith('var.') ? moduleArguments[name.slice('var.'.length)] : undefined
+  // An argument without expressions decides the variable alone.
+  const isLiteralArgument = argument !== undefined && !JSON.stringify(argument).includes('${')
+  if (isLiteralArgument) return argument
+  const possibleSources = [argument ?? null, lookUpInFiles(name)]
+  return possibleSources
 }
 
 function readSpan({ textsByFilePath }: TerraformIndex, { filePath, firstLine, lastLine }: FileSpan): string {

@@ -11,8 +11,8 @@ const frameTimeoutMs = 60
 const maxTaskMs = 2
 
 /**
- * Lets the browser handle input and rendering. A timer is only the fallback, because in a chain of timers
- * each waits 4 ms.
+ * Lets the browser handle input and rendering. It prefers `postTask` to a timer, because browsers delay each
+ * timer in a chain of timers by 4 ms.
  */
 export const yieldToEventLoop = (): Promise<void> =>
   globalThis.scheduler?.postTask(() => {}) ?? new Promise((resolve) => setTimeout(resolve, 0))

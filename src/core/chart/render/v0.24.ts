@@ -20,6 +20,7 @@ const roleRules = replaceRemoveOrInsertEntries(newerParts.roleRules, {
 })
 
 const clusterRoleRules = replaceRemoveOrInsertEntries(newerParts.clusterRoleRules, {
+  // The newer charts add Istio to this condition. The file of chart 0.34 defines the part without Istio.
   customResourceDefinitions: grantRulesWhen(
     whenCrdsNeededIgnoringIstio,
     buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.getListWatch),
@@ -30,7 +31,8 @@ const conditionsNeedingClusterRole = replaceRemoveOrInsertEntries(newerParts.con
   istio: null,
 })
 
-const chooseImageTag = createHostVersionTagChooser('v1.32.1')
+const defaultImageTag = 'v1.32.1'
+const chooseImageTag = createHostVersionTagChooser(defaultImageTag)
 
 export const chart = deriveOlderChart(newerChart, {
   templates: { 'networkpolicy.yaml': createEgressPolicyTemplate({ hasUserRules: false }) },

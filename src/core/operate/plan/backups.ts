@@ -24,8 +24,8 @@ export function needsBackupBeforeUpgrade(
 ): boolean {
   const canRollBack = upgrade.undoMethod.kind === 'roll-back'
   if (isFirst || !canRollBack) return true
-  const requiredStepNames = listRequiredStepIds(upgrade)
-  return stepsThatNeedBackup.some((name) => requiredStepNames.has(name))
+  const requiredStepIds = listRequiredStepIds(upgrade)
+  return stepsThatNeedBackup.some((stepId) => requiredStepIds.has(stepId))
 }
 
 /** Returns the instructions to back up the virtual cluster as it is before an upgrade. */

@@ -123,7 +123,7 @@ function checkBudgetKeepsQuorum(context: RuleContext, budget: EtcdBudget): reado
 
   const message = t`The disruption budget allows evicting ${evictableMembers} of ${memberCount} etcd members at once; etcd tolerates the loss of ${toleratedFailures}.`
   const manifestText = findManifestText(context, object)
-  // If the text of the manifest is unknown, the setting is searched for the name of the budget instead.
+  // The finding points to the setting that contains the manifest, or at least the name of the budget.
   const searchText = manifestText?.trim() ?? readName(object)
   const path = findManifestsSettingPath(context.values, searchText)
   const finding = { message, paths: [path] }
