@@ -130,6 +130,7 @@ function scrollToLine(frame: HTMLElement, request: LineRequest): void {
   const lineElement = frame.querySelector<HTMLElement>(`[data-line="${request.line}"]`)
   if (!lineElement) return
   const marginPx = scrollMarginLines * lineElement.offsetHeight
+  // Without an alignment, the editor would also select the line. Plain text can only scroll.
   if (request.scrollOnlyAlignment === 'top') {
     frame.scrollTop = lineElement.offsetTop - marginPx
     return
@@ -142,7 +143,7 @@ function scrollToLine(frame: HTMLElement, request: LineRequest): void {
 }
 
 const Line = memo(function Line(props: LineProps): React.JSX.Element {
-  const { indent, key, rest, isComment } = splitCodeLine(props.text)
+  const { indent, key: yamlKey, rest, isComment } = splitCodeLine(props.text)
   // React omits an attribute that is undefined, but would write `false` as text.
   return (
     <span
@@ -156,7 +157,7 @@ const Line = memo(function Line(props: LineProps): React.JSX.Element {
     >
       {indent}
       <span className={isComment ? styles['comment'] : undefined} data-severity={props.severity}>
-        {key && <span className={styles['key']}>{key}</span>}
+        {yamlKey && <span className={styles['key']}>{yamlKey}</span>}
         {rest}
       </span>
       {props.suffix}

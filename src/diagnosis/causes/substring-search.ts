@@ -67,6 +67,8 @@ export class SubstringSearch {
     for (const state of queue) {
       const isRoot = state === rootState
       const fallback = fallbackByState[state] ?? rootState
+      // A text that ends with this prefix also ends with the fallback, so the matches of the fallback count
+      // too.
       if (!isRoot) this.#matchesByState[state]?.push(...(this.#matchesByState[fallback] ?? []))
       for (let code = 0; code < alphabetSize; code++) {
         const child = this.#getNextState(state, code)

@@ -26,11 +26,8 @@ export interface DataKeyReference {
   readonly key: string | null
 }
 
-/** Limits the work for a huge input. Further references are ignored. */
+/** Limits the work for a huge input. Further references are ignored. Each key in `keys` counts as one. */
 const maxReferences = 20
-const maxShownItemLength = 80
-const kindsByKeyRefField = { secretKeyRef: 'Secret', configMapKeyRef: 'ConfigMap' }
-const sopsEncryptedPrefix = 'ENC['
 
 /**
  * Returns the references in one item of `valuesFrom`, `valueFrom` or `valuesSecrets`. An item has one of
@@ -59,6 +56,8 @@ export function parseValuesReferences(
   }))
 }
 
+const kindsByKeyRefField = { secretKeyRef: 'Secret', configMapKeyRef: 'ConfigMap' }
+
 /** Reads the form `secretKeyRef: { name, key }`, and the same with `configMapKeyRef`. */
 function parseKeyRef(item: Json, namespace: string | null, defaultKey: string): DataKeyReference | null {
   for (const [field, kind] of Object.entries(kindsByKeyRefField)) {
@@ -73,6 +72,8 @@ function parseKeyRef(item: Json, namespace: string | null, defaultKey: string): 
   }
   return null
 }
+
+const maxShownItemLength = 80
 
 /**
  * Creates a reference for an item of an unknown form. The reference matches no object. A message shows it as
@@ -184,7 +185,7 @@ export function readDecodedDataKey(object: JsonObject, key: string): string | nu
   if (object['kind'] === 'ConfigMap') return storedText
   const plainText = readNonEmptyText(object, ['stringData', key])
   if (plainText !== null) return plainText
-  if (!storedText) return storedText
+  if (storedText === null) return null
   const base64WithoutWhitespace = storedText.replaceAll(/\s/g, '')
   return decodeBase64(base64WithoutWhitespace)
 }
@@ -201,6 +202,8 @@ interface ReferencedText {
   readonly sourceObject: JsonObject
   readonly text: string
 }
+
+const sopsEncryptedPrefix = 'ENC['
 
 /** Returns the text that a reference names. Returns null if that text is missing or encrypted by SOPS. */
 export function findReferencedText(

@@ -14,9 +14,10 @@ import type { ValueLayers } from './value-layers.ts'
 // Many tools describe a Helm release as a map with similar fields: `values`, `valuesFiles`, `set` and so on.
 // This file reads the values from such a release map, whichever tool it belongs to.
 //
-// The result has four layers, of which later ones win:
-// 1. base values: `valuesFrom`, and all inline values fields but the last
-// 2. main values: the last inline values field, which usually is the only one
+// An "inline" field, such as `values`, contains the values itself instead of naming a file. A release map
+// usually has one such field. The result has four layers, of which later ones win:
+// 1. base values: `valuesFrom`, and all inline fields except the main one
+// 2. main values: the inline field that comes last in `inlineFieldNames`, and so overrides the others
 // 3. overriding values: `templateValues`
 // 4. set options: fields such as `set`
 
@@ -34,9 +35,9 @@ interface ReleaseValues {
   /** The ConfigMaps and Secrets from which `valuesFrom` takes values. */
   readonly valuesSourceObjects: readonly JsonObject[]
   /**
-   * The items of a list of maps and file names, such as `values` in a Helmfile. A caller that has the files
-   * can merge the items in order. Null if there is no such list, or if there is also another inline values
-   * field.
+   * Set only if the sole inline field is a list, such as Helmfile's `values: [base.yaml, { sync: … }]`. The
+   * layers lack the values of the files in that list. A caller that has the files can merge these items
+   * instead.
    */
   readonly valuesListItems: readonly ValuesLayerSource[] | null
   readonly hasValuesFields: boolean
@@ -46,7 +47,7 @@ interface ReleaseValues {
 interface InlineField {
   readonly pathOrValues: PathOrValues
   readonly notes: readonly ImportNote[]
-  /** If the field is a list, its items. Each is either values or the name of a file. */
+  /** Set if the field is a list. Each item is either values or the name of a file. */
   readonly listItems?: readonly ValuesLayerSource[]
 }
 
@@ -87,16 +88,6 @@ const knownFieldNames: ReadonlySet<string> = new Set([
   // This field only says how Kustomize merges a values file with the inline values.
   'valuesMerge',
 ])
-
-/**
- * Matches field names that suggest values: `extraValues`, `valuesUrl`, `secretRef`, `overrideFiles`,
- * `inherit`, `setJson`.
- */
-const valuesLikeFieldPattern = /values?$|^values|secret|override|inherit|^set(?=[A-Z_])/i
-const reuseFlagPattern = /reuse/i
-
-/** Matches a text that has several lines or starts with `key:`, and so is YAML instead of a file name. */
-const inlineYamlPattern = /\n|^[\w.-]+:(?:\s|$)/
 
 const noValues: PathOrValues = { decodedValues: {} }
 
@@ -140,7 +131,7 @@ export function readReleaseFields(
     },
     notes,
     valuesSourceObjects: valuesFrom.usedObjects,
-    valuesListItems: earlierFields.length === 0 ? (mainField?.listItems ?? null) : null,
+    valuesListItems: inlineFields.length === 1 ? (mainField?.listItems ?? null) : null,
     hasValuesFields: inlineFields.length > 0 || setOptions.length > 0 || hasUnreadValuesFields,
   }
 }
@@ -163,34 +154,46 @@ function readInlineField(releaseMap: JsonObject, fieldName: string): InlineField
   return { pathOrValues: { path: [fieldName] }, notes: [] }
 }
 
+/** Matches a text that has several lines or starts with `key:`, and so is YAML instead of a file name. */
+const inlineYamlPattern = /\n|^[\w.-]+:(?:\s|$)/
+
 /**
  * Reads a list such as Helmfile's `values: [base.yaml, { sync: … }]`, in which later items win. We cannot
- * read the files here, so each file name gets a note, and only the inline items provide values.
+ * read the files here, so each file name only gets a note.
  */
-function readValuesList(items: readonly Json[], fieldName: string): InlineField {
-  const allItems: ValuesLayerSource[] = []
-  const inlineItems: { readonly path: Path; readonly values: JsonObject }[] = []
+function readValuesList(rawItems: readonly Json[], fieldName: string): InlineField {
+  const listItems: ValuesLayerSource[] = []
   const notes: ImportNote[] = []
-  for (const [index, item] of items.entries()) {
+  const valuesWithPaths: ValuesWithPath[] = []
+  for (const [index, rawItem] of rawItems.entries()) {
     const path = [fieldName, String(index)]
-    const isFileName = typeof item === 'string' && !inlineYamlPattern.test(item)
+    const isFileName = typeof rawItem === 'string' && !inlineYamlPattern.test(rawItem)
     if (isFileName) {
-      const missingFileNote = buildValuesElsewhereNote(item, path)
-      allItems.push({ file: item, missingFileNote })
+      const missingFileNote = buildValuesElsewhereNote(rawItem, path)
+      listItems.push({ file: rawItem, missingFileNote })
       notes.push(missingFileNote)
-      continue
+    } else {
+      const values = parseInlineValues(rawItem)
+      listItems.push({ values })
+      // An item such as null or a number cannot contain values.
+      if (isObject(rawItem) || typeof rawItem === 'string') valuesWithPaths.push({ path, values })
     }
-    const values = parseInlineValues(item)
-    allItems.push({ values })
-    const isMapOrYamlText = isObject(item) || typeof item === 'string'
-    if (isMapOrYamlText) inlineItems.push({ path, values })
   }
+  return { pathOrValues: combineListValues(valuesWithPaths), notes, listItems }
+}
 
-  // A path can lead to a single inline item. Several items have to be merged instead.
-  const soleItem = inlineItems.length === 1 ? inlineItems[0] : undefined
-  if (soleItem) return { pathOrValues: { path: soleItem.path }, notes, listItems: allItems }
-  const mergedValues = inlineItems.reduce<JsonObject>((merged, { values }) => mergeValues(merged, values), {})
-  return { pathOrValues: { decodedValues: mergedValues }, notes, listItems: allItems }
+interface ValuesWithPath {
+  readonly path: Path
+  readonly values: JsonObject
+}
+
+/**
+ * Returns the path of the only item with values. If several items have values, returns their merged values.
+ */
+function combineListValues(items: readonly ValuesWithPath[]): PathOrValues {
+  const soleItem = items.length === 1 ? items[0] : undefined
+  if (soleItem) return { path: soleItem.path }
+  return { decodedValues: items.reduce<JsonObject>((merged, { values }) => mergeValues(merged, values), {}) }
 }
 
 /** Returns the values in a map or YAML text. Anything else, and invalid YAML, has no values. */
@@ -222,6 +225,13 @@ function listValuesFileNotes(releaseMap: JsonObject): readonly ImportNote[] {
     ),
   )
 }
+
+/**
+ * Matches field names that suggest values: `extraValues`, `valuesUrl`, `secretRef`, `overrideFiles`,
+ * `inherit`, `setJson`.
+ */
+const valuesLikeFieldPattern = /values?$|^values|secret|override|inherit|^set(?=[A-Z_])/i
+const reuseFlagPattern = /reuse/i
 
 /** Returns notes about fields that may change the values in a way that we do not know. */
 function listUnknownFieldNotes(releaseMap: JsonObject): readonly ImportNote[] {

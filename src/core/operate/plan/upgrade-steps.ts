@@ -21,12 +21,17 @@ import {
 import { buildMainStepIntroduction, chooseMainStepTitle, lastChartUpgradeId } from './main-step.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
-// Turns the upgrades of a plan into steps. Each upgrade leads from one release (a chart version with its
-// values) to the next. It gets steps for a licence, for new warnings and for a backup where these are needed,
-// and then the steps that make the change.
+// Turns the upgrades of a plan into steps. Each upgrade leads from one "state", a chart version with its
+// values, to the next. It gets these steps, as far as it needs them:
+// 1. Provide a licence, and resolve new warnings.
+// 2. Back up.
+// 3. Make the change. Among these "change steps" is the "main step", which applies the chart and the values.
 //
-// Each version of the vCluster CLI has its own commands. To "switch the CLI" means to install the CLI in the
-// version of a given chart.
+// Each version of the vCluster CLI has its own commands. So if any step of the plan uses the CLI, the plan
+// keeps the CLI at the version of the running chart. It "switches the CLI", which means that it installs
+// another version, in two places:
+// - before the first backup, to the version that runs now
+// - in the main step of an upgrade, to the version that the step applies
 
 /**
  * An upgrade with the function that builds its commands, which can take the chart version from a variable.
@@ -39,7 +44,7 @@ export interface UpgradeWithCommands {
 /** A step with the details that are needed to merge similar upgrades into a table. */
 export interface MergeableStep extends PlanStep {
   readonly isBackup?: boolean
-  /** Set for the main step of an upgrade, which applies the chart and the values. */
+  /** Set only for a main step. */
   readonly appliedUpgrade?: UpgradeWithCommands
 }
 
@@ -62,8 +67,6 @@ export function buildUpgradeSteps(
   upgrades: readonly PlannedUpgrade[],
 ): readonly MergeableStep[] {
   const drafts = upgrades.map((upgrade, index) => draftUpgrade(input, upgrade, upgrades.slice(0, index)))
-  // If any command in the plan depends on the version of the CLI, every upgrade switches the CLI to its new
-  // chart. Each backup is then made with the CLI of the chart that runs at that time.
   const isCliUsedInPlan = drafts.some(usesCli)
   return drafts.flatMap((draft) => {
     const steps = completeDraft(input, draft, { isCliUsedInPlan })
@@ -104,7 +107,7 @@ function completeDraft(
     ...buildLicenceSteps(input, upgrade),
     ...buildWarningSteps(input, upgrade, earlierUpgrades),
   ]
-  const shouldSwitchCli = isCliUsedInPlan && mayCliDifferFromNewChart(draft)
+  const shouldSwitchCli = isCliUsedInPlan && !isCliAlreadyAtNewVersion(draft)
   return [
     ...preparationSteps.map((step) => makeStepIdUnique(step, upgrade)),
     ...buildBackupSteps(draft),
@@ -131,20 +134,18 @@ function buildBackupSteps(draft: UpgradeDraft): readonly MergeableStep[] {
 }
 
 /**
- * Checks whether the CLI must be switched before the backup. Only the first backup can need that. Before a
- * later backup, the previous upgrade has already switched the CLI.
+ * Checks whether the backup is the first of the plan and uses the CLI. Before a later backup, the previous
+ * upgrade has already switched the CLI.
  */
 function switchesCliBeforeBackup({ isFirst, backupBlocks }: UpgradeDraft): boolean {
   return isFirst && dependsOnCliVersion(backupBlocks ?? [])
 }
 
-/** Checks whether the CLI may have another version than the chart that an upgrade applies. */
-function mayCliDifferFromNewChart(draft: UpgradeDraft): boolean {
+/** Checks whether an earlier step has switched the CLI, and the upgrade keeps that chart version. */
+function isCliAlreadyAtNewVersion(draft: UpgradeDraft): boolean {
   const { from, to } = draft.upgrade
-  const changesChart = from.catalog.chartVersion !== to.catalog.chartVersion
-  // Until a step has switched the CLI, the user may have any version of it.
-  const isCliVersionUnknown = draft.isFirst && !switchesCliBeforeBackup(draft)
-  return changesChart || isCliVersionUnknown
+  const wasCliSwitched = !draft.isFirst || switchesCliBeforeBackup(draft)
+  return wasCliSwitched && from.catalog.chartVersion === to.catalog.chartVersion
 }
 
 /** Gives the change steps unique IDs, and adds the commands to the main step. */
@@ -154,7 +155,7 @@ function completeChangeSteps(
   { shouldSwitchCli }: { readonly shouldSwitchCli: boolean },
 ): readonly MergeableStep[] {
   return changeSteps.map((step) => {
-    // Only the main step, which applies the chart and the values, has `buildCommands`.
+    // Only the main step has `buildCommands`.
     if (!step.buildCommands) return makeStepIdUnique(step, upgrade)
     const buildCommands = shouldSwitchCli
       ? prependCliSwitch(step.buildCommands, upgrade.to)
@@ -164,9 +165,9 @@ function completeChangeSteps(
 }
 
 /**
- * Appends the upgrade to the ID of a step, because the same step can occur in several upgrades. For example,
- * `warnings` becomes `warnings-0.31` in the upgrade `to-0.31`. The steps of the last chart upgrade keep their
- * IDs.
+ * Gives a step an ID that is unique in the plan, because the same step can occur in several upgrades. For
+ * example, `warnings` becomes `warnings-0.31` in the upgrade `to-0.31`. The one upgrade that reaches the new
+ * chart and values has the ID `lastChartUpgradeId`, and its steps get no suffix.
  */
 function makeStepIdUnique(step: PlanStep, upgrade: PlannedUpgrade): PlanStep {
   if (upgrade.id === lastChartUpgradeId) return step
@@ -193,6 +194,7 @@ function getFirstBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' 
 }
 
 function getLaterBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
+  // The ID of the last chart upgrade contains no version, so the version is taken from its chart.
   const idSuffix = upgrade.id === lastChartUpgradeId ? upgrade.to.catalog.minor : getIdSuffix(upgrade)
   // The label is empty if only values change.
   const upgradeLabel = upgrade.targetVersionLabel || t`this upgrade`
@@ -201,10 +203,10 @@ function getLaterBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' 
 
 function prependCliSwitch(
   buildCommands: UpgradeCommandBuilder,
-  newRelease: RenderedRelease,
+  newState: RenderedRelease,
 ): UpgradeCommandBuilder {
   return (variables) => [
-    ...buildCliSwitchBlocks(newRelease, variables.chartVersionVariable),
+    ...buildCliSwitchBlocks(newState, variables.chartVersionVariable),
     ...buildCommands(variables),
   ]
 }
@@ -247,10 +249,10 @@ function buildLicenceSteps(input: PlanInput, { from, to }: PlannedUpgrade): read
   return [{ id: 'licence', title: platformConnection.title, blocks }]
 }
 
-function listLicensedFeatures(release: RenderedRelease): readonly string[] {
+function listLicensedFeatures(state: RenderedRelease): readonly string[] {
   const features = listEnabledProFeatures({
-    values: release.effectiveValues,
-    chartMinor: getChartMinorNumber(release),
+    values: state.effectiveValues,
+    chartMinor: getChartMinorNumber(state),
   })
   return features.map(({ name }) => name)
 }
@@ -263,11 +265,11 @@ function buildWarningSteps(
 ): readonly PlanStep[] {
   const changesOnlyValues = upgrade.targetVersionLabel === ''
   if (changesOnlyValues) return []
-  const earlierReleases = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
+  const earlierStates = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
   // Other steps of the plan correct the errors that a new chart brings. No step does that for a new version
   // of Kubernetes, so such an upgrade lists findings of every severity.
   const isKubernetesOnlyUpgrade = upgrade.kubernetesOnlyEdit !== undefined
-  const findings = findFindingsOnlyInRelease(input, upgrade.to, ...earlierReleases).filter(
+  const findings = findFindingsOnlyInRelease(input, upgrade.to, ...earlierStates).filter(
     ({ severity }) => severity === 'warning' || isKubernetesOnlyUpgrade,
   )
   if (findings.length === 0) return []

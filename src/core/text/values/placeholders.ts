@@ -134,7 +134,9 @@ function removePlaceholdersFromList(
   return cleanedItems
 }
 
-/** Returns the paths of the strings that contain the secret placeholder. */
+/**
+ * Returns the paths at which a secret was left out, which are those of the strings that contain `REPLACE-ME`.
+ */
 export function findOmittedSecrets(values: JsonObject): readonly Path[] {
   const secretPaths: Path[] = []
   const currentPath: string[] = []
