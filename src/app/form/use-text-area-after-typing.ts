@@ -20,7 +20,8 @@ export function useTextAreaAfterTyping(
     const changeUnlessTyping = (): void => {
       if (!isCancelled && !shouldDelayChange(neededTextArea, controlId)) setShownTextArea(neededTextArea)
     }
-    // Wait for the end of a click, whose target must not move, and until the next element has the focus.
+    // A change during a click could move the clicked element away, so wait until the click has ended. The
+    // timeout lets the next element get the focus first.
     const handleFocusOut = (): void => deferDuringClick(() => setTimeout(changeUnlessTyping, 0))
     changeUnlessTyping()
     document.addEventListener('focusout', handleFocusOut)

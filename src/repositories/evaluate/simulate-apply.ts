@@ -30,21 +30,25 @@ import {
 } from './traced.ts'
 
 // Simulates what happens after `kubectl apply`, and collects the virtual clusters that get installed.
-// - An "installer" is an object that installs others: an Argo CD Application or ApplicationSet, a Flux
-//   Kustomization, ResourceSet or HelmRelease, or a chart that Kustomize renders.
-// - A "task" is the evaluation of one installer for one host cluster. Each installer that a task creates is
-//   queued as a new task, with that task as its `parent`.
-// - The "owners" of an object are the installer that creates it, the installer that creates that one, and so
-//   on.
-// - A "host cluster ID" is empty for the cluster to which the first objects are applied. If an installer
-//   targets another cluster, a space and the address of that cluster are appended to the ID.
+//
+// An "installer" is an object that installs others. There are three groups, each with its own queue:
+// - Argo CD Applications and ApplicationSets.
+// - Flux Kustomizations and ResourceSets.
+// - Releases: a Flux HelmRelease, or a Helm chart that Kustomize renders.
+//
+// A "task" evaluates one installer on one host cluster. If the result contains more installers, they are
+// queued as new tasks, with the first task as their `parent`. For example, a Kustomization creates a
+// HelmRelease, which installs a virtual cluster. Both are "owners" of that virtual cluster.
+//
+// An ApplicationSet installs through Applications that it generates. These get no tasks of their own.
+// Instead, the task records the current Application in `application`, so that it counts as an owner too.
 
 /** Everything that gets installed, directly or indirectly, when some objects are applied. */
 export interface ApplyResult {
   readonly installations: readonly ClusterInstallation[]
   /**
-   * What was installed, in two forms: the path of a file or chart, or the `FILE:LINE` of a Flux
-   * Kustomization.
+   * Identifies the parts of the repository that got installed. A file or chart is identified by its path, and
+   * a Flux Kustomization by its `FILE:LINE`.
    */
   readonly installedSourceIds: ReadonlySet<string>
   /** The releases, Applications and Flux Kustomizations that other installers create. */
@@ -70,6 +74,10 @@ interface Destination {
 /** The waiting tasks, by their key. */
 type TaskQueue = Map<string, InstallerTask>
 
+/**
+ * The ID of the host cluster to which the first objects are applied. If an installer targets another cluster,
+ * a space and the address of the target are appended to the ID.
+ */
 const firstHostClusterId = ''
 
 /**
@@ -109,6 +117,7 @@ export function isInstallerObject(object: TracedMap): boolean {
 
 class ApplySimulation {
   private readonly repository: Repository
+  /** Returns the applied objects of one host cluster. The store is created on first use. */
   private readonly getObjectStore: (hostClusterId: string) => ObjectStore
 
   private readonly argoQueue: TaskQueue = new Map()
@@ -188,7 +197,6 @@ class ApplySimulation {
   private recordNestedInstaller(installer: TracedMap, taskKey: string, parent: InstallerTask): void {
     const installsItself = taskKey === formatInstallerTaskKey(parent)
     if (!installsItself) this.nestedInstallers.push(installer)
-    // A task for Argo CD has an `application`. For an ApplicationSet, that is a generated Application.
     const directOwner = parent.application ?? parent.object
     const directOwners = this.directOwnersByTaskKey.get(taskKey) ?? []
     directOwners.push(directOwner)
@@ -249,6 +257,8 @@ class ApplySimulation {
   }
 
   private runArgoObject(task: InstallerTask): void {
+    // The result has one item for each Application. The call also adds the paths that it installs to
+    // `installedSourceIds`.
     for (const content of evaluateArgoObject(task.object, this.repository, this.installedSourceIds)) {
       const { application, hostCluster, namespace } = content
       // `hostCluster` is null for the cluster in which Argo CD itself runs.

@@ -39,7 +39,7 @@ export function summarisePodPlacement(view: DerivedView, config: Config): string
     : ['controlPlane']
   const selectorTexts = listNodeSelectorTexts(view.effectiveValues, components)
   const spread = analyseSpread(view, config, components)
-  if (selectorTexts.length === 0) return summariseSpread(spread, view)
+  if (selectorTexts.length === 0) return summariseWithoutNodeSelector(spread, view)
 
   // `spread.text` describes only the control plane. It would mislead if etcd or CoreDNS is spread
   // differently.
@@ -74,12 +74,13 @@ function describeNodeLabel(key: string, value: Json): string {
 
 function analyseSpread(view: DerivedView, config: Config, components: readonly MainComponent[]): Spread {
   const replicatedComponents = findReplicatedComponents(view, config)
-  const controlPlaneText = describeSpread(view, 'controlPlane', replicatedComponents)
+  const controlPlaneText = describeComponentSpread(view, 'controlPlane', replicatedComponents)
   // A spread is only available as a translated text, so the texts are compared.
   const isOnePerNode = controlPlaneText === t`one per node`
   const isUnrestricted = controlPlaneText === t`any node`
   const differsForEtcd =
-    components.includes('etcd') && describeSpread(view, 'etcd', replicatedComponents) !== controlPlaneText
+    components.includes('etcd') &&
+    describeComponentSpread(view, 'etcd', replicatedComponents) !== controlPlaneText
   const dns = replicatedComponents.get('coredns')
   return {
     text: controlPlaneText,
@@ -106,7 +107,7 @@ function findReplicatedComponents(view: DerivedView, config: Config): Replicated
 /**
  * Returns "one per node" if the replicas can never share a node. Otherwise, describes the affinity setting.
  */
-function describeSpread(
+function describeComponentSpread(
   view: DerivedView,
   component: MainComponent,
   replicatedComponents: ReplicatedComponents,
@@ -116,8 +117,7 @@ function describeSpread(
   return areReplicasAlwaysApart ? t`one per node` : describeNodeSpread(view.effectiveValues, component)
 }
 
-/** Returns the summary for pods without a node selector. */
-function summariseSpread(spread: Spread, view: DerivedView): string {
+function summariseWithoutNodeSelector(spread: Spread, view: DerivedView): string {
   if (spread.differsForEtcd) {
     const areReplicaCountsKnown = view.manifests.length > 0
     const hasOnlySinglePods = areReplicaCountsKnown && !spread.hasReplicatedComponent

@@ -17,11 +17,13 @@ import { readReleaseFields, resolveValuesSource } from './release-fields.ts'
 import { isVclusterChart } from './vcluster-chart-name.ts'
 import { type ImportFailure, type ImportNote, createNotIncludedNote } from './result.ts'
 import { readStoredValuesFile } from './stored-values-file.ts'
-import { buildRelease } from './value-layers.ts'
+import { buildRelease, type ValueLayers } from './value-layers.ts'
 
-// Finds vCluster releases in the files of tools that have no reader of their own, such as Helmfile,
-// Kustomize, Rancher Fleet and Crossplane. Any map that names the vCluster chart can describe a release; it
-// is called a release map here.
+// Searches a YAML document for vCluster releases of tools that have no reader of their own, such as Helmfile,
+// Kustomize, Rancher Fleet and Crossplane.
+//
+// These tools describe a release in a map that names the chart, such as
+// `{ name: dev, chart: loft/vcluster, values: … }`. This file calls it a "release map".
 
 type ReleaseResult = FoundRelease | ImportFailure
 
@@ -58,7 +60,7 @@ export function findReleasesInDocument(
   const search = (value: Json, path: Path): readonly ReleaseResult[] => {
     if (typeof value !== 'object' || value === null || path.length > maxSearchDepth) return []
     if (isObject(value)) {
-      const result = readReleaseOfAnyTool({ object: value, path, document, documentValue }, allObjects)
+      const result = readReleaseInAnyForm({ object: value, path, document, documentValue }, allObjects)
       if (result) return [result]
     }
     // The `templates` of a Helmfile are not releases, but parts from which releases inherit.
@@ -70,8 +72,11 @@ export function findReleasesInDocument(
   return search(documentValue, [])
 }
 
-/** Tries each form in which a map can describe a release. Returns null if the map has none of these forms. */
-function readReleaseOfAnyTool(
+/**
+ * Reads a map as one of these: an item of `helm list`, the output of `helm status`, a release map, or a
+ * ConfigMap or Secret with a values file. Returns null if it is none of them.
+ */
+function readReleaseInAnyForm(
   mapInDocument: ObjectInDocument,
   allObjects: readonly JsonObject[],
 ): ReleaseResult | null {
@@ -99,16 +104,12 @@ function readReleaseMap(
 
   // `applyHelmfileInheritance` returns the same object if nothing is inherited.
   const hasInheritedFields = releaseMap !== writtenMap
-  const { layers } = releaseValues
-  // `mainValuesSource` tells `buildRelease` where the inline values are, normally as a path such as
-  // `['values']`. Inherited values are not written at that path in the document, so we pass the values
-  // themselves.
-  const mainValuesSource = hasInheritedFields
-    ? { decodedValues: resolveValuesSource(releaseMap, layers.mainValuesSource) }
-    : layers.mainValuesSource
+  const layers = hasInheritedFields
+    ? replacePathWithValues(releaseValues.layers, releaseMap)
+    : releaseValues.layers
   const name = readReleaseName(releaseMap, mapInDocument)
   return buildRelease(mapInDocument, {
-    layers: { ...layers, mainValuesSource },
+    layers,
     kind: 'helm-chart',
     title: name ? t`Release ${name} of the chart ${chart.name}` : t`A release of the chart ${chart.name}`,
     chart: { ...chart, versionSource: t`the version next to the chart` },
@@ -122,6 +123,16 @@ function readReleaseMap(
     valuesSourceObjects: releaseValues.valuesSourceObjects,
     ...getHelmfileInputsField(mapInDocument, releaseValues),
   })
+}
+
+/**
+ * The layers are the sources of the values of a release. They normally refer to the inline values by a path
+ * in the document, such as `['values']`. Inherited values are written somewhere else, so this puts the values
+ * themselves in place of the path.
+ */
+function replacePathWithValues(layers: ValueLayers, releaseMap: JsonObject): ValueLayers {
+  const inlineValues = resolveValuesSource(releaseMap, layers.mainValuesSource)
+  return { ...layers, mainValuesSource: { decodedValues: inlineValues } }
 }
 
 /** Returns the name and version of the chart in a release map, or null if it is not the vCluster chart. */
@@ -227,24 +238,19 @@ function isHelmfile(documentValue: Json): boolean {
 }
 
 /**
- * Returns the field `unmergedInputs` for a release in a Helmfile, and no field for other tools. The field
- * records what Helmfile passes to Helm (the values list and the `--set` options), and on which lines that is
- * written.
+ * Records the lines of a release in a Helmfile, and what Helmfile passes to Helm: the items of its `values`
+ * list, and the `--set` options. The result is empty for other tools.
  */
 function getHelmfileInputsField(
   mapInDocument: ObjectInDocument,
-  { valuesListItems, layers: { setOptions } }: ReturnType<typeof readReleaseFields>,
+  releaseValues: ReturnType<typeof readReleaseFields>,
 ): Pick<FoundRelease, 'unmergedInputs'> {
   if (!isHelmfile(mapInDocument.documentValue)) return {}
-  return {
-    unmergedInputs: {
-      ...findKeyLineSpan(mapInDocument),
-      tool: 'helm',
-      // Each item of Helmfile's `values` list is one layer, which overrides the items before it.
-      layers: valuesListItems ?? [],
-      setOptions: setOptions ?? [],
-    },
-  }
+  const { firstLine, lastLine } = findKeyLineSpan(mapInDocument)
+  const valuesListItems = releaseValues.valuesListItems ?? []
+  const setOptions = releaseValues.layers.setOptions ?? []
+  // Helmfile leaves the installation to Helm, so the tool is `helm`.
+  return { unmergedInputs: { firstLine, lastLine, tool: 'helm', layers: valuesListItems, setOptions } }
 }
 
 /** Returns the lines, from 0, of the first and the last key of a map. */
