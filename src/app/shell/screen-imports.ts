@@ -1,6 +1,6 @@
 /**
- * Imports the code of each view, pane and dialog. The build adds to each import a list of the files to
- * preload. These lists take 3 KiB, so this table loads after the first paint, and not with the first page.
+ * Imports the code of each view, pane and dialog. For each import, the build adds a list of files to preload.
+ * These lists take 3 KiB, so this table is itself loaded only after the first paint.
  */
 export const screenImports = {
   changes: () => import('../changes/Changes.tsx'),

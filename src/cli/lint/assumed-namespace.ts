@@ -1,4 +1,4 @@
-import { derive, rules, type DeriveOptions } from '../../core/derive.ts'
+import { derive, rules as builtInRules, type DeriveOptions } from '../../core/derive.ts'
 import {
   type Finding,
   type Fix,
@@ -14,7 +14,8 @@ import {
 // virtual cluster.
 
 /**
- * Which names of the release are assumed, because the user did not give them; null if the namespace is known.
+ * What `lint` assumes about the release, because the user did not give it. Null if the user gave the
+ * namespace.
  */
 export type AssumedReleaseNames = 'namespace' | 'name-and-namespace' | null
 
@@ -22,20 +23,11 @@ type RuleResults = Pick<DerivedView, 'findings' | 'manualHostChecks' | 'hostChec
 
 const namespacePlaceholder = 'NAMESPACE'
 
-/** The chart is rendered again for each namespace that is tried, so their number is limited. */
-const maxTriedNamespaces = 8
-
-const validNamespacePattern = /^[a-z0-9-]{1,63}$/
-/** Matches a key such as `namespace` or `targetNamespace`. */
-const namespaceKeyPattern = /namespace$/i
 /**
- * Matches the character that ends a part of a host name, as in `team-a.svc`, `team-a:443` or `team-a/path`.
- */
-const hostnamePartEndPattern = /[.:/]/
-
-/**
- * Renders the chart and runs the rules. If the namespace is only assumed, messages and commands say NAMESPACE
- * instead, and fixes that would write it are left out.
+ * Renders the chart and runs the rules. If the namespace is only assumed, the results change in three ways:
+ * - Findings that may be caused by a wrong assumption are dropped.
+ * - Messages and commands say NAMESPACE instead of the assumed namespace.
+ * - Fixes that would write the assumed namespace are left out.
  */
 export function runRulesHidingAssumedNamespace(
   config: Config,
@@ -52,8 +44,8 @@ export function runRulesHidingAssumedNamespace(
   const isMentionedInValues = JSON.stringify(config.overrides).includes(namespace)
   if (isMentionedInValues) return results
 
-  // To drop findings, we guess the real namespace from host names such as `RELEASE.NAMESPACE`. That needs the
-  // real name of the release.
+  // If the release name is assumed too, all findings stay. Without the real name, we cannot guess the real
+  // namespace from a host name of the form `RELEASE.NAMESPACE`.
   const isOnlyNamespaceAssumed = assumedNames === 'namespace'
   const findings = isOnlyNamespaceAssumed
     ? dropNamespaceDependentFindings(results.findings, config, chart, options)
@@ -86,6 +78,9 @@ function hideNamespaceInHostCheck({ help, ...otherFields }: HostCheck, namespace
   return help ? { ...check, help: { ...help, text: hideNamespace(help.text) } } : check
 }
 
+/** The chart is rendered again for each namespace that is tried, so their number is limited. */
+const maxTriedNamespaces = 8
+
 /**
  * Drops the findings that may be wrong because the namespace is only assumed.
  *
@@ -99,57 +94,48 @@ function dropNamespaceDependentFindings(
   chart: LoadedChart,
   options: DeriveOptions,
 ): readonly Finding[] {
-  // A finding about the name of the namespace itself is always dropped.
-  const findingsWithGuesses = allFindings
-    .filter(({ configField }) => configField !== 'release.namespace')
-    .map((finding) => ({ finding, namespaces: guessNamespaces(finding, config) }))
+  // The user did not choose the assumed namespace, so findings about its name do not concern them.
+  const findings = allFindings.filter(({ configField }) => configField !== 'release.namespace')
+  const guessesByFinding = new Map(findings.map((finding) => [finding, guessNamespaces(finding, config)]))
+  const getGuesses = (finding: Finding): readonly string[] => guessesByFinding.get(finding) ?? []
 
-  const doubtfulRuleIds = new Set<string>()
-  const guessedNamespaces = new Set<string>()
-  for (const { finding, namespaces } of findingsWithGuesses) {
-    if (namespaces.length > 0) doubtfulRuleIds.add(finding.rule)
-    for (const namespace of namespaces) guessedNamespaces.add(namespace)
-  }
-  const rulesToRun = rules.filter(({ id }) => doubtfulRuleIds.has(id))
-  const findingKeysByNamespace = runRulesInNamespaces([...guessedNamespaces], config, chart, {
-    ...options,
-    rulesToRun,
-  })
+  const doubtfulFindings = findings.filter((finding) => getGuesses(finding).length > 0)
+  const doubtfulRuleIds = new Set(doubtfulFindings.map(({ rule }) => rule))
+  const rulesToRun = builtInRules.filter(({ id }) => doubtfulRuleIds.has(id))
+  // Only built-in rules are run again, so the findings of other rules always stay.
+  const recheckedFindings = doubtfulFindings.filter(({ rule }) => rulesToRun.some(({ id }) => id === rule))
 
-  const disappearsInNamespace = (finding: Finding, namespace: string): boolean => {
-    const findingKeys = findingKeysByNamespace.get(namespace)
-    // Namespaces beyond `maxTriedNamespaces` were not tried.
-    if (findingKeys === undefined) return false
-    // `rules` has only the built-in rules, so the finding of any other rule stays.
-    const wasRuleRunAgain = rulesToRun.some(({ id }) => id === finding.rule)
-    return wasRuleRunAgain && !findingKeys.has(getFindingKey(finding))
+  const guessedNamespaces = [...new Set(doubtfulFindings.flatMap(getGuesses))]
+  const droppedFindings = new Set<Finding>()
+  for (const namespace of guessedNamespaces.slice(0, maxTriedNamespaces)) {
+    const remainingKeys = listFindingKeysInNamespace(namespace, config, chart, { ...options, rulesToRun })
+    for (const finding of recheckedFindings) {
+      const hasDisappeared = !remainingKeys.has(getFindingKey(finding))
+      if (hasDisappeared && getGuesses(finding).includes(namespace)) droppedFindings.add(finding)
+    }
   }
-  return findingsWithGuesses
-    .filter(
-      ({ finding, namespaces }) => !namespaces.some((namespace) => disappearsInNamespace(finding, namespace)),
-    )
-    .map(({ finding }) => finding)
+  return findings.filter((finding) => !droppedFindings.has(finding))
 }
 
-/** Returns the keys of the findings that the release would have in each namespace. */
-function runRulesInNamespaces(
-  namespaces: readonly string[],
+/** Returns the keys of the findings that the release would have in another namespace. */
+function listFindingKeysInNamespace(
+  namespace: string,
   config: Config,
   chart: LoadedChart,
   options: DeriveOptions,
-): ReadonlyMap<string, ReadonlySet<string>> {
-  const findingKeysByNamespace = new Map<string, ReadonlySet<string>>()
-  for (const namespace of namespaces.slice(0, maxTriedNamespaces)) {
-    const configInNamespace = { ...config, release: { ...config.release, namespace } }
-    const { findings } = derive(configInNamespace, chart, options)
-    findingKeysByNamespace.set(namespace, new Set(findings.map(getFindingKey)))
-  }
-  return findingKeysByNamespace
+): ReadonlySet<string> {
+  const configInNamespace = { ...config, release: { ...config.release, namespace } }
+  const { findings } = derive(configInNamespace, chart, options)
+  return new Set(findings.map(getFindingKey))
 }
 
 function getFindingKey({ rule, paths }: Finding): string {
   return JSON.stringify([rule, paths[0]])
 }
+
+const validNamespacePattern = /^[a-z0-9-]{1,63}$/
+/** Matches a key such as `namespace` or `targetNamespace`. */
+const namespaceKeyPattern = /namespace$/i
 
 /**
  * Lists the words in a finding's setting that may be a namespace: in `RELEASE.NAMESPACE`, in
@@ -168,6 +154,11 @@ function guessNamespaces({ paths }: Finding, { overrides, release }: Config): re
   ]
   return words.filter((word) => word !== undefined).filter((word) => validNamespacePattern.test(word))
 }
+
+/**
+ * Matches the character that ends a part of a host name, as in `team-a.svc`, `team-a:443` or `team-a/path`.
+ */
+const hostnamePartEndPattern = /[.:/]/
 
 /** For the release `shop`, finds `team-a` in `https://shop.team-a.svc:443`. */
 function findWordAfterReleaseName(text: string, releaseName: string): string | undefined {

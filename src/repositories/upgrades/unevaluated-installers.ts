@@ -65,20 +65,20 @@ const commandSearchRange = { linesAbove: 10, linesBelow: 5 }
  * Finds the line (from 1) on which a script creates a virtual cluster with another tool than Helm or the
  * vCluster CLI.
  *
- * It looks for a line with an argument that names vCluster. A command may span lines, so the lines above must
- * then show that the command creates something, and the lines below show where its output goes.
+ * It looks for a line with an argument that names vCluster. A command may span lines. So the lines below are
+ * searched for the command's output file, and the lines above for words such as `app create`.
  */
 function findCreateCommandLine(script: string, hasFile: (relativePath: string) => boolean): number | null {
   if (!vclusterArgumentPattern.test(script)) return null
   const lines = script.split('\n')
   for (const [index, line] of lines.entries()) {
     if (!vclusterArgumentPattern.test(line) || commentOrEchoPattern.test(line)) continue
-    const commandEnd = lines.slice(index, index + commandSearchRange.linesBelow).join(' ')
-    const outputPath = outputRedirectionPattern.exec(commandEnd)?.groups?.['outputPath']
+    const textFromLineOn = lines.slice(index, index + commandSearchRange.linesBelow).join(' ')
+    const outputPath = outputRedirectionPattern.exec(textFromLineOn)?.groups?.['outputPath']
     // If the command writes a file that is in the repository, we check that file instead.
     if (outputPath !== undefined && hasFile(outputPath)) continue
-    const commandStart = lines.slice(Math.max(0, index - commandSearchRange.linesAbove), index + 1).join(' ')
-    if (createCommandPattern.test(commandStart)) return index + 1
+    const textUpToLine = lines.slice(Math.max(0, index - commandSearchRange.linesAbove), index + 1).join(' ')
+    if (createCommandPattern.test(textUpToLine)) return index + 1
   }
   return null
 }

@@ -28,8 +28,8 @@ export function findStepForFinding(finding: Finding, state: FormState): string {
   if (paths.length === 0) return finding.configField === 'chart' ? chartVersionStepId : startStepId
   for (const path of paths) {
     const locations = findFormLocations(path)
-    // If an active switch has written the value, its step is preferred. For example, the switch "FIPS images"
-    // writes the image repository.
+    // If a switch that is on has written the value, the step of the switch is preferred. For example, the
+    // switch "FIPS images" writes the image repository.
     const switchLocation = locations.find((location) => isActiveSwitchForPath(location, path, state))
     const bestLocation = switchLocation ?? locations[0]
     if (bestLocation) return bestLocation.stepId
@@ -53,21 +53,22 @@ export function listStepsShowingFinding(finding: Finding, state: FormState): rea
 }
 
 /**
- * Lists the errors and warnings that an answer on a step has caused, and that only other steps would show.
+ * Lists the current errors and warnings that an answer on a step has caused, and that only other steps would
+ * show.
  */
 export function listFindingsCausedOnOtherSteps(
-  { stateBefore, stateAfter }: RecentAnswer,
+  answer: RecentAnswer,
   stepId: string,
-  state: FormState,
+  currentState: FormState,
 ): readonly Finding[] {
   // Before the rules had loaded there were no findings, so there is nothing to compare with.
-  if (!stateBefore.areOutputsReady) return []
-  return listActionableFindings(state.view).filter((finding) => {
+  if (!answer.stateBefore.areOutputsReady) return []
+  return listActionableFindings(currentState.view).filter((finding) => {
     const isProblemWithValues = finding.severity !== 'info' && finding.paths.length > 0
     if (!isProblemWithValues) return false
     const isCausedByAnswer =
-      hasFindingOfRule(stateAfter, finding.rule) && !hasFindingOfRule(stateBefore, finding.rule)
-    return isCausedByAnswer && !listStepsShowingFinding(finding, state).includes(stepId)
+      hasFindingOfRule(answer.stateAfter, finding.rule) && !hasFindingOfRule(answer.stateBefore, finding.rule)
+    return isCausedByAnswer && !listStepsShowingFinding(finding, currentState).includes(stepId)
   })
 }
 
@@ -79,22 +80,26 @@ function hasFindingOfRule({ view }: FormState, ruleId: string): boolean {
  * Returns the paths that locate a finding in the form. A finding about the default backing store has no
  * paths, because the user has set nothing. It gets the path that enables SQLite, the default store.
  */
-function listFormPaths({ paths, configField, hiddenIfSeveralEnabled }: Finding): readonly Path[] {
-  // `hiddenIfSeveralEnabled` names the choice that the finding's rule depends on: the backing store or the
-  // distribution.
-  const dependsOnBackingStore = hiddenIfSeveralEnabled === 'backing-stores'
-  const isAboutDefaultStore = dependsOnBackingStore && paths.length === 0 && !configField
+function listFormPaths(finding: Finding): readonly Path[] {
+  const { paths, configField } = finding
+  const isAboutDefaultStore = dependsOnBackingStore(finding) && paths.length === 0 && !configField
   return isAboutDefaultStore ? [storeEnabledPaths.sqlite] : paths
 }
 
+/** A rule that must know the backing store is marked to be hidden if several backing stores are enabled. */
+function dependsOnBackingStore(finding: Finding): boolean {
+  return finding.hiddenIfSeveralEnabled === 'backing-stores'
+}
+
 /**
- * Checks whether a location has a question that is answered with `on`, and whose main setting is at `path`.
+ * Checks whether the input at a location is a switch that is on, and whose main setting is at `path`. A
+ * switch is a question with the answers `on` and `off`.
  */
-function isActiveSwitchForPath({ entry }: FormLocation, path: Path, state: FormState): boolean {
-  const isQuestion = entry !== undefined && 'questionId' in entry
+function isActiveSwitchForPath({ entry: input }: FormLocation, path: Path, state: FormState): boolean {
+  const isQuestion = input !== undefined && 'questionId' in input
   if (!isQuestion) return false
-  const [mainPath] = entry.paths
-  return mainPath === path.join('.') && entry.read(state) === 'on'
+  const [mainPath] = input.paths
+  return mainPath === path.join('.') && input.read(state) === 'on'
 }
 
 /**
@@ -121,15 +126,18 @@ function findStepByParentSection({ severity, paths }: Finding): string | null {
  * before the field for the whole setting.
  */
 function findLensAndFieldLocations(path: Path): readonly FormLocation[] {
-  // The ID of a lens field is the dotted path of its setting, a slash, and the name of the part. Two such IDs
-  // can fit the path:
-  // - The path is one key of a map: `statefulSet.labels/team` for the path `statefulSet.labels.team`.
-  // - The path is a list of network policy rules, and the lens edits the namespaces that those rules admit.
-  const mapKeyLensId = `${path.slice(0, -1).join('.')}/${path.at(-1)}`
-  const namespacesLensId = `${path.join('.')}/${namespacesLensName}`
-  const existingLensIds = [mapKeyLensId, namespacesLensId].filter((id) => lensFieldsByElementId.has(id))
-  // `findFormLocations` takes a path, and joins its keys to an ID. A finished ID is passed as a path with one
-  // key.
-  const lensLocations = existingLensIds.flatMap((id) => findFormLocations([id]))
+  const lensLocations = listLensIds(path).flatMap((lensId) => findFormLocations([lensId]))
   return [...lensLocations, ...findFormLocations(path)]
+}
+
+/**
+ * Lists the IDs of the lens fields that edit the value at a path. Such an ID consists of the dotted path of a
+ * setting, a slash, and the name of the part. The form indexes a lens field by this ID, in place of a path.
+ */
+function listLensIds(path: Path): readonly string[] {
+  // The path may end in the key of a map: `statefulSet.labels.team` has the lens `statefulSet.labels/team`.
+  const mapKeyLensId = `${path.slice(0, -1).join('.')}/${path.at(-1)}`
+  // The path may lead to the rules of a network policy. A lens edits the namespaces that the rules admit.
+  const namespacesLensId = `${path.join('.')}/${namespacesLensName}`
+  return [mapKeyLensId, namespacesLensId].filter((id) => lensFieldsByElementId.has(id))
 }

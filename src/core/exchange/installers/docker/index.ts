@@ -12,6 +12,8 @@ import {
 const installCommands: HostlessInstaller = {
   deploymentMode: 'docker',
   buildSteps: buildDockerInstallSteps,
+  // The caller passes a fourth argument, which `buildDockerUpgradeCommand` would take for a second values
+  // file.
   buildUpgradeCommand: (name, chart, valuesFile) => buildDockerUpgradeCommand(name, chart, valuesFile),
 }
 
