@@ -22,8 +22,9 @@ interface EntriesProps {
 export function Entries({ entries, note = null }: EntriesProps): React.JSX.Element {
   const shownIndexes = useDeepEqualSelector((state) => listShownEntryIndexes({ entries }, state))
   // Some fields are shown only while they have a value, but must not vanish while the user empties them.
-  const entryKeptVisible = useLastFocusedField(({ rowAnchor: focusedElementId }) =>
-    entries.find((entry) => 'isHiddenUnlessSet' in entry && getEntryElementId(entry) === focusedElementId),
+  // `rowAnchor` is the element ID of the row that had the focus last.
+  const entryKeptVisible = useLastFocusedField(({ rowAnchor }) =>
+    entries.find((entry) => 'isHiddenUnlessSet' in entry && getEntryElementId(entry) === rowAnchor),
   )
   const shownEntries = entries.filter(
     (entry, index) => shownIndexes.includes(index) || entry === entryKeptVisible,

@@ -26,7 +26,10 @@ export interface ExplainedMessage extends DiagnosedMessage {
   readonly also: readonly SeenSymptom[]
   /** A note that the open values file is about another cluster; null if it is not. */
   readonly conflict: string | null
-  /** The command whose output shows the cause, if the message is only a consequence. */
+  /**
+   * Some messages only follow from another fault. This command then shows that fault. It is null for all
+   * other messages.
+   */
   readonly next: string | null
 }
 
@@ -215,37 +218,38 @@ function cancelDiagnosis(): void {
   diagnosisClient.cancel()
 }
 
-/**
- * Diagnoses the text together with an added output. A new message is shown at once. For the same message as
- * before, the next step depends on the stage.
- */
+/** Diagnoses the text together with an added output. */
 async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | null> {
   const { text, recognisedMessage: oldMessage, chosenSymptomId: symptomId, causeIndex, stage } = getState()
   const combinedText = text.trim() === '' ? output : `${text}\n${output}`
-  const combinedResult = await diagnose(combinedText, { symptomId })
-  if (!combinedResult) return null
-  const isTooLongTogether = combinedResult.kind === 'too-long' && text !== ''
+  const result = await diagnose(combinedText, { symptomId })
+  if (!result) return null
+  const isTooLongTogether = result.kind === 'too-long' && text !== ''
   if (isTooLongTogether) return { inputError: 'too-long-together' }
 
-  const combinedUpdate: StateUpdate = {
-    ...buildResultUpdate(combinedResult, combinedText),
-    chosenSymptomId: symptomId,
-  }
-  const isSameMessage = oldMessage !== null && hasSameFirstCause(combinedResult, oldMessage)
-  if (!isSameMessage) return combinedUpdate
+  // 1. If the output has changed the result, show the new result.
+  const showResult: StateUpdate = { ...buildResultUpdate(result, combinedText), chosenSymptomId: symptomId }
+  const isSameMessage = oldMessage !== null && hasSameFirstCause(result, oldMessage)
+  if (!isSameMessage) return showResult
 
-  // While a cause is shown, the output may prove it. So that cause stays on screen, possibly with more steps.
+  // 2. If a cause is on screen, the output may prove it. So that cause stays, possibly with more steps.
   if (stage === 'answer')
-    return { ...combinedUpdate, causeIndex: findSameCauseIndex(combinedResult, oldMessage, causeIndex) }
+    return { ...showResult, causeIndex: findSameCauseIndex(result, oldMessage, causeIndex) }
 
-  // A diagnosis has only one main message, so the old message may hide a new one in the output.
-  const outputResult = await diagnose(output, { symptomId })
-  if (!outputResult) return null
-  const hasNewMessage = outputResult.kind === 'found' && !hasSameFirstCause(outputResult, oldMessage)
-  if (hasNewMessage)
-    return { ...buildResultUpdate(outputResult, combinedText, output), chosenSymptomId: symptomId }
+  // 3. A result has only one main message, so the old message may hide a new one. Try the output alone.
+  const resultOfOutputAlone = await diagnose(output, { symptomId })
+  if (!resultOfOutputAlone) return null
+  const hasNewMessage =
+    resultOfOutputAlone.kind === 'found' && !hasSameFirstCause(resultOfOutputAlone, oldMessage)
+  if (hasNewMessage) {
+    return {
+      ...buildResultUpdate(resultOfOutputAlone, combinedText),
+      recognisedText: output,
+      chosenSymptomId: symptomId,
+    }
+  }
 
-  // The output has nothing new, so the page moves on to the next cause of the old message.
+  // 4. The output has nothing new, so move on to the next cause of the old message.
   return { ...buildCauseUpdate(causeIndex + 1), text: combinedText }
 }
 
@@ -285,33 +289,33 @@ async function diagnose(
 }
 
 /**
- * Converts the diagnosis of the worker to a result. The worker reports a recognised message as `cause`, or as
- * `unknown` if the message is only the consequence of an unknown cause. Both become a result of the kind
- * `found`.
+ * Converts a diagnosis of the worker that has a recognised message to the kind `found`. Any other diagnosis
+ * stays as it is.
  */
 function toDiagnosisResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
-  if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
-  const explain = (message: DiagnosedMessage, nextCommand: string | null): ExplainedMessage => ({
-    ...message,
-    kind: 'found',
-    also: diagnosis.also,
-    conflict: diagnosis.conflict,
-    next: nextCommand,
-  })
-  if (diagnosis.kind === 'cause') return explain(diagnosis.recognizedMessage, null)
-  return diagnosis.recognizedMessage ? explain(diagnosis.recognizedMessage, diagnosis.next) : diagnosis
+  // The worker has recognised a message, and knows its possible causes.
+  if (diagnosis.kind === 'cause') {
+    const { recognizedMessage, also, conflict } = diagnosis
+    return { ...recognizedMessage, kind: 'found', also, conflict, next: null }
+  }
+  // The worker is inconclusive, because the message that it has recognised only follows from another fault.
+  if (diagnosis.kind === 'unknown' && diagnosis.recognizedMessage) {
+    const { recognizedMessage, also, conflict } = diagnosis
+    return { ...recognizedMessage, kind: 'found', also, conflict, next: diagnosis.next }
+  }
+  return diagnosis
 }
 
 /** Returns the update that shows a result. If the text could not be diagnosed, only the error is set. */
-function buildResultUpdate(result: DiagnosisResult, text: string, recognisedText = text): StateUpdate {
+function buildResultUpdate(result: DiagnosisResult, text: string): StateUpdate {
   const resetState: StateUpdate = { ...emptyResultState, text, resultCount: getState().resultCount + 1 }
   if (result.kind === 'found') {
-    const isOnlyConsequence = result.next !== null
+    const followsFromOtherFault = result.next !== null
     return {
       ...resetState,
-      stage: isOnlyConsequence ? 'more' : 'answer',
+      stage: followsFromOtherFault ? 'more' : 'answer',
       recognisedMessage: result,
-      recognisedText,
+      recognisedText: text,
     }
   }
   if (result.kind === 'healthy') return { ...resetState, stage: 'healthy', healthyResult: result }
@@ -320,14 +324,14 @@ function buildResultUpdate(result: DiagnosisResult, text: string, recognisedText
 }
 
 /**
- * Returns the update that shows the cause with this index. If there is no such cause, or the message is only
- * a consequence, the update asks for another output.
+ * Returns the update that shows the cause with this index. If there is no such cause, or the message only
+ * follows from another fault, the update asks for another output.
  */
 function buildCauseUpdate(causeIndex: number): StateUpdate {
   const { recognisedMessage: message, resultCount } = getState()
   const causes = message?.answers ?? []
-  const isOnlyConsequence = message !== null && message.next !== null
-  const canShowCause = causes[causeIndex] !== undefined && !isOnlyConsequence
+  const followsFromOtherFault = message !== null && message.next !== null
+  const canShowCause = causes[causeIndex] !== undefined && !followsFromOtherFault
   return {
     stage: canShowCause ? 'answer' : 'more',
     causeIndex: Math.min(causeIndex, causes.length),

@@ -31,7 +31,7 @@ const maxShortTextLines = 20_000
  * Matches the lines of a long log that may name a cluster: by a ServiceAccount, a synced name or a Helm
  * release.
  */
-const promisingLogLinePattern = /serviceaccount:|-x-|with chart/
+const clusterMentionPattern = /serviceaccount:|-x-|with chart/
 
 /** Words that a pattern can capture in place of a cluster's name, such as the placeholder `NAME`. */
 const ignoredNames = ['', 'vcluster', 'pod', 'NAME']
@@ -58,8 +58,8 @@ export function findClustersInOutput(output: ParsedOutput): VirtualClusters {
 
   const lines = output.allLines
   if (lines.length > maxShortTextLines) {
-    const promisingLines = lines.filter((line) => promisingLogLinePattern.test(line))
-    addFromMessages(promisingLines, addCluster)
+    const linesWithMentions = lines.filter((line) => clusterMentionPattern.test(line))
+    addFromMessages(linesWithMentions, addCluster)
     return clusters
   }
   addFromControlPlaneLines(output, addCluster)
@@ -88,6 +88,7 @@ function findClusterOfObject(object: PastedObject): string | undefined {
   const { name, labelsText, images, kind, cellsByColumn } = object
   const syncingCluster = findClusterOfSyncedName(name)
   if (syncingCluster !== undefined) return syncingCluster
+  // A shortened name has lost the name of the cluster at its end, so only the label can tell the cluster.
   if (isShortenedSyncedName(name)) return managedByLabelPattern.exec(labelsText)?.groups?.['cluster']
 
   const hasChartLabel = chartLabelPattern.test(labelsText)
@@ -105,6 +106,10 @@ function findClusterOfObject(object: PastedObject): string | undefined {
   return isNamedLikeCluster ? name : undefined
 }
 
+/**
+ * Matches the kinds that may be named after a control plane. An event has the name of the object that it is
+ * about.
+ */
 const controlPlaneKindPattern = /^(?:pod|statefulset|deployment|replicaset|persistentvolumeclaim|event)$/
 
 /**

@@ -28,6 +28,10 @@ import { memoize } from '../evaluate/memoize.ts'
 
 // Finds the next safe upgrade of one virtual cluster, for the upgrade table. It renders the running release,
 // chooses the chart to upgrade to, migrates the values to that chart, and lists what blocks the upgrade.
+//
+// For each minor version, the wizard bundles the chart of one patch release, such as 0.36.1. The virtual
+// cluster may run an older patch release, such as 0.36.0. A later one may exist too, such as 0.36.4.
+// `selectPatchVersion` derives the charts of such patch releases from the bundled chart.
 
 /**
  * A reason why changing the chart version is not enough: either the values must change too, which we can
@@ -95,14 +99,9 @@ const k8sTagPath: Path = ['controlPlane', 'distro', 'k8s', 'image', 'tag']
 const firstMinorWithoutK3s = '0.33'
 const firstMinorWithoutK0s = '0.26'
 
-const stripFinalPeriod = (text: string): string => text.replace(/\.$/, '')
-
 /** The release to upgrade, with its chart loaded and its running state rendered. */
 interface UpgradeContext extends ReleaseToUpgrade {
-  /**
-   * The chart of the running minor version, in the patch release that ships with the wizard. The virtual
-   * cluster may run another patch release.
-   */
+  /** The bundled chart of the running minor version. */
   readonly bundledChart: LoadedChart
   /** The encoders that rendering the chart needs. */
   readonly codec: ChartRenderEncoders | undefined
@@ -156,8 +155,8 @@ export async function findUpgradeOutlook(
 }
 
 /**
- * Returns the chart in a patch release such as `0.36.1`. Without a version, it is the newest one that we
- * ship.
+ * Returns the chart of a patch release such as `0.36.0`. Without a version, it returns the bundled patch
+ * release.
  */
 function selectPatchVersion(chart: LoadedChart, version: string | undefined): LoadedChart {
   return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, version) }
@@ -193,13 +192,14 @@ async function chooseUpgrade(
     return { kind: 'convert', chart: runningPatchChart, laterUpgradeCount: newerMinorCount }
   }
   if (!nextChart) return null
-  if (needsPatchFirst(context, nextChart)) return findPatchUpgrade(context, newerMinorCount)
+  if (needsPatchForEtcd(context, nextChart)) return findPatchUpgrade(context, newerMinorCount)
   // Only this kind of upgrade uses up one of the newer minor versions.
   return { kind: 'minor', chart: nextChart, laterUpgradeCount: newerMinorCount - 1 }
 }
 
 /**
- * Returns the upgrade to the latest patch release of the running minor version, or null if that is not newer.
+ * Returns the upgrade to the latest known patch release of the running minor version, or null if that is not
+ * newer.
  */
 function findPatchUpgrade(
   { bundledChart, runningRelease }: UpgradeContext,
@@ -210,14 +210,23 @@ function findPatchUpgrade(
 }
 
 /**
- * Checks whether the running etcd is too old for the next chart, and we ship a newer patch release that can
- * be installed first.
+ * Checks whether a patch release must be installed first, because the running etcd is too old for the next
+ * chart. This applies only if the running patch release is older than the bundled one.
  */
-function needsPatchFirst(context: UpgradeContext, nextChart: LoadedChart): boolean {
+function needsPatchForEtcd(context: UpgradeContext, nextChart: LoadedChart): boolean {
   const { bundledChart, runningRelease, importedRelease } = context
   if (!hasNewerChartVersion(bundledChart, runningRelease)) return false
   const { values } = migrateToChart(importedRelease.values, nextChart)
   return isEtcdTooOld(runningRelease, renderRelease(context, nextChart, values))
+}
+
+function hasNewerChartVersion(
+  candidate: Pick<RenderedRelease, 'catalog'>,
+  reference: Pick<RenderedRelease, 'catalog'>,
+): boolean {
+  const candidateVersion = parseVersion(candidate.catalog.chartVersion)
+  const referenceVersion = parseVersion(reference.catalog.chartVersion)
+  return compareVersions(candidateVersion, referenceVersion) > 0
 }
 
 /** Lists what the user will have to do after the next upgrade, on the way to the latest version. */
@@ -229,141 +238,17 @@ async function listLaterUpgradeNotes(
   const notes: string[] = []
   const keepsK3s = usesK3s(runningRelease) && upgrade?.kind !== 'convert'
   if (keepsK3s && newerMinorsNewestFirst.some((minor) => isMinorAtLeast(minor, firstMinorWithoutK3s))) {
-    notes.push(describeLaterK3sConversion())
+    notes.push(t`On 0.32, k3s must be converted to k8s, because 0.33 removes it. This cannot be undone.`)
   }
   const usesK0s = getAtPath(runningRelease.effectiveValues, k0sEnabledPath) === true
-  if (usesK0s && !isMinorAtLeast(chartMinor, firstMinorWithoutK0s)) notes.push(describeK0sRemoval())
+  if (usesK0s && !isMinorAtLeast(chartMinor, firstMinorWithoutK0s)) {
+    notes.push(
+      t`0.26 removes k0s, which cannot be converted. Create a second virtual cluster, and migrate the workloads.`,
+    )
+  }
   const latestChart = (await loadChart(newerMinorsNewestFirst[0] ?? chartMinor)) ?? bundledChart
   return [...notes, ...listPinnedKubernetesNotes(runningRelease, latestChart)]
 }
-
-function planUpgrade(
-  context: UpgradeContext,
-  chosenUpgrade: ChosenUpgrade,
-): Pick<UpgradeOutlook, 'blockers' | 'nextUpgrade'> {
-  const { importedRelease, runningRelease } = context
-  const { kind, chart } = chosenUpgrade
-  const migration =
-    kind === 'convert'
-      ? convertK3sValues(importedRelease.values, chart)
-      : migrateToChart(importedRelease.values, chart)
-  const plan = buildUpgradePlan(context, chosenUpgrade, migration.values)
-
-  // The plan corrects values and predicts errors. Both need all values, so both are ignored if some values
-  // are in a place that we cannot read, such as a Secret.
-  const canTrustPlan = !importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
-  const newRelease = canTrustPlan ? plan.to : renderRelease(context, chart, migration.values)
-  const correctionSteps = canTrustPlan ? plan.steps.filter(({ edits }) => edits) : []
-  const valueChangeBlockers = [...migration.blockers, ...correctionSteps.map(createCorrectionBlocker)]
-  const errorBlockers = canTrustPlan ? listPlanErrorBlockers(runningRelease, plan) : []
-  return {
-    blockers: [...valueChangeBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
-    nextUpgrade: {
-      kind,
-      version: chart.catalog.chartVersion,
-      values: newRelease.overrides,
-      fixCount: valueChangeBlockers.length,
-      laterUpgradeCount: chosenUpgrade.laterUpgradeCount,
-      from: runningRelease,
-      to: newRelease,
-      plan,
-    },
-  }
-}
-
-function convertK3sValues(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
-  return {
-    values: migrateRunningOverrides(runningValues, catalog).values,
-    blockers: [createK3sConversionBlocker()],
-  }
-}
-
-function buildUpgradePlan(
-  context: UpgradeContext,
-  { kind, chart }: ChosenUpgrade,
-  newValues: JsonObject,
-): Plan {
-  const { importedRelease, chartMinor, release, installerOverrides, bundledChart, codec, runningRelease } =
-    context
-  const assumedInstaller = resolveInstaller({
-    release,
-    cluster: {
-      ...defaultConfig.cluster,
-      previous: buildPreviousRelease(importedRelease, chartMinor, release),
-    },
-    overrides: importedRelease.values,
-  })
-  return buildPlan({
-    config: { ...defaultConfig, release, chart: chart.catalog.minor },
-    runningRelease,
-    newRelease: renderRelease(context, chart, newValues),
-    // A plan across two minor versions needs the chart of the old minor version too.
-    chart: kind === 'minor' ? { ...chart, runningChart: bundledChart } : chart,
-    codec,
-    installer: { ...assumedInstaller, ...installerOverrides },
-  })
-}
-
-/**
- * A plan may pass through intermediate chart versions. Lists a blocker for each correction of the values that
- * those versions need.
- */
-function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
-  return plan.intermediateUpgrades
-    .flatMap(({ valueCorrections }) => valueCorrections)
-    .map(({ title }) => ({ title, text: title, needsDecision: true }))
-}
-
-/**
- * Lists a blocker for each error that the upgrade would cause, and for each error of the running cluster that
- * must be fixed first.
- */
-function listPlanErrorBlockers(runningRelease: RenderedRelease, plan: Plan): readonly Blocker[] {
-  const areNewValuesRejected = plan.to.helmRejections.length > 0
-  // If Helm rejects the new values, `plan.effects` is incomplete. The effects are then computed here.
-  const effects = areNewValuesRejected ? listChangeEffects(runningRelease, plan.to) : plan.effects
-  return [
-    ...effects.filter(({ severity }) => severity === 'error').map(createEffectBlocker),
-    ...plan.steps.filter(({ id }) => id === 'fix-running').flatMap(listRunningErrorBlockers),
-  ]
-}
-
-/**
- * Converts a plan step that corrects the values into a blocker. A step consists of blocks, such as texts and
- * lists. If the first block is a text, it gives the reason for the correction.
- */
-function createCorrectionBlocker({ title, blocks }: PlanStep): Blocker {
-  const [firstBlock] = blocks
-  const reasonText = firstBlock && 'text' in firstBlock ? firstBlock.text : title
-  return { title: stripFinalPeriod(reasonText), text: `${title}. ${reasonText}`, needsDecision: false }
-}
-
-/** The plan step `fix-running` lists the errors of the running cluster. Returns a blocker for each error. */
-function listRunningErrorBlockers({ title, blocks }: PlanStep): readonly Blocker[] {
-  const errorTexts = blocks.filter((block) => block.kind === 'list').flatMap(({ items }) => items)
-  return errorTexts.map((text) => ({ title, text, needsDecision: true }))
-}
-
-const hasNewerChartVersion = (
-  candidate: Pick<RenderedRelease, 'catalog'>,
-  reference: Pick<RenderedRelease, 'catalog'>,
-): boolean =>
-  compareVersions(
-    parseVersion(candidate.catalog.chartVersion),
-    parseVersion(reference.catalog.chartVersion),
-  ) > 0
-
-const createK3sConversionBlocker = (): Blocker => ({
-  title: t`k3s is removed in 0.33`,
-  text: t`Convert k3s to k8s before the upgrade to 0.33. This cannot be undone.`,
-  needsDecision: true,
-})
-
-const describeLaterK3sConversion = (): string =>
-  t`On 0.32, k3s must be converted to k8s, because 0.33 removes it. This cannot be undone.`
-
-const describeK0sRemoval = (): string =>
-  t`0.26 removes k0s, which cannot be converted. Create a second virtual cluster, and migrate the workloads.`
 
 /**
  * Returns a note if the values pin a Kubernetes version that is older than the default of the given chart,
@@ -396,11 +281,53 @@ function readKubeMinor(values: JsonObject, imageTagPath: Path): number | null {
   return parseMinorNumber(typeof imageTag === 'string' ? imageTag : null)
 }
 
-const createEffectBlocker = ({ name }: ChangeEffect): Blocker => ({
-  title: stripFinalPeriod(summariseEffect(name)),
-  text: summariseEffect(name),
-  needsDecision: true,
-})
+/** Migrates the values for the chosen upgrade, builds its plan, and collects the blockers from both. */
+function planUpgrade(
+  context: UpgradeContext,
+  chosenUpgrade: ChosenUpgrade,
+): Pick<UpgradeOutlook, 'blockers' | 'nextUpgrade'> {
+  const { importedRelease, runningRelease } = context
+  const { kind, chart } = chosenUpgrade
+  const migration =
+    kind === 'convert'
+      ? convertK3sValues(importedRelease.values, chart)
+      : migrateToChart(importedRelease.values, chart)
+  const plan = buildUpgradePlan(context, chosenUpgrade, migration.values)
+
+  // The plan corrects values and predicts errors. Both need all values, so both are ignored if some values
+  // are in a place that we cannot read, such as a Secret.
+  const areAllValuesReadable = !importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
+  const { newRelease, correctionBlockers, errorBlockers } = areAllValuesReadable
+    ? readCorrectionsAndErrors(plan, runningRelease)
+    : {
+        newRelease: renderRelease(context, chart, migration.values),
+        correctionBlockers: [],
+        errorBlockers: [],
+      }
+  const valueChangeBlockers = [...migration.blockers, ...correctionBlockers]
+  return {
+    blockers: [...valueChangeBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
+    nextUpgrade: {
+      kind,
+      version: chart.catalog.chartVersion,
+      values: newRelease.overrides,
+      fixCount: valueChangeBlockers.length,
+      laterUpgradeCount: chosenUpgrade.laterUpgradeCount,
+      from: runningRelease,
+      to: newRelease,
+      plan,
+    },
+  }
+}
+
+function convertK3sValues(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
+  const blocker = {
+    title: t`k3s is removed in 0.33`,
+    text: t`Convert k3s to k8s before the upgrade to 0.33. This cannot be undone.`,
+    needsDecision: true,
+  }
+  return { values: migrateRunningOverrides(runningValues, catalog).values, blockers: [blocker] }
+}
 
 /** Migrates values to a later chart. Each moved or removed setting becomes a blocker. */
 function migrateToChart(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
@@ -419,3 +346,87 @@ function migrateToChart(runningValues: JsonObject, { catalog }: LoadedChart): Mi
   ]
   return { values, blockers }
 }
+
+function buildUpgradePlan(
+  context: UpgradeContext,
+  { kind, chart }: ChosenUpgrade,
+  newValues: JsonObject,
+): Plan {
+  const { importedRelease, chartMinor, release, installerOverrides, bundledChart, codec, runningRelease } =
+    context
+  const assumedInstaller = resolveInstaller({
+    release,
+    cluster: {
+      ...defaultConfig.cluster,
+      previous: buildPreviousRelease(importedRelease, chartMinor, release),
+    },
+    overrides: importedRelease.values,
+  })
+  return buildPlan({
+    config: { ...defaultConfig, release, chart: chart.catalog.minor },
+    runningRelease,
+    newRelease: renderRelease(context, chart, newValues),
+    // If the minor version changes, the plan needs the chart of the running minor version too.
+    chart: kind === 'minor' ? { ...chart, runningChart: bundledChart } : chart,
+    codec,
+    installer: { ...assumedInstaller, ...installerOverrides },
+  })
+}
+
+/**
+ * A plan may pass through intermediate chart versions. Lists a blocker for each correction of the values that
+ * those versions need.
+ */
+function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
+  return plan.intermediateUpgrades
+    .flatMap(({ valueCorrections }) => valueCorrections)
+    .map(({ title }) => ({ title, text: title, needsDecision: true }))
+}
+
+function readCorrectionsAndErrors(plan: Plan, runningRelease: RenderedRelease) {
+  // Only the steps that correct the values have `edits`. `plan.to` is the new release with these corrections.
+  const correctionSteps = plan.steps.filter(({ edits }) => edits !== undefined)
+  return {
+    newRelease: plan.to,
+    correctionBlockers: correctionSteps.map(createCorrectionBlocker),
+    errorBlockers: listPlanErrorBlockers(runningRelease, plan),
+  }
+}
+
+/**
+ * Lists a blocker for each error that the upgrade would cause, and for each error of the running cluster that
+ * must be fixed first.
+ */
+function listPlanErrorBlockers(runningRelease: RenderedRelease, plan: Plan): readonly Blocker[] {
+  const areNewValuesRejected = plan.to.helmRejections.length > 0
+  // If Helm rejects the new values, `plan.effects` is incomplete. The effects are then computed here.
+  const effects = areNewValuesRejected ? listChangeEffects(runningRelease, plan.to) : plan.effects
+  return [
+    ...effects.filter(({ severity }) => severity === 'error').map(createEffectBlocker),
+    ...plan.steps.filter(({ id }) => id === 'fix-running').flatMap(listRunningErrorBlockers),
+  ]
+}
+
+/**
+ * Converts a plan step that corrects the values into a blocker. A step consists of blocks, such as texts and
+ * lists. If the first block is a text, it gives the reason for the correction.
+ */
+function createCorrectionBlocker({ title, blocks }: PlanStep): Blocker {
+  const [firstBlock] = blocks
+  const reasonText = firstBlock && 'text' in firstBlock ? firstBlock.text : title
+  return { title: stripFinalPeriod(reasonText), text: `${title}. ${reasonText}`, needsDecision: false }
+}
+
+/** The plan step `fix-running` lists the errors of the running cluster. Returns a blocker for each error. */
+function listRunningErrorBlockers({ title, blocks }: PlanStep): readonly Blocker[] {
+  const errorTexts = blocks.filter((block) => block.kind === 'list').flatMap(({ items }) => items)
+  return errorTexts.map((text) => ({ title, text, needsDecision: true }))
+}
+
+const createEffectBlocker = ({ name }: ChangeEffect): Blocker => ({
+  title: stripFinalPeriod(summariseEffect(name)),
+  text: summariseEffect(name),
+  needsDecision: true,
+})
+
+const stripFinalPeriod = (text: string): string => text.replace(/\.$/, '')

@@ -42,8 +42,9 @@ export function pairItems(oldList: JsonArray, newList: JsonArray): ItemPairing {
     if (hasEqualCounts(equalItems)) pairInOrder(equalItems)
   }
 
-  // 2. Pair equal items that follow the same neighbour. From `[a, x, a]` to `[x, a]`, step 1 has paired `x`.
-  //    So the `a` after `x` has stayed, and the first `a` is gone.
+  // 2. Pair equal items within each "stretch", which is a run of items without a partner. For example, from
+  //    `[a, x, a]` to `[x, a]`, step 1 has paired `x`. In both lists, the stretch after `x` is `[a]`. So that
+  //    `a` has stayed, and the first `a` is gone.
   for (const stretch of listUnpairedStretches(allItems)) {
     // If a stretch has kept its length, the position decides. From `[a, a]` to `[b, a]`, the second `a` has
     // stayed.
@@ -113,9 +114,8 @@ function groupUnpairedItems(candidates: Candidates, getKey: (item: Item) => stri
 }
 
 /**
- * A "stretch" is a run of items without a partner. This lists each stretch of the old list together with the
- * stretch at the same place in the new list. That place is the start of the lists, or right after two
- * partners.
+ * Lists each stretch of the old list together with the stretch at the same place in the new list. That place
+ * is the start of the lists, or right after two partners.
  */
 function listUnpairedStretches({ oldItems, newItems }: Candidates): readonly Candidates[] {
   const stretches: Candidates[] = [

@@ -20,7 +20,9 @@ export function isWizardGeneratedText(text: string): boolean {
  * alerts. All other inputs are numbers and names.
  */
 function hasHarmlessInputs(manifest: string): boolean {
-  return isBackupJob(manifest) ? hasValidSchedule(manifest) : !hasSecretLikeAlertLabel(manifest)
+  if (isBackupJob(manifest)) return hasValidSchedule(manifest)
+  // All other manifests get the check for alert labels. A manifest without such labels passes it.
+  return !hasSecretLikeAlertLabel(manifest)
 }
 
 function hasValidSchedule(backupJobManifest: string): boolean {

@@ -33,5 +33,6 @@ function findDirectSource(referrer: TracedMap, store: ObjectStore): TracedMap | 
   const fieldPath = findSourceReferenceField(referrer)
   if (!fieldPath) return undefined
   const reference = readFluxObjectReference(createTracedFieldReader(referrer), ...fieldPath)
+  // The store uses the empty string for a namespace that is not set.
   return store.findReferencedObject({ ...reference, namespace: reference.namespace ?? '' }, { referrer })
 }
