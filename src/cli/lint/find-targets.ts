@@ -15,13 +15,6 @@ import { readPathOrText } from '../read-input.ts'
  */
 const maxSeparateReleases = 20
 
-/** Matches a reference to the chart: `chart: vcluster`, or an address that ends in `/vcluster`. */
-const chartReferencePattern = /chart"?: *["']?vcluster|\/vcluster["']?\r?$/gm
-/** Matches the key `sources` of an Argo CD Application, in YAML or JSON. */
-const argoSourcesKeyPattern = /\bsources"?:/
-/** Matches each key at the start of a line, such as `controlPlane:`. */
-const topLevelKeyPattern = /^[\w-]+:/gm
-
 /**
  * Returns the targets in all given files and folders. In a folder, files that are not about vCluster are
  * skipped, and a values file that another file refers to is checked together with that file.
@@ -103,7 +96,7 @@ async function listReleaseTargets(
   file: NamedText,
   importResult: ImportResult,
 ): Promise<readonly LintTarget[]> {
-  // With several virtual clusters, the import fails and lists their names as options to choose from.
+  // With several virtual clusters, the import fails. Its `options` are then the names of those clusters.
   const hasSeveralReleases = !importResult.ok && importResult.reason === 'several'
   const releaseCount = hasSeveralReleases ? importResult.options.length : 1
 
@@ -136,6 +129,11 @@ async function findGaplessTargetsAsFolder(file: NamedText): Promise<readonly Lin
   return coverage.gaps.length === 0 ? targets : null
 }
 
+/** Matches the key `sources` of an Argo CD Application, in YAML or JSON. */
+const argoSourcesKeyPattern = /\bsources"?:/
+/** Matches a reference to the chart: `chart: vcluster`, or an address that ends in `/vcluster`. */
+const chartReferencePattern = /chart"?: *["']?vcluster|\/vcluster["']?\r?$/gm
+
 function hasSeveralVclusterSources(text: string): boolean {
   if (!argoSourcesKeyPattern.test(text)) return false
   const chartReferences = text.match(chartReferencePattern) ?? []
@@ -157,6 +155,9 @@ export async function isMeantAsValues(io: ReadingIo, { name, text }: NamedFile):
   const importResult = await importIfAboutVcluster({ name, text: buildValidStandIn(text) }, { chartYamlText })
   return importResult?.ok === true && importResult.isValuesFile
 }
+
+/** Matches each key at the start of a line, such as `controlPlane:`. */
+const topLevelKeyPattern = /^[\w-]+:/gm
 
 /**
  * Builds valid YAML with the same top-level keys: the broken `sync: [` gives `sync: {enabled: true}`. A text

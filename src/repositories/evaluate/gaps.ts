@@ -20,8 +20,12 @@ import type { RepositoryGap } from './traced-cluster.ts'
 // by following the references between files.
 //
 // A path "leads to" a virtual cluster if it refers to a file of that cluster, directly or through other
-// files. A gap is "our limitation" if nothing is known to be broken: the part only needs something that we do
-// not have or do not run.
+// files.
+//
+// The code that reports a gap can set two marks on it:
+// - `isAboutVcluster`: the part seems to install vCluster.
+// - `isOurLimitation`: nothing is known to be broken. The part only needs something that we do not have or do
+//   not run.
 
 interface GapAssessment {
   /** Whether the gap can hide or change a virtual cluster. */
@@ -33,17 +37,10 @@ interface GapAssessment {
   readonly affectedPaths: readonly string[]
 }
 
-/** Matches a field that says what an object installs, such as `chart: vcluster` or `path: apps/web`. */
-const sourceFieldPattern = /\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi
-
-/** Matches a resource outside of the repository, such as `https://…`, `git@…` or `…?ref=v1`. */
-const remoteAddressPattern = /:\/\/|\bgit@|\bgithub\.com\/|\?ref=/
-
-const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/
-
 /**
- * Lists the gaps that lie on the way to a virtual cluster or can hide one, each with the files that belong to
- * it.
+ * Lists the gaps that can hide or change a virtual cluster, each with the files that belong to it. A gap is
+ * kept if the references between files link it to a virtual cluster, or if it is known to concern vCluster
+ * anyway.
  * @param filesOfEvaluatedClusters the files from which the successfully evaluated virtual clusters take their
  *   name, version or values
  */
@@ -56,7 +53,7 @@ export function findRelevantGaps(
   const index = indexRepositoryReferences(repository, filesOfEvaluatedClusters)
   const relevantGaps: RepositoryGap[] = []
   for (const gap of gaps) {
-    if (isWronglyMarkedAsVcluster(gap, index)) continue
+    if (isWronglyMarkedAsAboutVcluster(gap, index)) continue
     const { isRelevant, affectedPaths } = assessGap(gap, index)
     if (isRelevant || isKnownToConcernVcluster(gap, index))
       relevantGaps.push(completeGap(gap, affectedPaths, index))
@@ -68,7 +65,7 @@ export function findRelevantGaps(
  * Checks whether a gap has the mark `isAboutVcluster`, although none of the files that it uses could install
  * vCluster.
  */
-function isWronglyMarkedAsVcluster(
+function isWronglyMarkedAsAboutVcluster(
   { isAboutVcluster, usedFiles }: RepositoryGap,
   index: RepositoryReferenceIndex,
 ): boolean {
@@ -89,6 +86,9 @@ function mayInstallVcluster(
   const text = stripYamlComments(readTextUnlessMarkdown(repository, file))
   return isTemplateFile(repository, file) ? hasVclusterInSourceField(text) : hasVclusterInName(text)
 }
+
+/** Matches a field that says what an object installs, such as `chart: vcluster` or `path: apps/web`. */
+const sourceFieldPattern = /\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi
 
 /** Checks whether the chart, path or URL of an object is named after vCluster. */
 function hasVclusterInSourceField(text: string): boolean {
@@ -127,22 +127,32 @@ function isInBrokenFile({ file, isOurLimitation }: RepositoryGap, repository: Re
   return !repository.isValidYaml(file)
 }
 
-/** A broken file makes the kustomizations that include it fail too. */
-function assessBrokenFile(file: string, index: RepositoryReferenceIndex): GapAssessment {
-  const listIncludingKustomizations = (path: string): readonly string[] =>
-    index.listReferrers(path).filter((referrer) => {
-      // A kustomization includes another one by naming its folder, so the search must pass through that
-      // folder.
-      const isFolderOfKustomization = isFolderPath(referrer) && isKustomizationFile(path)
-      return isKustomizationFile(referrer) || isFolderOfKustomization
+/**
+ * Lists a broken file and all that fails with it. For example, a broken `base/app.yaml` breaks
+ * `base/kustomization.yaml`, then the folder `base`, and then each kustomization that includes that folder.
+ */
+function listFailingPaths(brokenFile: string, index: RepositoryReferenceIndex): readonly string[] {
+  const listDirectlyFailingPaths = (failingPath: string): readonly string[] =>
+    index.listReferrers(failingPath).filter((referrer) => {
+      if (isKustomizationFile(referrer)) return true
+      // In the index, a folder refers to its files. The folder fails only if its kustomization fails.
+      return isFolderPath(referrer) && isKustomizationFile(failingPath)
     })
-  const failingPaths = [...findReachablePaths([file], listIncludingKustomizations)]
+  return [...findReachablePaths([brokenFile], listDirectlyFailingPaths)]
+}
+
+/** Judges a gap in a file that is not valid YAML. */
+function assessBrokenFile(file: string, index: RepositoryReferenceIndex): GapAssessment {
+  const failingPaths = listFailingPaths(file, index)
   const blocksWayToVcluster = failingPaths.some((path) => index.pathsLeadingToAnyVcluster.has(path))
   const isUsedByVclusterFile = index
     .listReferrers(file)
     .some((referrer) => index.filesWithVclusterChartOrValues.has(referrer))
   return { isRelevant: blocksWayToVcluster || isUsedByVclusterFile, affectedPaths: failingPaths }
 }
+
+/** Matches a resource outside of the repository, such as `https://…`, `git@…` or `…?ref=v1`. */
+const remoteAddressPattern = /:\/\/|\bgit@|\bgithub\.com\/|\?ref=/
 
 /** Judges a gap in a kustomization.yaml. */
 function assessKustomizationGap(
@@ -207,11 +217,13 @@ function isNamedAfterVcluster(
   return isArgoObject ? hasVclusterInSourceField(textWithoutOwnUrl) : hasVclusterInName(textWithoutOwnUrl)
 }
 
+const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/
+
 /**
  * Checks whether the object with the gap may hold values of a virtual cluster. That is so in two cases:
  * - An evaluated virtual cluster takes something from the same file.
- * - The object is a ConfigMap or Secret. We look into those only when a virtual cluster takes values from
- *   them.
+ * - The object is a ConfigMap or Secret. Such an object gets a gap only when we try to read the values of a
+ *   virtual cluster from it.
  */
 function mayHoldVclusterValues(
   file: string,
@@ -224,8 +236,7 @@ function mayHoldVclusterValues(
 }
 
 /**
- * Returns the gap with all files that belong to it in `usedFiles`. A gap about a folder that is missing from
- * this repository also loses the mark `isOurLimitation`.
+ * Returns the gap with all files that belong to it in `usedFiles`, and with a corrected `isOurLimitation`.
  */
 function completeGap(
   gap: RepositoryGap,
@@ -236,17 +247,17 @@ function completeGap(
   const reachedFiles = [...reachedPaths].filter((path) => index.repository.files.has(path))
   const usedFiles = [...new Set([gap.file, ...(gap.usedFiles ?? []), ...reachedFiles])]
 
+  // We cannot see a folder of another repository, which is our limitation. But a folder that is missing from
+  // this repository is a real mistake.
   if (isMissingFolderOfOwnRepository(gap, index)) return { ...gap, isOurLimitation: false, usedFiles }
   return { ...gap, usedFiles }
 }
 
-/**
- * A gap has an `expectedRepositoryUrl` only if it is about a folder that we did not find. If that URL is the
- * one of this repository, the folder is really missing.
- */
+/** Checks whether a gap is about a folder that should be in this repository, but is not. */
 function isMissingFolderOfOwnRepository(gap: RepositoryGap, index: RepositoryReferenceIndex): boolean {
-  const urlOfNoRepository = '?'
-  const expectedUrl = gap.expectedRepositoryUrl ?? urlOfNoRepository
-  // The index compares whole YAML fields, so the URL is written as one.
-  return index.isOwnRepoUrlField(`repoURL:${expectedUrl}`)
+  // Only a gap about a missing folder has this URL. Any other gap gets `?`, which is the URL of no
+  // repository.
+  const url = gap.expectedRepositoryUrl ?? '?'
+  // The index compares whole YAML fields.
+  return index.isOwnRepoUrlField(`repoURL:${url}`)
 }

@@ -20,6 +20,8 @@ import { getFolderPath } from '../../core/text/basics.ts'
 //
 // A file is "self-contained" if importing that file alone gives its installations. It is not self-contained
 // if it needs other files, such as values files or the call of its Terraform module.
+//
+// In this file, "script" also stands for a workflow or a Helmfile.
 
 /** An installation, with its location in the repository. */
 export interface LocatedInstallation {
@@ -98,9 +100,10 @@ function findNonTerraformInstallations(
     const isScript = !isTerraformFile(filePath) && isScriptOrModuleFile(filePath, text)
     if (!isScript || !mayConcernVcluster(text)) continue
     const installationsOfFile = findScriptInstallations(filePath, text, textsByFilePath)
-    const isSelfContained =
+    // The caller imports only YAML files alone, so a shell script is always listed here.
+    const isSelfContainedYaml =
       yamlExtensionPattern.test(filePath) && !installationsOfFile.some(mayNeedOtherFiles)
-    if (shouldIncludeSelfContained || !isSelfContained) installations.push(...installationsOfFile)
+    if (shouldIncludeSelfContained || !isSelfContainedYaml) installations.push(...installationsOfFile)
   }
   return installations
 }
@@ -222,34 +225,40 @@ function listInstallationsOfAllModules(
   const calledInstallations = modules.flatMap((caller) =>
     listCalledInstallations(caller, modulesByFolder, textsByFilePath),
   )
-  const calledSpans = calledInstallations.map(({ span }) => span)
-  const callerSpans = calledInstallations.map(({ moduleCallSpan }) => moduleCallSpan)
-  // These blocks must not be listed again. That includes the calling `module` blocks, because such a block is
-  // itself read as an installation if it has a `chart` argument.
-  const listedSpans = [...calledSpans, ...callerSpans]
-  const listedSpanKeys = new Set(listedSpans.map(formatSpanKey))
+  // A call involves two blocks: the block that installs the release, and the `module` block that makes the
+  // call. Neither may be listed again. The `module` block would be, because it looks like an installation if
+  // it has a `chart` argument.
+  const spansInCalls = calledInstallations.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan])
+  const spanKeysInCalls = new Set(spansInCalls.map(formatSpanKey))
   const uncalledInstallations = modules
     .flatMap((module) => listInstallationsOfOneModule(module, {}, textsByFilePath))
-    .filter(({ span }) => !listedSpanKeys.has(formatSpanKey(span)))
+    .filter(({ span }) => !spanKeysInCalls.has(formatSpanKey(span)))
   if (shouldIncludeSelfContained) return [...calledInstallations, ...uncalledInstallations]
-
-  // A file depends on others if it takes part in a module call, or if one of its installations needs the
-  // whole module. All installations of such a file are kept.
-  const spansNeedingModule = uncalledInstallations.filter(needsWholeModule).map(({ span }) => span)
-  const dependentFilePaths = new Set([...listedSpans, ...spansNeedingModule].map(({ filePath }) => filePath))
-  return [
-    ...calledInstallations,
-    ...uncalledInstallations.filter(({ span }) => dependentFilePaths.has(span.filePath)),
-  ]
+  return [...calledInstallations, ...omitSelfContainedFiles(uncalledInstallations, spansInCalls)]
 }
 
 const formatSpanKey = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
 
 /**
+ * Leaves out the installations in self-contained files. A Terraform file is self-contained unless it takes
+ * part in a module call, or one of its installations needs other files.
+ */
+function omitSelfContainedFiles(
+  installations: readonly LocatedInstallation[],
+  spansInCalls: readonly FileSpan[],
+): readonly LocatedInstallation[] {
+  const filePathsToKeep = new Set(spansInCalls.map(({ filePath }) => filePath))
+  for (const installation of installations) {
+    if (needsOtherFilesOfModule(installation)) filePathsToKeep.add(installation.span.filePath)
+  }
+  return installations.filter(({ span }) => filePathsToKeep.has(span.filePath))
+}
+
+/**
  * Checks whether importing the file of an installation alone is not enough. That is so if the installation
  * uses values files, is in a loop whose items are known, or is in a Terragrunt file.
  */
-function needsWholeModule({ parsedInstallation, span }: LocatedInstallation): boolean {
+function needsOtherFilesOfModule({ parsedInstallation, span }: LocatedInstallation): boolean {
   const { loopState } = parsedInstallation.unmergedInputs
   const isInKnownLoop = loopState === 'item' || loopState === 'empty'
   const isTerragruntFile = span.filePath.endsWith('.hcl')
@@ -322,9 +331,10 @@ function inheritLoopState(
   parsedInstallation: Installation,
   callLoopState: Installation['unmergedInputs']['loopState'],
 ): Installation {
-  const isCallLoopEmptyOrUnknown = callLoopState === 'empty' || callLoopState === 'unknown'
-  const isOwnLoopEmpty = parsedInstallation.unmergedInputs.loopState === 'empty'
-  if (!isCallLoopEmptyOrUnknown || isOwnLoopEmpty) return parsedInstallation
+  // A release whose own loop is empty is never installed, whatever the call does.
+  if (parsedInstallation.unmergedInputs.loopState === 'empty') return parsedInstallation
+  const isInherited = callLoopState === 'empty' || callLoopState === 'unknown'
+  if (!isInherited) return parsedInstallation
   return {
     ...parsedInstallation,
     unmergedInputs: { ...parsedInstallation.unmergedInputs, loopState: callLoopState },

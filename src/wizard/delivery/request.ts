@@ -23,7 +23,7 @@ export interface DeliveryRequest {
   readonly catalog: Catalog
   readonly view: DerivedView
   readonly kind: DeliveryKind
-  /** The selected installer, such as Helm or Flux. */
+  /** The selected installer, such as Helm or Flux. An installer has the same ID as its download format. */
   readonly installerId: DownloadFormatId
   readonly shell: Shell
   /** The chart's address in an OCI registry, for Flux; empty for the public repository. */

@@ -8,6 +8,10 @@ import type { Finding, Rule } from './rule.ts'
 
 // Several rules often report the same mistake. The finding that explains it best "hides" the others, and the
 // steps in this file drop the hidden findings.
+//
+// The "locations" of a finding are the settings and the form field that it is about. Take the location `a.b`:
+// - A finding about `a.b` or `a.b.c` is "within" that location.
+// - A finding about `a`, `a.b` or `a.b.c` "overlaps" that location.
 
 type Findings = readonly Finding[]
 
@@ -71,7 +75,7 @@ function isAboutUntouchedDefault(finding: Finding, overrides: JsonObject): boole
  * - An error of the chart's schema, if another error is about the same value.
  * - A finding at or below an unknown key, unless the finding reports that key.
  *
- * This is one step, so that a finding that is dropped here still hides the others here.
+ * Both kinds are judged against the full list, before anything is dropped.
  */
 function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
   const unknownKeys = indexLocations(findings.filter(({ rule }) => rule === unknownKeyRuleId))
@@ -86,7 +90,8 @@ function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
 }
 
 /**
- * Checks whether a finding is of the rule for unknown keys, or of a more specific rule that hides that rule.
+ * Checks whether a finding reports an unknown key. A rule that hides the general rule for unknown keys counts
+ * too.
  */
 function reportsUnknownKey(finding: Finding): boolean {
   return (
@@ -103,11 +108,10 @@ function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
   return findings.filter((finding) => {
     const hiddenLocations = hiddenLocationsByRuleId.get(finding.rule)
     if (!hiddenLocations) return true
-    // An unknown section `a` is hidden only by a finding about all of it. A finding about `a.b` would leave
-    // the unknown `a.c` unreported.
+    // If the whole section `a` is unknown, a finding about only `a.b` must not hide that. Otherwise, the
+    // unknown `a.c` would go unreported.
     if (finding.rule === unknownKeyRuleId) return !isWithinLocations(finding, hiddenLocations)
-    // Some findings name no setting, such as some errors of the chart. Any finding of a hiding rule hides
-    // them.
+    // A finding that names no setting has no location to compare, so it is always hidden.
     if (finding.paths.length === 0) return false
     return !overlapsLocations(finding, hiddenLocations)
   })
@@ -154,15 +158,16 @@ function dropExplainedApiServerErrors(findings: Findings): Findings {
   })
 }
 
-/** With several stores or distributions enabled, drops the findings that depend on which one is used. */
+/**
+ * Drops the findings that depend on which backing store or distribution is used, if the values enable several
+ * of them.
+ */
 function dropAmbiguousFindings(findings: Findings): Findings {
   const reportedRuleIds = new Set(findings.map(({ rule }) => rule))
-  return findings.filter((finding) => {
-    // This is a copy of `hiddenIfSeveralEnabled` of the finding's rule.
-    const neededChoice = finding.hiddenIfSeveralEnabled
-    if (neededChoice === undefined) return true
-    const isAmbiguous = reportedRuleIds.has(ambiguityRuleIds[neededChoice])
-    return !isAmbiguous
+  return findings.filter(({ hiddenIfSeveralEnabled }) => {
+    if (hiddenIfSeveralEnabled === undefined) return true
+    const areSeveralEnabled = reportedRuleIds.has(ambiguityRuleIds[hiddenIfSeveralEnabled])
+    return !areSeveralEnabled
   })
 }
 

@@ -59,7 +59,10 @@ const nameAndSeparatorPattern = new RegExp(
 const wordEndPattern = /[&;,][\w.-]{1,60}=|\\[n"]|["'`](?!\w)/
 /** No match includes the closing quote. The limit of 9000 characters only bounds the work on huge texts. */
 const anyValuePattern = matchAnyPattern({
-  /** JSON inside a JSON string: `\"abc\"`. */
+  /**
+   * JSON inside a JSON string: `\"abc\"`. The value ends at the same escaped quote, or at the end of the
+   * line.
+   */
   escapedQuotes: /(?<escapedQuote>\\{1,3}")(?<inEscapedQuotes>.*?)(?=\k<escapedQuote>|$)/,
   doubleQuotes: /"(?<inDoubleQuotes>(?:[^"\\\n]|\\.){0,9000})/,
   singleQuotes: /'(?<inSingleQuotes>(?:[^'\n]|''){0,9000})/,

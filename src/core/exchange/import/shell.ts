@@ -19,7 +19,10 @@ import {
 export interface ShellCommand {
   /** The program, `helm` or `vcluster`, followed by its arguments. */
   readonly words: readonly string[]
-  /** The file or variable that standard input comes from, or null if the text names none. */
+  /**
+   * The file or variable that standard input comes from, or null if the text names none. It is empty for a
+   * `|` without a command before it.
+   */
   readonly stdinSource: string | null
   readonly firstLineIndex: number
   readonly lastLineIndex: number

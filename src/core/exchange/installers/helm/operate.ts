@@ -20,7 +20,8 @@ export const helmOperations: InstallerOperations = {
   allowsHelmCommands: true,
   // Returns the operations that replace these in cases 2 and 3, and undefined in case 1.
   findIndirectInstallOperations(installer) {
-    if (installer.isRendered) return kustomizeOperations
+    const isRenderedByKustomize = installer.isRendered
+    if (isRenderedByKustomize) return kustomizeOperations
     const isWrapperChart = installer.wrapper !== undefined
     return isWrapperChart ? wrapperChartOperations : undefined
   },
@@ -43,8 +44,8 @@ export const helmOperations: InstallerOperations = {
  */
 const wrapperChartOperations: InstallerOperations = {
   ...helmOperations,
-  // The command cannot pass the version of vCluster. The user edits it in the folder of the wrapper chart,
-  // whose `values.yaml` has the values.
+  // `helm upgrade` cannot set the version of a dependency. So the user edits the version of vCluster in the
+  // folder of the wrapper chart. The values are in the `values.yaml` of that folder.
   takesValuesFile: false,
   valuesFileInSourceFolder: 'values.yaml',
   apply({ installer, release, file, overridingValuesFiles = [] }) {
