@@ -44,7 +44,10 @@ function isOtherObjectOfRelease(name: string, releaseName: string): boolean {
   return !isStatefulSetPod && !isDeploymentPod
 }
 
-/** Checks for an ending such as `-0`. Five digits could be the random end of a Deployment's pod. */
+/**
+ * Checks for an ending such as `-0`. It accepts only four digits, because five could be the random end of a
+ * Deployment's pod.
+ */
 function isStatefulSetPodName(name: string): boolean {
   return /-\d{1,4}$/.test(name)
 }

@@ -37,7 +37,8 @@ export const chart = deriveOlderChart(newerChart, {
 
 /**
  * Reads where the API key of vCluster Platform is stored. In chart 0.31, these settings are below `external`,
- * which the schema does not restrict, and an empty Secret name stays empty.
+ * which the schema does not restrict. An empty Secret name stays empty, whereas chart 0.32 replaces it with
+ * the default name.
  *
  * Source: the Helm helpers `vcluster.rbac.createPlatformSecretRole`, `platformSecretNamespace` and
  * `platformSecretName` in the chart's templates/_rbac.tpl.

@@ -27,19 +27,16 @@ export function joinWrappedLines(lines: readonly string[]): readonly string[] {
   return isWizardHeader(header) ? joinWizardTable(lines, width) : joinDefaultTable(lines, width)
 }
 
-/**
- * Titles are three spaces apart, so a wrapped header can have lost up to three spaces at the end of a line.
- */
-const possibleLostSpaceCounts = [0, 1, 2, 3]
-
 function joinWizardTable(lines: readonly string[], width: number): readonly string[] {
   const secondLine = lines[1]
   // The second line continues the header unless it looks like a row.
   const isHeaderWrapped = secondLine !== undefined && !startsWithKind(secondLine) && !hasLowerCase(secondLine)
   if (!isHeaderWrapped) return lines
   const groups = groupLines(lines, (line) => !startsWithKind(line))
-  // The terminal may have been wider than the longest line, because spaces at the end of a line get lost. So
-  // we try each possible width, and take the first at which the columns line up.
+  // The terminal may have been wider than the longest line, because spaces at the end of a line get lost.
+  // Titles are three spaces apart, so up to three spaces can be lost. We try each possible width, and take
+  // the first at which the columns line up.
+  const possibleLostSpaceCounts = [0, 1, 2, 3]
   const candidateTables = possibleLostSpaceCounts.map((spaceCount) => joinGroups(groups, width + spaceCount))
   return candidateTables.find(isCompleteWizardTable) ?? joinGroups(groups, width)
 }

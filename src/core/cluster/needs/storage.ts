@@ -19,10 +19,11 @@ import { detectEbsDriver, type StatedAndReadHostFacts } from './fitting-class.ts
 /** A claim without a class name gets the default class. */
 const unsetClassName = ''
 
-/** Stands in place of a driver if we do not know whether EKS runs in Auto Mode, which has its own driver. */
-const eitherEbsDriver = null
-
-type DiskDriver = string | typeof eitherEbsDriver
+/**
+ * The name of a CSI driver. EKS has two: the driver of the EBS add-on, and the driver of Auto Mode. Null
+ * means that the EKS cluster may use either of them.
+ */
+type DiskDriver = string | null
 
 /** Lists the checks for the storage classes of the claims among `objects`, and on EKS for the disk driver. */
 export function listStorageChecks(
@@ -33,9 +34,9 @@ export function listStorageChecks(
   if (classNames.length === 0) return []
   const { platform } = cluster
   const isEks = platform === 'eks'
-  // The help offers a manifest with the driver for two kinds of class: gp3 on EKS, and Google's Hyperdisk. So
-  // outside EKS, only Google's driver can be needed.
-  const driver = isEks ? detectEbsDriver(hostFacts, classNames) : cloudDiskDrivers.google
+  // A check may offer the manifest of a missing class, which names a driver. We have such manifests only for
+  // gp3 on EKS and for Hyperdisk on GKE. On other platforms, the driver is not used.
+  const driver: DiskDriver = isEks ? detectEbsDriver(hostFacts, classNames) : cloudDiskDrivers.google
   const checks = isEks ? [buildEbsDriverCheck(driver)] : []
   // If the host facts list the classes, a check is no work for the user, so every class gets one.
   const canCheckAutomatically = Boolean(hostFacts?.storageClasses)
@@ -83,7 +84,7 @@ function buildEbsDriverCheck(driver: DiskDriver): HostCheck {
     kind: 'commands',
     text: formatEbsAddOnScript(),
   }
-  const mayUseAutoMode = driver === eitherEbsDriver
+  const mayUseAutoMode = driver === null
   if (!mayUseAutoMode) return { ...addOnCheck, title: t`The EBS CSI driver is installed`, ruleId, help }
   return {
     ...addOnCheck,
@@ -141,21 +142,23 @@ function buildStorageClassCheck(className: string, platform: Platform | null, dr
   const diskType = guessDiskType(className, platform)
   // Google's Hyperdisk class has the same name as its disk type.
   if (diskType !== 'gp3' && diskType !== hyperdiskTypeAndClassName) return check
+  const buildManifestHelp = (provisionerYaml: string) =>
+    ({
+      label: t`Copy its manifest`,
+      kind: 'manifest',
+      text: formatClassManifest(className, diskType, provisionerYaml),
+    }) as const
+  if (driver !== null) return { ...check, help: buildManifestHelp(driver) }
+
+  // Either EBS driver is possible. The manifest uses the add-on, and names the other driver in a YAML
+  // comment. A second manifest is for Auto Mode.
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
-  const mayUseAutoMode = driver === eitherEbsDriver
-  const addOnWithAutoModeComment = `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`
-  const manifest = formatClassManifest(
-    className,
-    diskType,
-    mayUseAutoMode ? addOnWithAutoModeComment : driver,
-  )
-  const help = { label: t`Copy its manifest`, kind: 'manifest', text: manifest } as const
-  if (!mayUseAutoMode) return { ...check, help }
+  const addOnHelp = buildManifestHelp(`${ebsAddOn} # Auto Mode: ${ebsAutoMode}`)
   const autoModeHelp = {
     label: t`Copy it for Auto Mode`,
     text: formatClassManifest(className, diskType, ebsAutoMode),
   }
-  return { ...check, help: { ...help, otherHostVariant: autoModeHelp } }
+  return { ...check, help: { ...addOnHelp, otherHostVariant: autoModeHelp } }
 }
 
 function formatClassManifest(className: string, diskType: string, provisionerYaml: string): string {

@@ -7,7 +7,9 @@ import type { InstallCommand } from './install-command.ts'
 // Recognises the commands that install vCluster: `helm install`, `helm upgrade`, `helm template` and
 // `vcluster create`.
 
-/** Matches a word as in a sentence: `install` or `chart,`, but not `--wait` or `loft/vcluster`. */
+/**
+ * Matches a word that could occur in a sentence: `install` or `chart,`, but not `--wait` or `loft/vcluster`.
+ */
 const plainWordPattern = /^[a-z][a-z-]*[,.:]?$/i
 const trailingPunctuationPattern = /[,.:]$/
 /** No command starts with more plain words than this. */

@@ -31,8 +31,8 @@ export class EvaluatorLimitationError extends NotEvaluatedError {
 export class ExternalGeneratorError extends EvaluatorLimitationError {}
 
 /**
- * Runs a function and returns its result. If it throws a `NotEvaluatedError` or the error of a Go template,
- * reports that and returns null.
+ * Runs a function and returns its result. If the function throws a `NotEvaluatedError`, reports it and
+ * returns null. A `HelmError`, which a failing Go template throws, is handled in the same way.
  */
 export function tryEvaluating<T>(report: (problem: NotEvaluatedError) => void, run: () => T): T | null {
   try {

@@ -8,11 +8,9 @@ import { emulateToYaml, emulateToYamlIfSet, emulateUnquotedValue } from './helm-
 // Builds the metadata that most of the chart's objects share: name, namespace, labels and annotations.
 
 interface ObjectDetails {
+  /** It is parsed like an unquoted YAML value. */
   readonly name: string
-  /**
-   * The default is the release's namespace. A given namespace is used as it is, whereas the name is read as
-   * an unquoted YAML value.
-   */
+  /** It is used as it is. The default is the release's namespace. */
   readonly namespace?: string
   readonly labels?: Json | undefined
   readonly annotations: JsonObject
@@ -22,7 +20,8 @@ const globalAnnotationsPath = 'controlPlane.advanced.globalMetadata.annotations'
 
 /**
  * Merges an object's own annotations, at a path in the values, with the global annotations. Some templates of
- * the chart let the global annotations win a conflict, and others the object's own.
+ * the chart let the global annotations win a conflict, and others the object's own. In `mergeLikeSprig`, the
+ * earlier argument wins.
  */
 export const mergeAnnotations = {
   preferGlobal: (context: TemplateContext, path: string): JsonObject =>
