@@ -35,7 +35,7 @@ export function listStorageChecks(
   const { platform } = cluster
   const isEks = platform === 'eks'
   // A check may offer the manifest of a missing class, which names a driver. We have such manifests only for
-  // gp3 on EKS and for Hyperdisk on GKE. On other platforms, the driver is not used.
+  // gp3 on EKS, and for Google's Hyperdisk on GKE or OpenShift. On other platforms, the driver is not used.
   const driver: DiskDriver = isEks ? detectEbsDriver(hostFacts, classNames) : cloudDiskDrivers.google
   const checks = isEks ? [buildEbsDriverCheck(driver)] : []
   // If the host facts list the classes, a check is no work for the user, so every class gets one.
