@@ -19,16 +19,12 @@ import {
 // `RowShape` describes the columns. A map has the columns key and value, a list of objects has a column for
 // each property, and a list of scalars has one column.
 //
-// A row that shows a value from the values file remembers its original cells and value in `given`. Such a row
-// is "untouched" while its cells equal the original cells. A row without `given` never counts as untouched:
-// it is new, or it stands for an entry of the chart's default map.
+// A row that is created from a value remembers that value and its cells in the property `given`. A row or
+// cell is "untouched" while it equals what `given` has.
 
 type Rows = readonly EditableRow[]
 
 const mapValueColumnIndex = 1
-
-/** Matches a whole number of up to 15 digits, which converts to a JavaScript number without loss. */
-const safeIntegerPattern = /^\d{1,15}$/
 
 export function createRowsCodec(shape: RowShape, chartDefault: Json | undefined): ControlCodec<Rows> {
   const { sectionConverter, ...innerShape } = shape
@@ -85,8 +81,10 @@ function convertMapToRows(overrides: JsonObject, defaults: JsonObject): Rows {
 }
 
 function convertItemToRow(shape: RowShape, item: Json): EditableRow {
-  const flattenItem = shape.itemConverter?.read
-  const flatItem = flattenItem?.(asMap(item)) ?? asMap(item)
+  // `itemConverter` is for items that the columns cannot edit as they are. For example, it turns the boolean
+  // `readOnly` of a volume mount into text.
+  const flatItem = shape.itemConverter?.read(asMap(item)) ?? asMap(item)
+  // In a list of scalars, the only column has no `property`, and shows the whole item.
   const cellValues = shape.columns.map(({ property }) => (property ? flatItem[property] : item))
   return createUntouchedRow(item, cellValues)
 }
@@ -138,12 +136,14 @@ function convertRowsToMap(shape: RowShape, rows: Rows, defaults: JsonObject): Js
   return Object.fromEntries(overrides)
 }
 
-/** Whether the row stands for an entry of the default, and the user gave it no value. */
+/** Checks whether the row stands for an entry of the default, and the user gave it no value. */
 function usesDefaultValue(row: EditableRow): boolean {
+  // The row may have been created from an override such as `team: ''`. That override must stay, although its
+  // value cell is empty.
+  const isUnchangedOverride = row.given !== undefined && isRowUntouched(row)
+  if (isUnchangedOverride) return false
   const hasDefault = row.defaultText !== undefined
-  const isValueEmpty = row.cells[mapValueColumnIndex]?.trim() === ''
-  // An untouched row with an empty value cell shows an override such as `team: ''`, which must be kept.
-  return hasDefault && isValueEmpty && !isRowUntouched(row)
+  return hasDefault && row.cells[mapValueColumnIndex]?.trim() === ''
 }
 
 function convertRowsToList(shape: RowShape, rows: Rows): Json {
@@ -162,12 +162,15 @@ function convertRowToItem(shape: RowShape, row: EditableRow): Json {
     const value = convertCellToValue(shape, row, columnIndex, originalItem[property])
     if (value !== '') flatItem[property] = value
   }
-  // The columns edit flat properties. `itemConverter` turns them back into the real item, and
-  // `derivedProperties` adds properties that follow from the columns, such as the `operator` of a toleration.
+  // `itemConverter` turns the properties of the columns back into the real item. `derivedProperties` adds
+  // properties that follow from the columns, such as the `operator` of a toleration.
   if (shape.itemConverter) return shape.itemConverter.write(flatItem)
   if (shape.derivedProperties) return shape.derivedProperties.add(flatItem)
   return flatItem
 }
+
+/** Matches a whole number of up to 15 digits, which converts to a JavaScript number without loss. */
+const safeIntegerPattern = /^\d{1,15}$/
 
 /**
  * An untouched cell keeps its original value, so that the boolean `true` does not become the string `"true"`.

@@ -17,8 +17,8 @@ const vclusterChartPattern = /\svcluster(?:-pro)?(?:-(?:k8s|k0s|eks))?-v?\d+\.\d
 const valuesPattern = /^(?:[A-Z-]+ VALUES|[a-z]\w*):(?:\s|$)/m
 
 /**
- * Lists the releases of a vCluster chart in the table. Returns an empty list if the text also has values,
- * because values can be opened directly.
+ * Lists the releases of a vCluster chart in the table. Returns an empty list if the text also contains Helm
+ * values, because the import then opens those values instead.
  */
 export function parseHelmList(text: string): readonly ListedRelease[] {
   if (valuesPattern.test(text)) return []

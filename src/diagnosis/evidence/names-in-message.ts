@@ -43,8 +43,9 @@ export function findMentionedObjectName(message: string): MentionedObjectName {
 }
 
 function findWorkloadName(message: string): string | undefined {
-  const [, ...nameByForm] = workloadNamePattern.exec(message) ?? []
-  const name = nameByForm.find(Boolean)
+  // Only the form that has matched fills its group. The other groups are undefined.
+  const [, ...groups] = workloadNamePattern.exec(message) ?? []
+  const name = groups.find(Boolean)
   // A pod that was never created lacks the last part of its name, as in `web-5d9c-`.
   return name?.replace(/-$/, '')
 }

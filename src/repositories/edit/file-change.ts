@@ -79,7 +79,7 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
     canIncludeRelatives: canChangeRelatives && areRelativesLeftOut,
   })
   const { patches, manualInstructions, files } = writtenUpgrades
-  // This map tells a plan how the user applies each upgrade: with which patch, or with which manual edits.
+  // For each upgrade, this map has the patch, or the instructions for editing the files by hand.
   const patchesByUpgradeId = writtenUpgrades.editByUpgradeId
 
   const clusterPlans: ClusterUpgradePlan[] = []
@@ -106,15 +106,16 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
 /** Returns the steps of one plan in the form that `mergeSteps` needs. */
 function getClusterSteps({ cluster, planInput, plan }: ClusterUpgradePlan): ClusterSteps {
   const { name, namespace } = planInput.config.release
-  // Commands that differ only in these `names` are merged into one script for several virtual clusters. `app`
-  // is the name of the Argo CD Application or Flux HelmRelease. A name or namespace that we have only assumed
-  // must not get into such a script.
+  // `mergeSteps` joins commands that differ only in their names into one script for several virtual clusters.
+  // `app` is the name of the Argo CD Application or Flux HelmRelease.
+  const names = { name, namespace, app: planInput.installer.name }
+  // A name or namespace that we have only assumed must not get into that script.
   const isReleaseFullyKnown = (planInput.assumedReleaseFields ?? []).length === 0
   const isOnHostCluster = !planInput.runningRelease.deploymentMode
   const canShareScript = isOnHostCluster && isReleaseFullyKnown
   return {
     label: cluster.uniqueLabel,
-    names: canShareScript ? { name, namespace, app: planInput.installer.name } : null,
+    names: canShareScript ? names : null,
     argoDestination: cluster.tracedCluster?.hostCluster,
     steps: plan.steps,
   }
@@ -135,41 +136,53 @@ function findReasonAgainstChangingAll(
 }
 
 /**
- * Plans the change for each of `clusters`. The first is the one that the user has edited, and the others
- * follow its changes.
+ * Plans the change for each of `clusters`. The first is the one that the user has edited, and the rest are
+ * its relatives.
  */
 async function planEachCluster(
   { planInput: editedClusterInput, yieldToPage, files, isPasted }: FileChangeRequest,
   clusters: readonly ImportedCluster[],
 ): Promise<readonly ClusterUpgradePlan[]> {
-  // In this file, a field `release` holds the name and namespace. If the files lack them, those in the form
-  // are used.
-  const editedClusterAndRelatives = clusters.map((cluster) => ({
-    cluster,
-    release: { ...editedClusterInput.config.release, ...cluster.importedRelease.release },
-  }))
-  const oldValues = clusters[0]?.importedRelease.values ?? {}
+  const namedClusters = clusters.map((cluster) => addReleaseName(cluster, editedClusterInput))
+  const [editedCluster] = clusters
+  const oldValues = editedCluster?.importedRelease.values ?? {}
   const newValues = computeValuesToWrite(oldValues, editedClusterInput, editedClusterInput.newRelease)
   const changes = diffValues(oldValues, newValues)
   // The commands of a plan name the user's own files. A pasted text is no such file.
   const filesOnDisk = isPasted ? [] : files
+  if (!editedCluster) return []
 
-  const clusterPlans: ClusterUpgradePlan[] = []
-  for (const [index, clusterWithRelease] of editedClusterAndRelatives.entries()) {
+  await yieldToPage?.()
+  const clusterPlans = [planCluster(editedCluster, editedClusterInput, filesOnDisk)]
+  for (const relative of namedClusters.slice(1)) {
     await yieldToPage?.()
-    let planInput = editedClusterInput
-    const isRelative = index > 0
-    if (isRelative) {
-      const relative = clusterWithRelease
-      const valuesOfRelative = applyChangesToRelative({ changes, relative, editedClusterAndRelatives })
-      planInput = await buildRelativeInput(relative, valuesOfRelative, editedClusterInput)
-    }
-    const { cluster } = clusterWithRelease
-    const installer = { ...planInput.installer, ...deriveInstallerDetailsFromFiles(cluster, filesOnDisk) }
-    planInput = { ...planInput, hasInstallerFile: true, installer }
-    clusterPlans.push({ cluster, planInput, plan: buildPlan(planInput) })
+    const relativeValues = applyChangesToRelative({
+      changes,
+      relative,
+      editedClusterAndRelatives: namedClusters,
+    })
+    const relativeInput = await buildRelativeInput(relative, relativeValues, editedClusterInput)
+    clusterPlans.push(planCluster(relative.cluster, relativeInput, filesOnDisk))
   }
   return clusterPlans
+}
+
+/**
+ * Pairs a virtual cluster with its release name and namespace. What its files lack is taken from the form.
+ */
+function addReleaseName(cluster: ImportedCluster, editedClusterInput: PlanInput): ClusterWithRelease {
+  return { cluster, release: { ...editedClusterInput.config.release, ...cluster.importedRelease.release } }
+}
+
+/** Plans the change for one virtual cluster, with what the files say about its installer. */
+function planCluster(
+  cluster: ImportedCluster,
+  input: PlanInput,
+  filesOnDisk: FileChangeRequest['files'],
+): ClusterUpgradePlan {
+  const installer = { ...input.installer, ...deriveInstallerDetailsFromFiles(cluster, filesOnDisk) }
+  const planInput = { ...input, hasInstallerFile: true, installer }
+  return { cluster, planInput, plan: buildPlan(planInput) }
 }
 
 /**
@@ -189,8 +202,8 @@ async function buildRelativeInput(
   )
   const runningChart = { ...chartOfMinor, catalog: runningCatalog }
 
-  // The relative follows a change of the version in the form, but is not downgraded, such as from 0.36.2 to
-  // 0.36.1.
+  // If the user has changed the version in the form, the relative gets the new version too. The exception is
+  // a downgrade, such as from 0.36.2 to 0.36.1.
   const targetCatalog = editedClusterInput.newRelease.catalog
   const keepsVersion =
     editedClusterInput.runningRelease.catalog.chartVersion === targetCatalog.chartVersion ||

@@ -21,6 +21,9 @@ import {
 // A Flux Kustomization with `postBuild` replaces each `${name}` in the objects that it applies, including the
 // values of a HelmRelease. A variable without a value becomes empty. That can damage the values: in a shell
 // script, `cd ${HOME}` becomes `cd `. This file reports how that substitution affects a change.
+//
+// We compare the values as Helm receives them, after any substitution. For example, if a change adds
+// `postBuild`, the old values have `cd ${HOME}`, and the new values have `cd `.
 
 const postBuildPath = ['spec', 'postBuild']
 const substituteAnnotationPath = ['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/substitute']
@@ -46,30 +49,22 @@ export function checkPostBuild(comparison: InstallerComparison): InstallerChange
   return isWholeFolderEvaluated ? comparePostBuilds(comparison) : checkRemovedAnnotation(comparison)
 }
 
-/**
- * Compares `postBuild` before and after the change. Each side has the values as Helm receives them. So a
- * `${…}` is still in the values only if Flux has not replaced it, for example because that side has no
- * `postBuild`.
- */
+/** Compares `postBuild` before and after the change. */
 function comparePostBuilds(comparison: InstallerComparison): InstallerChange | null {
   const { before, after } = comparison
   const oldPostBuild = findPostBuild(before.definition)
   const newPostBuild = findPostBuild(after.definition)
-  const latestPostBuild = newPostBuild ?? oldPostBuild
-  if (!latestPostBuild) return null
+  // If the change removes `postBuild`, the report points to where it was.
+  const reportedPostBuild = newPostBuild ?? oldPostBuild
+  if (!reportedPostBuild) return null
 
   const isPostBuildChanged = oldPostBuild?.fingerprint !== newPostBuild?.fingerprint
-  const isAddedOrRemoved = !oldPostBuild || !newPostBuild
   const damagedPaths = newPostBuild ? listDamagedPaths(comparison, { isPostBuildChanged }) : []
   const isDamaging = damagedPaths.length > 0
-  // An edit of `postBuild` may concern only other releases. It matters here only if it changes the values or
-  // the chart version of this release, which makes Flux upgrade the release.
-  const isUpgradedByEdit = isPostBuildChanged && triggersHelmUpgrade(comparison)
-  const affectsRelease = isDamaging || isAddedOrRemoved || isUpgradedByEdit
-  if (!affectsRelease) return null
+  if (!isDamaging && !isRelevantChange(oldPostBuild, newPostBuild, comparison)) return null
 
   return reportFluxField({
-    field: { object: latestPostBuild.kustomization, path: postBuildPath },
+    field: { object: reportedPostBuild.kustomization, path: postBuildPath },
     installer: newPostBuild ? after.definition : before.definition,
     oldText: oldPostBuild ? t`set` : t`not set`,
     newText: describeNewPostBuild(oldPostBuild, newPostBuild),
@@ -77,6 +72,19 @@ function comparePostBuilds(comparison: InstallerComparison): InstallerChange | n
       ? createEffectVerdict('variables-replaced', describeConcernedSettings(damagedPaths))
       : createHarmlessVerdict(t`The values are compared with its variables filled in.`),
   })
+}
+
+/** Checks whether `postBuild` was added, removed, or edited in a way that matters for this release. */
+function isRelevantChange(
+  oldPostBuild: PostBuild | null,
+  newPostBuild: PostBuild | null,
+  comparison: InstallerComparison,
+): boolean {
+  if (!oldPostBuild || !newPostBuild) return true
+  if (oldPostBuild.fingerprint === newPostBuild.fingerprint) return false
+  // The edited variables may be for other releases. Then the values and chart version of this release stay
+  // the same, and Flux does not upgrade it.
+  return triggersHelmUpgrade(comparison)
 }
 
 function findPostBuild({ objects }: InstallerDefinition): PostBuild | null {
@@ -130,18 +138,20 @@ function isTextDamaged({
   const hasLostVariable = countVariables(newText) < countVariables(oldText)
   if (!hasLostVariable) return false
 
+  // For example, `cd ${HOME}` has become `cd `.
+  const areVariablesEmptied = newText === expandAsUnset(oldText)
+
   const isScript = oldText.includes('\n')
   if (isScript) {
-    // The variables of a script are meant for the shell, so Flux must not replace any of them. But a variable
-    // also disappears if the user edits the script. We blame Flux if `postBuild` has changed, or if the new
-    // text is exactly the old text with its variables unset.
-    return isPostBuildChanged || newText === expandAsUnset(oldText)
+    // The variables of a script are meant for the shell, so any substitution is damage.
+    if (isPostBuildChanged) return true
+    // With the same `postBuild` as before, the user may simply have deleted a line with a variable.
+    return areVariablesEmptied
   }
 
-  // In a single line, a variable is meant for Flux. It does damage only if it has neither a default nor a
-  // value.
+  // A variable in a one-line text is meant for Flux. It is only damage if it has no value and no default.
   const hasDefault = variableWithDefaultPattern.test(oldText)
-  return !hasDefault && newText === expandAsUnset(oldText)
+  return areVariablesEmptied && !hasDefault
 }
 
 /** `{ a: { b: 1 } }` gives `[{ path: 'a.b', text: '1' }]`. */

@@ -38,9 +38,10 @@ export interface ChangeStep extends PlanStep {
   readonly buildCommands?: UpgradeCommandBuilder
 }
 
+const mainStepId = 'upgrade'
+
 /**
- * After these manual steps, the cluster differs from Git, so a GitOps tool must be paused before the first of
- * them.
+ * After these manual steps, the cluster differs from Git. A GitOps tool would undo them unless it is paused.
  */
 const stepsThatDepartFromGit: ReadonlySet<RemedyStepId> = new Set([
   'move-data-first',
@@ -52,18 +53,16 @@ const stepsThatDepartFromGit: ReadonlySet<RemedyStepId> = new Set([
 ])
 
 /**
- * The new files must be ready before any of these steps. All but the main step, `upgrade`, leave something
- * stopped or missing until the main step has run.
+ * The user's files must have the new values before these steps. The manual steps in this list stop or delete
+ * something that only the main step brings back, so there is no time to edit files after them.
  */
 const stepsThatNeedNewFiles: ReadonlySet<RemedyStepId> = new Set([
   'move-data-first',
   'orphan-statefulset',
   'orphan-service',
   'stop-first',
-  'upgrade',
+  mainStepId,
 ])
-
-const mainStepId = 'upgrade'
 
 /** Returns the main step of an upgrade with the steps around it, in order. */
 export function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
@@ -89,33 +88,30 @@ function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly
   return [...buildPatchStepsWithWarning(input, upgrade), mainStep]
 }
 
-/**
- * Builds the required manual steps and the main step, and inserts the preparations for them:
- * - Before the first step that departs from Git, the GitOps tool is paused.
- * - Before the first step that needs the new files, the user's files are patched.
- */
+/** Builds the required manual steps and the main step, and inserts the steps that prepare for them. */
 function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   const contextWithoutPause = buildUpgradeContext(input, upgrade)
   if (!contextWithoutPause) return []
-  const orderedStepIds = listStepIdsInOrder(upgrade)
-  const firstIdDepartingFromGit = orderedStepIds.find((stepId) => stepsThatDepartFromGit.has(stepId))
-  const firstIdNeedingNewFiles = orderedStepIds.find((stepId) => stepsThatNeedNewFiles.has(stepId))
-  const pauseSteps = firstIdDepartingFromGit ? buildGitOpsPauseSteps(contextWithoutPause) : []
+  const stepIds = listStepIdsInOrder(upgrade)
+  // The GitOps tool is paused before the first step that departs from Git.
+  const stepIdAfterPause = stepIds.find((stepId) => stepsThatDepartFromGit.has(stepId))
+  // The user's files are patched before the first step that needs the new files.
+  const stepIdAfterPatch = stepIds.find((stepId) => stepsThatNeedNewFiles.has(stepId))
+  const pauseSteps = stepIdAfterPause ? buildGitOpsPauseSteps(contextWithoutPause) : []
   const context = { ...contextWithoutPause, isInstallerPaused: pauseSteps.length > 0 }
 
   const steps: ChangeStep[] = []
-  for (const stepId of orderedStepIds) {
-    const openingBlocks: RunbookBlock[] = []
-    if (stepId === firstIdDepartingFromGit) {
-      steps.push(...pauseSteps)
-      openingBlocks.push(...buildRestartHint(upgrade))
-    }
-    if (stepId === firstIdNeedingNewFiles) {
-      steps.push(...buildPatchStepsWithWarning(input, upgrade))
-      if (stepId !== mainStepId) openingBlocks.push(...buildPrepareFilesWarning(input))
-    }
+  for (const stepId of stepIds) {
+    if (stepId === stepIdAfterPause) steps.push(...pauseSteps)
+    if (stepId === stepIdAfterPatch) steps.push(...buildPatchStepsWithWarning(input, upgrade))
     const step = buildStepById(input, stepId, context)
-    if (step) steps.push({ ...step, blocks: [...openingBlocks, ...step.blocks] })
+    if (!step) continue
+
+    const notices: RunbookBlock[] = []
+    // The user must learn of a coming restart before they first change the cluster by hand.
+    if (stepId === stepIdAfterPause) notices.push(...buildRestartHint(upgrade))
+    if (stepId === stepIdAfterPatch && stepId !== mainStepId) notices.push(...buildPrepareFilesWarning(input))
+    steps.push({ ...step, blocks: [...notices, ...step.blocks] })
   }
   return steps
 }
@@ -158,12 +154,13 @@ function buildUpgradeContext(
 }
 
 /**
- * Lists the file with the secret values, but only for the upgrade that applies the user's own file with the
- * new values.
+ * Lists the user's file with the secret values, if there is one. That file completes the user's new values
+ * file, so an upgrade that applies any other values file does not get it.
  */
 function listSecretValuesFiles({ files }: PlanInput, upgrade: PlannedUpgrade): readonly string[] {
-  if (files?.secretValuesFile === undefined || upgrade.file !== files.newStateFile) return []
-  return [files.secretValuesFile]
+  if (files?.secretValuesFile === undefined) return []
+  const appliesNewValuesFile = upgrade.file === files.newStateFile
+  return appliesNewValuesFile ? [files.secretValuesFile] : []
 }
 
 /** Returns null for a step that another part of the plan writes, such as a backup. */
@@ -199,8 +196,9 @@ function buildRestartHint({ effects }: PlannedUpgrade): readonly RunbookBlock[] 
 }
 
 /**
- * Returns the step that applies a Git patch to the user's files, if any. It starts with the warning of a
- * point of no return, because a GitOps tool may upgrade as soon as the files are committed.
+ * Returns the step that applies a Git patch to the user's files, if there is a patch. If the upgrade cannot
+ * be undone, the step starts with a warning. The main step would be too late for that, because a GitOps tool
+ * may upgrade as soon as the files are committed.
  */
 function buildPatchStepsWithWarning(input: PlanInput, upgrade: PlannedUpgrade): readonly PlanStep[] {
   return buildEditFilesSteps(input, upgrade).map((step) => ({

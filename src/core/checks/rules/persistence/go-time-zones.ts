@@ -28,7 +28,7 @@ const ianaAbbreviations = [
  * `Europe/Berlin` is valid, but `europe/berlin` is not.
  */
 export function isValidSnapshotTimeZone(timeZone: string): boolean {
-  // Go accepts an empty name and `Local`. The Platform also accepts an offset after #.
+  // Go accepts an empty name and `Local`. The Platform reads the text after a `#` as an offset from UTC.
   const isSpecialName = timeZone === '' || timeZone === 'Local'
   if (isSpecialName || timeZone.includes('#')) return true
   if (threeCapitalsPattern.test(timeZone)) return ianaAbbreviations.includes(timeZone)
@@ -40,8 +40,8 @@ export function isValidSnapshotTimeZone(timeZone: string): boolean {
 
   const canonicalName = findCanonicalName(timeZone)
   if (canonicalName === null) return false
-  // An alias such as US/Pacific has a different canonical name, so we cannot check the case of its other
-  // letters.
+  // For an alias such as `US/Pacific`, JavaScript returns another name, `America/Los_Angeles`. That tells us
+  // nothing about the correct case of the alias, so we accept it.
   const isAlias = canonicalName.toLowerCase() !== timeZone.toLowerCase()
   return isAlias || canonicalName === timeZone
 }

@@ -45,23 +45,21 @@ interface ChangedRelease extends InstalledRelease {
 }
 
 /**
- * A setting that makes the installer roll back or sync automatically, and the steps that turn it off and on.
+ * A setting that makes the installer roll back or sync by itself. A plan turns the setting off while the
+ * upgrade runs.
  */
 interface AutomaticRollbackOrSync {
   /** The setting as the user's file has it, such as `atomic = true`. */
   readonly setting: string
   readonly buildTurnOffStep: (installer: InstallerDetails) => InstallerStep
-  /**
-   * Builds the step that turns the setting on again. If unset, the user only has to put the setting back into
-   * their file.
-   */
+  /** Left out if the user only has to put the setting back into their file. */
   readonly buildTurnOnStep?: (installer: InstallerDetails) => InstallerStep
   /**
-   * Builds the step that verifies that the setting is off in the cluster. It is used if the user's file lacks
-   * the setting.
+   * Builds the step that checks the setting in the cluster. The setting may be on there even if the user's
+   * file does not have it.
    */
   readonly buildVerifyOffStep?: (installer: InstallerDetails) => InstallerStep
-  /** While the setting is off, the installer does not undo manual changes either. */
+  /** True for Argo CD's automatic sync: with that setting off, Argo CD does nothing by itself. */
   readonly turningOffPausesInstaller?: true
 }
 
@@ -84,9 +82,10 @@ export interface InstallerOperations {
    */
   readonly valuesFileInSourceFolder?: 'values.yaml' | 'kustomization.yaml'
   /**
-   * Returns other operations if the vCluster chart is not installed directly, and undefined if it is.
-   * `wrapper` is set if vCluster is a dependency of the user's own chart. `isRendered` is set if Kustomize
-   * renders the chart.
+   * Returns the operations to use instead of this object, if the user does not install the vCluster chart
+   * directly. There are two such cases:
+   * - `wrapper` is set: vCluster is a dependency of the user's own chart.
+   * - `isRendered` is set: Kustomize renders the chart.
    */
   readonly findIndirectInstallOperations?: (
     installer: Pick<InstallerDetails, 'wrapper' | 'isRendered'>,
@@ -179,14 +178,9 @@ export const createValuesFileOperations = (
   takesValuesFile: true,
   pauseAndResume: null,
   apply({ installer, release, chart, file, overridingValuesFiles = [] }) {
-    const version = getChartVersionWord(chart)
-    // The version is either a string, or a shell variable such as $VERSION, which a sentence cannot name.
-    const isVersionLiteral = typeof version === 'string'
-    // `false` means that the user's command has inputs which we could not read. Unset counts as known.
-    if (installer.areInputsKnown === false) {
-      const advice = isVersionLiteral ? t`It must upgrade the release, with chart ${version}.` : ''
-      return [buildDeployItYourselfStep(advice)]
-    }
+    // The user's own command may have inputs that we could not read. Our command would then lose them.
+    const hasUnknownInputs = installer.areInputsKnown === false
+    if (hasUnknownInputs) return [buildDeployItYourselfStep(describeRequiredChartVersion(chart))]
     // `installer.valuesFiles` is set if the plan was made from the user's repository. It lists all values
     // files, in Helm's order.
     const files = installer.valuesFiles ?? [file, ...overridingValuesFiles]
@@ -198,6 +192,12 @@ export const createValuesFileOperations = (
     ]
   },
 })
+
+function describeRequiredChartVersion(chart: ChartVersionOrDetails): string {
+  const version = getChartVersionWord(chart)
+  // A version that is no string is a shell variable, such as $VERSION, which means nothing in a sentence.
+  return typeof version === 'string' ? t`It must upgrade the release, with chart ${version}.` : ''
+}
 
 const kindsThatGitOpsRestores = ['deployment', 'service', 'statefulset']
 
