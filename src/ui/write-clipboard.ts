@@ -35,7 +35,7 @@ export async function writeClipboard(text: string | Promise<string>): Promise<vo
 }
 
 /**
- * Call it for a click that copies. In WebKit, Monaco starts a write of its own for each click that reaches
- * the body, which cancels ours.
+ * Keeps the click on a copy button from reaching the body. In WebKit, the Monaco editor writes to the
+ * clipboard for each click that reaches the body, which cancels our write.
  */
 export const stopClickPropagation = (event: React.MouseEvent): void => event.stopPropagation()

@@ -37,25 +37,26 @@ export {
 export { memoize } from './memoize.ts'
 export { type UnparsedYamlBlock, listRepeatedBlockKeys, type YamlBlock } from './yaml-blocks.ts'
 
-// The entry point for evaluating a Git repository as Flux, Argo CD, Kustomize and Helm do. A "gap" is a part
-// that we cannot evaluate. A file "contributes" if a virtual cluster takes its name, version or values from
-// that file.
+// Evaluates a Git repository as Flux, Argo CD, Kustomize and Helm do, to find its virtual clusters.
+//
+// A "gap" is a part of the repository that we cannot evaluate. A "contributing file" is a file from which a
+// virtual cluster takes its name, version or values.
 
 /** The virtual clusters of a repository, and what the evaluation has learned about its files. */
 export interface EvaluatedRepository {
   readonly clusters: readonly TracedCluster[]
-  /** Virtual clusters that no entry point reaches: commented out, excluded or applied in another way. */
+  /**
+   * Virtual clusters that are defined but not installed: commented out, excluded or applied in another way.
+   */
   readonly unreferencedClusters: readonly TracedCluster[]
   /** The gaps that can hide or change a virtual cluster. */
   readonly relevantGaps: readonly RepositoryGap[]
   readonly irrelevantGapCount: number
   readonly isFileInRelevantGap: (path: string) => boolean
   /**
-   * Whether a file lies where the repository keeps its contributing files. This helps to recognise a values
-   * file that nothing uses. It is true in two cases:
-   * - Only the name of the folder differs from a contributing file. For example, the file is
-   *   `teams/b/values.yaml`, and `teams/a/values.yaml` contributes.
-   * - The file is in the folder of a Kustomize base that a contributing kustomization.yaml refers to.
+   * Whether a file lies where contributing files usually lie. If a values file lies there and does not
+   * contribute, the caller concludes that the file is unused. For example, `teams/a/values.yaml` contributes,
+   * but `teams/b/values.yaml` does not.
    */
   readonly isLocatedLikeContributingFile: (path: string) => boolean
   /** Whether a file is the Chart.yaml of a copy of vCluster's chart. */
@@ -65,16 +66,17 @@ export interface EvaluatedRepository {
    * values.
    */
   readonly listWrapperClusters: (folder: string, values: TracedMap) => readonly TracedCluster[]
-  /** Whether the repository defines what is installed, as opposed to being a set of unrelated files. */
+  /**
+   * Whether Flux, Argo CD, Kustomize or a wrapper chart says what is installed. False for a set of unrelated
+   * files.
+   */
   readonly definesWhatIsInstalled: boolean
   /** Whether this evaluation covers everything in a file, so that it need not be read again on its own. */
   readonly isFileCoveredByEvaluation: (path: string) => boolean
 }
 
 /**
- * Evaluates the files of a repository together. `entry-points.ts` finds the root objects, `simulateApply`
- * follows what each of them installs, and `find-clusters.ts` decides which virtual clusters are really
- * installed.
+ * Evaluates the files of a repository together.
  * @param files texts by path, from the root of the repository
  * @param skippedFiles the paths without a text: files that were not loaded, and symbolic links
  */
@@ -83,21 +85,21 @@ export function evaluateRepository(
   skippedFiles?: ReadonlyMap<string, SkippedPathOrLink>,
 ): EvaluatedRepository {
   const repository = openRepository(files, skippedFiles)
-  // `appliedFiles` are the files whose releases and Applications the evaluation has followed.
+  // `appliedFiles` are the files whose HelmReleases and Applications were evaluated.
   const { clusters, unreferencedClusters, appliedFiles, definesWhatIsInstalled } =
     findRepositoryClusters(repository)
   // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
   reportTemplateGaps(repository)
   const contributingFiles = new Set([...clusters, ...unreferencedClusters].flatMap(listClusterFilePaths))
   const relevantGaps = findRelevantGaps(repository, contributingFiles)
-  const filesInRelevantGaps = new Set(relevantGaps.flatMap((gap) => gap.usedFiles ?? []))
+  const unevaluatedFiles = new Set(relevantGaps.flatMap((gap) => gap.usedFiles ?? []))
   return {
     isLocatedLikeContributingFile: createContributingLocationCheck(repository, contributingFiles),
     clusters: assignDistinctFiles(clusters),
     unreferencedClusters: assignDistinctFiles(unreferencedClusters),
     relevantGaps,
     irrelevantGapCount: repository.gaps.length - relevantGaps.length,
-    isFileInRelevantGap: (path) => filesInRelevantGaps.has(path),
+    isFileInRelevantGap: (path) => unevaluatedFiles.has(path),
     isChartYamlOfVcluster: (path) =>
       isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
     listWrapperClusters: (folder, values) => listClustersOfWrapperChart(repository, folder, values),
@@ -105,32 +107,45 @@ export function evaluateRepository(
     isFileCoveredByEvaluation: createCoverageCheck(repository, {
       contributingFiles,
       appliedFiles,
-      unevaluatedFiles: filesInRelevantGaps,
+      unevaluatedFiles,
     }),
   }
 }
 
-/** Creates the check `isLocatedLikeContributingFile` of `EvaluatedRepository`. */
+/** Creates a function that checks whether a file lies where contributing files usually lie. */
 function createContributingLocationCheck(
   repository: Repository,
   contributingFiles: ReadonlySet<string>,
 ): (path: string) => boolean {
-  // Shorter paths are left out. For example, `a/values.yaml` would match `values.yaml` in every top-level
-  // folder.
-  const filesTwoFoldersDeep = [...contributingFiles].filter((path) => path.split('/').length > 2)
-  const contributingPathPatterns = new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
+  const siblingPatterns = collectSiblingPatterns(contributingFiles)
+  const baseFolders = collectKustomizeBaseFolders(repository, contributingFiles)
+  return (path) =>
+    siblingPatterns.has(replaceFolderWithWildcard(path)) || baseFolders.has(getFolderPath(path))
+}
 
+/** Returns a pattern for each contributing file that also matches the same file in a sibling folder. */
+function collectSiblingPatterns(contributingFiles: ReadonlySet<string>): ReadonlySet<string> {
+  // The pattern for a short path such as `a/values.yaml` would match `values.yaml` in every top-level folder.
+  const filesTwoFoldersDeep = [...contributingFiles].filter((path) => path.split('/').length > 2)
+  return new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
+}
+
+/**
+ * Returns the folders of the Kustomize bases. Here, a base is a kustomization.yaml that does not contribute,
+ * but that a contributing kustomization.yaml includes, directly or indirectly.
+ */
+function collectKustomizeBaseFolders(
+  repository: Repository,
+  contributingFiles: ReadonlySet<string>,
+): ReadonlySet<string> {
   const contributingKustomizations = [...contributingFiles].filter(isKustomizationFile)
   const reachablePaths = findReachablePaths(contributingKustomizations, (path) =>
     listReferencedPaths(repository, path),
   )
-  // A base is a kustomization.yaml that a contributing one refers to, and that does not contribute itself.
-  const baseKustomizations = [...reachablePaths].filter(
+  const bases = [...reachablePaths].filter(
     (path) => isKustomizationFile(path) && !contributingFiles.has(path),
   )
-  const baseFolders = new Set(baseKustomizations.map(getFolderPath))
-  return (path) =>
-    contributingPathPatterns.has(replaceFolderWithWildcard(path)) || baseFolders.has(getFolderPath(path))
+  return new Set(bases.map(getFolderPath))
 }
 
 /**

@@ -9,18 +9,17 @@ import { findPinnedNodeName, readPlacementRules } from '../topology/placement.ts
 import type { Workload } from '../topology/workloads.ts'
 import type { PodConstraints, SchedulableNode } from './placement.ts'
 
-// Models the nodes and zones of the host cluster for the simulation of failures.
-//
-// The model uses the "real nodes" if the user has pasted the output of kubectl. The real nodes do not apply
-// if the user has stated other node or zone counts. Without real nodes, the model makes up numbered nodes
-// from the counts.
+// Models the nodes and zones of the host cluster for the simulation of failures. There are two kinds of
+// model:
+// - "Real nodes" come from the output of kubectl that the user has pasted.
+// - "Made-up nodes" are numbered nodes, created from the node and zone counts that the user has stated.
 
 /** The nodes on which pods are placed. */
 export interface HostModel {
   readonly nodes: readonly SchedulableNode[]
   /** The counts that the user has not stated. They are assumed to be as large as the pods need. */
   readonly unstatedCountNames: readonly ('nodes' | 'zones')[]
-  /** Number of host nodes. `nodes` may omit some of the empty ones. */
+  /** The number of nodes in the host cluster. For a large cluster, `nodes` lists only some of them. */
   readonly totalNodeCount: number
   /** Zones with the number of their nodes; empty if there are no zone labels or none are known. */
   readonly zones: readonly { readonly name: string; readonly nodeCount: number }[]
@@ -31,25 +30,23 @@ type HostKnowledge = Pick<Config, 'cluster' | 'host'>
 
 // Larger numbers are usually typos and would only cost time.
 const maxSimulatedReplicas = 100
-/** Limits the real nodes in total, and the made-up nodes in each zone. */
-const maxModelledNodes = 1000
-const zoneLetters = 'abcdefghijklmnopqrstuvwxyz'
 
 export const capSimulatedReplicas = (replicas: number): number =>
   Math.min(maxSimulatedReplicas, Math.max(0, Math.floor(replicas)))
 
 /**
- * Models the host cluster from its real nodes if they apply, and otherwise with made-up nodes.
- * @param shouldListAllNodes if false, a large cluster gets fewer made-up nodes than it has, for speed
+ * Models the host cluster with its real nodes if possible, and otherwise with made-up nodes.
+ * @param shouldListAllNodes if false, a large cluster gets only as many made-up nodes as the pods can use
  */
 export function modelHostCluster(
   hostKnowledge: HostKnowledge,
   workloads: readonly Workload[],
   shouldListAllNodes = false,
 ): HostModel {
-  const realNodes = listRealNodesForWorkloads(hostKnowledge, workloads)
+  const realNodes = listRealNodes(hostKnowledge, workloads)
   if (realNodes) {
-    // A host that adds nodes on demand grows until each replica has its own node.
+    // A host that adds nodes on demand grows until each replica has its own node. The real nodes do not show
+    // that final size.
     const willGrow =
       hasAutomaticNodeProvisioning(hostKnowledge.host) && realNodes.length < countMaxReplicas(workloads)
     if (!willGrow) return modelRealNodes(realNodes)
@@ -57,10 +54,88 @@ export function modelHostCluster(
   return modelMadeUpNodes(hostKnowledge, workloads, shouldListAllNodes)
 }
 
-/** Returns the replica count of the largest workload. `maxSimulatedReplicas` does not limit it. */
+/**
+ * Finds the nodes of the model that a workload's selectors, tolerations and requests allow. If all nodes are
+ * allowed, the result has no `allowedNodeNames`.
+ */
+export function findAllowedNodes(
+  hostKnowledge: HostKnowledge,
+  { nodes }: HostModel,
+  workload: Workload,
+): Pick<PodConstraints, 'allowedNodeNames'> {
+  if (hasContradictoryNodeRules(workload)) return { allowedNodeNames: new Set() }
+  // If we cannot tell which nodes fit, we assume that all do.
+  const fittingNames = listFittingNodeNames(hostKnowledge, workload) ?? nodes.map(({ name }) => name)
+  // A workload that selects one node by name can use only one node. We take the first that fits, because the
+  // model may have no node with the selected name.
+  const isPinned = findPinnedNodeName(workload) !== null
+  const allowedNames = isPinned ? fittingNames.slice(0, 1) : fittingNames
+  return allowedNames.length < nodes.length ? { allowedNodeNames: new Set(allowedNames) } : {}
+}
+
+/** Returns the replica count of the largest workload. */
 function countMaxReplicas(workloads: readonly Workload[]): number {
   return Math.floor(Math.max(0, ...workloads.map(({ replicas }) => replicas)))
 }
+
+/**
+ * Lists the real nodes that accept pods without tolerations. Returns null if the real nodes are unknown. They
+ * also count as unknown if the user has stated other node or zone counts than kubectl has shown.
+ */
+function listUntaintedNodes({ cluster, host }: HostKnowledge): readonly SchedulableNode[] | null {
+  if (!host) return null
+  const realCounts = summariseHostCluster(host)
+  // A count that the user has not stated always matches.
+  const statedCounts = { nodes: cluster.nodes ?? realCounts.nodes, zones: cluster.zones ?? realCounts.zones }
+  return listUsableNodesIfCountsMatch(statedCounts, host)
+}
+
+/**
+ * Lists the untainted real nodes, and the tainted ones that one of the workloads tolerates. Returns null if
+ * the real nodes are unknown.
+ */
+function listRealNodes(
+  hostKnowledge: HostKnowledge,
+  workloads: readonly Workload[],
+): readonly SchedulableNode[] | null {
+  const untaintedNodes = listUntaintedNodes(hostKnowledge)
+  const allNodes = hostKnowledge.host?.nodes
+  if (!untaintedNodes || !allNodes) return null
+  const usableNames = new Set([
+    ...untaintedNodes.map(({ name }) => name),
+    ...workloads.flatMap((workload) => listFittingNodeNames(hostKnowledge, workload) ?? []),
+  ])
+  return allNodes.filter(({ name }) => usableNames.has(name)).map(({ name, zone = null }) => ({ name, zone }))
+}
+
+/** Names the real nodes that can run the pods of a workload. Returns null if we cannot tell. */
+function listFittingNodeNames(hostKnowledge: HostKnowledge, workload: Workload): readonly string[] | null {
+  const { host } = hostKnowledge
+  const areRealNodesUnknown = listUntaintedNodes(hostKnowledge) === null
+  if (!host || areRealNodesUnknown) return null
+  // Such a host can add a node that fits, even if none of its present nodes does.
+  if (hasAutomaticNodeProvisioning(host)) return null
+  return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
+}
+
+const maxListedRealNodes = 1000
+
+function modelRealNodes(nodes: readonly SchedulableNode[]): HostModel {
+  const nodeCountsByZone = new Map<string, number>()
+  for (const { zone } of nodes) {
+    if (zone !== null) nodeCountsByZone.set(zone, (nodeCountsByZone.get(zone) ?? 0) + 1)
+  }
+  return {
+    nodes: nodes.slice(0, maxListedRealNodes),
+    totalNodeCount: nodes.length,
+    zones: [...nodeCountsByZone].map(([name, nodeCount]) => ({ name, nodeCount })),
+    unstatedCountNames: [],
+  }
+}
+
+const zoneLetters = 'abcdefghijklmnopqrstuvwxyz'
+/** Even with `shouldListAllNodes`, a huge node count must not freeze the page. */
+const hardLimitOfNodesPerZone = 1000
 
 function modelMadeUpNodes(
   hostKnowledge: HostKnowledge,
@@ -79,7 +154,7 @@ function modelMadeUpNodes(
   if (statedZoneCount === null && zoneCount > 0) unstatedCountNames.push('zones')
 
   const maxNodesPerZone = shouldListAllNodes
-    ? maxModelledNodes
+    ? hardLimitOfNodesPerZone
     : countUsefulNodesPerZone(workloads, zoneCount)
   return {
     ...distributeNodes(nodeCount, zoneCount, maxNodesPerZone),
@@ -99,78 +174,9 @@ function chooseNodeCount({ cluster, host }: HostKnowledge, maxReplicas: number):
 }
 
 /**
- * Finds the nodes that a workload's selectors, tolerations and requests allow. If all nodes are allowed, the
- * result has no `allowedNodeNames`.
- */
-export function findAllowedNodes(
-  hostKnowledge: HostKnowledge,
-  { nodes }: HostModel,
-  workload: Workload,
-): Pick<PodConstraints, 'allowedNodeNames'> {
-  if (hasContradictoryNodeRules(workload)) return { allowedNodeNames: new Set() }
-  const fittingNames = listFittingNodeNames(hostKnowledge, workload) ?? nodes.map(({ name }) => name)
-  // The pods of a workload may be pinned to one node by its name. A made-up node never has that name, so the
-  // first node that fits stands in for the named node.
-  const isPinned = findPinnedNodeName(workload) !== null
-  const allowedNames = isPinned ? fittingNames.slice(0, 1) : fittingNames
-  return allowedNames.length < nodes.length ? { allowedNodeNames: new Set(allowedNames) } : {}
-}
-
-/**
- * Lists the real nodes that take ordinary pods, which are pods without tolerations. It adds the tainted nodes
- * that one of the workloads tolerates. Returns null if the real nodes do not apply.
- */
-function listRealNodesForWorkloads(
-  hostKnowledge: HostKnowledge,
-  workloads: readonly Workload[],
-): readonly SchedulableNode[] | null {
-  const ordinaryNodes = listNodesForOrdinaryPods(hostKnowledge)
-  const allNodes = hostKnowledge.host?.nodes
-  if (!ordinaryNodes || !allNodes) return null
-  const usableNames = new Set([
-    ...ordinaryNodes.map(({ name }) => name),
-    ...workloads.flatMap((workload) => listFittingNodeNames(hostKnowledge, workload) ?? []),
-  ])
-  return allNodes.filter(({ name }) => usableNames.has(name)).map(({ name, zone = null }) => ({ name, zone }))
-}
-
-/** Lists the real nodes that take ordinary pods. Returns null if the real nodes do not apply. */
-function listNodesForOrdinaryPods({ cluster, host }: HostKnowledge): readonly SchedulableNode[] | null {
-  const realCounts = host && summariseHostCluster(host)
-  if (!realCounts) return null
-  const statedCounts = { nodes: cluster.nodes ?? realCounts.nodes, zones: cluster.zones ?? realCounts.zones }
-  return listUsableNodesIfCountsMatch(statedCounts, host)
-}
-
-/**
- * Names the real nodes that can run the pods of a workload. Returns null if the real nodes do not apply, or
- * if the host creates nodes on demand.
- */
-function listFittingNodeNames(
-  { cluster, host }: HostKnowledge,
-  workload: Workload,
-): readonly string[] | null {
-  const doRealNodesApply = listNodesForOrdinaryPods({ cluster, host }) !== null
-  if (!host || !doRealNodesApply || hasAutomaticNodeProvisioning(host)) return null
-  return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
-}
-
-function modelRealNodes(nodes: readonly SchedulableNode[]): HostModel {
-  const nodeCountsByZone = new Map<string, number>()
-  for (const { zone } of nodes) {
-    if (zone !== null) nodeCountsByZone.set(zone, (nodeCountsByZone.get(zone) ?? 0) + 1)
-  }
-  return {
-    nodes: nodes.slice(0, maxModelledNodes),
-    totalNodeCount: nodes.length,
-    zones: [...nodeCountsByZone].map(([name, nodeCount]) => ({ name, nodeCount })),
-    unstatedCountNames: [],
-  }
-}
-
-/**
- * Counts the zones that required zone rules need: as many as their `minDomains` asks for, or else one for
- * each replica. Without any zones, such pods would all stay Pending.
+ * Counts the zones that the workloads need so that no pod stays Pending. Only a rule that requires spreading
+ * over zones needs any. Such a rule needs as many zones as its `minDomains` says, or else one for each
+ * replica.
  */
 function countNeededZones(workloads: readonly Workload[], maxReplicas: number): number {
   const zoneRules = workloads
@@ -184,8 +190,8 @@ function countNeededZones(workloads: readonly Workload[], maxReplicas: number): 
 const minUsefulNodeCount = 60
 
 /**
- * Counts the nodes of a zone that are worth modelling. More empty ones hardly change the result, but cost
- * time at each keystroke.
+ * Counts the nodes of a zone that are worth modelling. Further nodes would stay empty and hardly change the
+ * result, but cost time at each keystroke.
  */
 function countUsefulNodesPerZone(workloads: readonly Workload[], zoneCount: number): number {
   const podCount = workloads.reduce((total, { replicas }) => total + capSimulatedReplicas(replicas), 0)
@@ -194,7 +200,8 @@ function countUsefulNodesPerZone(workloads: readonly Workload[], zoneCount: numb
 }
 
 /**
- * Distributes the nodes `1`, `2`, … evenly over the zones `a`, `b`, …, and lists the first ones of each zone.
+ * Distributes the nodes `1`, `2`, … evenly over the zones `a`, `b`, …, and lists the first nodes of each
+ * zone.
  */
 function distributeNodes(
   nodeCount: number,

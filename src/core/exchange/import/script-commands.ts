@@ -6,7 +6,7 @@ import { extractInlineCode } from './command-lines.ts'
 import { type FoundCommand, type CommandRelease, buildCommandRelease } from './command-release.ts'
 import { detectOtherLanguage } from './other-language.ts'
 import { createImportFailure, type ImportFailure } from './result.ts'
-import { findShellCommands } from './shell.ts'
+import { findShellCommands, type ShellCommand } from './shell.ts'
 import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts'
 import type { ValuesFormat } from './values-format.ts'
 import { createVariableLookupByLine } from './variables.ts'
@@ -23,27 +23,26 @@ interface ScriptOptions {
   readonly detectFormat: (inlineFile: InlineFileContent) => ValuesFormat
 }
 
+/** A script or a guide. */
 interface Script {
   readonly text: string
   readonly isYaml: boolean
   readonly getLineVariables: (lineIndex: number) => ShellVariableLookup
   readonly inlineFiles: readonly InlineFileContent[]
-  /** The inline files that certainly contain values for vCluster. */
-  readonly inlineValuesFiles: readonly InlineFileContent[]
-  /** The code blocks that a command in a guide may mean when it names a values file. */
-  readonly valuesBlocks: readonly InlineFileContent[]
+  readonly formatByInlineFile: ReadonlyMap<InlineFileContent, ValuesFormat>
 }
 
-interface CommandWithRelease {
-  /** The command as it is written. Its own `release` field has only the name and namespace. */
+interface Installation {
   readonly command: FoundCommand
   /** What the command installs, including the values. */
   readonly release: CommandRelease
 }
 
-interface EvaluatedScript extends Pick<Script, 'inlineValuesFiles'> {
+interface EvaluatedScript {
   readonly ok: true
-  readonly installations: readonly CommandWithRelease[]
+  readonly installations: readonly Installation[]
+  /** The inline files that certainly contain values for vCluster, whether or not a command uses them. */
+  readonly inlineValuesFiles: readonly InlineFileContent[]
   /** Whether the commands only appear between backticks in sentences, where a shell would not run them. */
   readonly areCommandsOnlyQuoted: boolean
 }
@@ -70,109 +69,95 @@ export function evaluateInstallCommands(
   return {
     ok: true,
     installations: result.installations,
-    inlineValuesFiles: script.inlineValuesFiles,
+    inlineValuesFiles: listInlineValuesFiles(script),
     areCommandsOnlyQuoted,
   }
 }
 
 /** Identifies the release of a command as `namespace/name`. An unknown part is empty. */
-export function formatReleaseKey({ release }: Pick<FoundCommand, 'release'>): string {
-  return `${release.namespace ?? ''}/${release.name ?? ''}`
+export function formatReleaseKey(command: Pick<FoundCommand, 'release'>): string {
+  const { namespace, name } = command.release
+  return `${namespace ?? ''}/${name ?? ''}`
 }
 
-/** Collects the variables and inline files of a text, and recognises the inline files that are values. */
+/** Collects the variables and inline files of a text. */
 function scanScript(text: string, { isYaml, detectFormat }: ScriptOptions): Script {
   const getLineVariables = createVariableLookupByLine(text)
   const inlineFiles = findInlineFiles(text, getLineVariables)
-  const inlineValuesFiles: InlineFileContent[] = []
-  const blocksThatMayBeValues: InlineFileContent[] = []
-  for (const inlineFile of inlineFiles) {
-    const format = detectFormat(inlineFile)
-    if (isCertainlyValuesFile(inlineFile, format)) inlineValuesFiles.push(inlineFile)
-    const mayBeValues = format !== 'unrelated' && format !== 'empty'
-    if (inlineFile.isCodeBlock && mayBeValues) blocksThatMayBeValues.push(inlineFile)
-  }
-  // A doubtful code block is only used if no code block certainly contains values.
-  const blocksThatAreValues = inlineValuesFiles.filter((inlineFile) => inlineFile.isCodeBlock)
-  const valuesBlocks = blocksThatAreValues.length > 0 ? blocksThatAreValues : blocksThatMayBeValues
-  return {
-    text,
-    isYaml,
-    getLineVariables,
-    inlineFiles,
-    inlineValuesFiles,
-    valuesBlocks,
-  }
+  const formatByInlineFile = new Map(inlineFiles.map((inlineFile) => [inlineFile, detectFormat(inlineFile)]))
+  return { text, isYaml, getLineVariables, inlineFiles, formatByInlineFile }
 }
 
-/** Checks whether an inline file counts as values for vCluster even if no command names it. */
-function isCertainlyValuesFile(inlineFile: InlineFileContent, format: ValuesFormat): boolean {
-  // The string in `echo "sync: …"` has lost its quotes and escapes, so its positions do not match the script.
-  if (inlineFile.isQuotedString) return false
-  // vCluster has had its current format since 0.20. The older format proves nothing, because the values of
-  // other charts resemble it.
-  return format === 'current'
+/** Lists the inline files that certainly contain values for vCluster. */
+function listInlineValuesFiles({ inlineFiles, formatByInlineFile }: Script): readonly InlineFileContent[] {
+  return inlineFiles.filter((inlineFile) => {
+    // The caller needs the line and column of each value in the script. These are unknown for the string in
+    // `echo "sync: …"`, because its quotes and escapes were removed.
+    if (inlineFile.isQuotedString) return false
+    // `current` is the format of vCluster 0.20 and later. The older format is not certain enough, because
+    // other charts have similar keys.
+    return formatByInlineFile.get(inlineFile) === 'current'
+  })
 }
 
 /**
- * Finds the install commands. If a guide has no command on a line of its own, finds the commands that its
- * sentences quote in backticks.
+ * Finds the install commands. If a guide has no command on a line of its own, finds the commands between
+ * backticks in its sentences.
  */
 function findInstallCommands(script: Script): {
   readonly commands: readonly FoundCommand[]
   readonly areCommandsOnlyQuoted: boolean
 } {
-  const { text, isYaml, inlineFiles, inlineValuesFiles } = script
-  const findCommands = createCommandFinder(script)
-  // In a guide, a `#` before a command can be the prompt of the root user. In YAML or program code, it
-  // cannot.
-  const isYamlOrProgramCode = isYaml || detectOtherLanguage(text) !== null
-  const commands = findCommands(text, { isHashAlwaysComment: isYamlOrProgramCode })
-  // A Markdown guide can happen to be valid YAML. A code block shows that the text may still be a guide.
+  const { text, isYaml, inlineFiles, getLineVariables } = script
+  const cliVersion = findDownloadedCliVersion(text, getLineVariables)
+
+  // In a guide, `# helm install …` can be a command after the prompt of the root user. In YAML or program
+  // code, such a line is always a comment.
+  const isHashAlwaysComment = isYaml || detectOtherLanguage(text) !== null
+  const shellCommands = findShellCommands(text, getLineVariables, { isHashAlwaysComment })
+  const commands = pickInstallCommands(shellCommands, script, cliVersion)
+  // A Markdown guide can happen to be valid YAML, so YAML that contains a code block may be a guide too.
   const mayBeGuide = !isYaml || inlineFiles.some((inlineFile) => inlineFile.isCodeBlock)
   if (commands.length > 0 || !mayBeGuide) return { commands, areCommandsOnlyQuoted: false }
+  return { commands: findCommandsInBackticks(script, cliVersion), areCommandsOnlyQuoted: true }
+}
 
-  // This keeps only the code between backticks, each piece on its original line.
-  const textInBackticks = extractInlineCode(text)
-  const quotedCommands = findCommands(textInBackticks, { isHashAlwaysComment: true })
-  // In a guide that shows values, a command without a values file is only a mention.
-  const relevantCommands = quotedCommands.filter(
-    (command) => inlineValuesFiles.length === 0 || command.valuesFileNames.length > 0,
-  )
-  return { commands: relevantCommands, areCommandsOnlyQuoted: true }
+/** Finds the install commands in sentences such as "Then run `helm install …`". */
+function findCommandsInBackticks(script: Script, cliVersion: string | null): readonly FoundCommand[] {
+  // The extracted code keeps its line numbers.
+  const code = extractInlineCode(script.text)
+  const shellCommands = findShellCommands(code, script.getLineVariables, { isHashAlwaysComment: true })
+  const commands = pickInstallCommands(shellCommands, script, cliVersion)
+  // If the guide shows values, we assume that the real install command has a values file.
+  const doesGuideShowValues = listInlineValuesFiles(script).length > 0
+  return doesGuideShowValues ? commands.filter((command) => command.valuesFileNames.length > 0) : commands
 }
 
 /**
- * Creates a function that finds the install commands in a text. That text must have the same line numbers as
- * the script. The function skips lines that the script only prints, such as its help.
+ * Parses the shell commands that install vCluster. Skips lines that the script only prints, such as its help.
  */
-function createCommandFinder({ text, inlineFiles, getLineVariables }: Script) {
+function pickInstallCommands(
+  shellCommands: readonly ShellCommand[],
+  { inlineFiles }: Script,
+  cliVersion: string | null,
+): readonly FoundCommand[] {
   const printedLineIndexes = collectLineIndexes(inlineFiles.filter((inlineFile) => inlineFile.isOnlyPrinted))
-  const cliVersion = findDownloadedCliVersion(text, getLineVariables)
-  return (
-    searchedText: string,
-    options: { readonly isHashAlwaysComment: boolean },
-  ): readonly FoundCommand[] => {
-    const commands: FoundCommand[] = []
-    for (const shellCommand of findShellCommands(searchedText, getLineVariables, options)) {
-      if (printedLineIndexes.has(shellCommand.firstLineIndex)) continue
-      const installCommand = parseInstallCommand(shellCommand, cliVersion)
-      if (installCommand) commands.push({ ...shellCommand, ...installCommand })
-    }
-    return commands
+  const commands: FoundCommand[] = []
+  for (const shellCommand of shellCommands) {
+    if (printedLineIndexes.has(shellCommand.firstLineIndex)) continue
+    const installCommand = parseInstallCommand(shellCommand, cliVersion)
+    if (installCommand) commands.push({ ...shellCommand, ...installCommand })
   }
+  return commands
 }
 
-/**
- * Returns the lines of the script that the inline files cover. Each line of such a file ends with a line
- * break.
- */
+/** Returns the indexes of the script's lines that the inline files cover. */
 function collectLineIndexes(inlineFiles: readonly InlineFileContent[]): ReadonlySet<number> {
   const lineIndexes = new Set<number>()
   for (const inlineFile of inlineFiles) {
-    const lineBreakCount = inlineFile.text.split('\n').length - 1
-    for (let offset = 0; offset < lineBreakCount; offset++)
-      lineIndexes.add(inlineFile.firstLineIndex + offset)
+    // The text ends with a line break, so the last piece of the split is not a line.
+    const lineCount = inlineFile.text.split('\n').length - 1
+    for (let offset = 0; offset < lineCount; offset++) lineIndexes.add(inlineFile.firstLineIndex + offset)
   }
   return lineIndexes
 }
@@ -212,22 +197,35 @@ function buildInstallations(
   const context: Parameters<typeof buildCommandRelease>[1] = {
     document: { text: script.text, linesBefore: 0 },
     files: script.inlineFiles,
-    valuesBlocks: script.valuesBlocks,
+    valuesBlocks: listCodeBlocksWithValues(script),
     edits: findFileEdits(script.text, script.getLineVariables),
     isYaml: script.isYaml,
   }
-  const installations: CommandWithRelease[] = []
+  const installations: Installation[] = []
   const valuesByReleaseKey = new Map<string, JsonObject>()
   for (const [index, command] of commands.entries()) {
     const releaseKey = formatReleaseKey(command)
-    const release = buildCommandRelease(command, context, valuesByReleaseKey.get(releaseKey))
-    if (!release.ok) return release
+    const previousValues = valuesByReleaseKey.get(releaseKey)
+    const releaseOrFailure = buildCommandRelease(command, context, previousValues)
+    if (!releaseOrFailure.ok) return releaseOrFailure
+    const release = releaseOrFailure
     valuesByReleaseKey.set(releaseKey, release.values)
-    // Of several releases with the same name, the import uses the highest Helm revision. A script has no
-    // revisions, so each upgrade is numbered by its position, and thus wins over the commands before it.
+    // If several releases have the same name, the caller keeps the one with the highest Helm revision. A
+    // script has no revisions, so we number each upgrade by its position. The last upgrade then wins.
     const isUpgrade = command.operation !== 'install'
     const revision = index + 1
     installations.push({ command, release: isUpgrade ? { ...release, revision } : release })
   }
   return { ok: true, installations }
+}
+
+/** Lists the code blocks of a guide that can be the content of a file in `helm install -f values.yaml`. */
+function listCodeBlocksWithValues(script: Script): readonly InlineFileContent[] {
+  const certainBlocks = listInlineValuesFiles(script).filter((inlineFile) => inlineFile.isCodeBlock)
+  if (certainBlocks.length > 0) return certainBlocks
+  // Otherwise, accept any code block that resembles values for vCluster, such as one in the older format.
+  return script.inlineFiles.filter((inlineFile) => {
+    const format = script.formatByInlineFile.get(inlineFile)
+    return inlineFile.isCodeBlock && format !== 'unrelated' && format !== 'empty'
+  })
 }

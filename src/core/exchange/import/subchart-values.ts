@@ -7,10 +7,12 @@ import { detectValuesFormat } from './values-format.ts'
 // A wrapper chart has vCluster as a dependency (a subchart), and keeps vCluster's values below a key such as
 // `vcluster`. This file finds those values.
 //
-// The key alone proves nothing, because the legacy vCluster charts, before 0.20, had a section `vcluster`
-// too:
-// - `{ vcluster: { syncer: … } }` is for a wrapper around a legacy chart.
-// - `{ vcluster: { image: … } }` is for the legacy chart itself.
+// The key alone does not prove that there is a wrapper. The legacy vCluster charts, before 0.20, had a
+// section of their own that was named `vcluster`. So there are three cases:
+// 1. `{ vcluster: { controlPlane: … } }` is a wrapper around a current chart.
+// 2. `{ vcluster: { syncer: … } }` is a wrapper around a legacy chart.
+// 3. `{ vcluster: { image: … }, syncer: … }` is no wrapper, but a legacy chart with its own section
+//    `vcluster`.
 
 export interface SubchartValues {
   readonly values: JsonObject
@@ -22,12 +24,9 @@ export interface SubchartValues {
 /** Matches `vcluster` and `vcluster-k8s`. */
 const subchartKeyPattern = /^vcluster(?:-|$)/
 
-/** Values with one of these top-level keys are for a legacy vCluster chart itself, and not for a wrapper. */
-const legacyChartSections = ['syncer', 'sync', 'isolation', 'mapServices']
-
 /**
  * Returns vCluster's part of the values of a wrapper chart, or null if there is none. In
- * `{ vcluster: { sync: … }, redis: … }`, that part is `{ sync: … }`.
+ * `{ vcluster: { controlPlane: … }, redis: … }`, that part is `{ controlPlane: … }`.
  * @param chartName the chart that the outer values are for, if it is known
  */
 export function findVclusterSubchartValues(
@@ -35,21 +34,13 @@ export function findVclusterSubchartValues(
   knownSettings: KnownSettingsTree,
   chartName: string | null = null,
 ): SubchartValues | null {
-  const isNamedVclusterChart = chartName !== null && isVclusterChart(chartName)
-  const hasLegacySection = legacyChartSections.some((key) => Object.hasOwn(outerValues, key))
-  const areOuterValuesForVcluster = isNamedVclusterChart || hasLegacySection
-
-  const areSubchartValues = (innerValues: JsonObject): boolean => {
-    const innerKeys = Object.keys(innerValues)
-    const isCurrentFormat = detectValuesFormat(innerValues, knownSettings) === 'current'
-    // Values in the current format cannot be the legacy section `vcluster`, so one known key is enough.
-    if (isCurrentFormat) return innerKeys.some((key) => knownSettings.children.has(key))
-    if (areOuterValuesForVcluster) return false
-    return areKeysOfWholeLegacyChart(innerKeys)
-  }
-
   for (const [key, innerValues] of Object.entries(outerValues)) {
-    if (!subchartKeyPattern.test(key) || !isObject(innerValues) || !areSubchartValues(innerValues)) continue
+    if (!subchartKeyPattern.test(key) || !isObject(innerValues)) continue
+    const isSubchart =
+      detectValuesFormat(innerValues, knownSettings) === 'current'
+        ? hasKnownKey(innerValues, knownSettings)
+        : mayBeWrapper(outerValues, chartName) && areValuesOfWholeLegacyChart(innerValues)
+    if (!isSubchart) continue
     const siblingKeys = Object.keys(outerValues).filter((outerKey) => outerKey !== key)
     return { values: innerValues, siblingKeys, path: [key] }
   }
@@ -57,19 +48,30 @@ export function findVclusterSubchartValues(
 }
 
 /**
- * Checks whether keys are the top-level keys of a legacy chart, and not the keys of that chart's section
- * `vcluster`. A key that is valid in both places decides nothing.
+ * Values in the current format cannot be a section of a legacy chart, so one known key is enough for them.
  */
-function areKeysOfWholeLegacyChart(keys: readonly string[]): boolean {
-  const hasTopLevelOnlyKey = keys.some((key) => isValidAtTopLevel(key) && !isValidInVclusterSection(key))
-  const hasSectionOnlyKey = keys.some((key) => isValidInVclusterSection(key) && !isValidAtTopLevel(key))
+function hasKnownKey(innerValues: JsonObject, knownSettings: KnownSettingsTree): boolean {
+  return Object.keys(innerValues).some((key) => knownSettings.children.has(key))
+}
+
+const typicalLegacyTopLevelKeys = ['syncer', 'sync', 'isolation', 'mapServices']
+
+/** Returns false if the chart's name or the outer keys show that the outer values are for vCluster itself. */
+function mayBeWrapper(outerValues: JsonObject, chartName: string | null): boolean {
+  if (chartName !== null && isVclusterChart(chartName)) return false
+  return !typicalLegacyTopLevelKeys.some((key) => Object.hasOwn(outerValues, key))
+}
+
+const isValidAtTopLevel = (key: string): boolean => isLegacySettingPath([key])
+const isValidInSection = (key: string): boolean => isLegacySettingPath(['vcluster', key])
+
+/**
+ * Tells the values of a whole legacy chart, such as `{ syncer: … }`, from the content of that chart's section
+ * `vcluster`, such as `{ image: … }`. A key that is valid in both places decides nothing.
+ */
+function areValuesOfWholeLegacyChart(innerValues: JsonObject): boolean {
+  const keys = Object.keys(innerValues)
+  const hasTopLevelOnlyKey = keys.some((key) => isValidAtTopLevel(key) && !isValidInSection(key))
+  const hasSectionOnlyKey = keys.some((key) => isValidInSection(key) && !isValidAtTopLevel(key))
   return hasTopLevelOnlyKey && !hasSectionOnlyKey
-}
-
-function isValidAtTopLevel(key: string): boolean {
-  return isLegacySettingPath([key])
-}
-
-function isValidInVclusterSection(key: string): boolean {
-  return isLegacySettingPath(['vcluster', key])
 }

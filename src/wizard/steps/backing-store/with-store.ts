@@ -19,10 +19,13 @@ import { readStoreId, backingStores } from './stores.ts'
 import { buildDeployedEtcd, buildSsdPersistence, type PresetInput } from '../start/preset-values.ts'
 import { buildExternalEtcdParts } from '../start/user-infrastructure-presets.ts'
 
-// Rewrites the values when the user chooses another backing store. First, the settings of the old store are
-// removed. Then the new store gets the same settings as in the wizard's presets (ready-made configurations).
+// Rewrites the values when the user chooses another backing store. The "data claim" of a store is the volume
+// claim that holds the store's data. The "claim settings" are its size, storage class and retention policy.
 //
-// The "data claim" of a store is the volume claim that holds the store's data.
+// 1. Remember the data claim of the old store.
+// 2. Remove the settings of the old store, including its claim settings.
+// 3. Set up the new store as the wizard's presets do, and write the remembered claim settings to its data
+//    claim.
 
 const statefulSetPath = 'controlPlane.statefulSet'
 const etcdStatefulSetPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
@@ -38,8 +41,8 @@ export const dataClaimPaths: Readonly<Partial<Record<Store, string>>> = {
   'deployed-etcd': etcdClaimPath,
 }
 
-/** The settings that move from the data claim of the old store to the data claim of the new store. */
-const dataClaimKeys = ['size', 'storageClass', 'retentionPolicy']
+/** The keys of the claim settings. */
+const claimSettingKeys = ['size', 'storageClass', 'retentionPolicy']
 
 /** The presets mount the certificates of an external store under these names. */
 const certificateVolumeNames: Readonly<Partial<Record<Store, string>>> = {
@@ -49,13 +52,11 @@ const certificateVolumeNames: Readonly<Partial<Record<Store, string>>> = {
 
 /** What setting up the new store needs to know about the state before the change. */
 interface StoreChange {
-  /** The values before the settings of the old store were removed. */
-  readonly originalValues: JsonObject
+  /** The values as they were before the change, with all settings of the old store. */
+  readonly valuesBeforeChange: JsonObject
   /** The path of the old store's data claim. Undefined if the old store was external. */
   readonly oldClaimPath: string | undefined
-  /**
-   * The old store's data claim. If the old store was external, this is the claim that a preset would have.
-   */
+  /** The remembered data claim. If the old store was external, this is the claim that a preset would have. */
   readonly claimToCopy: Json | undefined
   readonly presetInput: PresetInput
 }
@@ -66,18 +67,18 @@ interface StoreChange {
  * reduces the replicas to one.
  */
 export function withBackingStore(
-  originalValues: JsonObject,
+  valuesBeforeChange: JsonObject,
   store: Store,
   presetInput: PresetInput,
 ): JsonObject {
-  const oldStore = readStoreId(originalValues)
-  if (oldStore === store) return originalValues
+  const oldStore = readStoreId(valuesBeforeChange)
+  if (oldStore === store) return valuesBeforeChange
   const oldClaimPath = dataClaimPaths[oldStore]
   const claimToCopy = oldClaimPath
-    ? getDottedValue(originalValues, oldClaimPath)
-    : buildPresetClaim(originalValues, presetInput)
-  const change = { originalValues, oldClaimPath, claimToCopy, presetInput }
-  const values = withoutOtherStores(originalValues, oldStore, store)
+    ? getDottedValue(valuesBeforeChange, oldClaimPath)
+    : buildPresetClaim(valuesBeforeChange, presetInput)
+  const change = { valuesBeforeChange, oldClaimPath, claimToCopy, presetInput }
+  const values = withoutOtherStores(valuesBeforeChange, oldStore, store)
   // SQLite is the default, so it need not be turned on.
   if (store === 'sqlite') return setUpSqlite(values, change)
 
@@ -90,7 +91,7 @@ export function withBackingStore(
 
 /** Checks whether a setting moves with the data to the volume of another store. */
 export const isDataClaimSetting = (path: Path): boolean =>
-  path.at(-2) === 'volumeClaim' && dataClaimKeys.includes(path.at(-1) ?? '')
+  path.at(-2) === 'volumeClaim' && claimSettingKeys.includes(path.at(-1) ?? '')
 
 /**
  * Lets the control plane have a volume claim, by removing `volumeClaim.enabled: false`. Changes nothing if
@@ -118,8 +119,8 @@ function buildPresetClaim(values: JsonObject, presetInput: PresetInput): Json | 
 }
 
 /** Removes the settings of every store but the new one, and what was added elsewhere for the old store. */
-function withoutOtherStores(originalValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
-  let values = clearOldStoreClaim(originalValues, oldStore, newStore)
+function withoutOtherStores(inputValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
+  let values = clearOldStoreClaim(inputValues, oldStore, newStore)
   // Turn off a migration from deployed to embedded etcd. Otherwise, embedded etcd would copy from an empty
   // etcd.
   values = withDottedValue(values, migrationPath, undefined)
@@ -131,17 +132,19 @@ function withoutOtherStores(originalValues: JsonObject, oldStore: Store, newStor
 }
 
 /**
- * Removes size, storage class and retention policy from the old store's data claim. If the new store uses
- * another claim, `enabled: true` is removed too.
+ * Removes the claim settings from the old store's data claim, and `enabled: true` if the claim is no longer
+ * needed.
  */
-function clearOldStoreClaim(originalValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
+function clearOldStoreClaim(inputValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
   const claimPath = dataClaimPaths[oldStore]
-  if (claimPath === undefined) return originalValues
-  const isDataLeaving = claimPath !== dataClaimPaths[newStore]
-  const isClaimEnabled = getDottedValue(originalValues, `${claimPath}.enabled`) === true
-  let values = originalValues
-  if (isDataLeaving && isClaimEnabled) values = withDottedValue(values, `${claimPath}.enabled`, undefined)
-  for (const key of dataClaimKeys) values = withDottedValue(values, `${claimPath}.${key}`, undefined)
+  if (claimPath === undefined) return inputValues
+  // SQLite and embedded etcd use the same claim. Between these two, step 3 writes the claim settings back.
+  const isClaimStillNeeded = claimPath === dataClaimPaths[newStore]
+  const isClaimEnabled = getDottedValue(inputValues, `${claimPath}.enabled`) === true
+  let values = inputValues
+  if (isClaimEnabled && !isClaimStillNeeded)
+    values = withDottedValue(values, `${claimPath}.enabled`, undefined)
+  for (const key of claimSettingKeys) values = withDottedValue(values, `${claimPath}.${key}`, undefined)
   return values
 }
 
@@ -166,23 +169,25 @@ function withStoreEnabled(values: JsonObject, storeId: Store): JsonObject {
 }
 
 /** SQLite allows only one control-plane pod, which has no use for a disruption budget. */
-function setUpSqlite(values: JsonObject, { originalValues, claimToCopy }: StoreChange): JsonObject {
-  if (!hasSeveralReplicas(originalValues)) return storeDataInControlPlaneClaim(values, claimToCopy)
+function setUpSqlite(values: JsonObject, { valuesBeforeChange, claimToCopy }: StoreChange): JsonObject {
+  if (!hasSeveralReplicas(valuesBeforeChange)) return storeDataInControlPlaneClaim(values, claimToCopy)
   const valuesWithOneReplica = withDottedValue(withoutDisruptionBudgets(values), replicasPath, undefined)
   return storeDataInControlPlaneClaim(valuesWithOneReplica, claimToCopy)
 }
 
 function setUpDeployedEtcd(values: JsonObject, change: StoreChange): JsonObject {
-  const { originalValues, oldClaimPath, claimToCopy, presetInput } = change
-  // During a migration to embedded etcd, the values configure both kinds of etcd. If the user then returns to
-  // the deployed etcd, its settings must not be overwritten.
-  const isEtcdAlreadyConfigured = isObject(getDottedValue(originalValues, etcdStatefulSetPath))
+  const { valuesBeforeChange, oldClaimPath, claimToCopy, presetInput } = change
+  // The values can already have settings for a deployed etcd, for example if the user cancels a migration
+  // from deployed to embedded etcd. We must not overwrite those settings.
+  const isEtcdAlreadyConfigured = isObject(getDottedValue(valuesBeforeChange, etcdStatefulSetPath))
   if (isEtcdAlreadyConfigured) {
-    // No claim settings move in this case, so restore the ones that were removed from the old store's claim.
+    // etcd keeps its own claim settings. So that the remembered ones are not lost, we put them back where
+    // they came from.
     return oldClaimPath ? copyClaimSettings(values, oldClaimPath, claimToCopy) : values
   }
 
-  const valuesWithMembers = hasSeveralReplicas(originalValues) ? withEtcdMembers(values, presetInput) : values
+  const needsSeveralMembers = hasSeveralReplicas(valuesBeforeChange)
+  const valuesWithMembers = needsSeveralMembers ? withEtcdMembers(values, presetInput) : values
   const valuesWithClaim = copyClaimSettings(valuesWithMembers, etcdClaimPath, claimToCopy)
   return copySchedulingToEtcd(valuesWithClaim)
 }
@@ -215,7 +220,7 @@ function copyClaimSettings(
   sourceClaim: Json | undefined,
 ): JsonObject {
   let values = inputValues
-  for (const key of dataClaimKeys) {
+  for (const key of claimSettingKeys) {
     values = withDottedValue(values, `${claimPath}.${key}`, getAtPath(sourceClaim ?? null, [key]))
   }
   return values

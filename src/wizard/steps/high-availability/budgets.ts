@@ -19,8 +19,8 @@ import type { ConfigCondition, FormState } from '../../form/step.ts'
 // protects: `vcluster`, `vcluster-etcd` or `coredns`.
 //
 // All host manifests share one text setting. To edit a single manifest, that text is split into items
-// (`KeyedItem`). The `key` of an item is the kind and name of its manifest, and `elements` holds just the
-// text of the manifest.
+// (`KeyedItem`). The `key` of an item is the kind and name of its manifest. Its `elements` are a list with a
+// single entry, the text of the manifest.
 
 const budgetPath = 'controlPlane.advanced.podDisruptionBudget'
 const enabledPath = `${budgetPath}.enabled`
@@ -30,7 +30,7 @@ const hostManifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
 const defaultMaxUnavailable = 1
 
-/** Tells the manifests of the budgets apart from other host manifests. */
+/** Says which items in the host manifests belong to this switch: those that are one of the budgets. */
 const budgetManifestOwnership: OwnedValues = {
   ownsItemByListPath: {
     [hostManifestsPath]: (item) => disruptionBudgetComponents.some((app) => isBudgetItem(item, app)),

@@ -11,8 +11,11 @@ import {
 import { getDottedValue } from '../../form/conditions.ts'
 import type { Lens, ConfigWithView } from '../../form/step.ts'
 
-// Calculates the amounts of the resource quota. The quota covers the whole namespace, so the virtual
-// cluster's own pods, volumes and Services use a part of it, and tenants get the rest.
+// Calculates the amounts of the resource quota, such as `requests.cpu: 10`. There are two calculations:
+// - The quota covers the whole namespace, so the virtual cluster's own pods, volumes and Services use a part
+//   of it. The `compute…Usage` functions measure such parts, and `buildRaisedQuota` makes room for them.
+// - When the user raises one amount in the form, "dependent amounts" must grow with it. For example, more
+//   pods need more Services. `setAmountAndDependents` does this.
 
 export const quotaAmountsPath = 'policies.resourceQuota.quota'
 
@@ -40,17 +43,14 @@ export type QuotaKey = keyof typeof defaultQuota
 
 const bytesPerGi = 2 ** 30
 
-/** An amount is raised if the virtual cluster itself uses more than this fraction of its default. */
-const maxOwnUsageFraction = 0.7
-
-/** Matches a whole number that is small enough to be exact in JavaScript, such as `50`. */
-const exactIntegerPattern = /^\d{1,15}$/
-
 const limitKeyByRequestKey: ReadonlyMap<QuotaKey, QuotaKey> = new Map([
   ['requests.cpu', 'limits.cpu'],
   ['requests.memory', 'limits.memory'],
   ['requests.ephemeral-storage', 'limits.ephemeral-storage'],
 ])
+
+/** Matches a whole number that is small enough to be exact in JavaScript, such as `50`. */
+const exactIntegerPattern = /^\d{1,15}$/
 
 /**
  * Lets a form field edit one amount of the quota. A dotted path cannot address an amount, because keys such
@@ -108,6 +108,8 @@ export function computeNodePortQuotaUsage(values: JsonObject): ReadonlyMap<Quota
   return new Map([['services.nodeports', suggestNodePortQuota(values, loadBalancerCount)]])
 }
 
+const maxOwnUsageFraction = 0.7
+
 /**
  * Returns Helm values that raise the quota where too little would be left for tenants. If the virtual cluster
  * itself uses more than 70% of a default amount, that usage is added to the amount. For example, a usage of 8
@@ -134,20 +136,52 @@ export function buildRaisedQuota(ownUsage: ReadonlyMap<string, number>): JsonObj
 }
 
 /**
- * Calculates the dependent amounts, which must grow when the user raises the pods, CPU or memory. For
- * example, more pods need more Services, and each pod gets default limits and ephemeral storage. An amount in
+ * Returns the quota with one amount changed, and with the dependent amounts recalculated. `changedKey` is
+ * never the key of a dependent amount, because the form has no fields for those.
+ */
+function setAmountAndDependents(
+  oldQuota: JsonObject,
+  changedKey: QuotaKey,
+  changedAmount: Json | undefined,
+): JsonObject {
+  let quota = withAmount(oldQuota, changedKey, changedAmount)
+  for (const [dependentKey, calculatedAmount] of computeDependentAmounts(quota)) {
+    // For example, the user raises `requests.cpu` to 50, but `limits.cpu` is only 30.
+    const isLimitTooLow =
+      dependentKey === limitKeyByRequestKey.get(changedKey) &&
+      isLimitBelowRequest(oldQuota[dependentKey], changedAmount)
+    // We keep an amount that the user has written by hand, unless it is a limit that is now too low.
+    const shouldKeepAmount = isWrittenByHand(oldQuota, dependentKey) && !isLimitTooLow
+    if (!shouldKeepAmount) quota = withAmount(quota, dependentKey, calculatedAmount)
+  }
+  return quota
+}
+
+/**
+ * Sets one amount in a copy of the quota. Undefined removes the amount, so that the chart default applies.
+ */
+function withAmount(quota: JsonObject, key: QuotaKey, amount: Json | undefined): JsonObject {
+  const newQuota: Record<string, Json> = { ...quota }
+  if (amount === undefined) delete newQuota[key]
+  else newQuota[key] = amount
+  return newQuota
+}
+
+/**
+ * Calculates the dependent amounts from the quota's pods, requested CPU and requested memory. An amount in
  * the result is undefined if its default is enough.
  */
 function computeDependentAmounts(quota: JsonObject): ReadonlyMap<QuotaKey, Json | undefined> {
   // 60 pods instead of the default 20 give the factor 3. A key that is not set gives 0, and raises nothing.
   const getGrowthFactor = (key: QuotaKey): number => toNumberOrZero(quota[key]) / getDefaultAmount(key)
   const podGrowth = getGrowthFactor('count/pods')
-  // A container's default memory limit is 512Mi. So the default 40Gi are enough for 80 pods, which is 4 times
-  // the default of 20 pods.
-  const memoryHeadroomFactor = 4
+  // Each pod gets a default memory limit of 512Mi. The default `limits.memory` of 40Gi is thus enough for 80
+  // pods, and only has to grow beyond that.
+  const podsInDefaultMemory = 80
+  const memoryGrowthForPods = toNumberOrZero(quota['count/pods']) / podsInDefaultMemory
   const factorByKey = new Map<QuotaKey, number>([
     ['limits.cpu', Math.max(getGrowthFactor('requests.cpu'), podGrowth)],
-    ['limits.memory', Math.max(getGrowthFactor('requests.memory'), podGrowth / memoryHeadroomFactor)],
+    ['limits.memory', Math.max(getGrowthFactor('requests.memory'), memoryGrowthForPods)],
     ['requests.ephemeral-storage', podGrowth],
     ['limits.ephemeral-storage', podGrowth],
     ['count/services', podGrowth],
@@ -160,36 +194,8 @@ function computeDependentAmounts(quota: JsonObject): ReadonlyMap<QuotaKey, Json 
   return amounts
 }
 
-/**
- * Returns the quota with one amount changed, and with the dependent amounts recalculated. An undefined amount
- * is removed, so that the chart default applies. `changedKey` is never a dependent amount, because the form
- * has no fields for those.
- */
-function setAmountAndDependents(
-  oldQuota: JsonObject,
-  changedKey: QuotaKey,
-  changedAmount: Json | undefined,
-): JsonObject {
-  const newQuota: Record<string, Json> = { ...oldQuota }
-  const setOrRemoveAmount = (key: QuotaKey, amount: Json | undefined): void => {
-    if (amount === undefined) delete newQuota[key]
-    else newQuota[key] = amount
-  }
-  setOrRemoveAmount(changedKey, changedAmount)
-
-  for (const [key, calculatedAmount] of computeDependentAmounts(newQuota)) {
-    // An amount that the user has set stays. The exception is a limit below the request that has just
-    // changed.
-    const isLimitOfChangedRequest = key === limitKeyByRequestKey.get(changedKey)
-    const wouldCapChangedRequest =
-      isLimitOfChangedRequest && isLimitBelowRequest(oldQuota[key], changedAmount)
-    if (wouldCapChangedRequest || !isSetByUser(oldQuota, key)) setOrRemoveAmount(key, calculatedAmount)
-  }
-  return newQuota
-}
-
-/** A dependent amount counts as set by the user if it differs from what the wizard would calculate. */
-function isSetByUser(quota: JsonObject, dependentKey: QuotaKey): boolean {
+/** A dependent amount counts as written by hand if it differs from what the wizard would calculate. */
+function isWrittenByHand(quota: JsonObject, dependentKey: QuotaKey): boolean {
   const amount = quota[dependentKey]
   return amount !== undefined && !isSameJson(amount, computeDependentAmounts(quota).get(dependentKey))
 }
