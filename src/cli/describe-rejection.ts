@@ -14,6 +14,7 @@ export function describeRejection(
   rejection: Pick<RejectedValues, 'message' | 'path' | 'line' | 'column' | 'more'>,
   findSpan: (path: Path) => FileSpan | null = () => null,
 ): string[] {
+  // Only a YAML syntax error has a position of its own, and such an error is the only reason.
   const { line, column } = rejection
   if (line !== undefined && column !== undefined) {
     return [`${fileName}:${line}:${column}: ${stripLineAndColumnPrefix(rejection.message)}`]

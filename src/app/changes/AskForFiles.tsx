@@ -81,13 +81,14 @@ async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   const runningRelease = config.cluster.previous
   if (!clusterInFiles || !runningRelease) return false
 
-  // Read the installer and the values from the files. The last two arguments are fallbacks for details of the
-  // installer that the files do not state.
+  // Only the installer and the values are taken from the files. If the files do not state a detail of the
+  // installer, the current release and installer fill it in.
+  const fallbackInstallerId = resolveInstaller(config).tool
   const { installer, values: valuesInFiles } = buildPreviousRelease(
     clusterInFiles.importedRelease,
     runningRelease.chart,
     config.release,
-    resolveInstaller(config).tool,
+    fallbackInstallerId,
   )
   const previous = { ...runningRelease, installer, values: valuesInFiles, label: clusterInFiles.uniqueLabel }
 

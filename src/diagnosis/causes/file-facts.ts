@@ -21,7 +21,10 @@ export interface ValuesFileFacts {
   readonly chartVersion: string | null
   /** For an error about a missing RBAC permission: whether the rendered roles grant that permission. */
   readonly isDeniedPermissionRendered: boolean | null
-  /** A cause can name a lint rule. These are the named rules that report the setting in the error message. */
+  /**
+   * The IDs of the lint rules that confirm a cause. Such a rule is named by a possible cause of the error,
+   * and has a finding at the setting that the error message names.
+   */
   readonly violatedRuleIds: readonly string[]
   /**
    * Returns the dotted path of the equivalent setting of the faulty component, or null if there is none.
@@ -33,13 +36,6 @@ export interface ValuesFileFacts {
 }
 
 type ValuesAnalysis = NonNullable<DiagnosisInput['valuesAnalysis']>
-
-const objectKindsByPolicy = { limitRange: 'LimitRange', resourceQuota: 'ResourceQuota' } as const
-
-/** Matches `0.36`, `v0.36.1` and `0.36.1-rc.1`. A file may have a range or a variable instead. */
-const chartVersionPattern = /^v?0\.\d+(?:\.\d+)?(?:-|$)/
-/** Matches `team-a-etcd` and `team-a-etcd-0`. */
-const etcdObjectNamePattern = /-etcd(?:-\d+)?$/
 
 export function collectValuesFileFacts(investigation: ProblemInvestigation): ValuesFileFacts {
   const { input, problemDetails, diagnosedCluster, outputWithClusters, referenceData } = investigation
@@ -101,6 +97,8 @@ export function adaptConditionPaths(
   return adaptedConditions
 }
 
+const objectKindsByPolicy = { limitRange: 'LimitRange', resourceQuota: 'ResourceQuota' } as const
+
 /**
  * Returns the effective values with each `enabled: auto` of a policy replaced: by true if the chart renders
  * the policy's object, and otherwise by false. If there are no manifests to look at, `auto` stays.
@@ -116,6 +114,9 @@ function resolveAutoPolicies({ effectiveValues, manifests }: ValuesAnalysis): Js
   }
   return resolvedValues
 }
+
+/** Matches `0.36`, `v0.36.1` and `0.36.1-rc.1`. A file may have a range or a variable instead. */
+const chartVersionPattern = /^v?0\.\d+(?:\.\d+)?(?:-|$)/
 
 /** Returns the chart version that the user gave, unless the error is about a different virtual cluster. */
 function findChartVersion({ input, diagnosedCluster }: ProblemInvestigation): string | null {
@@ -136,6 +137,9 @@ function listViolatedRuleIds(
     .filter(({ paths }) => paths.some((path) => isPathPrefix(settingPath, path)))
     .map(({ rule }) => rule)
 }
+
+/** Matches `team-a-etcd` and `team-a-etcd-0`. */
+const etcdObjectNamePattern = /-etcd(?:-\d+)?$/
 
 /**
  * Returns the component to which an object belongs, which is its `role`. If the role is unknown, an object

@@ -222,8 +222,8 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   {
     id: 'private-nodes-conflict',
     rankedAs: 'startup-failure',
-    // "is not supported" has a plain-text pattern of its own on purpose: only for such a pattern is it
-    // certain that it is also tried on messages that wrap over several lines.
+    // The second pattern looks redundant, but is needed for a message that wraps over several lines. Only a
+    // pattern of plain text is certain to be tried on such a message.
     patterns: [/is (not|only) supported in private nodes mode/, /is not supported in private nodes mode/],
     meaning: 'This setting does not work together with private nodes.',
     causes: [

@@ -32,10 +32,6 @@ import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
 // - `HelmRelease chart`, `HelmRelease source`: the HelmChart and the repository of the HelmRelease.
 // - `Application chart`, `Application files`: a chart source and a Git source of the Application.
 
-/** An object without a namespace is assumed to be in the usual namespace of its tool. */
-const defaultArgoNamespace = 'argocd'
-const defaultFluxNamespace = 'flux-system'
-
 const applicationTemplatePath = ['spec', 'template']
 
 /** The fields that say which object an `InstallerObject` stands for. */
@@ -82,8 +78,9 @@ export function readInstallerObjectsInDocument(
   for (const otherObject of otherObjects) objectStore.add(otherObject)
 
   // If the object is embedded in a document such as a ResourceSet, that document is its owner.
-  const isEmbedded = objectPath.length > 0 && isTracedMap(document) && isSupportedKind(document)
-  const ownerObjects = isEmbedded ? convertOwnerWithoutFluxSources(document) : []
+  const isEmbedded = objectPath.length > 0
+  const isDocumentOwner = isEmbedded && isTracedMap(document) && isSupportedKind(document)
+  const ownerObjects = isDocumentOwner ? convertOwnerInDocument(document) : []
 
   const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, applicationTemplatePath) : null
   if (template) return [...convertApplicationSet(object, template), ...ownerObjects]
@@ -103,10 +100,11 @@ function convertApplicationSet(applicationSet: TracedMap, template: TracedMap): 
     contentPath: applicationTemplatePath,
     isOwner: false,
   })
-  return [...templateObjects, ...convertOwnerWithoutFluxSources(applicationSet)]
+  return [...templateObjects, ...convertOwnerInDocument(applicationSet)]
 }
 
-function convertOwnerWithoutFluxSources(owner: TracedMap): readonly InstallerObject[] {
+/** Converts an owner that is read without its repository. Its Flux sources are not looked up. */
+function convertOwnerInDocument(owner: TracedMap): readonly InstallerObject[] {
   return convertWithSources({ object: owner, sources: [] }, { isOwner: true })
 }
 
@@ -150,9 +148,13 @@ function convertFluxSourceChain(
     const isOciChart = kind === 'OCIRepository' && chainStart.kind === 'HelmRelease'
     const fieldRoles = isOciChart ? ociChartFieldRoles : findFieldRoles(kind)
     if (!fieldRoles) break
-    const previousInChain = convertedSources.at(-1) ?? chainStart
-    // The field in which the previous object names this source, such as `spec.sourceRef`.
-    const referringFieldPath = findSourceReferenceField(previousInChain.content)?.join('.') ?? ''
+    // Record which field names this source, such as `spec.sourceRef`, and the pairing key of the object that
+    // has this field.
+    const referrer = convertedSources.at(-1) ?? chainStart
+    const referringField = {
+      key: referrer.pairingKey,
+      field: findSourceReferenceField(referrer.content)?.join('.') ?? '',
+    }
     const keySuffix = kind === 'HelmChart' ? 'chart' : 'source'
     convertedSources.push({
       kind,
@@ -160,7 +162,7 @@ function convertFluxSourceChain(
       pairingKey: `${chainStart.pairingKey} ${keySuffix}`,
       fieldRoles,
       content: source,
-      referringField: { key: previousInChain.pairingKey, field: referringFieldPath },
+      referringField,
     })
   }
   return convertedSources
@@ -214,6 +216,10 @@ function findChartOfSource(source: TracedMap): string | null {
   const repositoryUrl = getStringOrEmpty(source, ['repoURL'])
   return repositoryUrl.startsWith('oci://') ? repositoryUrl : null
 }
+
+/** An object without a namespace is assumed to be in the usual namespace of its tool. */
+const defaultArgoNamespace = 'argocd'
+const defaultFluxNamespace = 'flux-system'
 
 /**
  * Returns a key such as `Kustomization flux-system/apps`. A FluxInstance gets the key of the Kustomization

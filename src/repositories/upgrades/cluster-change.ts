@@ -42,14 +42,16 @@ export function computeFilesForNextUpgrade(
   allClusters: readonly AssessedCluster[],
   chosenCluster: UpgradableCluster,
 ): Promise<EditedFilesResult> {
-  const chosenLineKey = findVersionLineKey(chosenCluster)
+  const chosenVersionLine = findVersionLineKey(chosenCluster)
   const clustersOnLine =
-    chosenLineKey === null
+    chosenVersionLine === null
       ? [chosenCluster]
-      : allClusters.filter(isUpgradable).filter((cluster) => findVersionLineKey(cluster) === chosenLineKey)
+      : allClusters
+          .filter(isUpgradable)
+          .filter((cluster) => findVersionLineKey(cluster) === chosenVersionLine)
   const clustersToUpgrade = clustersOnLine.filter((cluster) => {
     const isChosen = cluster.uniqueLabel === chosenCluster.uniqueLabel
-    return isChosen || !isExcludedByVersionConflict(cluster, clustersOnLine)
+    return isChosen || !losesVersionConflict(cluster, clustersOnLine)
   })
   return computeEditedFiles(openedFiles, clustersToUpgrade.map(toDesiredState))
 }
@@ -63,9 +65,7 @@ export async function computeFilesForReadyUpgrades(
   allClusters: readonly AssessedCluster[],
 ): Promise<{ readonly files: readonly ChangedFile[]; readonly leftOut: readonly string[] }> {
   const readyClusters = allClusters.filter(isUpgradable).filter(({ needsDecision }) => !needsDecision)
-  const clustersToUpgrade = readyClusters.filter(
-    (cluster) => !isExcludedByVersionConflict(cluster, readyClusters),
-  )
+  const clustersToUpgrade = readyClusters.filter((cluster) => !losesVersionConflict(cluster, readyClusters))
   // An edit is blocked if it would also change a cluster that is not ready, as with a shared version line.
   const { changedFiles, blockedClusterEdits } = await computeEditedFiles(
     openedFiles,
@@ -92,8 +92,8 @@ export function groupBySharedVersion(
   const noVersionLine = ''
   const clustersByLine = groupItems(allClusters, (cluster) => findVersionLineKey(cluster) ?? noVersionLine)
   const groupsByCluster = new Map<AssessedCluster, readonly AssessedCluster[]>()
-  for (const [lineKey, clustersOnLine] of clustersByLine) {
-    const isShared = lineKey !== noVersionLine && clustersOnLine.length > 1
+  for (const [versionLine, clustersOnLine] of clustersByLine) {
+    const isShared = versionLine !== noVersionLine && clustersOnLine.length > 1
     if (!isShared) continue
     for (const cluster of clustersOnLine) groupsByCluster.set(cluster, clustersOnLine)
   }
@@ -115,8 +115,8 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
     unreadableValuesNotes: blockersWithUnreadableValues.map(({ text }) => text),
     installerReport: cluster.installerReport,
   }
-  // The pull request must not show values from a Secret. If the release has any, its changed files are marked
-  // so that their lines are left out. The mark is either true or undefined, so false becomes undefined.
+  // The pull request must not show values from a Secret. The lines of a file are left out if the file has
+  // this mark, whose type allows only true or undefined.
   const hasValuesFromSecret = cluster.importedRelease.hasValuesFromSecret || undefined
   const changedFiles = editResult.changedFiles.map((file) => ({ ...file, hasValuesFromSecret }))
   return formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
@@ -132,9 +132,9 @@ function listMarkdownNotes(
 ): readonly string[] {
   const notes: string[] = []
   if (versionFromComment) notes.push(describeVersionFromComment(versionFromComment))
-  // The instructions for manual edits could show values from a Secret, so a note replaces them. This is done
-  // only if no file changes. Otherwise `formatPullRequestComment` adds the same note, and the instructions
-  // stay.
+  // If values come from a Secret, a note must say that lines are left out. `formatPullRequestComment` adds
+  // that note if there is a changed file. Without one, the note is added here, in place of the manual
+  // instructions.
   if (importedRelease.hasValuesFromSecret && changedFiles.length === 0) {
     notes.push(t`The changed lines are left out, because some values come from a Secret.`)
   } else {
@@ -156,29 +156,30 @@ function findVersionLineKey({ tracedCluster }: AssessedCluster): string | null {
 }
 
 /**
- * Checks whether a cluster must be left out, because another cluster needs a different version on the same
- * version line. Only a cluster that nothing installs gives way in such a conflict.
+ * Checks whether a cluster must skip its upgrade in favour of another cluster. Two clusters conflict if they
+ * share a version line, but need different versions. If one of them is unused, such as an overlay that no
+ * installer applies, the unused one loses.
  */
-function isExcludedByVersionConflict(
+function losesVersionConflict(
   cluster: UpgradableCluster,
   upgradingClusters: readonly UpgradableCluster[],
 ): boolean {
-  if (mayBeInstalled(cluster)) return false
+  if (!isUnused(cluster)) return false
   const versionLine = findVersionLineKey(cluster)
   if (versionLine === null) return false
-  return upgradingClusters.some(
+  const clustersInUse = upgradingClusters.filter((other) => !isUnused(other))
+  return clustersInUse.some(
     (other) =>
-      mayBeInstalled(other) &&
-      other.nextUpgrade.version !== cluster.nextUpgrade.version &&
-      findVersionLineKey(other) === versionLine,
+      other.nextUpgrade.version !== cluster.nextUpgrade.version && findVersionLineKey(other) === versionLine,
   )
 }
 
 /**
- * Checks whether an installer was found, or may be in a part of the repository that was not evaluated (null).
+ * Checks whether it is certain that nothing installs a cluster. `isInstallerFound` is null if that is
+ * unknown.
  */
-function mayBeInstalled({ isInstallerFound }: AssessedCluster): boolean {
-  return isInstallerFound !== false
+function isUnused({ isInstallerFound }: AssessedCluster): boolean {
+  return isInstallerFound === false
 }
 
 function toDesiredState({

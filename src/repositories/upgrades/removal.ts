@@ -13,10 +13,14 @@ import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.
 
 // Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git.
 //
-// That depends on the chain of objects that install the cluster. A chain is listed from the inside out: for
-// example, a HelmRelease, the Kustomization that applies the HelmRelease, and a root Kustomization that
-// applies the first Kustomization. The "owner" of an object is the next object in the chain. An owner
-// "prunes" if it deletes the objects that have disappeared from Git.
+// That depends on the "chain" of objects that install the cluster, which is its `gitOpsOwners`. A chain is
+// listed from the inside out. For example, it has a HelmRelease, the Kustomization that applies the
+// HelmRelease, and a root Kustomization that applies the first Kustomization. The "owner" of an object is the
+// next object in the chain. An owner "prunes" if it deletes the objects that have disappeared from Git.
+//
+// An "obstacle" is any outcome other than `uninstalled`. It names the object that stops the deletion. The
+// kind `kept` stops it for certain. With any other kind, such as waiting for a manual sync, the deletion may
+// still happen.
 
 /** What a commit does to one object of the chain. */
 interface ObjectChange {
@@ -63,8 +67,8 @@ export function predictOutcomeOfMove(
     if (hasMoved) return { oldObject, newObject: null }
     const updatedObject = findObjectAfterChange(oldObject, cluster, oldSnapshot, newSnapshot)
     if (!updatedObject) return { oldObject, newObject: null }
-    // Flux may apply the commit before the owner gets its new spec. So if one commit both moves the cluster
-    // and sets `prune: false`, the old spec may still prune the cluster.
+    // The object remains, but Flux may apply the commit before the object gets its new spec. So an object
+    // that pruned before the commit may prune once more, even if the commit sets `prune: false`.
     const wasPruning = findObstacleToPruning(oldObject) === null
     return { oldObject, newObject: wasPruning ? oldObject : updatedObject }
   })
@@ -72,30 +76,31 @@ export function predictOutcomeOfMove(
 }
 
 /**
- * Decides whether the virtual cluster is uninstalled. That takes two things:
+ * Decides whether the virtual cluster is uninstalled. Returns null for an empty chain. An uninstall takes two
+ * things:
  * 1. The owner of the outermost removed object prunes.
  * 2. Each removed object passes the deletion on to the object that it has installed.
- *
- * An "obstacle" is an outcome that explains why one of these fails. Returns null for an empty chain.
  */
 function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null {
   const chain = changes.map(({ oldObject }) => oldObject)
-  const [innermostObject] = chain
-  if (!innermostObject) return null
-  // If an object is removed, all objects further inside count as removed too.
+  const innermostObject = chain[0]
+  const outermostObject = chain.at(-1)
+  if (!innermostObject || !outermostObject) return null
+
+  // If an object is removed, all objects further inside count as removed too. So the chain splits into a
+  // removed inner part and a remaining outer part.
   const removedCount = changes.findLastIndex(({ newObject }) => newObject === null) + 1
-  const remainingOwner = changes[removedCount]?.newObject
+  const [firstRemaining] = changes.slice(removedCount)
+  const remainingOwner = firstRemaining?.newObject
   // If the whole chain is removed, no owner is left that could delete the outermost object.
-  const outermostObject = chain.at(-1) ?? innermostObject
   const ownerObstacle: RemovalOutcome | null = remainingOwner
     ? findObstacleToPruning(remainingOwner)
     : { kind: 'unowned', decidingObject: outermostObject }
 
   const obstacles = listObstaclesOfRemovedObjects(chain, removedCount)
   if (ownerObstacle) obstacles.unshift(ownerObstacle)
-  // Only a `kept` obstacle keeps the cluster for certain, so it wins over all other kinds.
-  const decisiveObstacle = obstacles.find(({ kind }) => kind === 'kept') ?? obstacles[0]
-  return decisiveObstacle ?? { kind: 'uninstalled', decidingObject: innermostObject }
+  const certainObstacle = obstacles.find(({ kind }) => kind === 'kept')
+  return certainObstacle ?? obstacles[0] ?? { kind: 'uninstalled', decidingObject: innermostObject }
 }
 
 /**

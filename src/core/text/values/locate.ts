@@ -49,11 +49,11 @@ function findLongestMatch(roots: readonly YamlNode[], path: Path): readonly Yaml
 
 /**
  * Returns the range from the key to the end of the value. A list item has no key, so its range starts at its
- * value. The parser gives an empty value the offset -1; `Math.max` then gives an empty range at the key or
- * dash.
+ * value. If the value is empty, the range is empty and lies at the key or dash.
  */
 function getChildRange(child: YamlChild): OffsetRange {
   const { keyNode, value } = child
+  // The parser gives an empty value the offset -1, which both calls of `Math.max` discard.
   const start = keyNode ? keyNode.startAfterAnchorAndTag : Math.max(child.start, value.unquotedStart)
   return { start, end: Math.max(start, value.unquotedEnd) }
 }

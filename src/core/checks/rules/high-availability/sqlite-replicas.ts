@@ -20,7 +20,7 @@ const lastMinorWithoutReplicaCheck = 20
 export const sqliteReplicasRule: Rule = {
   id: 'ha-sqlite-replicas',
   alsoInDeploymentModes: ['standalone', 'docker'],
-  severity: (context) => (hasExternalStoreFromOldChart(context) ? 'warning' : 'error'),
+  severity: (context) => (hasUndeclaredStoreBefore020(context) ? 'warning' : 'error'),
   // If several backing stores are enabled, it is unclear which is used, so the rule does not apply.
   hiddenIfSeveralEnabled: 'backing-stores',
   hidesAllFindingsOf: [
@@ -47,7 +47,7 @@ export const sqliteReplicasRule: Rule = {
     const canShareExternalStore =
       hasUndeclaredExternalStore(context) && chartMinor === lastMinorWithoutReplicaCheck
     if (canShareExternalStore) return []
-    if (hasExternalStoreFromOldChart(context)) return [reportExternalStoreFromOldChart(controlPlaneReplicas)]
+    if (hasUndeclaredStoreBefore020(context)) return [reportUndeclaredStoreBefore020(controlPlaneReplicas)]
     const isHostless = Boolean(deploymentMode)
     if (isHostless) return [reportReplicasWithoutPods(controlPlaneReplicas)]
     const message = describeSqliteReplicas(context)
@@ -91,11 +91,11 @@ function hasUndeclaredExternalStore({ topology }: RuleContext): boolean {
 }
 
 /** Checks for an undeclared external store in values that were converted from a chart before 0.20. */
-function hasExternalStoreFromOldChart(context: RuleContext): boolean {
+function hasUndeclaredStoreBefore020(context: RuleContext): boolean {
   return Boolean(context.convertedFromDistro) && hasUndeclaredExternalStore(context)
 }
 
-function reportExternalStoreFromOldChart(replicas: number): RawFinding {
+function reportUndeclaredStoreBefore020(replicas: number): RawFinding {
   return {
     paths: [valuePaths.controlPlaneReplicas],
     message: t`Before an upgrade to 0.21, the store of k3s must be in backingStore. Otherwise, all ${replicas} replicas exit at startup.`,
@@ -125,7 +125,7 @@ function describeSqliteReplicas(context: RuleContext): string {
 /** Offers three fixes, the most likely one as the main fix: deployed etcd, embedded etcd, or one replica. */
 function buildStoreOrReplicaFixes(context: RuleContext): Pick<RawFinding, 'fix' | 'alternatives'> {
   const { topology, runningCluster, values } = context
-  // The declared store is SQLite here, so the only store that can be enabled is SQLite itself.
+  // The rule has found SQLite as the store. So `enabledStores` is either empty, or has only SQLite.
   const unsetExplicitSqliteEdits = topology.enabledStores.map((store) =>
     editValue.unset(storeEnabledPaths[store]),
   )
