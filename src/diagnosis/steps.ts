@@ -80,7 +80,8 @@ function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext)
   const indexAfterLastEdit = steps.findLastIndex(editsValues) + 1
   const instructionsUpToEdit = steps.slice(0, indexAfterLastEdit).flatMap(expand)
   const laterInstructions = steps.slice(indexAfterLastEdit).flatMap(expand)
-  // Commands that follow the edit prepare the cluster for the new values, so they must run first.
+  // The values are normally applied right after the edit. But if later steps have commands, those prepare the
+  // cluster for the new values, and must run first.
   const hasPreparingCommands = laterInstructions.some(({ commands }) => commands.length > 0)
   if (hasPreparingCommands) return [...instructionsUpToEdit, ...laterInstructions, ...applyInstructions]
   return [...instructionsUpToEdit, ...applyInstructions, ...laterInstructions]

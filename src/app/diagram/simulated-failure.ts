@@ -45,8 +45,8 @@ export function useSimulatedFailure(installation: InstallationModel | null): Fai
       useWhatIfState.setState({ failure: newFailure })
       return
     }
-    // A selection beside the form begins a new simulation. The previous one may have been about a real outage
-    // of a node, so the name of that node is cleared.
+    // A selection beside the form begins a new simulation. The previous simulation may have been opened for a
+    // node that has really failed, so `realFailedNodeName` is cleared.
     useWhatIfState.setState({ failure: newFailure, realFailedNodeName: null, returnViewId: currentPageId })
   }
 

@@ -43,24 +43,30 @@ export { readPresetCardAnswers } from '../steps/start/preset-guarantees.ts'
 export function performAction(config: Config, action: Action, environment: ActionEnvironment): Config {
   const patch = 'patch' in action ? resolvePatch(action, config) : {}
   const newConfig = runActionHandler(config, action, patch, environment)
+  return settlePurpose(config, newConfig, action, patch)
+}
 
-  // Opening a file (which sets `patch.start`), editing the Purpose field (`cluster.intent`) and choosing a
-  // team's values all state the purpose.
-  const isPurposeStated = Boolean(patch.start || patch.cluster?.intent) || action.type === 'team'
+/**
+ * Decides the purpose after an action. The wizard guesses the purpose from the values until the user states
+ * it, but that guess must not change as a side effect. For example, "Highly available" stays production after
+ * a switch to SQLite.
+ */
+function settlePurpose(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
+  const opensFile = Boolean(patch.start)
+  const editsPurposeField = Boolean(patch.cluster?.intent)
+  const isPurposeStated = opensFile || editsPurposeField || action.type === 'team'
   if (isPurposeStated) return markPurposeAsUserChosen(newConfig)
 
-  // Any other action must not change the purpose as a side effect. For example, "Highly available" stays
-  // production after a switch to SQLite, although the new values suggest development. Only a new starting
-  // point brings its own purpose.
   const isStartingPointAnswer = action.type === 'answer' && action.question === presetQuestion.id
-  const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== config.start.presetId
-  return preventPurposeSideEffect(config, newConfig, { hasNewStartingPoint })
+  const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== oldConfig.start.presetId
+  // This keeps the old purpose, or takes that of the new starting point.
+  return preventPurposeSideEffect(oldConfig, newConfig, { hasNewStartingPoint })
 }
 
 /** Lists the charts that must be loaded before an action is performed. */
 export function listRequiredCharts(config: Config, action: Action): readonly string[] {
   if (action.type === 'answer') {
-    const { question, answer } = resolveDelegation(config, action)
+    const { question, answer } = resolveQuestionAndAnswer(config, action)
     return question.listRequiredCharts?.(config, answer) ?? []
   }
   if (action.type !== 'edit' && action.type !== 'fix') return []
@@ -102,34 +108,41 @@ function runActionHandler(
   }
 }
 
+/**
+ * Applies an answer. The normal way is `changeAnswerWithRebase`, which changes the answer and can also undo
+ * it cleanly: answering A, answering B and taking back A gives the same result as B alone. Two special cases
+ * come first.
+ */
 function handleAnswer(config: Config, action: AnswerAction, environment: ActionEnvironment): Config {
-  // An action names its question either by an ID, or by the question's entry in a wizard step. A question
-  // with an ID can have the function `applyCombinedAnswer`, which answers several questions at once.
+  // Special case 1: the answer also answers other questions. For example, choosing EKS also switches from
+  // Standalone to a host cluster. Only the questions that actions name by an ID can do that.
   if (typeof action.question === 'string') {
     const { applyCombinedAnswer } = getQuestionById(action.question)
     if (applyCombinedAnswer) return applyCombinedAnswer(config, action.answer, environment)
   }
 
-  const { question, answer } = resolveDelegation(config, action)
+  const { question, answer } = resolveQuestionAndAnswer(config, action)
   const formState = buildFormState(config, environment)
-  // Repeating the current answer normally does nothing. The exception is an outdated answer, whose settings
-  // the user has edited since. Repeating that answer writes its settings again.
+  // Special case 2: the user has edited the settings of the current answer, and now picks that answer again.
+  // Its settings are then written again.
   const isRepeatingOutdatedAnswer =
     question.isAnswerOutdated?.(formState) && question.read(formState) === answer
   if (isRepeatingOutdatedAnswer) {
     const rewrittenConfig = question.applyAnswer(formState, answer, environment)
     return updateSetUps(config, rewrittenConfig, environment)
   }
-  // If the user takes an earlier answer back, the answers given since then are replayed, as in a Git rebase.
+
   return changeAnswerWithRebase(config, question, answer, environment)
 }
 
 /**
- * Returns the question and the answer that an action comes down to. Some questions pass their answers on to
- * another question. For example, the questions `distro` and `chart` pass theirs on to one question for both,
- * where the answer `k3s` becomes `k3s@0.32`.
+ * Returns the question of an action and its answer. The action has either the ID of the question, or its
+ * entry in a wizard step.
+ *
+ * A question may delegate to another one. For example, the questions about the distribution and about the
+ * chart version delegate to one question about both, where the answer `k3s` becomes `k3s@0.32`.
  */
-function resolveDelegation(
+function resolveQuestionAndAnswer(
   config: Config,
   action: AnswerAction,
 ): { readonly question: Question; readonly answer: string } {

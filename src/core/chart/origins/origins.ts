@@ -67,7 +67,10 @@ function producesField({ role }: SettingTrace): boolean {
   return role === 'value' || role === 'presence'
 }
 
-/** A container image depends on 5 settings, which must all fit. A longer list would consist of guesses. */
+/**
+ * This leaves room for a container image, which depends on 5 settings. A longer list would consist of
+ * guesses.
+ */
 const maxSettingsPerField = 6
 
 /** Selects the traces to show for one field, the most relevant first. */

@@ -61,8 +61,8 @@ export interface Rule {
    */
   readonly isSkippedIfPlatformChoosesStore?: true
   /**
-   * Set if the rule must know which backing store or distribution is used. The rule then does not apply if
-   * several are enabled.
+   * Set if the rule must know which backing store or distribution is used. Its findings are then hidden if
+   * the values enable several.
    */
   readonly hiddenIfSeveralEnabled?: 'backing-stores' | 'distributions'
   /**

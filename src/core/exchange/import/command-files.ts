@@ -7,8 +7,8 @@ import { getBaseName } from '../../text/basics.ts'
 
 // Finds the content of a values file that a shell command names (`-f values.yaml`) in the script or guide
 // around the command. Two terms are used here:
-// - A "write" is content that we can read: a here-document, the quoted string of an `echo`, or a code block
-//   of a guide. One write creates the file (`>`), and others may append to it (`>>`).
+// - A "write" (`InlineFileContent`) is content that we can read: a here-document, the quoted string of an
+//   `echo`, or a code block of a guide. One write creates the file (`>`), and others may append to it (`>>`).
 // - An "edit" is a line that changes a file, such as `sed -i`. We do not evaluate edits, and only warn.
 //
 // Line indices start at 0. The `firstLineIndex` of a write is the first line of its content.

@@ -34,6 +34,7 @@ function readVariablesAndLocals(text: string): TerraformValuesByName {
     } else if (attributes['default'] !== undefined) {
       valuesByName.set(`var.${variableName}`, attributes['default'])
     }
+    // The parser returns an expression such as `set(string)` as a text in `${…}`.
     const hasSetType = attributes['type'] === '${set(string)}'
     if (hasSetType) valuesByName.set(`set.var.${variableName}`, true)
   }
@@ -131,6 +132,7 @@ export function resolveWholeValueReferences(
     return knownValue
   }
   const resolvedValue = resolve(expression)
+  // If the result is a list, each of its items may be a reference too.
   return Array.isArray(resolvedValue) ? (resolvedValue as readonly Json[]).map(resolve) : resolvedValue
 }
 
