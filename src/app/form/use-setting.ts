@@ -19,6 +19,10 @@ import { buildSettingFieldName, createUnmountedSettingField } from './setting-fi
 // - The "value" is what the config stores for that content. Valid content is stored at each keystroke.
 // - The form keeps what the user has typed, and validates it. `discardInput` makes the form forget that
 //   input, so that the control shows the value from the config again.
+//
+// Because each keystroke is stored, the value from before the edit is remembered. It comes back in two cases:
+// - The content becomes invalid. Typing `50 GB` stores `50` on the way, and that `50` must not stay.
+// - The content means the same as before. The number `2` must not become the string `"2"`.
 
 /** What a control needs to show and edit a setting. */
 interface SettingInput<Content> {
@@ -47,9 +51,6 @@ interface FormFieldOptions<Content> extends ControlCodec<Content> {
   readonly valueBeforeEditRef: React.RefObject<Json | undefined>
 }
 
-/** Matches the name of a flag (`--v`) or of an environment variable (`TZ`). */
-const flagOrVariablePattern = /^(?:--|[A-Z]+$)/
-
 export function useSettingInput<Content>(
   setting: ChartSetting,
   codec: ControlCodec<Content>,
@@ -58,8 +59,6 @@ export function useSettingInput<Content>(
   const editedSetting: EditedSetting = { setting, entry }
   const { toContent } = codec
   const contentParser = useContentParser(editedSetting, codec)
-  // The value from before the user began to type. It is restored if the typed text becomes invalid, or if the
-  // text means the same as that value.
   const valueBeforeEditRef = useRef(readConfigValue(editedSetting))
   const formField = useFormField(editedSetting, { toContent, contentParser, valueBeforeEditRef })
   const fieldState = useField(formField, toContent)
@@ -80,10 +79,11 @@ export function useSettingInput<Content>(
     // A control may change without a focus event.
     if (isShowingConfigValue) rememberValueBeforeEdit()
     fieldState.onChange(newContent)
-    // The user may type the same invalid value that the values file already has. That changes nothing, so the
-    // form should not keep it as invalid input.
+    // The values file itself may have an invalid value. If the user types that same value again, nothing has
+    // changed, so the input is discarded.
     const isSameAsBeforeEdit = newContent === toContent(valueBeforeEditRef.current)
-    if (isSameAsBeforeEdit && findFirstIssue(contentParser, newContent)) discardInput(formField.name)
+    const isSameInvalidValue = isSameAsBeforeEdit && findFirstIssue(contentParser, newContent)
+    if (isSameInvalidValue) discardInput(formField.name)
   }
 
   function onReset(): void {
@@ -139,14 +139,11 @@ function useFormField<Content>(
   const stepId = use(StepIdContext)
   const name = buildSettingFieldName(setting.path, entry)
   const path = buildFieldPath(editedSetting)
-  // The form can also handle a field whose control is not on the page. `isShown` and `writeSuggestion` work
-  // the same way for both, so they are reused from there.
+  // `isShown` tells whether the step has this field. `writeSuggestion` stores a proposed text, such as
+  // `50Gi`. Both work without a control on the page, which is what "unmounted" means.
   const { isShown, writeSuggestion } = createUnmountedSettingField(name, path, stepId)
 
-  /**
-   * If the input means the same as before the edit, keeps the value as it was written: `2` does not become
-   * `"2"`.
-   */
+  /** Returns the value from before the edit if `newValue` means the same, and otherwise `newValue`. */
   function keepOriginalSpelling(newValue: Json | undefined): Json | undefined {
     const originalValue = valueBeforeEditRef.current
     // Null and an unset value both appear as an empty field. An emptied field unsets the value, and does not
@@ -167,15 +164,17 @@ function useFormField<Content>(
     schema: contentParser,
     read: (state) => readField(entry, setting, state),
     write: (value) => buildSetActionIfChanged(editedSetting, keepOriginalSpelling(value)),
-    // Typing `50 GB` stores `50` on the way. Once the text is invalid, the earlier value comes back.
+    // The form calls this when the content becomes invalid.
     undoPartialValue: () => buildSetActionIfChanged(editedSetting, valueBeforeEditRef.current),
   }
 }
 
+/** Matches the name of a flag (`--v`) or of an environment variable (`TZ`). */
+const flagOrVariablePattern = /^(?:--|[A-Z]+$)/
+
 /**
- * Returns the path of the setting. For a field that edits one flag or variable of a list, its name is
- * appended, as in `extraArgs`, `--v`. A link to that flag then leads to this field, and not to the whole
- * list.
+ * Returns the path by which links find this field. That is usually the path of the setting. If the field
+ * edits one flag or variable of a list, its name is appended: `[…, 'extraArgs', '--v']`.
  */
 function buildFieldPath({ setting, entry: { lens } }: EditedSetting): Path {
   const editsFlagOrVariable = lens && flagOrVariablePattern.test(lens.partName)

@@ -44,11 +44,6 @@ interface Hunk {
   readonly startLineNumber: number
 }
 
-const commentOrBlankPattern = /^\s*(#|$)/
-/** Matches a line that only opens a block, such as `etcd:`. */
-const blockStartPattern = /:\s*$/
-const listIndexPattern = /^\d+$/
-
 /**
  * Compares two values files line by line.
  *
@@ -131,6 +126,8 @@ function parseLines(text: string): { readonly lines: readonly Line[]; readonly h
   return { lines, hasPaths: paths !== null }
 }
 
+const listIndexPattern = /^\d+$/
+
 /**
  * Puts the keys of a line's path before its text, so that `enabled: true` under one key differs from
  * `enabled: true` under another key. List indexes are left out, so that a list item stays the same if it
@@ -144,8 +141,8 @@ function joinPathAndText(line: Line): string {
 
 /** Finds a changed value that passes the earliest possible test. Returns null if no value has changed. */
 function findMainChange(hunks: readonly Hunk[], relevanceTests: readonly PathPredicate[]): MainChange | null {
-  // A hunk may replace a value that passes the first test with a value that passes only the second. The user
-  // then wants to see the new value, so the removal in such a hunk is never chosen.
+  // If a hunk removes one value and adds another that passes any test, the user wants to see the new value.
+  // So the removal in such a hunk is never chosen, even if it passes an earlier test.
   const hunksWithoutRelevantAddition = hunks.filter((hunk) => !addsRelevantValue(hunk, relevanceTests))
   for (const isRelevant of [...relevanceTests, acceptAnyPath]) {
     const addition = findAddition(hunks, isRelevant)
@@ -228,6 +225,10 @@ function onlyRemovesValues({ addedLines, removedLines }: Hunk): boolean {
 function findValueLine(lines: readonly Line[], isRelevant: PathPredicate): Line | undefined {
   return lines.find((line) => hasValue(line) && isRelevant(line.path))
 }
+
+/** Matches a line that only opens a block, such as `etcd:`. */
+const blockStartPattern = /:\s*$/
+const commentOrBlankPattern = /^\s*(#|$)/
 
 /** Returns true for `enabled: true`, and false for `etcd:`, a comment or a blank line. */
 function hasValue(line: Line): boolean {

@@ -50,9 +50,6 @@ interface SimulatedFailure {
 
 const tonesByState = { works: 'ok', partly: 'warning', down: 'error', lost: 'error' } as const
 
-/** Matches the number at the end of a pod name, such as the `0` of `etcd-0`. */
-const podOrdinalPattern = /^\d+$/
-
 /**
  * Describes the effects of a failure, or the normal state if `failure` is null. DNS is left out if we know of
  * no DNS server. Running pods are left out with private nodes, because the host cluster does not run them.
@@ -76,8 +73,8 @@ function simulateFailure(
   pods: readonly Pod[] | undefined,
 ): SimulatedFailure {
   const outcome = predictFailureOutcome(installation, failure, pods)
-  // A `Failure` has one key, which tells its kind. `drain` drains one node, and `upgrade` drains all nodes in
-  // turn.
+  // The kind of a failure shows in its key. The key `drain` means that one node is drained, and `upgrade`
+  // that all nodes are drained in turn.
   const isUpgradeOfNodes = 'upgrade' in failure
   const isDrain = 'drain' in failure || isUpgradeOfNodes
   // Even in an upgrade, only one node is drained at a time.
@@ -110,8 +107,11 @@ export function mayHangOnEtcd(
   return workloads.some(({ component, name }) => component === 'etcd' && countFailedPods(name, outcome) > 0)
 }
 
+/** Matches the number at the end of a pod name, such as the `0` of `etcd-0`. */
+const podOrdinalPattern = /^\d+$/
+
 function countFailedPods(workloadName: string, outcome: FailureOutcome): number {
-  // `back` says for each failed or drained pod when it runs again.
+  // `outcome.back` maps the name of each failed or drained pod to when it runs again.
   const failedPodNames = Object.keys(outcome.back)
   const podNamePrefix = `${workloadName}-`
   const isWorkloadPod = (podName: string): boolean =>

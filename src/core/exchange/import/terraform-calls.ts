@@ -19,9 +19,10 @@ export interface ModuleCall extends LineSpan {
   /** The folder of the module, relative to the folder of the calling file. */
   readonly source: string
   /**
-   * The arguments of the call. We put the loop's item under the key `for_each`, also for a loop with `count`.
-   * If the items are unknown, that key has the loop's expression. If there is no loop or no item, it has
-   * null.
+   * The arguments of the call. We add the key `for_each`, also for a loop with `count`. Its value is:
+   * - the loop's item for this call
+   * - the loop's expression, if the items are unknown
+   * - null, if there is no loop or no item
    */
   readonly inputs: JsonObject
   /** Whether the block has a loop, and whether we know its items. */

@@ -55,14 +55,14 @@ export { collectFindingsForReport, type PlanReportWarning } from './findings.ts'
 export type { FilePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
 export { describeVersionChange } from './main-step.ts'
 
-// Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values (a
-// `RenderedRelease`), and an "upgrade" leads from one state to the next. The upgrades of a plan are, in
-// order:
+// Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values, and
+// has the type `RenderedRelease`. An "upgrade" leads from one state to the next. The upgrades of a plan are,
+// in order:
 // 1. The intermediate upgrades, one for each chart version on the way.
-// 2. The last chart upgrade (`lastUpgrade`), which applies the new chart and the new values.
+// 2. The "main upgrade", which applies the new chart and the new values.
 // 3. Upgrades of Kubernetes alone, one for each of its minor versions.
 //
-// A "correction" is an edit of the new values that the plan asks for, because the last chart upgrade would
+// A "correction" is an edit of the new values that the plan asks for, because the main upgrade would
 // otherwise fail or do harm. For example, if the new values skip a minor version of Kubernetes, a correction
 // holds Kubernetes back, and the upgrades in 3 catch up.
 
@@ -80,9 +80,7 @@ export interface Plan {
   readonly files: readonly PlanFile[]
   /** The new state after all corrections. */
   readonly to: RenderedRelease
-  /**
-   * The effects of the last chart upgrade after all corrections, or those that make the change impossible.
-   */
+  /** The effects of the main upgrade after all corrections, or those that make the change impossible. */
   readonly effects: readonly ChangeEffect[]
   /** What the new configuration needs on the host cluster and the running one does not. */
   readonly newHostChecks: readonly HostCheck[]
@@ -105,14 +103,14 @@ export function buildPlan(input: PlanInput): Plan {
   const blockedPlan = findPlanBlockedBeforeCorrections(input, draft)
   if (blockedPlan) return blockedPlan
 
-  const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, draft.intermediateUpgrades)
-  const corrections = correctNewValues(input, stateBeforeLastUpgrade)
-  const { correctionSteps, lastUpgrade, remainingErrors } = corrections
-  const { release: correctedState, effects, unavoidableEffects } = lastUpgrade
+  const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, draft.intermediateUpgrades)
+  const corrections = correctNewValues(input, stateBeforeMainUpgrade)
+  const { correctionSteps, remainingErrors } = corrections
+  const { release: correctedState, effects, unavoidableEffects } = corrections.lastUpgrade
   const correctedDraft = { ...draft, to: correctedState, effects }
   // These steps list the errors in the new values that the user must fix by hand.
   const invalidValuesSteps = buildInvalidValuesSteps(
-    { from: stateBeforeLastUpgrade, to: input.newRelease },
+    { from: stateBeforeMainUpgrade, to: input.newRelease },
     draft.findings.errors,
     correctionSteps,
   )
@@ -140,7 +138,7 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
   const dependsOnHostVersion =
     intermediateUpgrades.some((upgrade) => switchesToOrFromGuessedHostVersion(upgrade.from, upgrade.to)) ||
     switchesToOrFromGuessedHostVersion(
-      getStateBeforeLastUpgrade(input, intermediateUpgrades),
+      getStateBeforeMainUpgrade(input, intermediateUpgrades),
       input.newRelease,
     )
   return {
@@ -155,8 +153,8 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
   }
 }
 
-/** Returns the state from which the upgrade to the new chart starts. */
-const getStateBeforeLastUpgrade = (
+/** Returns the last intermediate state, or the running state if there is none. */
+const getStateBeforeMainUpgrade = (
   input: PlanInput,
   intermediateUpgrades: readonly IntermediateUpgrade[],
 ): RenderedRelease => intermediateUpgrades.at(-1)?.to ?? input.runningRelease
@@ -169,11 +167,7 @@ function completePlanWithUpgrades(
   invalidValuesSteps: readonly PlanStep[],
 ): Plan {
   const { correctionSteps } = corrections
-  const { upgrades, files, isLastChartUpgradeEmpty } = planUpgrades(
-    input,
-    draft.intermediateUpgrades,
-    corrections,
-  )
+  const { upgrades, files, isMainUpgradeEmpty } = planUpgrades(input, draft.intermediateUpgrades, corrections)
   if (upgrades.length === 0)
     return completePlanWithoutUpgrades(draft, [...buildMigrationSteps(input), ...correctionSteps])
 
@@ -181,10 +175,10 @@ function completePlanWithUpgrades(
   const newHostChecks = hasHostCluster ? findNewHostChecks(input, draft.to) : []
   const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
-  // For example, the user changes nothing but Kubernetes, from 1.31 to 1.34. The correction sets it back to
-  // 1.31, so the last chart upgrade is empty. The user need not make that correction, because the first
-  // upgrade of Kubernetes sets the version anyway.
-  const neededCorrectionSteps = isLastChartUpgradeEmpty ? [] : correctionSteps
+  // If the corrections undo the whole change, the user need not make them. For example, the user changes only
+  // Kubernetes, from 1.31 to 1.34, and a correction sets it back to 1.31. The upgrades of Kubernetes then set
+  // each version anyway.
+  const neededCorrectionSteps = isMainUpgradeEmpty ? [] : correctionSteps
   const allSteps = [
     // The files to create are derived from the user's own file, so they are saved before that file changes.
     ...buildSaveFilesSteps(input, files.filesToCreate),
@@ -199,7 +193,7 @@ function completePlanWithUpgrades(
   // patch.
   const hasPatchForEachUpgrade = input.patchesByUpgradeId !== undefined
   const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
-  // A "guard" is a check before a command that kubectl points to the right cluster.
+  // A "guard" runs before a command, and checks that kubectl points to the right cluster.
   return {
     ...draft,
     upgrades,
@@ -213,37 +207,33 @@ function completePlanWithUpgrades(
 interface UpgradesWithFiles {
   readonly upgrades: readonly PlannedUpgrade[]
   readonly files: StateFiles
-  /**
-   * After their corrections, the new values change nothing, so that at most Kubernetes is left to upgrade.
-   */
-  readonly isLastChartUpgradeEmpty: boolean
+  /** True if the corrected values change nothing. At most Kubernetes is then left to upgrade. */
+  readonly isMainUpgradeEmpty: boolean
 }
 
 /** Lists the upgrades of the chart and then of Kubernetes, and chooses the file that each one applies. */
 function planUpgrades(
   input: PlanInput,
   intermediateUpgrades: readonly IntermediateUpgrade[],
-  { correctionSteps, lastUpgrade }: CorrectedValues,
+  corrections: CorrectedValues,
 ): UpgradesWithFiles {
-  const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, intermediateUpgrades)
-  const correctedState = lastUpgrade.release
-  const isLastChartUpgradeEmpty = isSameRenderedRelease(stateBeforeLastUpgrade, correctedState)
+  const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, intermediateUpgrades)
+  const correctedState = corrections.lastUpgrade.release
+  const isMainUpgradeEmpty = isSameRenderedRelease(stateBeforeMainUpgrade, correctedState)
   const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
-  if (!isLastChartUpgradeEmpty) statesToApply.push(correctedState)
-  const hasCorrections = correctionSteps.length > 0
+  if (!isMainUpgradeEmpty) statesToApply.push(correctedState)
+  const hasCorrections = corrections.correctionSteps.length > 0
   const files = chooseStateFiles(input, statesToApply, { hasCorrections })
 
-  const lastChartUpgrade = isLastChartUpgradeEmpty
-    ? null
-    : analyseUpgrade(stateBeforeLastUpgrade, correctedState)
-  const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, lastChartUpgrade, files)
+  const mainUpgrade = isMainUpgradeEmpty ? null : analyseUpgrade(stateBeforeMainUpgrade, correctedState)
+  const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, mainUpgrade, files)
   const kubernetesUpgrades = planLaterKubernetesUpgrades(
     input,
-    lastUpgrade,
-    isLastChartUpgradeEmpty,
+    corrections,
+    isMainUpgradeEmpty,
     chartUpgrades.at(-1)?.file,
   )
-  return { upgrades: [...chartUpgrades, ...kubernetesUpgrades], files, isLastChartUpgradeEmpty }
+  return { upgrades: [...chartUpgrades, ...kubernetesUpgrades], files, isMainUpgradeEmpty }
 }
 
 /**
@@ -257,8 +247,8 @@ const completePlanWithoutUpgrades = (plan: PlanWithoutSteps, steps: readonly Pla
 })
 
 /**
- * Lists the upgrades before the last chart upgrade. Charts before 0.20 have another format of values. For
- * such a release, the first upgrade only switches to the new format.
+ * Lists the upgrades before the main upgrade. Charts before 0.20 have another format of values. If such a
+ * chart runs, the first upgrade only switches to the new format.
  */
 function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrade[] {
   const conversion = input.hasLegacyValuesFormat ? [planLegacyConversion(input.runningRelease)] : []
@@ -306,37 +296,40 @@ function findPlanBlockedBeforeCorrections(input: PlanInput, draft: PlanWithoutSt
 /**
  * Lists the upgrades of Kubernetes that follow those of the chart. They are optional unless the new values
  * ask for them.
- * @param file the file that the last chart upgrade applies
+ * @param file the file that the last of the chart upgrades applies
  */
 function planLaterKubernetesUpgrades(
   input: PlanInput,
-  lastUpgrade: CorrectedValues['lastUpgrade'],
-  isLastChartUpgradeEmpty: boolean,
+  correctedValues: CorrectedValues,
+  isMainUpgradeEmpty: boolean,
   file = getNewStateFile(input),
 ): readonly PlannedUpgrade[] {
   const { runningRelease, newRelease } = input
-  // A correction holds Kubernetes back if the new values would skip one of its minor versions.
-  const isHeldBack = lastUpgrade.corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
+  const { release: correctedState, corrections } = correctedValues.lastUpgrade
+  const isHeldBack = corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
   const changesChartMinor = runningRelease.catalog.minor !== newRelease.catalog.minor
-  let kubernetesStages: ReturnType<typeof planKubernetesUpgrades> = []
+  let minorUpgrades: ReturnType<typeof planKubernetesUpgrades> = []
   if (isHeldBack) {
-    kubernetesStages = planKubernetesUpgrades(lastUpgrade.release, newRelease)
+    // The new values would skip a minor version of Kubernetes, so a correction has held it back. Catch up
+    // now.
+    minorUpgrades = planKubernetesUpgrades(correctedState, newRelease)
   } else if (changesChartMinor) {
-    kubernetesStages = planUpgradesOfUntestedKubernetes(
-      lastUpgrade.release,
+    // The values may pin a Kubernetes version with which the new chart was not tested.
+    minorUpgrades = planUpgradesOfUntestedKubernetes(
+      correctedState,
       (overrides) => renderWithOverrides(input, newRelease, overrides),
       isTestedKubernetesVersion,
     )
   }
-  const upgrades = planKubernetesMinorUpgrades(input, lastUpgrade.release, kubernetesStages, file)
+  const upgrades = planKubernetesMinorUpgrades(input, correctedState, minorUpgrades, file)
   // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
   // changed its pinned version, or changed nothing else.
   const didUserAskForUpgrades =
-    isHeldBack && (isLastChartUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
+    isHeldBack && (isMainUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
   return didUserAskForUpgrades ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
 }
 
-/** Returns the name of the file that has the values of the last chart upgrade, migrated to the new chart. */
+/** Returns the name of the file that has the values of the main upgrade, migrated to the new chart. */
 function findMigratedFile(input: PlanInput, files: StateFiles): string | undefined {
   // A command such as `helm upgrade` passes that file itself.
   if (doesCommandTakeValuesFile(input)) return files.perUpgrade.at(-1)?.file

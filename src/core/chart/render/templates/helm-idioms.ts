@@ -17,16 +17,13 @@ import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
 
 /**
  * An object with one key or none, for spreading into a Kubernetes object. The value has the type `never`,
- * because that fits any field. The real type is unknown: the user's value is not checked, and YAML determines
- * the type of unquoted text.
+ * because TypeScript lets `never` be assigned to a field of any type. The real type is unknown: the user's
+ * value is not checked, and YAML determines the type of unquoted text.
  */
 type OptionalField<Key extends string> = { [P in Key]?: never }
 
 /** Matches a key that contains no YAML syntax, such as `app.kubernetes.io/name`. */
 const plainKeyPattern = /^[A-Za-z0-9][A-Za-z0-9._/-]*$/
-
-/** Matches a line feed, or one of the Unicode characters that also end a line in YAML. */
-const lineBreakPattern = /[\n\u0085\u2028\u2029]/
 
 /**
  * Reproduces `{{ range $key, $value := map }}{{ $key }}: {{ $value | quote }}{{ end }}`: values become
@@ -94,6 +91,9 @@ export const emulateToYamlItems = <T>(list: Json | undefined): readonly T[] =>
 /** Reproduces `key: {{ toYaml value }}`: the user's value unchanged, and null if there is none. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
 export const emulateToYaml = <T>(value: Json | undefined): T => printAndParseToYaml(value ?? null) as T
+
+/** Matches a line feed, or one of the Unicode characters that also end a line in YAML. */
+const lineBreakPattern = /[\n\u0085\u2028\u2029]/
 
 /**
  * Reproduces `key: {{ toYaml map }}` at the end of a document. Helm trims the white space at the end of a

@@ -36,8 +36,8 @@ export function checkNodeDnsReachable(context: RuleContext): readonly RawFinding
   const explainNodeDns = nodeDnsExplanations[platform]
   const requiredEgressRule = dnsEgressByPlatform[platform]
   if (!explainNodeDns || !requiredEgressRule || !areOnlyChartPoliciesActive(context)) return []
-  // These are the CIDR ranges in the rule's `to` list. An entry that selects pods instead gives an empty
-  // string.
+  // These are the CIDR ranges in the `to` list of `requiredEgressRule`. An entry that selects pods instead
+  // gives an empty string.
   const resolverRanges = readPeerRanges(requiredEgressRule).filter((range) => range !== '')
   const blockedSides = findSidesWithoutDns(context, resolverRanges)
   if (blockedSides.length === 0) return []
@@ -80,7 +80,7 @@ function findSidesWithoutDns(context: RuleContext, resolverRanges: readonly stri
 }
 
 function doWorkloadsNeedDnsRule(context: RuleContext): boolean {
-  // Older charts let workloads use port 53 anywhere.
+  // Charts before the version with a policy section for each side let workloads use port 53 anywhere.
   if (context.chartMinor < firstMinorWithPolicySections) return false
   // The policies do not apply to workloads on private nodes.
   if (read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))) return false
