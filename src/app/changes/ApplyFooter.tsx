@@ -16,6 +16,7 @@ import { doCommandsUseGeneratedValues } from './plan-input.ts'
  * read.
  */
 export default function ApplyFooter(): React.JSX.Element | null {
+  // The plan is undefined while it is computed, and null if the user has no files open.
   const fileChangePlan = useUserFileChangePlan()
   const { files, problem, request } = useGeneratedFiles('installer-files')
   if (fileChangePlan && fileChangePlan.patches.length > 0) {
@@ -25,17 +26,19 @@ export default function ApplyFooter(): React.JSX.Element | null {
       </Button>
     )
   }
-  // The plan is undefined while it is computed, and null if the user has no files open.
   const shouldOfferValuesFile = fileChangePlan === null && doCommandsUseGeneratedValues(request.config)
   if (!shouldOfferValuesFile) return null
   const canDownload = problem === null
-  // The step already shows the options for secrets, so the download need not ask for them.
-  const downloadFiles = (): void => void startDownload('installer-files', { areSecretOptionsShown: true })
   return (
     <Button icon="download" disabled={!canDownload} onClick={downloadFiles}>
       {canDownload ? exportMessages.download(files) : t`Download the files`}
     </Button>
   )
+}
+
+function downloadFiles(): void {
+  // The step already shows the options for secrets, so the download need not ask for them.
+  void startDownload('installer-files', { areSecretOptionsShown: true })
 }
 
 function formatPatchesLabel({ patches, isPasted }: FileChangePlan): string {

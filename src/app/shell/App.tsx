@@ -139,8 +139,8 @@ function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewP
   const isOutputViewSelected = viewId === 'output'
   // The view "What if" widens the form column and hides the output, so the output cannot be maximised there.
   const isOutputMaximised = outputLayout.mode === 'maximised' && viewId !== 'what-if'
-  // Watching the screen width costs phones a second render. If neither case can apply, the width is
-  // irrelevant, and the disabled hook returns false.
+  // Watching the screen width costs phones a second render, so it is watched only if the output may hide the
+  // form. Otherwise, `isNarrowScreen` is false.
   const mayHideForm = isOutputViewSelected || isOutputMaximised
   const isNarrowScreen = useIsNarrowScreen({ isEnabled: mayHideForm })
   const isFormHidden = isNarrowScreen ? isOutputViewSelected : isOutputMaximised

@@ -6,7 +6,7 @@ import { formatFileLine, getTracedString, type TracedMap } from './traced.ts'
 // task that created its object, so the tasks form chains that lead back to the objects that were applied
 // first.
 
-/** An object that installs others, such as a HelmRelease, and that is waiting to be evaluated or has been. */
+/** The evaluation of an object that installs other objects, such as a HelmRelease. */
 export interface InstallerTask {
   readonly object: TracedMap
   /** Identifies the host cluster that has the object. */

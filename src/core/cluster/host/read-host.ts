@@ -31,7 +31,10 @@ type HostReadResult =
 /** What the parts of the pasted text have shown so far. */
 interface ParsingState {
   readonly objects: ParsedObjectStore
-  /** The kinds that are complete so far. `VirtualCluster` is added for the virtual cluster table. */
+  /**
+   * The kinds that are complete so far. The made-up kind `VirtualCluster` stands for the rows of the virtual
+   * cluster table.
+   */
   readonly completeKinds: Set<HostKind | 'VirtualCluster'>
   /** The kinds that the user may not list. */
   readonly forbiddenKinds: Set<HostKind>
@@ -101,7 +104,8 @@ const alwaysPresentKinds = ['Node', 'PriorityClass', 'Namespace'] as const
 /** Returns the kinds that are complete, once the whole text is parsed. */
 function decideCompleteKinds(state: ParsingState): ReadonlySet<HostKind | 'VirtualCluster'> {
   const kinds = new Set(state.completeKinds)
-  // The host table completes all kinds that its command asks for, unless the user lacks permissions.
+  // The command of the host table asks for many kinds. All of them are complete, unless the user lacks
+  // permissions.
   const hasEnoughPermissions = alwaysPresentKinds.every((kind) => state.objects.has(kind))
   if (state.hasHostTable && hasEnoughPermissions) {
     for (const kind of parseKindsArgument(hostKindsArgument)) kinds.add(kind)

@@ -15,15 +15,19 @@ import { getAtPath } from '../../text/values/tree.ts'
 import { unwrapComments } from '../../text/values/wrap-comment.ts'
 import { omittablePartNames } from './config-schema.ts'
 
-// The page keeps the configuration in the URL of the address bar. Free text could be a secret, so the URL
-// omits it. This file works out what a URL omits, and tells whoever opens that URL.
+// The page keeps the config in the URL of the address bar. Free text could be a secret, so the URL omits it.
+// This file works out what a URL omits, and tells whoever opens that URL.
 //
-// A config that is opened from such a URL remembers what it lacks, so that later URLs report it too:
+// The URL names each omitted setting by its path. For anything else, it only names the affected "part" of the
+// config, such as the comments.
+//
+// A config that is opened from such a URL remembers what it lacks, so that later URLs report it too.
+// `recordOmittedContent` writes two kinds of records, and `findStillOmittedContent` reads them:
 // - Each omitted setting gets a comment in the values file.
-// - If the values of the running release are incomplete, `incompletePreviousValuesMarker` is added to
-//   `confirmedChecks`. The marker is not a check, but in that list it outlasts edits of the file.
+// - If values of the running release are omitted, a marker is added to the list `config.confirmedChecks`.
+//   That list is used only because editing the values file does not reset it.
 
-/** A part of the config, other than a known setting, that a URL can omit. `titlesByPart` describes each. */
+/** The ID of a part. URLs store these IDs; `titlesByPart` says what each means. */
 type PartName = (typeof omittablePartNames)[number]
 
 /** Names what a URL omits. It contains no text of the user. */
@@ -69,13 +73,13 @@ const maxNamedSettings = 20
 export function omitFreeTextForUrl(config: Config): ConfigForUrl {
   const {
     safeConfig,
-    possibleSecrets,
+    possibleSecrets: freeTexts,
     omittedSettings: newlyOmittedSettings,
   } = separatePossibleSecrets(config)
   const earlierOmittedContent = findStillOmittedContent(config)
-  if (possibleSecrets.length === 0) return { safeConfig, omittedContent: earlierOmittedContent }
+  if (freeTexts.length === 0) return { safeConfig, omittedContent: earlierOmittedContent }
 
-  const newlyOmittedParts = new Set(possibleSecrets.map(({ path }) => findPartName(path)))
+  const newlyOmittedParts = new Set(freeTexts.map(({ path }) => findPartOfFreeText(path)))
   const parts = omittablePartNames.filter(
     (part) => newlyOmittedParts.has(part) || earlierOmittedContent?.parts.includes(part),
   )
@@ -84,10 +88,11 @@ export function omitFreeTextForUrl(config: Config): ConfigForUrl {
 }
 
 /**
- * Returns the part to which a possible secret belongs. For example, the path `mutes.some-rule` gives `mutes`.
- * Returns undefined for the path of a setting.
+ * Returns the part to which a free text belongs, or undefined if it belongs to a setting. Outside the
+ * settings, the path of a free text starts with `cluster` or with the ID of its part, as in
+ * `mutes.some-rule`.
  */
-function findPartName([firstKey, secondKey]: Path): PartName | undefined {
+function findPartOfFreeText([firstKey, secondKey]: Path): PartName | undefined {
   // `cluster.previous` describes the running release.
   if (secondKey === 'previous') return 'running'
   // The other facts about the cluster, such as its version, count as the part `release`.
@@ -96,8 +101,8 @@ function findPartName([firstKey, secondKey]: Path): PartName | undefined {
 }
 
 /**
- * Returns what a config from an incomplete URL still lacks, according to its comments and the marker. Returns
- * null if the config is complete.
+ * Reads what `recordOmittedContent` has recorded in a config, except for the settings that the user has
+ * filled in since. Returns null if nothing is missing.
  */
 export function findStillOmittedContent({
   text,
@@ -143,23 +148,25 @@ export function listIncompleteUrlWarnings(omitted: OmittedContent, { cluster }: 
   return warnings
 }
 
-/** Checks whether the parts contain values: unknown settings, or the values of the running release. */
+/**
+ * Checks whether any of the parts consists of Helm values. Only unknown settings and the running values do.
+ */
 function includesPartWithValues(parts: readonly PartName[]): boolean {
   return parts.includes('unknown') || parts.includes('running')
 }
 
 /**
- * Records in the config what its URL omitted. The omitted settings then count as still to fill in, and the
- * effect of a change as unknown.
+ * Records in the config what its URL omitted. The page then asks for the omitted settings, and shows the
+ * effect on a running release as unknown.
  */
 export function recordOmittedContent(config: Config, { settings, parts }: OmittedContent): Config {
-  const isOnlyProseOmitted =
+  const areOnlyCommentsOrReasonsOmitted =
     settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')
-  if (isOnlyProseOmitted) return config
+  if (areOnlyCommentsOrReasonsOmitted) return config
 
   const { cluster, confirmedChecks } = config
-  // A URL does not say which settings of a part it omits, so we cannot add comments for them. Instead, the
-  // running values as a whole count as incomplete until the user provides them again.
+  // The URL does not name the single values of a part, so they cannot get comments. Instead, the running
+  // values as a whole count as incomplete until the user provides them again.
   const shouldMarkRunningValues = cluster.previous !== null && includesPartWithValues(parts)
   return {
     ...config,

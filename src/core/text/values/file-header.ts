@@ -1,14 +1,19 @@
 // Reads and writes the header comment of a downloaded values file. The header records what the values cannot:
 // the chart version, the release, the platform and the starting point. We parse the header again on import,
-// so it is never translated or reworded. It consists of a version line and a name line:
+// so it is never translated or reworded.
+//
+// The header consists of a "version line" and a "name line":
 //
 //     # Highly available on Amazon EKS, vCluster 0.38.0
 //     # Name shop, namespace vcluster-shop, 3 zones.
 //
-// The name line also has the platform and the starting point, if the version line does not name them.
+// The text before the version is the "version prefix". If that prefix does not name the platform or the
+// starting point, the name line does.
 //
-// A file without a header can have a minor-only line instead, such as `# Small, vCluster 0.38`. The files of
-// the starting points do. Adding a header turns that line into the version line.
+// The file of a starting point has no header, but a "minor-only line" such as `# Small, vCluster 0.38`.
+// Adding a header turns that line into the version line, and removing the header turns it back.
+//
+// Files from version 1.3 of the wizard have a "legacy header", which is described at the end of this file.
 
 export interface FileHeader {
   readonly version: string
@@ -61,13 +66,10 @@ const wordsByOption: WordsById = {
 }
 
 /**
- * The start of the first line of each virtual cluster's file in a fleet. The version is in a comment, because
- * the chart rejects unknown keys.
+ * Not a part of the header: in a fleet, the file of each member starts with this text and its chart version.
+ * The version is in a comment, because the chart rejects unknown keys.
  */
 export const chartVersionCommentPrefix = '# Chart version: '
-
-/** The text before the version, if the file has no minor-only line that provides one. */
-const defaultVersionPrefix = '# For vCluster '
 
 /**
  * Matches the version line, such as `# Small, vCluster 0.38.0` or `# For vCluster 0.38.0`. In the first
@@ -83,24 +85,8 @@ const nameLinePattern =
   /^# ?Name (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})(?<details>(?:, [\w -]{1,40}){0,8})\. *\r?\n/m
 /** Matches a minor-only line with its line break, such as `# Small, vCluster 0.38`. */
 const minorOnlyLinePattern = /^(?<versionPrefix>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
+/** Matches `3 zones` in the details of the name line. */
 const zoneCountPattern = /\b(?<zoneCount>[1-9]\d?) zone/
-const fullVersionPattern = /^\d+\.\d+\.[\w.+-]+$/
-const trailingVersionPattern = /[\d.]+(?=\s*$)/
-
-// Version 1.3 of the wizard wrote a legacy header below a minor-only line. The legacy header has the
-// following three lines, of which the last is optional.
-
-/** Matches `# Chart 0.38.0, platform eks, zones 3.` */
-const legacyChartPattern =
-  /# ?Chart (?<version>\d[\w.+-]{2,60})(?:, platform (?<platform>[a-z\d-]{1,20}))?(?:, zones (?<zones>[1-9]\d?))?\./
-/** Matches `# Release shop, namespace team.` */
-const legacyReleasePattern = /# ?Release (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})\./
-/** Matches `# Started from ha, offline.` */
-const legacyStartPattern = /# ?Started from (?<ids>[a-z\d, -]{1,100})\./
-const legacyHeaderPattern = new RegExp(
-  `^${legacyChartPattern.source}\\s*${legacyReleasePattern.source}(?:\\s*${legacyStartPattern.source})? *\\r?\\n`,
-  'm',
-)
 
 /** Reads the header in the current or the legacy format. Returns null if the text has none. */
 export function readFileHeader(text: string): FileHeader | null {
@@ -133,29 +119,9 @@ function listMentionedIds(wordsById: WordsById, text: string): readonly string[]
     .map(([id]) => id)
 }
 
-function readLegacyHeader(text: string): FileHeader | null {
-  const {
-    version,
-    platform,
-    zones,
-    name = '',
-    namespace = '',
-    ids,
-  } = legacyHeaderPattern.exec(text)?.groups ?? {}
-  if (!version) return null
-  return {
-    version,
-    platform: platform ?? null,
-    zones: zones ? Number(zones) : null,
-    name,
-    namespace,
-    origin: ids?.split(', ') ?? [],
-  }
-}
-
 /**
- * Removes the header, in the current or the legacy format. A version line is kept as a minor-only line:
- * `# Small, vCluster 0.38.0` becomes `# Small, vCluster 0.38`.
+ * Removes the header, in the current or the legacy format. The version line `# Small, vCluster 0.38.0` stays
+ * as the minor-only line `# Small, vCluster 0.38`.
  */
 export function removeFileHeader(text: string): string {
   const withoutCurrentHeader = nameLinePattern.test(text)
@@ -164,10 +130,10 @@ export function removeFileHeader(text: string): string {
   return withoutCurrentHeader.replaceAll(new RegExp(legacyHeaderPattern, 'gm'), '')
 }
 
-/**
- * Replaces or adds the header. If a name is invalid, the result has no header, so that a line break in a name
- * cannot inject values.
- */
+/** The version prefix for a file that has no minor-only line. */
+const defaultVersionPrefix = '# For vCluster '
+
+/** Replaces or adds the header. If the new header would not be valid, the result has no header at all. */
 export function setFileHeader(text: string, header: FileHeader): string {
   const existingHeader = readFileHeader(text)
   if (existingHeader && isSameExceptVersion(existingHeader, header))
@@ -179,6 +145,7 @@ export function setFileHeader(text: string, header: FileHeader): string {
   const lineBreak = text.includes('\r\n') ? '\r\n' : '\n'
   const versionLine = versionPrefix + header.version
   const nameLine = formatNameLine(header, versionPrefix) + lineBreak
+  // This also keeps a name with a line break from injecting values into the file.
   const canBeReadBack =
     matchesCompletely(versionLinePattern, versionLine) && matchesCompletely(nameLinePattern, nameLine)
   if (!canBeReadBack) return textWithoutHeader
@@ -193,9 +160,9 @@ export function setFileHeader(text: string, header: FileHeader): string {
 function formatNameLine(header: FileHeader, versionPrefix: string): string {
   const { name, namespace, platform, zones } = header
   const platformText = wordsByPlatform[platform ?? '']
-  // Only the first ID can be a starting point. If it is an option instead, the text is undefined.
-  const [firstId = ''] = header.origin
-  const startingPointText = wordsByStartingPoint[firstId]
+  const [firstOriginId = ''] = header.origin
+  // This is undefined if `origin` has only options.
+  const startingPointText = wordsByStartingPoint[firstOriginId]
   const parts = [`# Name ${name}, namespace ${namespace}`]
   if (platformText && !versionPrefix.includes(platformText)) parts.push(platformText)
   if (zones) parts.push(zones === 1 ? '1 zone' : `${zones} zones`)
@@ -218,15 +185,59 @@ function isSameExceptVersion(left: FileHeader, right: FileHeader): boolean {
   return serialize(left) === serialize(right)
 }
 
+/** Matches a version with its patch number, such as `0.38.0`. */
+const fullVersionPattern = /^\d+\.\d+\.[\w.+-]+$/
+
 /** Sets the chart version in the header. A text without a header stays as it is. */
 export function setHeaderVersion(text: string, version: string): string {
   const header = readFileHeader(text)
   if (!header || !fullVersionPattern.test(version)) return text
-  const isLegacyHeader = legacyHeaderPattern.test(text)
-  if (!isLegacyHeader) return text.replace(versionLinePattern, `$<versionPrefix>${version}`)
-  // A legacy header has the full version in its `# Chart` line. The minor-only line above it must change too.
-  const minor = version.split('.', 2).join('.')
+  if (legacyHeaderPattern.test(text)) return setLegacyHeaderVersion(text, header.version, version)
+  return text.replace(versionLinePattern, `$<versionPrefix>${version}`)
+}
+
+// The legacy header has three lines, of which the last is optional. It stands below a minor-only line:
+//
+//     # Highly available, vCluster 0.38
+//     # Chart 0.38.0, platform eks, zones 3.
+//     # Release shop, namespace team.
+//     # Started from ha, offline.
+
+const legacyChartPattern =
+  /# ?Chart (?<version>\d[\w.+-]{2,60})(?:, platform (?<platform>[a-z\d-]{1,20}))?(?:, zones (?<zones>[1-9]\d?))?\./
+const legacyReleasePattern = /# ?Release (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})\./
+const legacyStartPattern = /# ?Started from (?<ids>[a-z\d, -]{1,100})\./
+const legacyHeaderPattern = new RegExp(
+  `^${legacyChartPattern.source}\\s*${legacyReleasePattern.source}(?:\\s*${legacyStartPattern.source})? *\\r?\\n`,
+  'm',
+)
+
+function readLegacyHeader(text: string): FileHeader | null {
+  const {
+    version,
+    platform,
+    zones,
+    name = '',
+    namespace = '',
+    ids,
+  } = legacyHeaderPattern.exec(text)?.groups ?? {}
+  if (!version) return null
+  return {
+    version,
+    platform: platform ?? null,
+    zones: zones ? Number(zones) : null,
+    name,
+    namespace,
+    origin: ids?.split(', ') ?? [],
+  }
+}
+
+const trailingVersionPattern = /[\d.]+(?=\s*$)/
+
+/** Changes the version in the `# Chart` line, and the minor in the minor-only line above it. */
+function setLegacyHeaderVersion(text: string, oldVersion: string, newVersion: string): string {
+  const newMinor = newVersion.split('.', 2).join('.')
   return text
-    .replace(legacyHeaderPattern, (headerText) => headerText.replace(header.version, version))
-    .replace(minorOnlyLinePattern, (line) => line.replace(trailingVersionPattern, minor))
+    .replace(legacyHeaderPattern, (headerText) => headerText.replace(oldVersion, newVersion))
+    .replace(minorOnlyLinePattern, (line) => line.replace(trailingVersionPattern, newMinor))
 }

@@ -13,8 +13,9 @@ import { isInSecretsFolder } from './private-files.ts'
 import type { DownloadFormat } from './target.ts'
 import type { ValuesDelivery } from './values-delivery.ts'
 
-// The steps that commit the files and install the release. An installation has one stage, or two if embedded
-// etcd must start with one member before the other members join. Each stage becomes one step.
+// The steps that commit the files and install the release. An installation usually has one stage. If embedded
+// etcd must start with one member, a "join stage" follows, which adds the other members. Each stage becomes
+// one step.
 //
 // The `commitEffect` of a download format says what a commit of its files does:
 // - `installs`: the commit is enough to install the release, as with Flux.
