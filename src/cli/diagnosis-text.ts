@@ -91,6 +91,7 @@ function formatRecognizedMessage(
   return `${formatExcerpt(recognizedMessage, report)}  This only shows: ${explanation}\n`
 }
 
+/** Quotes `message`, which is an error in the input that matches no known symptom. */
 function formatUnrecognizedMessage({ message }: InconclusiveDiagnosis, report: DiagnosisReport): string {
   if (!message) return ''
   const programName = message.from
@@ -117,8 +118,8 @@ function formatSettingAndConfirmation(cause: CauseAnswer, report: DiagnosisRepor
   if (!condition) return settingParagraph + confirmation
 
   const conditionLine = `\n${toPrintableLine(condition.text)}\n`
-  const doesCommandNeedVirtualCluster = condition.includesCheck
-  if (doesCommandNeedVirtualCluster) return conditionLine + settingParagraph + confirmation
+  const doesConditionApplyToCommand = condition.includesCheck
+  if (doesConditionApplyToCommand) return conditionLine + settingParagraph + confirmation
   // The command works in any cluster, so it goes above the condition.
   return confirmation + conditionLine + settingParagraph
 }
@@ -164,18 +165,18 @@ function formatWarnings({ never: dangerousActions }: CauseAnswer): string {
 }
 
 function formatSteps(steps: readonly RepairStep[]): string {
-  const isClusterChanged = steps.some((step) => step.changes)
-  const title = isClusterChanged ? 'Steps, only if that confirms the cause:' : 'Steps:'
+  const changesCluster = steps.some((step) => step.changes)
+  const title = changesCluster ? 'Steps, only if that confirms the cause:' : 'Steps:'
   return formatParagraph(title, steps.map(formatStep).join(''))
 }
 
 function formatStep(step: RepairStep, index: number): string {
-  const { text, commands, runbook: runbookSection, changes: isClusterChanged } = step
+  const { text, commands, runbook: runbookSection, changes: changesCluster } = step
   const shouldReferToRunbook = runbookSection !== undefined && commands.length === 0
   const runbookHint = shouldReferToRunbook
     ? ` (section "${runbookTitles[runbookSection]}" of the runbook)`
     : ''
-  const marker = isClusterChanged ? '[changes the cluster] ' : ''
+  const marker = changesCluster ? '[changes the cluster] ' : ''
   const commandLines = commands.map((command) => indentLines(command, stepCommandIndent)).join('')
   return `  ${index + 1}. ${marker}${toPrintableLine(text)}${runbookHint}\n${commandLines}`
 }

@@ -26,10 +26,10 @@ import { updateSetUps } from './update-set-ups.ts'
 
 /**
  * What is saved for an answer. The field names are stored in links and drafts:
- * - `plain` has the values that the answer writes by itself.
+ * - `plain` has the "written values": those that the answer writes by itself.
  * - `wanted` has the user's values for the same settings.
  * - `facts` has what the user had stated about the nodes, the zones and the installer.
- * - `isVerbatim` is true if the set-ups must not be updated after restoring.
+ * - `isVerbatim` is true if `updateSetUps` must be skipped after restoring.
  */
 export type SavedValues = Omit<SavedAnswer, 'choice' | 'answer'>
 
@@ -40,31 +40,29 @@ interface ConfigsAroundAnswer {
 }
 
 /**
- * Returns what must be saved to get from `answerConfig` to `userConfig`. `answerConfig` is the config that an
- * answer gives by itself. `userConfig` is the config that the user had with that answer.
+ * Returns what must be saved to get from `writtenConfig` to `userConfig`. `writtenConfig` is what an answer
+ * gives by itself, such as deployed etcd without flags. `userConfig` is what the user had with that answer,
+ * such as deployed etcd with flags.
  */
 export function findValuesToSave(
-  {
-    writtenConfig: answerConfig,
-    userConfig,
-  }: { readonly writtenConfig: Config; readonly userConfig: Config },
+  { writtenConfig, userConfig }: { readonly writtenConfig: Config; readonly userConfig: Config },
   environment: ActionEnvironment,
 ): SavedValues {
-  const changes = diffValues(answerConfig.overrides, userConfig.overrides)
-  const answerValues = collectChangedValues(changes, 'before')
+  const changes = diffValues(writtenConfig.overrides, userConfig.overrides)
+  const writtenValues = collectChangedValues(changes, 'before')
   const userValues = collectChangedValues(changes, 'after')
-  let savedValues: SavedValues = { plain: answerValues, wanted: userValues }
+  let savedValues: SavedValues = { plain: writtenValues, wanted: userValues }
 
   const userFacts = pickClusterFacts(userConfig)
-  if (!isSameJson(pickClusterFacts(answerConfig), userFacts))
+  if (!isSameJson(pickClusterFacts(writtenConfig), userFacts))
     savedValues = { ...savedValues, facts: userFacts }
   if (changes.length === 0) return savedValues
 
-  // Restoring normally ends by adapting the set-ups to the restored values. That could change the user's
-  // values, for example by adding a setting. In that case, the values are restored verbatim.
-  const configWithUpdatedSetUps = updateSetUps(answerConfig, userConfig, environment)
-  const wouldSetUpsChangeValues = configWithUpdatedSetUps !== userConfig
-  return wouldSetUpsChangeValues ? { ...savedValues, isVerbatim: true } : savedValues
+  // Restoring normally ends with `updateSetUps`, which may add settings that a set-up needs. But the user
+  // must get back exactly the saved values. So the update is tried here, and is skipped later if it changes
+  // anything. If it changes nothing, it returns `userConfig` itself.
+  const wouldUpdateChangeValues = updateSetUps(writtenConfig, userConfig, environment) !== userConfig
+  return wouldUpdateChangeValues ? { ...savedValues, isVerbatim: true } : savedValues
 }
 
 /**
@@ -77,7 +75,7 @@ export function restoreSavedValues(
   environment: ActionEnvironment,
 ): Config {
   const {
-    plain: answerValues,
+    plain: writtenValues,
     wanted: userValues,
     facts: userFacts,
     isVerbatim: shouldSkipSetUps,
@@ -91,9 +89,10 @@ export function restoreSavedValues(
     ? userValues
     : dropUnsupportedSettings(userValues, configAfter.chart)
 
-  // A setting is in conflict if its current value differs from `answerValues`. There are two possible causes:
+  // The merge calls `mayOverwrite` for each conflict. A conflict is a setting that has a saved value, but
+  // whose current value is no longer the written value that was saved with it. There are two possible causes:
   // - The user has edited the setting. That edit must stay.
-  // - The answer writes another value today than when the values were saved. That value may be overwritten.
+  // - The answer writes another value today. That value may be overwritten.
   // `itemKey` is set if the conflict is about one item of a list.
   const mayOverwrite = (conflict: PathChange, itemKey?: string): boolean =>
     itemKey === undefined
@@ -101,7 +100,7 @@ export function restoreSavedValues(
       : mayOverwriteListItem(conflict.path, itemKey, configsAroundAnswer)
   const overrides = mergeValuesThreeWay({
     current: configAfter.overrides,
-    base: answerValues,
+    base: writtenValues,
     incoming: valuesToRestore,
     mayOverwrite,
   })
@@ -113,17 +112,14 @@ export function restoreSavedValues(
   return shouldSkipSetUps ? restoredConfig : updateSetUps(configAfter, restoredConfig, environment)
 }
 
-/**
- * Checks whether a saved value may replace a setting that is in conflict. If the setting is missing in
- * `configBefore`, its value comes from the answer and not from the user, so it may be replaced. A saved
- * removal never wins a conflict.
- */
-function mayOverwriteSetting(
-  { path, after: savedValue }: PathChange,
-  { configBefore }: ConfigsAroundAnswer,
-): boolean {
-  const isRemoval = savedValue === undefined
-  return !isRemoval && !hasSetting(configBefore, path)
+/** Checks whether the user's saved value may replace a setting that is in conflict. */
+function mayOverwriteSetting(conflict: PathChange, { configBefore }: ConfigsAroundAnswer): boolean {
+  // `conflict` is the change from the written value to the user's saved value. If the user had removed the
+  // setting, the current value stays.
+  const hadUserRemovedSetting = conflict.after === undefined
+  if (hadUserRemovedSetting) return false
+  const wasAddedByAnswer = !hasSetting(configBefore, conflict.path)
+  return wasAddedByAnswer
 }
 
 /**
@@ -143,6 +139,8 @@ function mayOverwriteListItem(
   }
   const wasAddedByAnswer = itemBefore === undefined
   if (wasAddedByAnswer) return true
+  // If the answer has just rewritten a generated manifest, the manifest has no edit of the user that could be
+  // lost.
   const isRegeneratedManifest =
     typeof itemAfter === 'string' && itemAfter !== itemBefore && isUneditedManifest(itemAfter)
   return isRegeneratedManifest

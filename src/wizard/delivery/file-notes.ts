@@ -5,7 +5,7 @@ import { t } from '../../i18n/index.ts'
 import type { FoundSecrets, SecretHandling } from './secrets.ts'
 
 // Adds explanations to the files that the user downloads: which secrets they contain, and the link that opens
-// the same configuration in the wizard again.
+// the same configuration in the wizard again. It also builds the README of a fleet.
 
 interface ReadmeDetails {
   readonly shareLink: string | null

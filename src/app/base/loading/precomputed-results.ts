@@ -14,8 +14,9 @@ export interface PrecomputedResults {
 }
 
 /**
- * Matches a line that is neither blank nor a comment. If a team's `standard.yaml`, served next to the page,
- * has such a line, it has rules that the build did not know. The precomputed results then do not apply.
+ * Matches a line that is neither blank nor a comment. The loader of a team's `standard.yaml` uses this
+ * pattern. If that file has such a line, it has rules that the build did not know, and the precomputed
+ * results do not apply.
  */
 export const nonCommentLinePattern = /^[ \t]*[^#\s]/m
 
@@ -31,9 +32,11 @@ export function setPrecomputedResults(results?: PrecomputedResults): void {
 export const discardPrecomputedResults = (): void => useIsDiscarded.setState(true)
 
 /**
- * Returns the precomputed results, or undefined once they are discarded. During hydration they never count as
- * discarded. Elements that show them need the attribute `data-first-verdict`, by which
- * `scripts/build/verdict-guard.ts` hides them.
+ * Returns the precomputed results, or undefined once they are discarded. During hydration, Zustand reads the
+ * initial state, so the results never count as discarded then.
+ *
+ * An element that shows the results needs the attribute `data-first-verdict`.
+ * `scripts/build/verdict-guard.ts` hides such elements if the results do not apply.
  */
 export function usePrecomputedResults(): PrecomputedResults | undefined {
   const results = useIsDiscarded((isDiscarded) => (isDiscarded ? undefined : precomputedResults))

@@ -10,7 +10,8 @@ import { type MovedSetting, movedSettings } from './moved-settings.ts'
 import { getBuiltInChartMinor } from './other-versions.ts'
 
 // Migrates the user's overrides to a newer chart version, following the entries of the table `movedSettings`.
-// A section can move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`.
+// An entry has the old path of a setting, and its "successors": the paths that replace the old path. A
+// section can move in parts: `timeZone` of `sleepMode` becomes `sleep.auto.timezone`.
 //
 // Each part of an outdated setting ends in one of three ways:
 // - "migrated": it gets a new place, or the table says that the newer chart does not need it.
@@ -52,7 +53,7 @@ interface OutdatedSetting {
 interface MigratedParts {
   /** The old paths of the parts that have a new place, or that the newer chart does not need. */
   readonly oldPaths: Path[]
-  /** The values to set, each with its new path. */
+  /** The "leaves" to set: single values, each with its new path. */
   readonly newLeaves: PathValue[]
 }
 
@@ -92,8 +93,9 @@ function shouldApplyEntry(entry: MovedSetting, value: Json, catalog: Catalog): b
   if (isChartBeforeMove) return false
   const changesOnlyType = entry.oldType !== undefined
   if (changesOnlyType) return hasOutdatedType(entry, value, catalog)
-  const isPreferredEntry = chooseEntry(entry.oldPath, catalog) === entry
-  return isPreferredEntry && !supportsSetting(catalog, entry.oldPath)
+  // The table may have several entries for one old path. Only one of them may be applied.
+  const isEntryForChart = chooseEntryForChart(entry.oldPath, catalog) === entry
+  return isEntryForChart && !supportsSetting(catalog, entry.oldPath)
 }
 
 /** Checks whether the value still has the old type of its setting, while the chart expects another. */
@@ -109,7 +111,7 @@ function hasOutdatedType({ oldPath, oldType }: MovedSetting, value: Json, catalo
  * the entries `a` to `b` and `a` to `c`. The first entry whose successor exists in the chart wins. If no
  * successor exists, the first entry wins.
  */
-function chooseEntry(oldPath: Path, catalog: Catalog): MovedSetting | undefined {
+function chooseEntryForChart(oldPath: Path, catalog: Catalog): MovedSetting | undefined {
   const entries = movedSettings.filter((entry) => isSameJson(entry.oldPath, oldPath))
   const entryWithSuccessor = entries.find(({ successorPaths }) =>
     successorPaths.some((path) => supportsSetting(catalog, path)),
@@ -130,59 +132,44 @@ function listPartsInTable(
 
 /** Adds one outdated setting to the migration. */
 function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog: Catalog): Migration {
-  const { oldPath, successorPaths } = setting.entry
-  const migratedParts = migrateParts(setting, migration.values, catalog)
-  const unmigratedParts = findUnmigratedParts(setting, migratedParts, migration)
-  const allDroppedPaths = [...migration.droppedPaths, ...unmigratedParts.droppedPaths]
+  const { oldPath } = setting.entry
 
-  // If a part is dropped, the move must leave that part in place, so it unsets the other parts one by one.
-  const hasDroppedParts = allDroppedPaths.some((path) => isPathPrefix(oldPath, path))
-  const pathsToUnset = hasDroppedParts
-    ? [...migratedParts.oldPaths, ...unmigratedParts.ineffectivePaths]
-    : [oldPath]
-  const leavesToSet = migratedParts.newLeaves.filter(({ path }) =>
-    needsSetEdit(path, oldPath, migration.values),
-  )
+  // 1. Decide what happens to each part.
+  const migratedParts = migrateParts(setting, migration.values, catalog)
+  const { droppedPaths, ineffectivePaths } = findUnmigratedParts(setting, migratedParts, migration)
+  const allDroppedPaths = [...migration.droppedPaths, ...droppedPaths]
+
+  // 2. Build the new values: remove the whole old setting, and set each new leaf that is not there already.
+  const leavesToSet = migratedParts.newLeaves.filter(({ path }) => {
+    const isRemovedWithOldSetting = isPathPrefix(oldPath, path)
+    return isRemovedWithOldSetting || getAtPath(migration.values, path) === undefined
+  })
+  let values = unsetAtPath(migration.values, oldPath)
+  for (const { path, value } of leavesToSet) values = setAtPath(values, path, value)
+
+  // 3. Build the move. It does the same, but it must not remove a part that this or an earlier entry has
+  //    dropped. If the setting contains such a part, the move unsets only the other parts.
+  const containsDroppedPart = allDroppedPaths.some((path) => isPathPrefix(oldPath, path))
+  const pathsToUnset = containsDroppedPart ? [...migratedParts.oldPaths, ...ineffectivePaths] : [oldPath]
+  const areAllPartsDropped = pathsToUnset.length === 0
+  if (areAllPartsDropped) return { values, moves: migration.moves, droppedPaths: allDroppedPaths }
   const move: SettingMove = {
     oldPath,
-    newPaths: successorPaths.filter((successor) =>
-      migratedParts.newLeaves.some(({ path }) => isPathPrefix(successor, path)),
-    ),
-    edits: buildEdits(pathsToUnset, leavesToSet),
+    newPaths: listUsedSuccessors(setting.entry, migratedParts.newLeaves),
+    edits: [
+      ...pathsToUnset.map((path): Edit => ({ op: 'unset', path })),
+      ...leavesToSet.map(({ path, value }): Edit => ({ op: 'set', path, value })),
+    ],
   }
-  // If all parts of the setting are dropped, there is nothing to move.
-  const hasAnythingToMove = pathsToUnset.length > 0
-  return {
-    values: replaceOldSetting(migration.values, oldPath, leavesToSet),
-    moves: hasAnythingToMove ? [...migration.moves, move] : migration.moves,
-    droppedPaths: allDroppedPaths,
-  }
+  return { values, moves: [...migration.moves, move], droppedPaths: allDroppedPaths }
 }
 
-/**
- * A new path that already has a value needs no edit, unless the path lies within the old setting, which is
- * removed.
- */
-function needsSetEdit(newPath: Path, oldPath: Path, overrides: JsonObject): boolean {
-  return isPathPrefix(oldPath, newPath) || getAtPath(overrides, newPath) === undefined
-}
-
-function buildEdits(pathsToUnset: readonly Path[], leavesToSet: readonly PathValue[]): readonly Edit[] {
-  return [
-    ...pathsToUnset.map((path): Edit => ({ op: 'unset', path })),
-    ...leavesToSet.map(({ path, value }): Edit => ({ op: 'set', path, value })),
-  ]
-}
-
-/** Removes the whole old setting, including its dropped parts, and sets the new leaves. */
-function replaceOldSetting(
-  overrides: JsonObject,
-  oldPath: Path,
+/** Lists the successors that receive at least one of the new leaves. */
+function listUsedSuccessors(
+  { successorPaths }: MovedSetting,
   newLeaves: readonly PathValue[],
-): JsonObject {
-  let newValues = unsetAtPath(overrides, oldPath)
-  for (const { path, value } of newLeaves) newValues = setAtPath(newValues, path, value)
-  return newValues
+): readonly Path[] {
+  return successorPaths.filter((successor) => newLeaves.some(({ path }) => isPathPrefix(successor, path)))
 }
 
 /** Finds the new path and value of each part that the user has set. */
@@ -201,22 +188,21 @@ function migrateParts(
       migratedParts.oldPaths.push(partPath)
       continue
     }
-    const relativeLeaves = part.convert
-      ? toSingleLeaf(part.convert(partValue, catalog))
-      : listLeaves(partValue)
-    for (const { path: subpath, value } of relativeLeaves) {
-      const newLeaf = { path: [...part.newPath, ...subpath], value }
-      const canSetLeaf =
-        supportsSetting(catalog, newLeaf.path) && !hasOtherValue(overrides, newLeaf, entry.oldPath)
-      if (!canSetLeaf) continue
-      migratedParts.oldPaths.push([...partPath, ...subpath])
+    // A converted value moves as a whole. Any other value moves key by key, so that a key which the chart
+    // rejects does not hold back the other keys.
+    const leaves = part.convert ? toSingleLeaf(part.convert(partValue, catalog)) : listLeaves(partValue)
+    for (const { path: pathInPart, value } of leaves) {
+      const newLeaf = { path: [...part.newPath, ...pathInPart], value }
+      if (!supportsSetting(catalog, newLeaf.path)) continue
+      if (isPathTakenByOtherValue(overrides, newLeaf, entry.oldPath)) continue
+      migratedParts.oldPaths.push([...partPath, ...pathInPart])
       migratedParts.newLeaves.push(newLeaf)
     }
   }
   return migratedParts
 }
 
-/** A converted value moves as a whole. If the conversion has failed, nothing moves. */
+/** Returns no leaf for undefined, which means that the conversion has failed. */
 function toSingleLeaf(convertedValue: Json | undefined): readonly PathValue[] {
   return convertedValue === undefined ? [] : [{ path: [], value: convertedValue }]
 }
@@ -229,7 +215,7 @@ function listLeaves(value: Json, path: Path = []): readonly PathValue[] {
 }
 
 /** Checks whether the user has already set a different value at the path of a new leaf. */
-function hasOtherValue(overrides: JsonObject, newLeaf: PathValue, oldPath: Path): boolean {
+function isPathTakenByOtherValue(overrides: JsonObject, newLeaf: PathValue, oldPath: Path): boolean {
   // A setting that only changes its type replaces itself.
   if (isSameJson(newLeaf.path, oldPath)) return false
   const existingValue = getAtPath(overrides, newLeaf.path)

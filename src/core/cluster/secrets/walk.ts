@@ -104,11 +104,11 @@ function findSecretReason({ name, parentName, reason }: NodeContext, text: strin
   if (secretMapKeys.has(parentName) && looksLikeGeneratedPassword(name, text)) return 'name says secret'
   if (isAnnotationNamingSecretObject(parentName, name, text)) return null
 
-  const nameReason = reason ?? 'name says secret'
-  if (couldBeLiteralSecret(text)) return doNameAndValueSuggestSecret(name, text) ? nameReason : null
+  const reasonToReport = reason ?? 'name says secret'
+  if (couldBeLiteralSecret(text)) return doNameAndValueSuggestSecret(name, text) ? reasonToReport : null
   // The text is no secret itself: it is empty, a template or already redacted. It is still reported if its
   // name suggests a secret, so that callers can search the template or a comment beside it.
-  return doesNameSuggestSecret(name) ? nameReason : null
+  return doesNameSuggestSecret(name) ? reasonToReport : null
 }
 
 /**
@@ -163,7 +163,7 @@ function deriveChildContext(
   if (isSecretAccessKey(child, siblingFacts)) {
     return { name: 'secretAccessKey', parentName: parentContext.name, reason: null }
   }
-  if (holdsSecretData(key, parentContext, siblingFacts))
+  if (holdsKubernetesSecretData(key, parentContext, siblingFacts))
     return { ...parentContext, reason: 'data of a Secret' }
   if (isListItemOrMergedMap(key)) {
     const flagName = findPrecedingFlagName(previousSiblingText, text)
@@ -181,7 +181,11 @@ function isSecretAccessKey({ key, text }: KeyedNode<unknown>, siblingFacts: Sibl
   return key === 'secretKey' && siblingFacts.hasAccessKeyId && !/key$/i.test(text ?? '')
 }
 
-function holdsSecretData(key: string, parentContext: NodeContext, siblingFacts: SiblingFacts): boolean {
+function holdsKubernetesSecretData(
+  key: string,
+  parentContext: NodeContext,
+  siblingFacts: SiblingFacts,
+): boolean {
   // Kustomize generates a Secret from these literals.
   if (key === 'literals') return parentContext.name === 'secretGenerator'
   if (key === 'data') return siblingFacts.isKubernetesSecret
