@@ -38,7 +38,7 @@ export function matchClusterSnapshots(
 
   // 1. The name and the comparison key are the same.
   matchClustersWithSameKey(matching, (cluster) => `${formatFullName(cluster)} ${cluster.comparisonKey}`)
-  // 2. The name is the same, and either both clusters are installed or both are only in unused files.
+  // 2. The name is the same, and an installer is found for both clusters or for neither.
   matchClustersWithSameKey(matching, (cluster) => `${formatFullName(cluster)} ${cluster.isInstallerFound}`)
   // 3. Only the name is the same.
   matchClustersWithSameKey(matching, formatFullName)

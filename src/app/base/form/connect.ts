@@ -21,6 +21,8 @@ interface TextFieldBridgeProps {
 export default function TextFieldBridge({ name, onStateChange }: TextFieldBridgeProps): null {
   const inputState = useTextField(getTextField(name))
   const { content, error } = inputState
+  // The handlers are new in each render. As dependencies of the effect, they would make this component and
+  // its parent render endlessly. An effect event can read them without depending on them.
   const sendState = useEffectEvent((latestContent: string, latestError: string | null) =>
     onStateChange({
       content: latestContent,
@@ -29,8 +31,6 @@ export default function TextFieldBridge({ name, onStateChange }: TextFieldBridge
       onBlur: inputState.onBlur,
     }),
   )
-  // The handlers are new in each render. As dependencies of the effect, they would make this component and
-  // its parent render endlessly.
   useLayoutEffect(() => sendState(content, error), [content, error])
   return null
 }
@@ -41,6 +41,7 @@ export function enterTextTypedBeforeLoad(name: TextFieldName, text: string): voi
   pageForm.register(name, buildValidationRules(field.schema))
   pageForm.setValue(name, text, { shouldValidate: true })
   writeInputToConfig(field, text)
+  // The input has the name of its field as its ID.
   const hasUserLeftField = document.activeElement?.id !== name
   if (hasUserLeftField) revealInputError(name)
 }

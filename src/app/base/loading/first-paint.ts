@@ -45,8 +45,9 @@ function downloadChunks(): void {
 }
 
 /**
- * Imports the files one by one. Importing only the last would evaluate all of them in one long task. A
- * failure is reported by the code that needs that chunk.
+ * Imports the chunks one by one, so that each is evaluated in a short task. Importing a chunk before its
+ * dependencies would evaluate all of them in one long task. A failure is ignored here, and reported by the
+ * code that needs that chunk.
  */
 async function importSequentially(chunkUrls: readonly string[]): Promise<void> {
   for (const chunkUrl of chunkUrls) {

@@ -23,7 +23,8 @@ export function completeNotSecretMarks(config: Config): Config {
 }
 
 /**
- * Gives the marks of one value their substrings. Returns no marks if it is unclear which secrets they meant.
+ * Gives the marks of one value their substrings. The value has one mark for each secret that the user marked.
+ * Returns no marks if it is unclear which secrets they meant.
  */
 function restoreMarksOfValue(
   marks: readonly NotSecretMark[],

@@ -43,8 +43,8 @@ function fillPipelineVariables(placeholder: string, fileText: string): string {
 }
 
 /**
- * Returns the default in a template tag or shell variable. A text without one is returned with its
- * placeholders.
+ * Returns the default in a template tag or shell variable. A placeholder without a default is returned as it
+ * is.
  */
 function readPlaceholderDefault(placeholder: string): string {
   const templateDefault = templateDefaultPattern.exec(placeholder)?.groups?.['defaultValue']

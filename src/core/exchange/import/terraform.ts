@@ -32,11 +32,8 @@ type TerraformResult = { readonly ok: true; readonly releases: readonly FoundRel
 interface BlockResults {
   readonly ok: true
   readonly releases: readonly FoundRelease[]
-  /**
-   * Why the first unreadable block of another chart than vCluster could not be read; null if there is no such
-   * block.
-   */
-  readonly otherChartFailure: ImportFailure | null
+  /** The failures of unreadable blocks that we skipped, because they install another chart. */
+  readonly skippedFailures: readonly ImportFailure[]
 }
 
 /** The start of a block, up to its opening brace: `resource "helm_release" "LABEL" {`. */
@@ -44,9 +41,6 @@ interface BlockHeader extends Pick<ReleaseBlock, 'type' | 'label'> {
   readonly startOffset: number
   readonly bodyOffset: number
 }
-
-/** Matches `chart =`, and the name after it unless that contains an expression. */
-const chartArgumentPattern = /^[ \t]*chart[ \t]*=[ \t]*(?:"(?<chart>[^"$\n]*)")?/m
 
 /**
  * Returns the releases of a Terraform file; none for any other text. It looks for:
@@ -64,9 +58,8 @@ export function readTerraform(text: string, options: TerraformOptions = {}): Ter
   const manifestReleases = findReleasesInTerraformManifests(text, options, file.getVariablesAndLocals)
   const releases = [...blockResults.releases, ...manifestReleases]
   if (releases.length > 0) return { ok: true, releases }
-  // An unreadable block of another chart is reported only if nothing else has given a release.
-  if (blockResults.otherChartFailure) return blockResults.otherChartFailure
-  return readArgumentsWithoutBlock(file)
+  // A skipped block is reported only if the file has no readable release.
+  return blockResults.skippedFailures[0] ?? readArgumentsWithoutBlock(file)
 }
 
 function createTerraformFile(
@@ -90,37 +83,41 @@ function createTerraformFile(
  */
 function readReleaseBlocks(file: TerraformFile, options: TerraformOptions): BlockResults | ImportFailure {
   const releases: FoundRelease[] = []
-  let otherChartFailure: ImportFailure | null = null
+  const skippedFailures: ImportFailure[] = []
   for (const header of findBlockHeaders(file.text)) {
     const block = parseReleaseBlock(header, file)
-    if (!block) {
-      // A module with invalid HCL may have nothing to do with Helm.
-      if (header.type === 'module') continue
-      // If an earlier block was unreadable too, we report the first failure in the file.
-      const firstFailure: ImportFailure = otherChartFailure ?? createInvalidHclFailure(header, file)
-      if (mayInstallVcluster(header, file.text)) return firstFailure
-      otherChartFailure = firstFailure
-      continue
-    }
-    for (const result of buildBlockReleases(block, file, options)) {
+    // A module with invalid HCL may have nothing to do with Helm.
+    if (!block && header.type === 'module') continue
+    // For invalid HCL, we report the first failure in the file, even if it belongs to a skipped block.
+    const results = block
+      ? buildBlockReleases(block, file, options)
+      : [skippedFailures[0] ?? createInvalidHclFailure(header, file)]
+    for (const result of results) {
       if (result.ok) releases.push(result)
       else if (mayInstallVcluster(header, file.text)) return result
-      else otherChartFailure ??= result
+      else skippedFailures.push(result)
     }
   }
-  return { ok: true, releases, otherChartFailure }
+  return { ok: true, releases, skippedFailures }
 }
 
-// The three pieces of `blockHeaderPattern`.
-/** The data source `helm_template` is treated like the resource `helm_release`. */
-const helmKeywordsSource = /resource[ \t]+"?helm_release"?|data[ \t]+"?helm_template"?/.source
-/** Terragrunt's `inputs = {` passes arguments to a module, so it is treated like one. */
-const moduleKeywordSource = /(?<moduleKeyword>module|inputs(?=[ \t]*=))/.source
-const equalsSignOrLabelSource = /[ \t]*=|[ \t]+"?(?<label>[^"\s{]*)"?/.source
-
-/** Matches `resource "helm_release" "a" {`, `data "helm_template" "a" {`, `module "a" {` and `inputs = {`. */
+/**
+ * Matches the header of a block that may install a chart:
+ * - `resource "helm_release" "a" {`
+ * - `data "helm_template" "a" {`, which we treat like a `helm_release`
+ * - `module "a" {`
+ * - Terragrunt's `inputs = {`, which we treat like a module
+ */
 const blockHeaderPattern = new RegExp(
-  String.raw`^[ \t]*(?:${helmKeywordsSource}|${moduleKeywordSource})(?:${equalsSignOrLabelSource})[ \t]*\{`,
+  [
+    String.raw`^[ \t]*`,
+    // The keywords of a release, or those of a module.
+    String.raw`(?:resource[ \t]+"?helm_release"?|data[ \t]+"?helm_template"?`,
+    String.raw`|(?<moduleKeyword>module|inputs(?=[ \t]*=)))`,
+    // An equals sign, or the label.
+    String.raw`(?:[ \t]*=|[ \t]+"?(?<label>[^"\s{]*)"?)`,
+    String.raw`[ \t]*\{`,
+  ].join(''),
   'gm',
 )
 
@@ -154,6 +151,9 @@ function createInvalidHclFailure(header: BlockHeader, file: TerraformFile): Impo
   const message = t`This helm_release cannot be read. Provide the YAML text under "values", or the output of "helm get values RELEASE".`
   return createImportFailure('unreadable', message, file.getLineNumber(header.startOffset))
 }
+
+/** Matches `chart =`, and the name after it unless that contains an expression. */
+const chartArgumentPattern = /^[ \t]*chart[ \t]*=[ \t]*(?:"(?<chart>[^"$\n]*)")?/m
 
 /** How many characters of a block are searched for its `chart` argument. */
 const maxChartSearchLength = 2000
@@ -212,7 +212,8 @@ function mapAttributesDeeply({ attributes, blocks }: HclBody, transform: (value:
 }
 
 /**
- * Turns a module into one block for each vCluster chart in its attributes. A `helm_release` stays as it is.
+ * Returns a copy of a module's block for each vCluster chart in its attributes. The body of each copy looks
+ * like that of a `helm_release`. A real `helm_release` stays as it is.
  */
 function toHelmReleaseBlocks(block: ReleaseBlock): readonly ReleaseBlock[] {
   if (block.type === 'helm_release') return [block]

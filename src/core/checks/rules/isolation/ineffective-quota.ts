@@ -101,7 +101,7 @@ function reportUncountedDevice(quota: JsonObject, key: string): RawFinding {
 /** Checks whether a key such as `count/jobs.batch` counts objects that never reach the host cluster. */
 function countsUnsyncedKind({ values }: RuleContext, key: string): boolean {
   const hasCountPrefix = key.startsWith(countPrefix)
-  // Only one of these kinds also has a key without the prefix.
+  // Of the kinds that are never synced, only `replicationcontrollers` also has a key without the prefix.
   if (!hasCountPrefix && key !== 'replicationcontrollers') return false
   const resource = hasCountPrefix ? key.slice(countPrefix.length) : key
   if (!neverSyncedResources.has(resource)) return false

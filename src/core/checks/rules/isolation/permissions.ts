@@ -125,6 +125,7 @@ function checkDisabledRole(context: RuleContext, role: ChartRole): readonly RawF
   const missingRbacRules = findMissingRbacRules(context, role.path, context.overrides)
   if (missingRbacRules.length === 0) return []
 
+  // Every control plane needs the Role. Only the ClusterRole is needed because of particular features.
   const featurePaths =
     role.kind === 'ClusterRole' ? findFeaturesLackingAccess(context, role, missingRbacRules.length) : []
   const resources = formatResourceNames(missingRbacRules)
