@@ -18,17 +18,20 @@ import type { DecodedManifest } from './resource-usage.ts'
 import { validateDecodedValue } from './validate-value.ts'
 import { dropUnsupportedDataSource } from './volumes.ts'
 
-// Predicts whether the Kubernetes API server accepts rendered objects. It decodes each object, validates its
-// fields, and finally simulates admission. The checks are those of Kubernetes 1.36.2, with the default
-// feature gates of each version.
+// Predicts whether the Kubernetes API server accepts rendered objects. There are three steps:
+// 1. Decode each object into its Kubernetes type.
+// 2. Validate the fields of each object.
+// 3. Simulate admission, such as quotas, for all objects together.
+//
+// The checks are those of Kubernetes 1.36.2, with the default feature gates of each version.
 
 /** One reason why the API server rejects an object. */
 export interface ApiServerRejection {
   /**
    * Tells what fails:
    * - `decode`: a value has the wrong type.
-   * - `apply`: server-side apply, which Helm 4 uses and Helm 3 does not.
-   * - `invalid`: the validation of the fields.
+   * - `apply`: only server-side apply rejects the object. Helm 4 uses server-side apply, and Helm 3 does not.
+   * - `invalid`: a field is invalid, or a quota forbids the object.
    * - `pod`: the object is accepted, but its pods are not created.
    */
   readonly stage: RejectionStage
@@ -57,12 +60,7 @@ export const newestKnownKubeMinor = 36
 const resultCache = new Map<string, ObjectResult>()
 const maxCachedResults = 300
 
-const listIndexPattern = /^\d+$/
-
-/**
- * Lists what the API server of a Kubernetes version rejects. An object that fails in one step is not checked
- * in the later steps. Admission is simulated only if no object has failed before.
- */
+/** Lists what the API server of a Kubernetes version rejects. */
 export function validateObjects(
   objects: readonly JsonObject[],
   kubeMinor: number,
@@ -78,6 +76,7 @@ export function validateObjects(
     // The cache returns the same decoded object for equal objects. Rejections then name the first of them.
     if (!originalsByDecodedObject.has(decodedObject)) originalsByDecodedObject.set(decodedObject, object)
   }
+  // Admission can be simulated only with valid objects.
   if (rejections.length > 0) return rejections
   return listAdmissionRejections(decodedObjects, originalsByDecodedObject)
 }
@@ -119,7 +118,7 @@ function validateObject(object: JsonObject, kubeMinor: number): ObjectResult {
     kubeMinor,
     // The validation starts at the top of the object, outside of any pod template.
     podTemplateLabels: {},
-    // Kinds such as ClusterRole are taken to be the only ones without a namespace.
+    // As an approximation, a kind has a namespace unless its name starts with `Cluster`, like ClusterRole.
     isNamespaced: !kind.startsWith('Cluster'),
   }
   if (isKnownKind(apiVersion, kind)) return validateKnownKind(object, kind, context)
@@ -148,23 +147,29 @@ function validateUnknownKind(object: JsonObject, kind: string, context: Validati
 function validateKnownKind(object: JsonObject, kind: string, context: ValidationContext): ObjectResult {
   const decodingRejections: ApiServerRejection[] = []
   const struct = decodeKubernetesValue(kind, object, [], createRejectionAppender(object, decodingRejections))
-  // A wrong type or an unknown field ends the checks. It is usually a typo, which would also be reported as a
-  // missing field.
-  const hasWrongTypeOrField = decodingRejections.some((rejection) => !isAmbiguousListItem(rejection))
-  if (hasWrongTypeOrField) return { rejections: decodingRejections, decodedObject: null }
+  // A faulty list item, such as a duplicate, does not end the checks. A wrong type or an unknown field does.
+  // It is usually a typo, which the validation would report again as a missing field.
+  const canValidateFields = decodingRejections.every(isListItemRejectedByApply)
+  if (!canValidateFields) return { rejections: decodingRejections, decodedObject: null }
 
-  // What remains are ambiguous list items. They stop only Helm 4, so we go on to look for faults that also
-  // stop Helm 3.
-  const listItemRejections = decodingRejections
   const decodedObject = prepareForValidation(struct as UntypedStruct, kind)
   const fieldRejections: ApiServerRejection[] = []
-  validateFields(
-    decodedObject,
-    kind,
-    new FaultReporter(createRejectionAppender(object, fieldRejections)),
-    context,
-  )
-  return { rejections: selectMostSeriousRejections(listItemRejections, fieldRejections), decodedObject }
+  const fieldReporter = new FaultReporter(createRejectionAppender(object, fieldRejections))
+  validateFields(decodedObject, kind, fieldReporter, context)
+
+  // Only the most serious group of rejections is reported. Invalid fields stop every version of Helm.
+  const invalidFields = fieldRejections.filter(({ stage }) => stage === 'invalid')
+  if (invalidFields.length > 0) return { rejections: invalidFields, decodedObject }
+  // The faulty list items from the decoding stop only Helm 4.
+  if (decodingRejections.length > 0) return { rejections: decodingRejections, decodedObject }
+  // Any remaining rejections only prevent the creation of pods.
+  return { rejections: fieldRejections, decodedObject }
+}
+
+const listIndexPattern = /^\d+$/
+
+function isListItemRejectedByApply({ stage, path }: ApiServerRejection): boolean {
+  return stage === 'apply' && listIndexPattern.test(path.at(-1) ?? '')
 }
 
 /** Returns a function that appends the rejections of an object to the given list. */
@@ -172,27 +177,6 @@ function createRejectionAppender(object: JsonObject, rejections: ApiServerReject
   return (stage, path, reason) => {
     rejections.push({ stage, object, path, reason })
   }
-}
-
-/**
- * Checks whether server-side apply rejects a list item that it cannot tell apart from another, such as a
- * duplicate.
- */
-function isAmbiguousListItem({ stage, path }: ApiServerRejection): boolean {
-  return stage === 'apply' && listIndexPattern.test(path.at(-1) ?? '')
-}
-
-/**
- * Returns the first of these groups that is not empty: invalid fields, ambiguous list items, and the
- * remaining field rejections, which only prevent the creation of pods.
- */
-function selectMostSeriousRejections(
-  listItemRejections: readonly ApiServerRejection[],
-  fieldRejections: readonly ApiServerRejection[],
-): readonly ApiServerRejection[] {
-  const invalidFields = fieldRejections.filter(({ stage }) => stage === 'invalid')
-  if (invalidFields.length > 0) return invalidFields
-  return listItemRejections.length > 0 ? listItemRejections : fieldRejections
 }
 
 /**
