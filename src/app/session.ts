@@ -30,11 +30,13 @@ import { startSavingTabState } from './drafts/autosave.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 
-// Decides which configuration the page starts with. There are three places where one can be:
+// Decides which configuration the page starts with. A configuration can come from three places:
 // - The "tab state", which a browser tab saves to survive a reload. It also has the steps for Undo.
 // - A "draft" in local storage, which is saved under the ID of a tab and outlives that tab.
-// - A share link in the URL fragment. The page also writes such a link into the URL while the user works. It
-//   records that in the tab's history entry. Any other link is an "external link".
+// - A share link in the URL fragment.
+//
+// While the user works, the page itself writes a share link into the URL, and marks it in the browser's
+// history entry. A link without that mark is an "external link": the user has opened or pasted it.
 
 /** What the page starts with. */
 interface SessionStart {
@@ -73,11 +75,14 @@ export async function startSession(): Promise<() => void> {
   const isNewerThanDraft = isReloaded && start.userConfig !== null && start.linkToShow === null
   startSavingDrafts({ tabId, isNewerThanDraft, signal: sessionEnd.signal })
 
-  if (start.linkToShow !== null) await openLinkAtCurrentView(start.linkToShow)
-  else if (start.source === 'draft-of-link') {
+  if (start.linkToShow !== null) {
+    await openLinkAtCurrentView(start.linkToShow)
+  } else if (start.source === 'draft-of-link') {
     markLinkAsWrittenByThisTab()
     notify({ tone: 'info', text: t`Opened your draft for this address. Drafts leave out detected secrets.` })
-  } else if (!start.userConfig) offerDrafts()
+  } else if (!start.userConfig) {
+    offerDrafts()
+  }
 
   await restoreInvalidInputs(start.invalidInputs)
   startSavingTabState(sessionEnd.signal)
@@ -86,35 +91,38 @@ export async function startSession(): Promise<() => void> {
   return () => sessionEnd.abort()
 }
 
-/**
- * Chooses the configuration and the link to start with. An external link is preferred, because the user has
- * just opened it. A link that this tab wrote comes last, because it contains only a part of the
- * configuration.
- */
+/** Chooses the configuration and the link to start with. */
 async function chooseSessionStart(previousTabId: string): Promise<SessionStart> {
   const tabState = readTabState()
   rewriteLegacyLink()
   const externalLink = findExternalLink()
   const fragment = readFragment()
-  // The tab state has no config while the user has changed nothing.
-  const storedJson = tabState?.config
-  const tabConfig = storedJson === undefined ? null : await loadTabConfig(storedJson)
+  // The tab state has no config if the user has changed nothing.
+  const hasTabConfig = tabState?.config !== undefined
+  const tabConfig = hasTabConfig ? await loadTabConfig(tabState.config) : null
 
+  // 1. An external link comes first, because the user has just opened it. Any work in this tab is kept.
   if (externalLink !== null) {
-    // The link is shown, but the user's own work in this tab is kept.
     if (tabConfig) return { userConfig: tabConfig, linkToShow: externalLink }
     return chooseStartFromFragment(fragment)
   }
 
-  const hasLoadingFailed = storedJson !== undefined && tabConfig === null
+  // 2. The tab state, unless its config cannot be loaded.
+  const hasLoadingFailed = hasTabConfig && tabConfig === null
   if (tabState !== null && !hasLoadingFailed) return restoreTabState(tabState, tabConfig, fragment)
 
+  // 3. The draft of this tab.
   const draftConfig = await loadDraftConfig(previousTabId)
   if (draftConfig) return { userConfig: draftConfig, linkToShow: null }
+
+  // 4. A link that this tab wrote comes last, because it contains only a part of the configuration.
   return chooseStartFromFragment(fragment)
 }
 
-/** Chooses the start if the tab has saved nothing: the draft of the link in the URL, or else that link. */
+/**
+ * Starts with the link in the URL, if there is one. If a draft belongs to that link, the draft is used
+ * instead.
+ */
 async function chooseStartFromFragment(fragment: string): Promise<SessionStart> {
   if (!isLinkFragment(fragment)) return { userConfig: null, linkToShow: null }
 
@@ -133,7 +141,8 @@ async function restoreTabState(
     userConfig,
     undoStack: undoConfigs.filter((config) => config !== null),
     invalidInputs: tabState.invalidInputs,
-    // The link that the tab showed is not opened again if the URL no longer has a fragment.
+    // If the tab showed a share link that the user had not edited, the link is shown again. The exception is
+    // a URL that no longer has a fragment.
     linkToShow: fragment === '' ? null : tabState.uneditedLinkFragment,
     source: 'tab-state',
   }

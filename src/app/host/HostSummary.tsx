@@ -23,7 +23,7 @@ export default function HostSummary(): React.JSX.Element | null {
   const hostFacts = config.host
   const userAnswers = config.cluster
   const lastRead = hostFacts?.reading
-  // A hook must always be called. Without a time of the last read, its result is not shown.
+  // React requires that the hook is always called. Without `lastRead`, the age is not shown.
   const ageMs = useAgeMs(lastRead?.at ?? 0)
   if (!hostFacts) return null
   const differingAnswersText = describeDifferingAnswers(userAnswers, hostFacts)

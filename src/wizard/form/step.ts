@@ -170,8 +170,9 @@ export interface SummaryOptions {
   /** Returns a text to show instead of the answer's title, or null to keep the title. */
   readonly formatAnswer?: (input: FormState) => string | null
   /**
-   * Fields with a lens normally get rows of their own. This lists the `partName` of those that get none,
-   * because `formatAnswer` or the step row already shows their values: `['SCHEDULE', 'BUCKET']`.
+   * A field with a lens that belongs to the question normally gets a row of its own. This lists the
+   * `partName` of each field that gets no row, because `formatAnswer` or the step row already shows its
+   * value: `['SCHEDULE', 'BUCKET']`.
    */
   readonly hiddenLensNames?: readonly string[]
   /**
@@ -213,8 +214,8 @@ export interface QuestionEntry {
   readonly applyAnswer: (input: FormState, value: string) => readonly Edit[]
   readonly when?: ConfigCondition
   /**
-   * Explains why other settings make the question unavailable; null if they do not. An unavailable switch
-   * stays visible, but is disabled.
+   * Explains why other settings make the question unavailable; null if they do not. If the question is shown
+   * as a switch, the switch then stays visible, but is disabled.
    */
   readonly explainUnavailable?: (config: Config, view: DerivedView) => string | null
   readonly summary?: SummaryOptions

@@ -229,8 +229,8 @@ function buildKindWithSelectorHelp(texts: FromHostKindTexts): HelpTable {
 }
 
 /**
- * Builds the help for a policy that says which namespaces can use the Gateways that a phrase such as "this
- * Gateway" names.
+ * Builds the help for a policy that says which namespaces can use Gateways.
+ * @param gatewaysPhrase the Gateways to which the policy applies, such as "this Gateway"
  */
 function buildNamespacePolicyHelp(gatewaysPhrase: string): HelpTable {
   return {

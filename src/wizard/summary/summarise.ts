@@ -21,11 +21,10 @@ import { listDifferingSettingsAndManifests, type SettingOrManifest, buildSetting
 
 // Summarises a config for a reviewer, in rows:
 // 1. The user's answers to the wizard's questions are read from the values. Each answer gets a row. An answer
-//    that follows from other answers or from the starting point is marked `isImplied`, and is hidden.
+//    that follows from other answers or from the starting point is marked `isImplied`, and is not listed.
 // 2. The answers are "replayed": applied again to the starting point. Each setting in which the result
 //    differs from the real values is "unexplained", and gets a row under "Also set".
-// 3. Most steps of the wizard get a "step row" above their answers, with the text that the list of steps
-//    shows.
+// 3. Most steps of the wizard get a "step row" above their answers, which describes the step in a few words.
 
 /** A config described in the terms of the form, without secrets. */
 export interface ConfigSummary {
@@ -54,13 +53,13 @@ export function summariseConfig(
   configWithSecrets: Config,
   { getCatalog, renderManifests }: ActionEnvironment,
 ): ConfigSummary {
-  const charts = { getCatalog, renderManifests: memoizePerObject(renderManifests) }
-  const config = withoutDraftsAndSecrets(configWithSecrets)
-  const state = buildFormState(asNewCluster(config), charts)
+  const environment = { getCatalog, renderManifests: memoizePerObject(renderManifests) }
+  const config = withoutSecretsAndUnusedInput(configWithSecrets)
+  const state = buildFormState(asNewCluster(config), environment)
   const values = state.view.minimalOverrides
   const { defaults } = state.catalog
 
-  const { result: replayedState, rows: replayedRows } = replayAnswers(state, charts)
+  const { result: replayedState, rows: replayedRows } = replayAnswers(state, environment)
   const unexplainedSettings = listDifferingSettingsAndManifests(replayedState.view.minimalOverrides, values)
 
   const answerRows = refineAnswerRows(replayedRows, unexplainedSettings)
@@ -79,7 +78,7 @@ export function summariseConfig(
   }
 }
 
-/** Groups the rows to list under their headings. Empty sections are left out. */
+/** Groups the listed rows under their headings. Empty sections are left out. */
 export function groupSummaryRows(summary: ConfigSummary): readonly SummarySection[] {
   const listedAnswers = summary.answers.filter((row) => !row.isImplied)
   const answerSections = [t`Control plane`, t`Operation`, t`Installation`].map((title) => ({
@@ -99,8 +98,8 @@ function getSectionTitle({ stepId, summaryOptions }: SummaryRow): string {
   return isStepOptional || summaryOptions?.isAlwaysListed ? t`Operation` : t`Control plane`
 }
 
-/** Redacts the secrets, and drops the text of the editor and the saved earlier answers (`aside`). */
-function withoutDraftsAndSecrets(config: Config): Config {
+/** Redacts the secrets. Also drops the text of the editor, and the answers that the user has set aside. */
+function withoutSecretsAndUnusedInput(config: Config): Config {
   return redactConfig({ ...config, text: '', invalidText: null, aside: [] }).config
 }
 
@@ -123,8 +122,8 @@ function asNewCluster(config: Config): Config {
 /**
  * Adjusts the rows of the answers in two ways:
  * - If the user has edited the manifest that an answer generates, the row says so.
- * - An implied answer is shown anyway if its question is marked as always listed, or if the question belongs
- *   to a group in which another answer is shown.
+ * - An implied answer is listed anyway if its question asks for that with `isAlwaysListed`, or if another
+ *   answer of the same group of questions is listed.
  */
 function refineAnswerRows(
   rows: readonly SummaryRow[],
@@ -150,8 +149,8 @@ function shouldListEvenIfImplied(
   { isCode, summaryOptions = {} }: SummaryRow,
   listedGroups: ReadonlySet<string>,
 ): boolean {
-  // A row with code shows a form field that belongs to a question. It has a copy of the question's
-  // `summaryOptions`, but they are meant only for the row of the answer.
+  // Only the row of an answer is listed this way. The row of a form field, whose value is shown as code, is
+  // not.
   if (isCode) return false
   const { isAlwaysListed, listedWithGroup: group } = summaryOptions
   if (isAlwaysListed) return true
@@ -168,22 +167,22 @@ function toEditedManifestRow(row: SummaryRow): SummaryRow {
 }
 
 /**
- * Checks whether the user has edited a manifest that a question generates, such as the CronJob for backups,
- * so that no version of the wizard would write it like this.
+ * Checks whether the user has edited a manifest that a question generates, such as the CronJob for backups.
  */
 function hasEditedManifest(questionId: string, unexplainedSettings: readonly SettingOrManifest[]): boolean {
-  // A set-up shares some lists, such as the list of manifests, with the user. For each of these lists, it has
-  // a function that recognises its own items.
   const setUp = setUps.find(({ question }) => question?.questionId === questionId)
-  return Object.entries(setUp?.ownsItemByListPath ?? {}).some(([dottedPath, ownsItem]) => {
-    const editedManifests = listEditedManifests(unexplainedSettings, dottedPath)
-    // The second argument is for the rest of the values. It is empty, so that the manifest is judged on its
-    // own.
-    return editedManifests.some((manifest) => ownsItem(manifest, {}))
-  })
+  // The list of manifests contains both the user's manifests and those of the question's set-up. The set-up
+  // has a function that recognises its own items in such a list.
+  for (const [listPath, isItemOfSetUp] of Object.entries(setUp?.ownsItemByListPath ?? {})) {
+    for (const manifest of listEditedManifests(unexplainedSettings, listPath)) {
+      // The function gets empty Helm values, so that it judges by the manifest alone.
+      if (isItemOfSetUp(manifest, {})) return true
+    }
+  }
+  return false
 }
 
-/** Lists the manifests at a path that no version of the wizard would write like this. */
+/** Lists the manifests at a path that differ from every manifest that the wizard would write. */
 function listEditedManifests(settings: readonly SettingOrManifest[], dottedPath: string) {
   return settings.flatMap(({ path, value }) => {
     const isEdited = path.join('.') === dottedPath && typeof value === 'string' && !isUneditedManifest(value)

@@ -9,8 +9,7 @@ const openShiftVersionPattern = /^v[\d.]+\+[0-9a-f]{7}$/
 
 /**
  * Detects the Kubernetes platform of the host cluster, such as EKS or k3s, from the versions and names of its
- * nodes and from its classes. Returns null if no nodes were read, or if nothing else tells and their versions
- * were not read.
+ * nodes and from its classes. Returns null if too little was read to tell.
  */
 export function findPlatform({
   nodes,
@@ -38,6 +37,7 @@ export function findPlatform({
 
   // Managed platforms hide their control-plane nodes.
   if (nodes.some((node) => node.isControlPlane)) return 'bare-metal'
+  // Without the versions of the nodes, the platform may still be one of those above.
   const wereVersionsRead = nodeVersions.some((version) => version !== '')
   return wereVersionsRead ? 'other' : null
 }

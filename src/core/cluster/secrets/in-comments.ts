@@ -7,34 +7,12 @@ import { classifyScalars } from './walk.ts'
 // Finds the secrets in the comments of a YAML text, so that they can be redacted. Comments often keep an old
 // password, or lines that were commented out. A "span" is the range of one secret in the text.
 
-/**
- * Finds the secrets in all comments of a YAML text, with two searches:
- * 1. Each block of consecutive comments is searched on its own. That finds `# password: abc`.
- * 2. The whole text is searched as if commented-out YAML were not commented out. That finds `# value: abc`
- *    below `name: DB_PASSWORD`.
- *
- * Both searches cut out the `#` marks, join the remaining parts, and search the joined text.
- * @param keysAndValues the ranges in which a `#` starts no comment
- * @param findSecrets searches the text of a block of comments, without the `#` marks
- */
-export function findSecretsInComments(
-  text: string,
-  keysAndValues: readonly OffsetRange[],
-  findSecrets: (blockText: string) => readonly SecretSpan[],
-): readonly SecretSpan[] {
-  const comments = findComments(text, keysAndValues)
-  const blockSpans = groupCommentBlocks(text, comments).flatMap((lines) =>
-    findSecretsInJoinedParts(text, lines, findSecrets),
-  )
-  return [...blockSpans, ...findCommentedOutSecrets(text, comments)]
-}
-
 const trailingCommentPattern = /^[ \t]+#.*/
 const commentWordPattern = /[^\s#]\S*/g
 const maxTrailingCommentLength = 300
 
 /**
- * Finds secrets in the comment after a secret value, which often names the previous one:
+ * Finds secrets in the comment after a secret value. Such a comment often names the previous secret:
  * `password: abc # was Tr0ub4dor`.
  */
 export function findTrailingCommentSecrets(
@@ -55,13 +33,35 @@ export function findTrailingCommentSecrets(
   return spans
 }
 
+/**
+ * Finds the secrets in all comments of a YAML text.
+ * @param scalarRanges the ranges of all keys and values. A `#` in such a range starts no comment.
+ * @param findSecrets searches a text for secrets
+ */
+export function findSecretsInComments(
+  text: string,
+  scalarRanges: readonly OffsetRange[],
+  findSecrets: (blockText: string) => readonly SecretSpan[],
+): readonly SecretSpan[] {
+  const comments = findComments(text, scalarRanges)
+
+  // Some secrets can be recognised from the comments alone, such as `# password: abc`. To find them, the
+  // comments on consecutive lines are joined without their `#` marks, and searched as one text.
+  const spansInBlocks = groupCommentBlocks(text, comments).flatMap((block) =>
+    findSecretsInJoinedParts(text, block, findSecrets),
+  )
+  // Other secrets need the surrounding YAML as context, such as `# value: abc` below `name: DB_PASSWORD`.
+  const spansInContext = findSecretsByUncommenting(text, comments)
+  return [...spansInBlocks, ...spansInContext]
+}
+
 /** Matches a `#` at the start of the text, or after a space, a quote or a closing bracket. */
 const commentStartPattern = /(?<=^|[\s"'\]}])#/g
 
 /** Each comment reaches from its `#` to the start of the next line. */
-function findComments(text: string, keysAndValues: readonly OffsetRange[]): readonly OffsetRange[] {
+function findComments(text: string, scalarRanges: readonly OffsetRange[]): readonly OffsetRange[] {
   if (!text.includes('#')) return []
-  const scalars = keysAndValues.toSorted((a, b) => a.start - b.start)
+  const scalars = scalarRanges.toSorted((a, b) => a.start - b.start)
   const comments: OffsetRange[] = []
   let scalarIndex = 0
   for (const { index: start } of text.matchAll(commentStartPattern)) {
@@ -123,18 +123,23 @@ function groupCommentBlocks(
 /** Matches a comment that looks like YAML: `# - item`, `# key: value`, or an indented line. */
 const commentedOutYamlPattern = /^#(?:[ \t]*(?:- |[\w./-]+: )| {2,}\S)/
 /**
- * Matches the places where other lines decide whether a value is a secret: a variable's value, a Secret's
- * data, or a listed flag. A text without such a place needs no second search.
+ * Matches a place where the context decides whether a value is a secret: a variable's value, a Secret's data,
+ * or a flag in a list.
  */
 const contextDependentValuePattern = /\b(?:value|data|stringData):|- +["']?--/
 /**
- * Editors comment out a line with or without a space. Only removing the right mark restores the indentation,
- * so both are tried.
+ * Editors comment out a line by adding `#` with or without a space. The line gets its old indentation back
+ * only if the right mark is removed, so both marks are tried.
  */
 const commentMarks = ['#', '# ']
 
-/** Finds the secrets in commented-out YAML that only the surrounding lines reveal. */
-function findCommentedOutSecrets(text: string, comments: readonly OffsetRange[]): SecretSpan[] {
+/**
+ * Finds secrets in commented-out YAML, in three steps:
+ * 1. Remove the comment marks, so that the commented-out lines become part of the YAML again.
+ * 2. Search the resulting text.
+ * 3. Keep only the secrets that are in a comment of the original text.
+ */
+function findSecretsByUncommenting(text: string, comments: readonly OffsetRange[]): SecretSpan[] {
   const yamlComments = comments.filter(({ start, end }) =>
     commentedOutYamlPattern.test(text.slice(start, end)),
   )
@@ -173,7 +178,8 @@ function findSecretsRevealedByContext(text: string): SecretSpan[] {
   const spans: SecretSpan[] = []
   for (const scalar of outlineStructure(text).flatMap((root) => classifyScalars(root))) {
     const { node, secretReason } = scalar
-    // A line such as `# password: abc` needs no context, so the search of the comment blocks finds it.
+    // A line such as `# password: abc` needs no context. The search of the comment blocks has already found
+    // it.
     const isRevealedByOwnKey = secretReason === 'name says secret'
     if (secretReason === null || isRevealedByOwnKey) continue
     if (couldBeLiteralSecret(scalar.text))
@@ -183,8 +189,8 @@ function findSecretsRevealedByContext(text: string): SecretSpan[] {
 }
 
 /**
- * Keeps the spans that start in a comment. A value that continues over several comments gets one span in
- * each.
+ * Keeps the spans that start in a comment. A span that continues over several comments is split into one span
+ * for each comment.
  */
 function restrictSpansToComments(
   text: string,
@@ -192,16 +198,17 @@ function restrictSpansToComments(
   comments: readonly OffsetRange[],
 ): SecretSpan[] {
   const restrictedSpans: SecretSpan[] = []
-  let firstIndex = 0
+  let firstCommentIndex = 0
   for (const span of spans) {
-    firstIndex = skipRangesBefore(span.start, comments, firstIndex)
-    const firstComment = comments[firstIndex]
-    if (!firstComment || span.start < firstComment.start) continue
-    let endIndex = firstIndex + 1
-    while ((comments[endIndex]?.start ?? Infinity) < span.end) endIndex++
-    for (const comment of comments.slice(firstIndex, endIndex)) {
-      restrictedSpans.push(clipSpanToComment(text, span, comment))
-    }
+    firstCommentIndex = skipRangesBefore(span.start, comments, firstCommentIndex)
+    const firstComment = comments[firstCommentIndex]
+    const startsInComment = firstComment !== undefined && span.start >= firstComment.start
+    if (!startsInComment) continue
+
+    let indexAfterLastComment = firstCommentIndex + 1
+    while ((comments[indexAfterLastComment]?.start ?? Infinity) < span.end) indexAfterLastComment++
+    const commentsOfSpan = comments.slice(firstCommentIndex, indexAfterLastComment)
+    for (const comment of commentsOfSpan) restrictedSpans.push(clipSpanToComment(text, span, comment))
   }
   return restrictedSpans
 }

@@ -35,11 +35,12 @@ import { buildHostlessRestoreBlocks } from './without-host.ts'
 //
 // A plan can have several upgrades, and takes a backup before some of them. Any of these backups may be the
 // last one when an upgrade fails, so the step covers them all. The `undoMethod` of an upgrade decides how the
-// backup from before that upgrade is restored:
-// - `restore`: in place, which means in the existing installation.
-// - `roll-back`: also in place, but only as a last resort.
-// - `reinstall`: in a second installation, because the first can no longer run its previous store or
-//   distribution.
+// user returns to the state before that upgrade:
+// - `roll-back`: a rollback of the release is enough. If it does not help, the backup is restored as for
+//   `restore`.
+// - `restore`: the backup is restored "in place", which means in the existing installation.
+// - `reinstall`: the backup is restored in a second installation, because the existing one can no longer run
+//   its previous store or distribution.
 
 /** Returns the restore step, if any. There is none if only values change and a rollback undoes that. */
 export function buildRestoreSteps(
@@ -47,6 +48,7 @@ export function buildRestoreSteps(
   upgrades: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
   const canRollBackAll = upgrades.every(({ undoMethod }) => undoMethod.kind === 'roll-back')
+  // An upgrade that changes only values has no target version.
   const changesOnlyValues = upgrades.every(({ targetVersionLabel }) => targetVersionLabel === '')
   if (canRollBackAll && changesOnlyValues) return []
   const blocks = explainAllRestores(input, listUpgradesWithBackup(input, upgrades))
@@ -93,19 +95,22 @@ function explainAllRestores(
 }
 
 function shouldRestoreInPlace(input: PlanInput, upgrade: PlannedUpgrade): boolean {
-  const { kind } = upgrade.undoMethod
-  if (kind === 'restore') return true
-  if (kind === 'reinstall') return false
-  // This upgrade can be rolled back. The last resort is only worth mentioning if it can work.
-  const isDataRestorable = explainDataRestore(input, upgrade).length > 0
-  return isDataRestorable
+  switch (upgrade.undoMethod.kind) {
+    case 'restore':
+      return true
+    case 'reinstall':
+      return false
+    case 'roll-back':
+      // A rollback is normally enough, so the restore is mentioned only if there are instructions for it.
+      return explainLoadingBackup(input, upgrade).length > 0
+  }
 }
 
 /**
- * Returns the instructions that put the data from before an upgrade back into the backing store. The list is
+ * Returns the instructions that load the backup from before an upgrade into the backing store. The list is
  * empty if the data cannot be restored, as with an `emptyDir`.
  */
-function explainDataRestore(
+function explainLoadingBackup(
   input: PlanInput,
   { from: previousRelease }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
@@ -129,7 +134,7 @@ function explainRestoreInPlace(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly RunbookBlock[] {
-  const dataBlocks = explainDataRestoreVariants(input, upgrades)
+  const dataBlocks = explainLoadingEachBackup(input, upgrades)
   const blocks: RunbookBlock[] = []
   const upgradesNeedingRestore = upgrades.filter(({ undoMethod }) => undoMethod.kind === 'restore')
   if (upgradesNeedingRestore.length > 0) {
@@ -174,14 +179,17 @@ function explainReturnToOlderChart(
 }
 
 /**
- * Returns the instructions that restore the data, for all given upgrades. Upgrades with equal instructions
- * share one copy. If several variants remain, each starts with a line that names its upgrades.
+ * Returns the instructions that load the backup of each upgrade. Upgrades with equal instructions share one
+ * copy. If several different instructions remain, each starts with a line that names its upgrades.
  */
-function explainDataRestoreVariants(
+function explainLoadingEachBackup(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly RunbookBlock[] {
-  const restores = upgrades.map((upgrade) => ({ upgrade, blocks: explainDataRestoreOrWarn(input, upgrade) }))
+  const restores = upgrades.map((upgrade) => {
+    const instructions = explainLoadingBackup(input, upgrade)
+    return { upgrade, blocks: instructions.length > 0 ? instructions : [buildNoBackupWarning()] }
+  })
   const restoresByContent = groupItems(restores, (restore) => JSON.stringify(restore.blocks))
   const blocks: RunbookBlock[] = []
   for (const equalRestores of restoresByContent.values()) {
@@ -192,14 +200,10 @@ function explainDataRestoreVariants(
   return blocks
 }
 
-function explainDataRestoreOrWarn(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
-  const blocks = explainDataRestore(input, upgrade)
-  if (blocks.length > 0) return blocks
-  return [
-    runbookBlock.warning(
-      t`This virtual cluster has no backup that can be restored. Install it again, and apply your manifests.`,
-    ),
-  ]
+function buildNoBackupWarning(): RunbookBlock {
+  return runbookBlock.warning(
+    t`This virtual cluster has no backup that can be restored. Install it again, and apply your manifests.`,
+  )
 }
 
 /**

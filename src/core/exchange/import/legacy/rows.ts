@@ -48,8 +48,8 @@ const fromHostResourceNames: Readonly<Record<string, string>> = {
 const virtualSchedulerKey = 'controlPlane.advanced.virtualScheduler.enabled'
 
 const syncRows: readonly LegacyRow[] = [
-  // Later rows win, as in the old charts: an explicit setting for classes overrides the one implied by
-  // ingresses.
+  // As in the old charts, syncing ingresses also syncs their classes. Later rows win, so the row for
+  // `sync.ingressclasses.enabled` from `buildSyncEnabledRows` overrides this one.
   { from: 'sync.ingresses.enabled', to: ['sync.fromHost.ingressClasses.enabled'], convert: keepIfTrue },
   {
     from: 'sync.fake-nodes.enabled',
