@@ -29,6 +29,7 @@ function canShowMap(map: Json, chartDefault: Json | undefined): boolean {
 }
 
 function canShowListItem(shape: RowShape, item: Json): boolean {
+  // In a list of objects, each column edits one property. The column of a list of scalars has no property.
   const isListOfObjects = Boolean(shape.columns[0]?.property)
   if (!isListOfObjects) return isSingleLineScalar(item)
   if (!isObject(item)) return false

@@ -146,7 +146,7 @@ export interface RepositoryGap {
   readonly line?: number
   /** The files that the unevaluated part uses. A change to one of them has an unknown effect. */
   readonly usedFiles?: readonly string[]
-  /** Set if the part is known to concern vCluster. Otherwise, that is still to be decided. */
+  /** Set if the part seems to install vCluster. If it is unset, the part may still concern vCluster. */
   readonly isAboutVcluster?: true
   /**
    * True if nothing is known to be broken or missing. The part merely needs something that is not in the

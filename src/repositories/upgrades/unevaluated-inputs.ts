@@ -105,7 +105,7 @@ function getManifestLoopInputs(
   return {
     filePath,
     releaseName: undefined,
-    // These loops are covered by the fingerprint instead.
+    // A change to these loops already shows in the fingerprint, so they need not count as unknown.
     isInUnknownLoop: false,
     fingerprint,
     mentionedFiles: listMentionedFiles(fingerprint, filePath, textsByFilePath),

@@ -41,7 +41,7 @@ const boostsByField = {
   help: 0.5,
   synonyms: 3,
   formerPaths: 1.2,
-  documentationTerms: 0.5, // The words of vCluster's documentation for ours, such as "tenant cluster".
+  documentationTerms: 0.5, // What vCluster's documentation calls the same thing, such as "tenant cluster".
 }
 
 /**
@@ -66,7 +66,7 @@ const indexCache = new WeakMap<GuideLister, WeakMap<Catalog, SearchIndex>>()
 
 /**
  * Indexes the guides, and the settings of all chart versions as seen from the catalog's version. The result
- * is cached, and `settingLifetimes` is not part of the cache key.
+ * is cached. `settingLifetimes` is the same for all versions, so it is not part of the cache key.
  */
 export function buildSearchIndex(
   catalog: Catalog,

@@ -50,8 +50,8 @@ const irreversibleEffects: ReadonlySet<EffectId> = new Set([
  * for a new installation.
  */
 export function createUpgradeSimulator(context: RuleContext): SimulateUpgrade | null {
-  // The context has `changes` only if the values of the running release are known. It has `renderRelease`
-  // whenever a release may be running.
+  // Both functions render the release with other overrides. `changes` exists only if the running values are
+  // known, and `renderRelease` whenever a release may be running.
   const render = context.changes?.render ?? context.renderRelease
   if (!render) return null
   const renderValidValues = (values: JsonObject): RenderedRelease =>

@@ -55,8 +55,8 @@ export const switchToWorstPlacement = (installation: InstallationModel): Install
 })
 
 /**
- * Judges the worst placement. It only counts pods instead of simulating failures, because the page calls it
- * after every edit.
+ * Judges the worst placement. The page calls this function after every edit, so it must be fast: it counts
+ * the pods on each node, and runs no failure simulation.
  */
 export function judgeWorstCaseSurvival(installation: InstallationModel): WorstCaseVerdict {
   const apiAndDnsWorkloads = listApiAndDnsWorkloads(installation)
@@ -97,35 +97,40 @@ function chooseToneAndTitle(
   const downWorkload = packedWorkloads.find(({ packing }) => packing.hasTooFewPods)?.workload
   if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload) }
 
-  const workloads = packedWorkloads.map(({ workload }) => workload)
-  const hasSingleControlPlane = workloads.some(
-    ({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 1,
+  const hasSingleControlPlane = packedWorkloads.some(
+    ({ workload }) => workload.component === 'controlPlane' && workload.replicaCount === 1,
   )
-  const hasCrowdedPods = packedWorkloads.some(({ packing }) => packing.crowdedPodOrdinals.length > 0)
-  // Nobody expects a single control-plane replica to survive, so it gets a warning only for crowded pods.
-  if (hasSingleControlPlane && !hasCrowdedPods)
-    return { tone: 'plain', title: describeSingleReplica(workloads) }
+  if (hasSingleControlPlane) return judgeSingleControlPlane(packedWorkloads)
 
-  if (toleratedFailures > 0) {
-    const survivalText = describeSurvival(toleratedFailures)
-    const areAllPodsRunning = packedWorkloads.every(
-      ({ workload, packing }) => packing.runningPodCount === workload.replicaCount,
-    )
-    const canLoseZone =
-      installation.zones.length > 1 && areAllPodsRunning && isZoneSurvivalGuaranteed(installation)
-    return { tone: 'ok', title: canLoseZone ? t`${survivalText} or a zone` : survivalText }
-  }
+  const fragileWorkloads = packedWorkloads.filter(({ packing }) => packing.toleratedNodeFailures === 0)
+  if (fragileWorkloads.length > 0) return warnAboutWorkloads(fragileWorkloads)
 
-  // The warning names the API if an API workload causes it, and otherwise DNS.
-  const apiWorkloads = packedWorkloads.filter(({ workload }) => workload.component !== 'coredns')
-  const isApiTheCause = apiWorkloads.some(({ packing }) => {
-    // As above, a single control-plane replica is warned about only because of crowded pods.
-    if (hasSingleControlPlane) return packing.crowdedPodOrdinals.length > 0
-    return packing.toleratedNodeFailures === 0
-  })
-  const title = isApiTheCause
-    ? t`The API may not survive a failed node`
-    : t`DNS may not survive a failed node`
+  const survivalText = describeSurvival(toleratedFailures)
+  const areAllPodsRunning = packedWorkloads.every(
+    ({ workload, packing }) => packing.runningPodCount === workload.replicaCount,
+  )
+  const canLoseZone =
+    installation.zones.length > 1 && areAllPodsRunning && isZoneSurvivalGuaranteed(installation)
+  return { tone: 'ok', title: canLoseZone ? t`${survivalText} or a zone` : survivalText }
+}
+
+/**
+ * Nobody expects a single control-plane replica to survive a failed node, so that alone gets no warning. But
+ * etcd or CoreDNS may still have several replicas, and these get a warning if they are crowded.
+ */
+function judgeSingleControlPlane(packedWorkloads: readonly PackedWorkload[]): ToneAndTitle {
+  const crowdedWorkloads = packedWorkloads.filter(({ packing }) => packing.crowdedPodOrdinals.length > 0)
+  if (crowdedWorkloads.length > 0) return warnAboutWorkloads(crowdedWorkloads)
+  return { tone: 'plain', title: describeSingleReplica(packedWorkloads.map(({ workload }) => workload)) }
+}
+
+/**
+ * Returns the warning for workloads that may not survive a failed node. It names DNS only if the API is not
+ * affected.
+ */
+function warnAboutWorkloads(workloadsAtRisk: readonly PackedWorkload[]): ToneAndTitle {
+  const isApiAtRisk = workloadsAtRisk.some(({ workload }) => workload.component !== 'coredns')
+  const title = isApiAtRisk ? t`The API may not survive a failed node` : t`DNS may not survive a failed node`
   return { tone: 'warning', title }
 }
 

@@ -7,8 +7,9 @@ import type { RunbookCommandBlock, Runbook, RunbookBlock } from './write.ts'
 const invisibleCharactersPattern = /[\s\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu
 
 /**
- * Matches the character that makes a link: the `@` of `@name`, the `#` of `#1`, the colon of `://`, and the
- * dot of `www.`.
+ * Matches a "link trigger", the character that makes a link: the `@` of `@name`, the `#` of `#1`, the colon
+ * of `://`, and the dot of `www.`. A backslash does not stop such a link, so these characters are escaped
+ * differently.
  */
 const linkTriggerPattern = /[@#](?=\w)|:(?=\/\/)|(?<=\bwww)\./
 const markdownSyntaxPattern = /[\\`*_{}<>[\]#|!~&]/
