@@ -100,6 +100,7 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   const fieldElementId = getEntryElementId(entry)
   // The chart renders the values of some settings as Go templates.
   const acceptsTemplates = entry.isGoTemplateWhen?.(config, view) ?? false
+  // Host requirements and the running value are shown only for a field that edits a whole setting.
   if (entry.lens) {
     const isOverridden = isEntryChanged(entry, state)
     return {
@@ -193,8 +194,8 @@ function ResetButton({
 }: SettingField & { readonly onReset: () => void }): React.JSX.Element | null {
   // Under "All settings", this button is the way to remove any value.
   const isAlwaysShown = useIsAllSettingsView()
-  // A "problem key" identifies an error or warning. The problems after a reset do not depend on what the user
-  // types into this field, so `useState` computes them only once.
+  // These keys identify the errors and warnings that would exist after a reset. They do not depend on what
+  // the user types into this field, so `useState` serves to compute them only once.
   const [problemKeysAfterReset] = useState(() =>
     isAlwaysShown ? [] : listProblemKeysAfterReset({ entry, setting }),
   )

@@ -112,6 +112,7 @@ function toLikelyHostKey(certainHostKey: string, releaseFilePath: string): strin
   const isAppliedByHand = certainHostKey.startsWith(releaseFilePath)
   if (!isAppliedByHand) return certainHostKey
   const folder = releaseFilePath.slice(0, releaseFilePath.lastIndexOf('/') + 1)
+  // The rest of the key is empty, or names another host cluster.
   const hostClusterSuffix = certainHostKey.slice(releaseFilePath.length)
   return `${folder}*${hostClusterSuffix}`
 }

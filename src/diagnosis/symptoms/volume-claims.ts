@@ -20,6 +20,7 @@ import type { RepairStep, Symptom } from './symptom.ts'
 //   container-cannot-start. A symptom may borrow a rank whose name does not describe it.
 // - `alsoOccursWithoutVcluster`: the message does not prove that a virtual cluster is involved.
 // - `needsEvidenceToPickCause`: the cause counts as unknown until other evidence points to one.
+// - `resolvedPattern` matches a later line which shows that the problem is over.
 //
 // Fields of a cause:
 // - `appliesToComponents` limits the cause to these components. The default is every component of a virtual

@@ -1,8 +1,8 @@
 import { mapScalarsAndKeys, type FileLine, type TracedMap, type TracedString } from './traced.ts'
 
-// We cannot read encrypted values, so they are replaced by placeholders such as
-// `${Secret in apps/secret.yaml}`. A placeholder keeps the encrypted text, so that a change of it can still
-// be noticed.
+// We cannot read a text that is encrypted, or that is in a Secret or ConfigMap outside the repository. Such a
+// text is replaced by a placeholder, such as `${Secret in apps/secret.yaml}`. A placeholder keeps the
+// encrypted text in `encryptedText`, so that a change of that text can still be noticed.
 
 /** Matches one value that SOPS has encrypted, such as `ENC[AES256_GCM,data:…]`. */
 const sopsValuePattern = /^ENC\[.+\]$/
@@ -31,21 +31,26 @@ export function createUnreadableTextPlaceholder(
   return { kind: 'scalar', value: `\${${name}}`, location, encryptedText }
 }
 
-/** Checks whether a text contains the placeholder for a key of a Secret or ConfigMap. */
+/** Checks whether a text contains a placeholder for an unreadable part of a Secret or ConfigMap. */
 export const hasEncryptedPlaceholder = (text: string): boolean => /\$\{(?:Secret|ConfigMap) /.test(text)
 
 /**
  * Replaces each value that SOPS has encrypted by a placeholder.
- * @param encryptedTextOfSource if the values were parsed from a text with placeholders, the encrypted text
- *   that it carried. Each value with such a placeholder gets it again.
+ *
+ * The values may have been parsed from a YAML string that already had placeholders, such as
+ * `password: ${Secret db, key url}`. Parsing loses the `encryptedText` of that string. If the caller passes
+ * it as `encryptedTextOfSource`, it is attached to each value that has a placeholder.
  */
 export function replaceEncryptedValues(values: TracedMap, encryptedTextOfSource?: string): TracedMap {
   return mapScalarsAndKeys(values, (scalar) => {
     const { value, location } = scalar
     if (typeof value !== 'string') return scalar
-    if (sopsValuePattern.test(value))
+    if (sopsValuePattern.test(value)) {
       return createUnreadableTextPlaceholder(`Secret in ${location.file}`, value, location)
-    if (encryptedTextOfSource === undefined || !hasEncryptedPlaceholder(value)) return scalar
-    return { ...scalar, encryptedText: encryptedTextOfSource }
+    }
+    if (encryptedTextOfSource !== undefined && hasEncryptedPlaceholder(value)) {
+      return { ...scalar, encryptedText: encryptedTextOfSource }
+    }
+    return scalar
   })
 }

@@ -13,6 +13,7 @@ export function reportExternalChartIfRelevant(
   values: TracedMap,
 ): void {
   const chartName = chart.value.replace(/^.*\//, '')
+  // A chart that has vCluster as a dependency takes its values under the key `vcluster`.
   const mayInstallVcluster =
     hasVclusterInName(chartName) || values.entries.has('vcluster') || jsonDefinesVcluster(toPlainJson(values))
   if (!mayInstallVcluster) return

@@ -99,7 +99,7 @@ export function parseTracedYaml(
     if (!root) continue
     const context: TraceContext = {
       source,
-      locateLine: (line, ...columns) => locateLine(linesBefore + line, ...columns),
+      locateLine: (line, startColumn, endColumn) => locateLine(linesBefore + line, startColumn, endColumn),
       lineStarts: indexTextPositions(source).lineStarts,
       nodesByAnchor: source.includes('&') ? indexAnchors(root) : new Map(),
       restoresBooleanWords: dialect === 'kustomize' && hasBooleanWords(source),
@@ -183,7 +183,8 @@ function traceScalar(
   const isLiteralBlock = node.kind === 'block-scalar' && source[valueOffset] === '|'
   if (!isLiteralBlock) return scalar
 
-  // A literal block may contain YAML that is parsed later, so its lines get locations too.
+  // A literal block may contain YAML that is parsed later, so its lines get locations too. `line` has only
+  // the `|`, and line 1 of the block is the next line.
   const indentation = node.blockScalarColumn
   const locateInBlock: LineLocator = (lineInBlock, startInBlock = 0, endInBlock = Infinity) =>
     locateLine(line + lineInBlock, startInBlock + indentation, endInBlock + indentation)

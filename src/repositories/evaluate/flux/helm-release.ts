@@ -49,10 +49,6 @@ interface RequestedChart {
   readonly chartSpec: TracedMap
 }
 
-const postRenderersPath = ['spec', 'postRenderers']
-/** Matches `values.yaml` in any folder. */
-const defaultValuesFilePattern = /(?:^|\/)values\.yaml$/
-
 export const isHelmRelease = (object: TracedMap): boolean =>
   isKind(object, 'helm.toolkit.fluxcd.io', 'HelmRelease')
 
@@ -70,18 +66,18 @@ export function evaluateHelmRelease(
   const folder = toNormalizedPath(chart.name.value)
   const isLocalChart =
     readSourceKind(chart.chartSpec) !== 'HelmRepository' && isChartFolder(repository, folder)
-  // Merging the values can report gaps, such as values that are not valid. The gaps are collected first, and
-  // reported only if the chart is not a third-party chart.
-  const [mergedValues, valuesGaps] = repository.captureGaps(() =>
+  // Merging the values can report gaps, such as for invalid values. Those gaps do not matter for a
+  // third-party chart, so they are held back until that case is ruled out.
+  const [mergeResult, valuesGaps] = repository.captureGaps(() =>
     mergeHelmReleaseValues(release, store, repository),
   )
   const isThirdPartyChart = !isLocalChart && !isVclusterChart(chart.name.value)
   if (isThirdPartyChart) {
-    return evaluateThirdPartyChart(chart, mergedValues.values, repository)
+    return evaluateThirdPartyChart(chart, mergeResult.values, repository)
   }
   for (const gap of valuesGaps) repository.reportGap(gap)
 
-  const cluster = createCluster(release, chart, mergedValues)
+  const cluster = createCluster(release, chart, mergeResult)
   if (!isLocalChart) return evaluateOfficialChart(cluster, release, chart, repository)
   installedPaths.add(folder)
   return evaluateLocalChart(cluster, folder, chart, repository)
@@ -117,11 +113,13 @@ function readSourceKind(chartSpec: TracedMap): string {
   return getStringOrEmpty(chartSpec, ['sourceRef', 'kind'])
 }
 
+const postRenderersPath = ['spec', 'postRenderers']
+
 /** Describes the virtual cluster that the HelmRelease installs if its chart is vCluster's. */
 function createCluster(
   release: TracedMap,
   chart: RequestedChart,
-  mergedValues: ReturnType<typeof mergeHelmReleaseValues>,
+  mergeResult: ReturnType<typeof mergeHelmReleaseValues>,
 ): TracedCluster {
   const releaseFields = readFluxReleaseSettings(createTracedFieldReader(release))
   const emptyName: TracedString = { kind: 'scalar', value: '', location: release.location }
@@ -130,7 +128,8 @@ function createCluster(
     ...releaseFields,
     name: releaseFields.name ?? emptyName,
     ...toVersionOrRangeFields(chart.version),
-    ...mergedValues,
+    // This adds the values, and where they come from.
+    ...mergeResult,
     file: release.location.file,
   }
   const hasPostRenderers = getTracedItems(release, postRenderersPath).length > 0
@@ -170,6 +169,9 @@ function evaluateOfficialChart(
   return { clusters: [{ ...cluster, installerObject }], objects: [] }
 }
 
+/** Matches `values.yaml` in any folder. */
+const defaultValuesFilePattern = /(?:^|\/)values\.yaml$/
+
 /**
  * Reports a gap for each of the `valuesFiles` other than values.yaml. They are files inside the official
  * chart, and we only know the content of its values.yaml.
@@ -195,12 +197,14 @@ function evaluateLocalChart(
   if (valuesFilePaths.length === 0) return evaluateRepositoryChart(repository, folder, cluster)
   if (!isTracedTrue(chartSpec, ['ignoreMissingValuesFiles'])) requireValuesFiles(valuesFilePaths, repository)
 
-  // `evaluateRepositoryChart` finds out which chart the folder holds, and then uses one of two sets of
-  // values. For a copy of vCluster's chart, it uses the values of this cluster:
-  const clusterWithFileValues = addOverrideFiles(cluster, folder, valuesFilePaths, repository)
-  // For any other chart, it uses these values, in which the listed files replace the chart's values.yaml:
-  const values = mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values)
-  return evaluateRepositoryChart(repository, folder, clusterWithFileValues, { folder, values })
+  // In Flux, `valuesFiles` replace the values.yaml of the chart. The folder can hold two sorts of chart, and
+  // `evaluateRepositoryChart` takes an argument for each:
+  // - A copy of vCluster's chart has known defaults, so the files count as overrides of the cluster.
+  // - Any other chart must be rendered, so it needs its complete values.
+  const clusterWithOverrides = addOverrideFiles(cluster, folder, valuesFilePaths, repository)
+  const completeValues = mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values)
+  const chartToRender = { folder, values: completeValues }
+  return evaluateRepositoryChart(repository, folder, clusterWithOverrides, chartToRender)
 }
 
 /**

@@ -93,8 +93,8 @@ function replaceSqlite(config: Config, newStore: Store, environment: ActionEnvir
   // the default of 1.
   const unsetReplicas = buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined)
   let newConfig = applyEditsToConfig(buildFormState(config, environment), [unsetReplicas])
-  // Deployed etcd needs no answer to "Backing store", because the answer "One node may fail" already replaces
-  // SQLite with it. If the user later takes back that single answer, SQLite returns.
+  // The answer "One node may fail" already replaces SQLite with deployed etcd. "Backing store" is then left
+  // unanswered, so that the user gets SQLite back by undoing only the answer about node failures.
   if (newStore !== 'deployed-etcd')
     newConfig = changeAnswer(newConfig, backingStoreQuestion, newStore, environment)
   return changeAnswer(newConfig, nodeFailuresQuestion, oneFailureAnswer, environment)
