@@ -21,7 +21,9 @@ const Diagram = createComponentLoadedAfterPaint(() => import('./Diagram.tsx'), {
 })
 export const preloadDiagram = Diagram.preload
 
-/** The values of the attribute `data-first-verdict`, by which the code that fills a slot finds it. */
+/**
+ * The code that fills a slot finds it by one of these values in the slot's attribute `data-first-verdict`.
+ */
 const slotMarkers = {
   /** The build inserts the HTML into the slot of the main diagram. */
   mainDiagram: 'picture',

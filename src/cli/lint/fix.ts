@@ -34,27 +34,34 @@ export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io)
   // Without a FILE or FOLDER argument, there are no targets. The request then names the values file of `-f`.
   if (!foundTargets) return fixSingleFile(request, fixOptions, io)
 
-  // The coverage says which parts of a folder were checked, so it exists only for a folder.
+  // `coverage` says which parts of a folder were checked. It is null if the user has named only files.
   const isFolderGiven = foundTargets.coverage !== null
   const options: FixOptions = { ...fixOptions, isInFolder: isFolderGiven }
   const hasSeveralTargets = foundTargets.targets.length > 1
   if (options.write && (isFolderGiven || hasSeveralTargets))
     return fixAllAndLintAgain(foundTargets, request, options, io)
-
-  // Either `--write` is missing, and we can print only one file, or `--write` was given for a single file.
-  if (hasSeveralTargets || mayHaveValuesInOtherFiles(foundTargets))
-    throw new UsageError('--fix takes one file; --fix --write takes several')
-  const [target] = foundTargets.targets
-  if (!target) return 0
-  return fixSingleFile(buildSingleFileRequest(target, foundTargets, request), options, io)
+  return fixOnlyTarget(foundTargets, request, options, io)
 }
 
-/** Checks whether the only target may take values from other files than the file that defines the target. */
-function mayHaveValuesInOtherFiles({ targets: [target], coverage }: LintTargets): boolean {
-  const hasUncheckedParts = coverage !== null && coverage.gaps.length > 0
-  const hasKnownOtherFiles =
-    target?.repositoryValuesFiles?.some(({ name }) => name !== target.filePath) ?? false
-  return hasUncheckedParts || hasKnownOtherFiles
+/**
+ * Fixes one target whose values are all in one file.
+ * @throws UsageError if there are several targets, or if the values may be in several files
+ */
+async function fixOnlyTarget(
+  foundTargets: LintTargets,
+  request: LintRequest,
+  options: FixOptions,
+  io: Io,
+): Promise<ExitCode> {
+  const { targets, coverage } = foundTargets
+  const [target] = targets
+  const hasOtherValuesFiles = target?.repositoryValuesFiles?.some(({ name }) => name !== target.filePath)
+  // A gap is a part of the folder that we could not evaluate, so it may hide another values file.
+  const hasGaps = coverage !== null && coverage.gaps.length > 0
+  if (targets.length > 1 || hasOtherValuesFiles || hasGaps)
+    throw new UsageError('--fix takes one file; --fix --write takes several')
+  if (!target) return 0
+  return fixSingleFile(buildSingleFileRequest(target, foundTargets, request), options, io)
 }
 
 async function fixAllAndLintAgain(
@@ -71,8 +78,8 @@ async function fixAllAndLintAgain(
 }
 
 /**
- * Saves the safe fixes of all targets, without a report. Returns an exit code for each repository and single
- * file.
+ * Saves the safe fixes of all targets, without a report: first those in repositories, and then those in
+ * single files. Returns an exit code for each repository and each single file.
  */
 async function saveAllFixes(
   foundTargets: LintTargets,
@@ -89,8 +96,8 @@ async function saveAllFixes(
 
   const ioWithoutReport = { ...io, out: () => Promise.resolve() }
   for (const target of foundTargets.targets) {
-    const isAlreadyFixedWithRepository = target.repository && target.cluster
-    if (isAlreadyFixedWithRepository) continue
+    const isInRepository = target.repository && target.cluster
+    if (isInRepository) continue
     const fileRequest = buildSingleFileRequest(target, foundTargets, request)
     exitCodes.push(await fixSingleFile(fileRequest, options, ioWithoutReport))
   }
@@ -98,9 +105,9 @@ async function saveAllFixes(
 }
 
 /**
- * Finds the findings that have a safe fix, for each target in a repository. Nothing is saved yet. The result
- * is grouped by repository, so that each repository is written once. The key is the array of the repository's
- * files, which all its targets share.
+ * Lists the findings that have a safe fix, for each target in a repository. Nothing is saved yet. The result
+ * is grouped by repository, so that each repository is written once. A repository is identified by its array
+ * of files.
  */
 async function collectRepositoryFixes(
   foundTargets: LintTargets,

@@ -104,7 +104,7 @@ const nodeRegistrationHelp: HelpTable = {
   ...nestHelp('taints', buildTaintsHelp('the node that joins')),
 }
 
-/** Builds the help for how a machine becomes a node. It is named by a phrase such as "a private node". */
+/** Builds the help for how a machine becomes a node. `machinePhrase` is a text such as "a private node". */
 export const buildJoinNodeHelp = (machinePhrase: string): HelpTable => ({
   '': { title: 'Joining', help: `How ${machinePhrase} joins the cluster.` },
   preInstallCommands: {

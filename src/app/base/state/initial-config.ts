@@ -19,7 +19,7 @@ export const exportOptionsStorageKey = 'vcluster-wizard.export'
 
 /**
  * Converts an installer ID to the spelling that saved export options and the names of downloads use:
- * `argo-cd` becomes `argocd`. Other export formats keep their ID.
+ * `argo-cd` becomes `argocd`. An ID that names no installer is returned unchanged.
  */
 export const toLegacyInstallerId = (id: string): string =>
   isInstallerId(id) ? (installerTraitsById[id].storedId ?? id) : id
@@ -30,7 +30,7 @@ export let initialConfig: Config = {
   cluster: { ...defaultConfig.cluster, ...readLastUsedInstaller() },
 }
 
-/** Replaces the initial config, to add the initial values or a team's cluster facts. */
+/** Replaces the initial config once more is known, such as the cluster facts in a team file. */
 export function setInitialConfig(config: Config): void {
   initialConfig = config
 }

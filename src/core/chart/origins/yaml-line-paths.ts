@@ -4,7 +4,7 @@ import { readValues } from '../../text/values/yaml.ts'
 
 // Converts between the lines of a YAML document and the paths of its fields. Line numbers begin at 1.
 
-/** Stands in for the line number of a field that the YAML locator cannot find in the text. */
+/** The line number that we give to a field which we cannot find in the text. No real line has it. */
 const unknownLineNumber = 0
 
 /**
@@ -13,20 +13,20 @@ const unknownLineNumber = 0
  */
 export function listYamlLinePaths(text: string): readonly Path[] {
   const pathsByStartLine = mapStartLinesToPaths(text)
-  const lineCount = text.split('\n').length - 1 // The text ends with a line break.
-  // Lines above the first field get an empty path. If a field has an unknown line, they get its path instead,
-  // because they are the only lines that it can have.
+  // Lines above the first field normally get an empty path. But if we could not find some field in the text,
+  // we assume that this field is on those lines.
   const pathOfLeadingLines = pathsByStartLine.get(unknownLineNumber) ?? []
+  const lineCount = text.split('\n').length - 1 // The text ends with a line break.
   const linePaths: Path[] = []
-  let currentField: { path: Path; nextInnerLineIndex: number } | undefined
+  let currentField: { path: Path; startLine: number } | undefined
   for (let lineNumber = 1; lineNumber <= lineCount; lineNumber++) {
     const startingPath = pathsByStartLine.get(lineNumber)
     if (startingPath) {
-      currentField = { path: startingPath, nextInnerLineIndex: 0 }
+      currentField = { path: startingPath, startLine: lineNumber }
       linePaths.push(startingPath)
     } else if (currentField) {
-      linePaths.push([...currentField.path, String(currentField.nextInnerLineIndex)])
-      currentField.nextInnerLineIndex++
+      const indexInField = lineNumber - currentField.startLine - 1
+      linePaths.push([...currentField.path, String(indexInField)])
     } else {
       linePaths.push(pathOfLeadingLines)
     }
@@ -53,8 +53,9 @@ const listStringStartPattern = /^(?: *- )+\|[-+\d]*$/
 
 function isFirstLineOfListString(line: string, lineAbove: string): boolean {
   if (!listStringStartPattern.test(lineAbove)) return false
-  // The pattern also matches if `- |` is just the last line in the content of another string. The next line
-  // tells the two cases apart: the content of a list item is empty, or is indented beyond the dash.
+  // `- |` can also be plain text, such as the last line of a manifest that is embedded as a string. Then
+  // `line` belongs to the next field, and is not indented beyond the dash. An empty line has no indentation,
+  // and counts as content of the list item.
   const indentation = line.search(/\S/)
   return line === '' || indentation > lineAbove.indexOf('-')
 }

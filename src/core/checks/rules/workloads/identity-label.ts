@@ -20,8 +20,7 @@ export const identityLabelRule: Rule = {
   check(context) {
     const { values, cluster } = context
     if (cluster.platform !== 'aks' || !mayUseCloudIdentity(values)) return []
-    // Only the translator for a single namespace renames labels, and the multi-namespace mode does not use
-    // it.
+    // In the multi-namespace mode, vCluster does not rename labels.
     const isMultiNamespace = read.isTrue(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))
     if (isMultiNamespace) return []
     const syncLabels = read.list(values, syncLabelsPath)
