@@ -32,7 +32,7 @@ const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtual
 /**
  * Returns "healthy" if a control plane is ready and nothing else is down. Otherwise, the result is
  * inconclusive.
- * @param symptomMatches the known messages in the output; none of them reports a failure
+ * @param symptomMatches the known messages in the output, which are all harmless
  */
 export function diagnoseWithoutFailure(
   symptomMatches: readonly SymptomMatch[],
@@ -46,24 +46,37 @@ export function diagnoseWithoutFailure(
   const objects = listObjectsWithClusters(evidence, knownClusters).filter(({ cluster }) =>
     fitsRequestedCluster(cluster, outputWithClusters),
   )
-  // These sentences summarise the objects in the output, such as how many pods are running.
+  // For example, "Control plane of lab: 1 of 1 ready".
   const stateSentences = summariseClusterState(outputWithClusters, { shouldListAllGroups: true })
-  // The summary already counts running pods and the rows of `vcluster list`, so it can serve as the proof. A
-  // ready StatefulSet or Deployment needs a sentence of its own.
-  const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
-  const isProvenByState = controlPlanes.some(isRunningPod) || controlPlanes.some(isReadyInVclusterList)
-  const proofSentences = isProvenByState
-    ? [...stateSentences]
-    : controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
-  if (hasSuccessfulStartInLog(symptomMatches, outputWithClusters)) {
-    proofSentences.push(t`The control plane has started, and no line reports a failure.`)
-  }
+  const proofSentences = describeProofOfHealth(objects, stateSentences, {
+    hasStartInLog: hasSuccessfulStartInLog(symptomMatches, outputWithClusters),
+  })
   if (proofSentences.length > 0 && isEverythingUp(objects, input.values)) {
-    // The summary is always shown. The set keeps it from appearing twice.
-    const uniqueSentences = new Set([...proofSentences, ...stateSentences])
-    return { kind: 'healthy', proofSentences: [...uniqueSentences], harmlessSymptoms }
+    return { kind: 'healthy', proofSentences: [...new Set(proofSentences)], harmlessSymptoms }
   }
   return explainMissingProof(parsedInput, stateSentences, harmlessSymptoms)
+}
+
+/**
+ * Returns the sentences to show for a healthy cluster, or none if nothing proves that a control plane is
+ * ready. There are three kinds of proof:
+ * 1. A running pod, or a ready row of `vcluster list`. The state sentences already describe these.
+ * 2. A ready StatefulSet or Deployment.
+ * 3. A successful start in the log.
+ */
+function describeProofOfHealth(
+  objects: readonly ObjectWithCluster[],
+  stateSentences: readonly string[],
+  { hasStartInLog }: { readonly hasStartInLog: boolean },
+): readonly string[] {
+  const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
+  const logProofs = hasStartInLog ? [t`The control plane has started, and no line reports a failure.`] : []
+  if (controlPlanes.some(isRunningPod) || controlPlanes.some(isReadyInVclusterList)) {
+    return [...stateSentences, ...logProofs]
+  }
+  const workloadProofs = controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
+  if (workloadProofs.length === 0 && logProofs.length === 0) return []
+  return [...workloadProofs, ...logProofs, ...stateSentences]
 }
 
 /** Says why the output does not prove health. */
@@ -123,28 +136,37 @@ function isReadyInVclusterList({ object }: ObjectWithCluster): boolean {
   return object.kind === 'vcluster' && object.isReady === true
 }
 
-/** A start does not count if the log goes on with another start, or waits for something again. */
+/**
+ * Checks whether the log shows that the control plane has finished its start. A start does not count if the
+ * log goes on with another start, or waits for something again.
+ */
 function hasSuccessfulStartInLog(
   symptomMatches: readonly SymptomMatch[],
-  parsedOutput: OutputWithClusters,
+  outputWithClusters: OutputWithClusters,
 ): boolean {
   // These are all pasted lines, except for configuration and outdated events.
-  const lines = parsedOutput.evidence.faultCandidateLines
+  const lines = outputWithClusters.evidence.faultCandidateLines
   const successLineIndex = lines.findLastIndex((line) => startupFinishedPattern.test(line))
   if (successLineIndex < 0) return false
-  // Only messages about waiting have an `escalation`, which turns them into a failure if they repeat for too
-  // long.
-  const waitingMatches = symptomMatches.filter(({ symptom }) => symptom.escalation)
+  const waitingMatches = symptomMatches.filter(isAboutWaiting)
   const isWaitingAgain = waitingMatches.some(({ lastLineIndex }) => lastLineIndex > successLineIndex)
   const isStartingAgain = lines.findLastIndex((line) => line.includes(firstStartupLogText)) > successLineIndex
   if (isWaitingAgain || isStartingAgain) return false
-  return mayLineBeOfRequestedCluster(successLineIndex, parsedOutput)
+  return mayLineBelongToRequestedCluster(successLineIndex, outputWithClusters)
 }
 
-function mayLineBeOfRequestedCluster(lineIndex: number, parsedOutput: OutputWithClusters): boolean {
-  const { evidence, knownClusters, clustersNamedInText, requestedCluster } = parsedOutput
+/**
+ * Waiting is harmless at first. Only such symptoms have an `escalation`, which says when it becomes a
+ * failure.
+ */
+function isAboutWaiting({ symptom }: SymptomMatch): boolean {
+  return Boolean(symptom.escalation)
+}
+
+function mayLineBelongToRequestedCluster(lineIndex: number, outputWithClusters: OutputWithClusters): boolean {
+  const { evidence, knownClusters, clustersNamedInText, requestedCluster } = outputWithClusters
   const { cluster } = findObjectOfLine(lineIndex, evidence, knownClusters)
-  if (cluster) return fitsRequestedCluster(cluster, parsedOutput)
+  if (cluster) return fitsRequestedCluster(cluster, outputWithClusters)
   if (!requestedCluster) return true
   // The line names no cluster, so it counts unless the rest of the text names only other clusters.
   return clustersNamedInText.size === 0 || clustersNamedInText.has(requestedCluster.name)

@@ -35,8 +35,9 @@ export function suggestImportMinor(imported: ImportedRelease, currentMinor: stri
 }
 
 /**
- * Checks whether the input had all values, including the chart defaults. The import has no field for this. It
- * reduces such values to the overrides, says so in a note that has no path, and drops the original text.
+ * Checks whether the input had all values, including the chart defaults. The import has no field for this,
+ * but leaves two traces when it removes the defaults: it drops the original text, and adds a note that has no
+ * path.
  */
 function hadChartDefaults({ kind, valuesFileText, notes }: ImportedRelease): boolean {
   const wasTextDropped = valuesFileText === null

@@ -67,7 +67,7 @@ export function compareClusterSnapshots(
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): readonly ClusterChange[] {
   const isRemoved = !after || (hasInstaller(before) && lacksInstaller(after))
-  if (isRemoved) return [reportOnlyOldCluster(before, uncertainty)]
+  if (isRemoved) return [reportRemovedCluster(before, uncertainty)]
   const isAdded = lacksInstaller(before) && hasInstaller(after)
   if (isAdded) return [reportAddedCluster(after, uncertainty)]
 
@@ -75,14 +75,14 @@ export function compareClusterSnapshots(
   // changes that nobody made. Only the fully evaluated snapshot is therefore reported, as if a gap hid the
   // other one.
   if (isFullyEvaluated(before) && !isFullyEvaluated(after))
-    return [reportOnlyOldCluster(before, { mayBeHiddenAfter: true })]
+    return [reportRemovedCluster(before, { mayBeHiddenAfter: true })]
   if (!isFullyEvaluated(before) && isFullyEvaluated(after))
     return [reportAddedCluster(after, { mayBeHiddenBefore: true })]
 
   // With another name, namespace or host cluster, the tool installs a different release.
   const identityChanges = compareIdentities(before.identity, after.identity)
   if (identityChanges.length > 0) {
-    const removal = reportOnlyOldCluster(before, { mayBeHiddenAfter: false })
+    const removal = reportRemovedCluster(before, { mayBeHiddenAfter: false })
     const addition = reportAddedCluster(after, { mayBeHiddenBefore: false })
     // At this point, either both snapshots are fully evaluated or neither is. If neither is, the differences
     // may come from gaps, and are not listed.
@@ -105,7 +105,7 @@ export function reportAddedCluster(
 }
 
 /** Reports a cluster without a snapshot after the change. It is removed, unless a gap hides it. */
-function reportOnlyOldCluster(
+function reportRemovedCluster(
   cluster: ClusterSnapshot,
   { mayBeHiddenAfter }: Pick<GapUncertainty, 'mayBeHiddenAfter'>,
 ): ClusterChange {

@@ -258,8 +258,8 @@ function excludeSpotNodes(affinity: Json | undefined, sourceConfig: Config): Jso
   const customSpotLabel = controlPlaneAvoidsSpot
     ? customSpotLabelLens.read(getDottedValue(overrides, `${controlPlanePath}.affinity`))
     : undefined
-  const affinityWithoutSpotNodes = withSpotNodesExcluded(affinity, cluster.platform, {
+  const affinityAvoidingSpotNodes = withSpotNodesExcluded(affinity, cluster.platform, {
     isAutoMode: usesAutoModeNodes(sourceConfig),
   })
-  return customSpotLabelLens.write(affinityWithoutSpotNodes, customSpotLabel)
+  return customSpotLabelLens.write(affinityAvoidingSpotNodes, customSpotLabel)
 }
