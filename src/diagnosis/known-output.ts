@@ -29,10 +29,10 @@ export function containsCommandOutput(commandText: string, pastedOutput: ParsedO
   for (const pasted of pastedCommands) {
     if (pasted && coversCommand(pasted, suggested)) return true
   }
-  const commandToRecognise = unwrapInnerCommand(suggested)
+  const unwrappedCommand = unwrapInnerCommand(suggested)
   return (
-    isObjectReportedMissing(commandToRecognise, pastedOutput) ||
-    hasMatchingBareOutput(commandToRecognise, pastedOutput)
+    isObjectReportedMissing(unwrappedCommand, pastedOutput) ||
+    hasMatchingBareOutput(unwrappedCommand, pastedOutput)
   )
 }
 

@@ -49,9 +49,6 @@ export type ImportSource =
 const noAnswers: ImportAnswers = { chartMinor: null, distro: null, releaseName: null }
 const emptyParseState: ParseState = { file: null, readError: null, parseFailure: null, parsedRelease: null }
 
-/** Matches the line `kind: HelmRelease` of Flux, or `kind: Application` of Argo CD. */
-const gitOpsKindPattern = /^kind: (?:HelmRelease|Application)$/m
-
 /** The text being imported. It is kept while the user looks at other views. */
 export const useImportState = create<ImportState>()(() => ({
   text: '',
@@ -131,6 +128,9 @@ export function findStatedMinor({ declaredChart, exactChartVersion }: ImportedRe
   return hasExactVersion ? declaredChart.minor : null
 }
 
+/** Matches the line `kind: HelmRelease` of Flux, or `kind: Application` of Argo CD. */
+const gitOpsKindPattern = /^kind: (?:HelmRelease|Application)$/m
+
 /**
  * Parses the current text with the current answers, and stores the result for the view to show.
  *
@@ -140,6 +140,7 @@ export function findStatedMinor({ declaredChart, exactChartVersion }: ImportedRe
 async function processInput({ shouldOpen }: { readonly shouldOpen: boolean }): Promise<void> {
   const stateAtStart = useImportState.getState()
   const attempt = await tryLoadCodeAndParse(stateAtStart)
+  // If the user has changed the input meanwhile, this result is out of date.
   const hasInputChanged = !hasSameInput(useImportState.getState(), stateAtStart)
   if (hasInputChanged) return
   if (!attempt)

@@ -24,9 +24,6 @@ import { read } from '../../text/values/tree.ts'
 type InstallationConfig = Pick<Config, 'cluster' | 'release' | 'overrides'>
 type NameAndNamespace = Pick<Release, 'name' | 'namespace'>
 
-const maxNamespaceLength = 63
-const trailingHyphensPattern = /-+$/
-
 export function isConfirmed({ cluster }: Pick<Config, 'cluster'>, assumption: AssumedFactId): boolean {
   return cluster.confirmed?.includes(assumption) === true
 }
@@ -63,6 +60,9 @@ export function buildReleaseRenamePatch(
     ? { name: newName, namespace: buildDefaultNamespace(newName) }
     : { name: newName }
 }
+
+const maxNamespaceLength = 63
+const trailingHyphensPattern = /-+$/
 
 /** Returns the usual namespace of a release, `vcluster-NAME`, cut to the maximum length. */
 function buildDefaultNamespace(releaseName: string): string {
@@ -149,7 +149,7 @@ export function resolveDeploymentMode({
   overrides,
 }: Omit<InstallationConfig, 'release'>): DeploymentMode | null {
   const runningRelease = cluster.previous
-  // If the user has named no installer, we assume Helm or the vCluster CLI. Both give the same result here.
+  // If the user has named no installer, the default installer, Helm, is assumed.
   const installerId = runningRelease?.installer?.tool ?? cluster.tool ?? defaultInstallerId
   // These two installers are deployment modes themselves.
   if (installerId === 'standalone' || installerId === 'docker') return installerId
@@ -158,7 +158,7 @@ export function resolveDeploymentMode({
     const isStandalone = detectDeploymentModeFromValues(runningRelease?.values ?? overrides) === 'standalone'
     return isStandalone ? 'standalone' : null
   }
-  // Helm and the vCluster CLI may only be our assumption, so with them the values decide.
+  // Helm or the vCluster CLI may be just a default that the user never chose. So the values decide the mode.
   if (installerId === 'helm' || installerId === 'vcluster') {
     return runningRelease
       ? detectRunningMode(runningRelease.values, overrides)

@@ -11,8 +11,8 @@ import { getReleaseStore } from './stores.ts'
 const firstMinorConvertingK3s = 25
 
 /**
- * From this chart minor on, vCluster no longer rejects another distribution, and no longer supports the
- * conversion.
+ * From this chart minor on, vCluster no longer rejects another distribution. It still converts k3s, but that
+ * is no longer officially supported.
  */
 const firstMinorWithoutDistroCheck = 33
 

@@ -24,8 +24,8 @@ export const listLoadBalancerChecks: ListFromValues<HostCheck> = (values, { clus
 
 /**
  * On GKE, checks that all node pools have Workload Identity if pods may use a cloud identity. Such pods must
- * be able to reach the metadata address. On a node without the GKE metadata server, they could read the
- * credentials of the node there.
+ * be able to reach the metadata address. On a node without the GKE metadata server, that address would give
+ * them the credentials of the node.
  */
 export const listCloudIdentityChecks: ListFromValues<HostCheck> = (values, { cluster }) => {
   if (cluster.platform !== 'gke') return []

@@ -53,15 +53,13 @@ function looksLikeDockerLogin(text: string): boolean {
 const authSuffixPattern = /auth$/i
 /** `basic`, `oidc` or `https://login.example.com`. */
 const authMethodOrUrlPattern = /^(?:basic|digest|bearer|oidc|ldap|oauth2?|token|password|\d|https?:.*)$/i
-/** Names whose value is as often a file path or the name of a Secret's entry as the secret itself. */
+/**
+ * Names such as `tls.key`, `appKey` and `.dockerconfigjson`. The value may be the secret itself, but is as
+ * often a file path or the name of an entry in a Secret.
+ */
 const keyOrFilePattern = /^(?:tls\.key|(?:app|application|certificate)[-_]?key|\.docker(?:cfg|configjson))$/i
 /** `tls.key` or `app-key`. */
 const lowerCaseNamePattern = /^[a-z._-]+$/
-/** The `proxy_pass` of nginx, whose value is a URL and not a password. */
-const nginxProxyPassPattern = /^proxy.pass$/i
-/** `secretKey` or `…SecretKey`. External Secrets and charts also use such names for an entry in a Secret. */
-const camelCaseSecretKeyPattern = /[sS]ecretKey$/
-const digitsPattern = /^\d+$/
 
 /** Whether the value shows that a name which suggests a secret means something else here. */
 function hasHarmlessMeaning(name: string, value: string): boolean {
@@ -69,10 +67,13 @@ function hasHarmlessMeaning(name: string, value: string): boolean {
   if (keyOrFilePattern.test(name)) return isFilePath(value) || lowerCaseNamePattern.test(value)
   // `PWD` is also the working directory.
   if (name === 'PWD') return isFilePath(value)
-  if (nginxProxyPassPattern.test(name)) return value.includes('://')
-  if (camelCaseSecretKeyPattern.test(name)) return looksLikeSecretEntryName(value)
-  // A duration is a lifetime, as in `token: 24h`, unless it is a password. A bare number may be a secret.
-  const isDuration = isSmallNumberOrDuration(value) && !digitsPattern.test(value)
+  // The `proxy_pass` of nginx has a URL, and not a password.
+  if (/^proxy.pass$/i.test(name)) return value.includes('://')
+  // External Secrets and many charts use `secretKey` or `…SecretKey` for the name of an entry in a Secret.
+  if (/[sS]ecretKey$/.test(name)) return looksLikeSecretEntryName(value)
+  // `token: 24h` is a lifetime. But `password: 24h` and `token: 1234` may be secrets.
+  const isBareNumber = /^\d+$/.test(value)
+  const isDuration = isSmallNumberOrDuration(value) && !isBareNumber
   return isDuration && !doesNameSuggestPassword(name)
 }
 
@@ -103,35 +104,6 @@ export const isObjectNameField = (fieldName: string, value: string): boolean =>
 /** Only this many characters at the end of a name are examined. */
 export const maxExaminedNameLength = 300
 
-/** Names that hold a secret although they end in a harmless suffix: `accessKeyId`. */
-const secretIdPattern = /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secretid$/i
-/** `secretKey` or `SECRET_KEY`, in any spelling. Such a name suggests a secret. */
-const secretKeyPattern = /secret[-_]?key$/i
-/**
- * Variables such as `STRIPE_KEY`, but not public keys or lookup keys such as `PUBLIC_KEY` and `TOPOLOGY_KEY`.
- */
-const keyVariablePattern =
-  /^[A-Z\d_]+(?<!PUBLIC|PUB|CACHE|PARTITION|SORT|TOPOLOGY|LABEL|TAINT|ANNOTATION|PRIMARY|ROUTING|OBJECT)_KEY$/
-/** Names for a Secret, a key in it or a path in Vault: `imagePullSecret`, `existingSecret`, `passwordKey`. */
-const referenceNamePattern =
-  /(?:pull|tls|cert|certificate|ca|registry|existing|external|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
-/**
- * Short words count only at the end of a name, and not inside another word: `DB_PASS` and `dbPass`, but not
- * `bypass`.
- */
-const secretSuffixPattern =
-  /(?:^|[-_.])(?:pass|pwd?|psk|creds)$|[-_.](?:pat|auth|salt)$|^(?:pgpass|dbpass|requirepass|masterauth|bindpw|rootpw)$/i
-const camelSecretSuffixPattern = /[a-z\d](?:Pass|Pwd?|PAT|Pat|Creds)$/
-/**
- * Words that mark a secret anywhere in a name: `password`, `token`, `secret`, `credential`, `apiKey` and the
- * like. `tokenizer`, `tokenReview`, `secretsManager` and `secretary` do not count.
- */
-const secretWordPattern =
-  /pass(?:wor[dt]|wd|phrase|code)|token(?!iz|review)|secret(?!sman|ary)|credential|(?:private|access|api|encryption|signing|ssh|client|licen[cs]e|shared|account|master|auth|deploy|storage|unseal|preshared|fernet|hmac|jwt|aes|crypto?|cipher|gossip)[-_.]?key|key[-_]data$/i
-/** Suffixes of names that refer to an object, a file or a setting about a secret. */
-const harmlessSuffixPattern =
-  /(?:names?|namespaces?|refs?|secrets|files?|paths?|dir|enabled|format|mounts?|class|type|createrbac|ttl|seconds|duration|period|interval|timeout|lifetime|expiration|expiry|expires|audiences?|issuer|ur[il]|endpoint|version|provider|method|mode|kind|store|labels?|annotations?|prefix|suffix|policy|length|selector|template|syncs|id|arn|header|field|alg|algo|algorithms?)$/i
-
 /**
  * Whether a setting, variable, flag or field of this name contains a secret (`DB_PASSWORD`, `apiKey`) rather
  * than a reference to one. Ignores a domain before a `/`.
@@ -140,17 +112,61 @@ export function doesNameSuggestSecret(name: string): boolean {
   // An annotation such as `checksum/secret` holds only a hash of the secret.
   if (name.startsWith('checksum/')) return false
   const localName = name.slice(name.lastIndexOf('/') + 1).slice(-maxExaminedNameLength)
-  // These names come first, because the patterns below would miss them. For example, `accessKeyId` has the
-  // harmless suffix `id`.
-  const isKnownSecretName =
-    secretIdPattern.test(localName) ||
-    keyOrFilePattern.test(localName) ||
-    secretKeyPattern.test(localName) ||
-    keyVariablePattern.test(localName)
-  if (isKnownSecretName) return true
-  if (referenceNamePattern.test(localName)) return false
-  if (secretSuffixPattern.test(localName) || camelSecretSuffixPattern.test(localName)) return true
-  return secretWordPattern.test(localName) && !harmlessSuffixPattern.test(localName)
+  // The tests go from the specific to the general, and the first that applies decides.
+  if (isWellKnownSecretName(localName)) return true
+  if (isReferenceName(localName)) return false
+  if (endsInShortSecretWord(localName)) return true
+  return containsSecretWord(localName) && !endsInHarmlessWord(localName)
+}
+
+const wellKnownSecretNamePatterns = [
+  // IDs that are secret: `accessKeyId`, `secret_id`.
+  /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secretid$/i,
+  // `tls.key`, `appKey`, `.dockerconfigjson`.
+  keyOrFilePattern,
+  // `secretKey` or `SECRET_KEY`.
+  /secret[-_]?key$/i,
+  // Variables such as `STRIPE_KEY`, but not public keys or lookup keys such as `PUBLIC_KEY` and
+  // `TOPOLOGY_KEY`.
+  /^[A-Z\d_]+(?<!PUBLIC|PUB|CACHE|PARTITION|SORT|TOPOLOGY|LABEL|TAINT|ANNOTATION|PRIMARY|ROUTING|OBJECT)_KEY$/,
+]
+
+function isWellKnownSecretName(name: string): boolean {
+  return wellKnownSecretNamePatterns.some((pattern) => pattern.test(name))
+}
+
+/** Names for a Secret, a key in it or a path in Vault: `imagePullSecret`, `existingSecret`, `passwordKey`. */
+function isReferenceName(name: string): boolean {
+  const pattern =
+    /(?:pull|tls|cert|certificate|ca|registry|existing|external|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
+  return pattern.test(name)
+}
+
+/**
+ * A short word such as `pass` must be the last word of the name: `DB_PASS` and `dbPass`, but not `bypass`.
+ */
+function endsInShortSecretWord(name: string): boolean {
+  const anyCasePattern =
+    /(?:^|[-_.])(?:pass|pwd?|psk|creds)$|[-_.](?:pat|auth|salt)$|^(?:pgpass|dbpass|requirepass|masterauth|bindpw|rootpw)$/i
+  const camelCasePattern = /[a-z\d](?:Pass|Pwd?|PAT|Pat|Creds)$/
+  return anyCasePattern.test(name) || camelCasePattern.test(name)
+}
+
+/**
+ * Looks anywhere in a name for `password`, `token`, `secret`, `credential`, `apiKey` and the like.
+ * `tokenizer`, `tokenReview`, `secretsManager` and `secretary` do not count.
+ */
+function containsSecretWord(name: string): boolean {
+  const pattern =
+    /pass(?:wor[dt]|wd|phrase|code)|token(?!iz|review)|secret(?!sman|ary)|credential|(?:private|access|api|encryption|signing|ssh|client|licen[cs]e|shared|account|master|auth|deploy|storage|unseal|preshared|fernet|hmac|jwt|aes|crypto?|cipher|gossip)[-_.]?key|key[-_]data$/i
+  return pattern.test(name)
+}
+
+/** Names such as `secretName`, `tokenFile` and `tokenTtl` are about a secret, but do not hold it. */
+function endsInHarmlessWord(name: string): boolean {
+  const pattern =
+    /(?:names?|namespaces?|refs?|secrets|files?|paths?|dir|enabled|format|mounts?|class|type|createrbac|ttl|seconds|duration|period|interval|timeout|lifetime|expiration|expiry|expires|audiences?|issuer|ur[il]|endpoint|version|provider|method|mode|kind|store|labels?|annotations?|prefix|suffix|policy|length|selector|template|syncs|id|arn|header|field|alg|algo|algorithms?)$/i
+  return pattern.test(name)
 }
 
 /** `DB_PASSWORD`, `passphrase` or `rootpw`. */

@@ -26,8 +26,8 @@ export interface PatchState {
    */
   readonly wholeRewriteDepth: number
   /**
-   * Whether comments move left to the column of their keys. This is needed if `b` is removed here, because
-   * the comment would otherwise become a line of the text in `a`:
+   * Whether comments move left to the column of their keys. For example, if `b` is removed from this text and
+   * its comment stays indented, the comment becomes a line of the text in `a`:
    * ```yaml
    * a: |
    *   text
@@ -43,7 +43,7 @@ export interface PatchState {
 }
 
 /**
- * A value with its surroundings in the text. Its "indicator" is the colon of its key, or the dash of its list
+ * A value with its surroundings in the text. The value follows the colon of its key, or the dash of its list
  * item.
  */
 export interface ValuePlace {
@@ -133,7 +133,7 @@ export function removeBlockChildren(
     removedChildren.has(firstChild) &&
     !isFirstOnLine(state.document.source, firstChild.start)
   if (isChildAfterDashRemoved) {
-    // This removes all children above the first kept one.
+    // Moving the first kept child up removes all children above it. Only those below it are left to remove.
     moveChildUpToDash(state, firstChild, firstKeptChild)
     for (const child of removedChildren) {
       if (child.start >= firstKeptChild.start) removeChildLines(state, child)

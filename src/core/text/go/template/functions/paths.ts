@@ -31,9 +31,12 @@ function cleanPath(filePath: string): string {
   const elements: string[] = []
   for (const element of filePath.split('/')) {
     if (element === '' || element === '.') continue
+    if (element !== '..') {
+      elements.push(element)
+      continue
+    }
     const hasFolderToLeave = elements.length > 0 && elements.at(-1) !== '..'
-    if (element !== '..') elements.push(element)
-    else if (hasFolderToLeave) elements.pop()
+    if (hasFolderToLeave) elements.pop()
     // A relative path keeps a leading `..`, but there is nothing above the root.
     else if (!isAbsolute) elements.push(element)
   }
