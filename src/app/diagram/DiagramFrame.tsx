@@ -29,7 +29,7 @@ export function DiagramFrame(props: DiagramFrameProps): React.JSX.Element {
   const { headline, headlineButton, isStale, isBusy, failureDetail, footer, children } = props
   const fileProblem = useValuesFileProblem()
   const isSimulatingFailure = failureDetail !== ''
-  const usualFooter = isSimulatingFailure ? null : footer
+  const visibleFooter = isSimulatingFailure ? null : footer
   return (
     <section className={styles['picture']} aria-label={messages.diagramLabel()} aria-busy={isBusy}>
       <div className={styles['head']}>
@@ -46,7 +46,7 @@ export function DiagramFrame(props: DiagramFrameProps): React.JSX.Element {
       </div>
       <div className={styles['foot']}>
         <output>{failureDetail}</output>
-        {fileProblem?.isUnparsable ? <RepairButtons {...fileProblem} /> : usualFooter}
+        {fileProblem?.isUnparsable ? <RepairButtons {...fileProblem} /> : visibleFooter}
       </div>
     </section>
   )

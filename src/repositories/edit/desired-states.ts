@@ -6,7 +6,8 @@ import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { type DesiredClusterState, listClustersInFiles, mergeKeepingWrittenDefaults } from './write-back.ts'
 
-// Derives from the plan of a change what the user's files must contain after each of its upgrades.
+// A plan consists of one or more upgrades. This file derives what the user's files must contain after each
+// upgrade.
 
 /** A virtual cluster that gets the change, with its plan. */
 export interface ClusterUpgradePlan {

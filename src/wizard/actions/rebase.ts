@@ -26,22 +26,6 @@ interface AnswerStep {
   readonly answer: string
 }
 
-/** The questions that depend on other settings, or that write settings on which other questions depend. */
-const rebasableQuestions: readonly RebasableQuestion[] = questions
-  .filter(({ dependsOnPaths, paths }) => dependsOnPaths !== undefined || paths.some(affectsQuestions))
-  // A question may delegate to another one, which then saves the answers and is rebased in its place. For
-  // example, the question about the distribution delegates to the question about the version.
-  .map((question) => question.delegation?.targetQuestion ?? question)
-
-/**
- * Only this many later answers are rebased, so that a long history does not slow down a click. The settings
- * of any further answers are treated as if the user had typed them.
- */
-const maxRebasedAnswers = 8
-
-/** The start of the ID of a question that stands for one boolean setting. Its dotted path follows. */
-const settingIdPrefix = 'setting/'
-
 /**
  * Changes the answer to a question. If that switches it back to its previous answer, the questions that were
  * answered in between are rebased.
@@ -54,26 +38,23 @@ export function changeAnswerWithRebase(
 ): Config {
   const takeBackStep = { question, answer }
   const undoSteps = listUndoSteps(config, takeBackStep)
-  // Each change of an answer normally recomputes the other saved answers. That is too slow for every step of
-  // a rebase, so it is skipped here and done once at the end.
+  // Updating the saved answers is too slow for every step of a rebase, so it is done once at the end.
   const environmentForSteps = { ...environment, skipsSavedAnswerUpdate: true } as const
   const rebasedConfig = rebase(config, takeBackStep, undoSteps, environmentForSteps)
   if (rebasedConfig === null) return changeAnswer(config, question, answer, environment)
 
-  // The rebase has written the new answer. Now save the old answer, as if the user had switched directly.
-  const change = prepareAnswerChange(config, question, answer, environment)
-  return change === null ? config : updateSavedAnswers(rebasedConfig, change)
+  const directChange = prepareAnswerChange(config, question, answer, environment)
+  const hadAnswerAlready = directChange === null
+  if (hadAnswerAlready) return config
+  // Save the old answer as if the user had switched directly, without a rebase.
+  return updateSavedAnswers(rebasedConfig, directChange)
 }
 
-/** Wraps the boolean setting at `path` as a question with the answers `true` and `false`. */
-export function buildSettingQuestion(path: Path): Question {
-  return {
-    id: settingIdPrefix + path.join('.'),
-    read: ({ view }) => String(getAtPath(view.effectiveValues, path) === true),
-    applyAnswer: (formState, answer) =>
-      applyEditsToConfig(formState, [toSetOrUnsetEdit({ path, after: answer === 'true' })]),
-  }
-}
+/**
+ * Only this many later answers are rebased, so that a long history does not slow down a click. The settings
+ * of any further answers are treated as if the user had typed them.
+ */
+const maxRebasedAnswers = 8
 
 /**
  * Lists the steps that undo the answers given since the question of `takeBackStep` was last changed, the
@@ -94,15 +75,12 @@ function listUndoSteps(config: Config, takeBackStep: AnswerStep): readonly Answe
   return undoSteps.slice(0, maxRebasedAnswers)
 }
 
-function findRebasableQuestion(id: string): RebasableQuestion | undefined {
-  if (!id.startsWith(settingIdPrefix)) return rebasableQuestions.find((question) => question.id === id)
-  const dottedPath = id.slice(settingIdPrefix.length)
-  return buildSettingQuestion(dottedPath.split('.'))
-}
-
 /**
  * Undoes the later answers, runs `takeBackStep`, and gives the later answers again. Returns null if there is
  * nothing to undo, or if `takeBackStep` does not take effect.
+ *
+ * A later answer conflicts if it cannot be given again, or if it cancels `takeBackStep`. The rebase then
+ * starts over, and leaves that answer alone.
  */
 function rebase(
   config: Config,
@@ -112,6 +90,10 @@ function rebase(
 ): Config | null {
   const isTakenBack = (candidate: Config): boolean =>
     takeBackStep.question.read(buildFormState(candidate, environment)) === takeBackStep.answer
+  const startOverWithoutStep = (conflictingStep: AnswerStep): Config | null => {
+    const otherUndoSteps = undoSteps.filter(({ question }) => question !== conflictingStep.question)
+    return rebase(config, takeBackStep, otherUndoSteps, environment)
+  }
 
   const { undoneConfig, redoSteps } = undoLaterAnswers(config, undoSteps, environment)
   if (redoSteps.length === 0) return null
@@ -120,15 +102,9 @@ function rebase(
   if (!isTakenBack(rebasedConfig)) return null
 
   for (const redoStep of redoSteps) {
-    const nextConfig = canRunStep(rebasedConfig, redoStep, environment)
-      ? runStep(rebasedConfig, redoStep, environment)
-      : null
-    if (nextConfig === null || !isTakenBack(nextConfig)) {
-      // This later answer conflicts with taking back the earlier one. Start over without undoing it.
-      const otherUndoSteps = undoSteps.filter(({ question }) => question !== redoStep.question)
-      return rebase(config, takeBackStep, otherUndoSteps, environment)
-    }
-    rebasedConfig = nextConfig
+    if (!canRunStep(rebasedConfig, redoStep, environment)) return startOverWithoutStep(redoStep)
+    rebasedConfig = runStep(rebasedConfig, redoStep, environment)
+    if (!isTakenBack(rebasedConfig)) return startOverWithoutStep(redoStep)
   }
   return rebasedConfig
 }
@@ -173,4 +149,36 @@ function canRunStep(
   if (!requiredCharts.every(isLoaded)) return false
   // A question without `isAsked` always applies.
   return question.isAsked?.(buildFormState(config, environment)) ?? true
+}
+
+// Two kinds of question can be rebased: some of the wizard's own questions, and a boolean setting that is
+// wrapped as a question.
+
+/**
+ * The wizard's questions that depend on other settings, or that write settings on which other questions
+ * depend.
+ */
+const rebasableQuestions: readonly RebasableQuestion[] = questions
+  .filter(({ dependsOnPaths, paths }) => dependsOnPaths !== undefined || paths.some(affectsQuestions))
+  // For example, the question about the distribution lets the question about the version write and save its
+  // answers. The question about the version is then the one to rebase.
+  .map((question) => question.delegation?.targetQuestion ?? question)
+
+/** A wrapped setting has an ID such as `setting/sync.toHost.ingresses.enabled`. */
+const settingIdPrefix = 'setting/'
+
+/** Wraps the boolean setting at `path` as a question with the answers `true` and `false`. */
+export function buildSettingQuestion(path: Path): Question {
+  return {
+    id: settingIdPrefix + path.join('.'),
+    read: ({ view }) => String(getAtPath(view.effectiveValues, path) === true),
+    applyAnswer: (formState, answer) =>
+      applyEditsToConfig(formState, [toSetOrUnsetEdit({ path, after: answer === 'true' })]),
+  }
+}
+
+function findRebasableQuestion(id: string): RebasableQuestion | undefined {
+  if (!id.startsWith(settingIdPrefix)) return rebasableQuestions.find((question) => question.id === id)
+  const dottedPath = id.slice(settingIdPrefix.length)
+  return buildSettingQuestion(dottedPath.split('.'))
 }

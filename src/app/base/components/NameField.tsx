@@ -41,7 +41,8 @@ export function ReleaseTextField({ field }: ReleaseTextFieldProps): React.JSX.El
       content: text,
       error: null,
       onChange: handleChangeBeforeFormLoads,
-      // A validation error must appear when the user leaves the input, so the text is validated once more.
+      // `writeReleaseField` also validates the text, but shows an error only after the user has left the
+      // input.
       onBlur: () => writeReleaseField(field, text),
     })
     writeReleaseField(field, text)

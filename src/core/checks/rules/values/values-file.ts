@@ -128,7 +128,8 @@ function reportUnknownKey(
   if (removedInPatchMessage !== null) return { paths: [path], fix: removeFix, message: removedInPatchMessage }
 
   const otherVersions = findVersionsWithSetting(context, path)
-  if (otherVersions?.isTooNew) return buildLaterSettingFinding(context, otherVersions)
+  const isOnlyInLaterCharts = otherVersions?.isTooNew
+  if (isOnlyInLaterCharts) return buildLaterSettingFinding(context, otherVersions)
 
   const unknownKey = { path, otherVersions, knownOverrides }
   const movedFinding = reportMovedSetting(context, unknownKey)
@@ -165,7 +166,7 @@ function reportMovedSetting(context: RuleContext, unknownKey: UnknownKey): RawFi
   const removeFix = buildRemoveFix(path)
   const baseFinding = { paths: [path], fix: removeFix }
 
-  // A move has no new path only if the setting can be removed without changing anything.
+  // `move` also describes a setting that can be removed without any effect. It then has no new path.
   const isUnnecessary = move.newPaths.length === 0
   if (isUnnecessary) {
     const reason = t`${settingName} no longer exists, and has no effect because it is off or not needed.`
