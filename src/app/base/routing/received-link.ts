@@ -38,6 +38,7 @@ export function findUneditedLink(config: Config): ReceivedLink | null {
 /** The link that the page shows, or from which the user's copy was made; null if there is none. */
 export function useReceivedLink(): ReceivedLink | null {
   const link = useLinkStore((state) => state.link)
+  // Each edit puts the previous config on the undo stack. So a copy has the link's config on its undo stack.
   const isLinkInUse = useWizard(
     ({ config, undoStack }) => link !== null && (config === link.config || undoStack.includes(link.config)),
   )

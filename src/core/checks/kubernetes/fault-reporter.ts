@@ -14,6 +14,9 @@ type FieldPath = readonly (string | number)[]
 export class FaultReporter {
   readonly #reportRejection: ReportRejection
   readonly #valuePath: Path
+  /**
+   * When Kubernetes rejects the value: `invalid` means during validation, and `pod` when it creates the pods.
+   */
   readonly #stage: RejectionStage
 
   constructor(reportRejection: ReportRejection, valuePath: Path = [], stage: RejectionStage = 'invalid') {

@@ -23,7 +23,10 @@ export interface ArgoChartSource {
   readonly folder: string | null
   /** The other sources of the Application, by their `ref`. */
   readonly sourcesByRef: ReadonlyMap<string, TracedMap>
-  /** The fields of the Application and of this source, in the form that `argo-helm-call.ts` reads. */
+  /**
+   * Reads the fields of the Application and of this source. They give the values of variables such as
+   * `$ARGOCD_APP_NAME`.
+   */
   readonly fieldReaders: ArgoSource<TracedString>
 }
 
@@ -48,8 +51,6 @@ const refEntryPattern = /^(?:[\w+-]+:\/\/)?\$(?<sourceRef>[\w-]+)\/(?<pathInSour
 const helmSecretsPrefixPattern = /^secrets(?:\+[\w-]+)?:\/\/(?:[^?]*\?)?/
 const urlSchemePattern = /^[\w+-]+:\/\//
 
-const valuesFilePatternStyle: GlobStyle = 'valueFiles'
-
 /**
  * Lists the values files in the order in which Helm merges them. A file that may be in another repository is
  * listed too, so that the caller can report it.
@@ -63,14 +64,14 @@ export function listArgoValuesFiles(
   const canFilesBeMissing = isTracedTrue(helmSection, ['ignoreMissingValueFiles'])
   const entries = resolveEntries(helmSection, chart, repository)
   // A pattern skips the files that have an entry of their own, or that an earlier pattern has matched.
-  const claimedPaths = new Set(
+  const pathsSkippedByPatterns = new Set(
     entries.map(({ filePath }) => filePath).filter((filePath) => !isGlobPattern(filePath)),
   )
   const files: ArgoValuesFile[] = []
   for (const entry of entries) {
     const existingPaths = listExistingFiles(entry.filePath, repository)
     const pathsToMerge = isGlobPattern(entry.filePath)
-      ? existingPaths.filter((filePath) => !claimedPaths.has(filePath))
+      ? existingPaths.filter((filePath) => !pathsSkippedByPatterns.has(filePath))
       : existingPaths
     // Patterns can match very many files, so each file counts towards the limit on work for one repository.
     repository.chargeWorkBudget(pathsToMerge.length)
@@ -83,7 +84,7 @@ export function listArgoValuesFiles(
       continue
     }
     for (const filePath of pathsToMerge) {
-      claimedPaths.add(filePath)
+      pathsSkippedByPatterns.add(filePath)
       files.push({ filePath, entryLocation: entry.entryLocation })
     }
   }
@@ -159,7 +160,8 @@ function hasLocalFolder(source: TracedMap, repository: Repository): boolean {
 /** Lists the matching files in sorted order, with the files of each folder before those in its subfolders. */
 function listExistingFiles(pathOrPattern: string, repository: Repository): readonly string[] {
   if (!isGlobPattern(pathOrPattern)) return repository.files.has(pathOrPattern) ? [pathOrPattern] : []
-  const filePaths = listPathsMatchingGlob(repository, pathOrPattern, valuesFilePatternStyle)
+  const globStyle: GlobStyle = 'valueFiles'
+  const filePaths = listPathsMatchingGlob(repository, pathOrPattern, globStyle)
   return filePaths.toSorted((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1))
 }
 

@@ -45,5 +45,6 @@ export const rateLimitsSection: FormRow = {
 function formatLimit(flagLens: Lens, values: JsonObject): string {
   const args = getDottedValue(values, extraArgsPath)
   const limit = flagLens.read(args) ?? flagLens.defaultValue
-  return toNonEmptyTextOr(limit, '')
+  const textIfNoLimit = ''
+  return toNonEmptyTextOr(limit, textIfNoLimit)
 }
