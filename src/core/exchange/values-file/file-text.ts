@@ -26,13 +26,10 @@ import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 import { spliceDocument, createLineRemoval } from '../../text/values/splice-document.ts'
 
 // Writes the text of the values file, and keeps the wizard's comments in it accurate while the user edits the
-// form.
-//
-// A to-do comment marks an input that the user must still enter. There are two kinds of such inputs:
-// - A whole setting is missing. The comment stands in its place, as in `# endpoint: TO FILL IN`.
-// - A setting is in the file, but contains a placeholder, such as POOL in a `nodeSelector`. The path of this
-//   input is the path of the setting followed by the placeholder: `…nodeSelector.POOL`. The comment has the
-//   path of the setting.
+// form. The wizard writes two kinds of comments:
+// - A "key comment" stands above a key in the file of a starting point, and explains the value.
+// - A "to-do comment" marks an input that the user must still enter. Either the whole setting is missing, as
+//   in `# endpoint: TO FILL IN`, or the setting contains a placeholder, such as POOL in a `nodeSelector`.
 
 /** The effective values before and after an edit in the form. */
 interface ValuesEdit {
@@ -80,7 +77,9 @@ export function buildValuesFileText(config: Config, catalog: Catalog, minimalOve
   // the origin that its header already has.
   const isReleaseRunning = Boolean(cluster.previous)
   const origin = isReleaseRunning && header ? header.origin : listStartingPointIds(startingPoint)
-  return setFileHeader(newText, { ...cluster, ...release, version, origin })
+  const { platform, zones } = cluster
+  const { name, namespace } = release
+  return setFileHeader(newText, { version, platform, zones, name, namespace, origin })
 }
 
 /** Adds a to-do comment to a generated file for each missing value, and for the values at `optionalPaths`. */
@@ -108,8 +107,8 @@ function generateText(catalog: Catalog, minimalOverrides: JsonObject): string {
 }
 
 /**
- * Writes the edits of the form into the existing text. To-do comments and the comments of starting points
- * change with their values. All other comments are the user's and stay.
+ * Writes the edits of the form into the existing text. To-do comments and key comments change with their
+ * values. All other comments are the user's and stay.
  */
 function updateText({ text, overrides }: Config, defaults: JsonObject): string {
   const document = parseValuesDocumentCached(text)
@@ -153,8 +152,8 @@ function updateComments(
   const outdatedTodos = todoChanges.filter(({ action }) => action !== 'keep')
 
   // If a value was filled in, its to-do comment is replaced by its key, so that the value is written on the
-  // same line. A comment that names several keys, such as `spec.tls`, has no `key`, and is removed like the
-  // other outdated ones.
+  // same line. That is impossible for a nested path, as in `# spec.tls: TO FILL IN`, whose `todo.key` is
+  // null.
   const keysAndRemovals = outdatedTodos.map(({ todo, action }) =>
     action === 'fill' && todo.key ? replaceTodoWithKey(todo, todo.key) : createLineRemoval(document, todo),
   )
@@ -182,14 +181,14 @@ function chooseTodoAction(
   }
   const isFilledIn = (getAtPath(overrides, path) ?? '') !== ''
   if (isFilledIn) return 'fill'
-  const isNoLongerNeeded = lacksValue(valuesBefore, path) && !lacksValue(valuesAfter, path)
+  const isNoLongerNeeded = isSettingMissing(valuesBefore, path) && !isSettingMissing(valuesAfter, path)
   if (isNoLongerNeeded) return 'remove'
   const parentPath = path.slice(0, -1)
   const hasParentMap = path.length === 1 || isObject(getAtPath(overrides, parentPath))
   return hasParentMap ? 'keep' : 'move'
 }
 
-function lacksValue(values: JsonObject, path: Path): boolean {
+function isSettingMissing(values: JsonObject, path: Path): boolean {
   return findMissingUserInputs(values).some((missingInput) => isSamePath(missingInput.path, path))
 }
 
@@ -199,7 +198,10 @@ function hasUnfilledPlaceholder(values: JsonObject, path: Path): boolean {
   )
 }
 
-/** Returns the path of the setting that an input belongs to: `…nodeSelector` for `…nodeSelector.POOL`. */
+/**
+ * Returns the path of the setting that an input belongs to. The path of a placeholder ends with the
+ * placeholder's name, so `…nodeSelector.POOL` gives `…nodeSelector`.
+ */
 function getSettingPath({ path, isPlaceholderInSetting }: UserInputAtPath): Path {
   return isPlaceholderInSetting ? path.slice(0, -1) : path
 }
@@ -218,7 +220,7 @@ function addNewTodoComments(text: string, { valuesBefore, valuesAfter }: ValuesE
 
   const pathsWithTodo = new Set(findTodoComments(text).map(({ path }) => formatPath(path)))
   let newText = text
-  // Each comment is inserted above the previous one, so the last must be inserted first.
+  // A comment is inserted above those that were added at the same place before. Reversing keeps their order.
   for (const missingInput of newMissingInputs.toReversed()) {
     const path = getSettingPath(missingInput)
     if (!pathsWithTodo.has(formatPath(path)))
@@ -242,17 +244,17 @@ function listFirstLineReplacements(
   return newLine === null ? [] : [{ ...firstComment, text: newLine }]
 }
 
-/** Rewrites or removes the comments that a starting point wrote above keys, if the edit makes them wrong. */
+/** Rewrites or removes the key comments that the edit makes wrong. */
 function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit): readonly TextReplacement[] {
-  const newTextsByCommentId = findNewCommentTexts(edit)
+  const newTextsByCommentId = findChangedKeyCommentTexts(edit)
   if (newTextsByCommentId.size === 0) return []
   const replacements: TextReplacement[] = []
   for (const { comment, path } of listCommentCandidatesAboveKeys(document)) {
     const commentLine = unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()
     const commentId = getCommentId(path, commentLine)
     const newText = newTextsByCommentId.get(commentId)
-    const isUnaffected = newText === undefined
-    if (isUnaffected) continue
+    // A comment without an entry is the user's own, or is still correct.
+    if (newText === undefined) continue
     const isObsolete = newText === null
     if (isObsolete) {
       replacements.push(createLineRemoval(document, comment))
@@ -266,10 +268,13 @@ function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit):
 }
 
 /**
- * Returns the new text of each known comment that the edit changes, by comment ID; null if it must be
- * removed.
+ * Returns the new text of each key comment that the edit changes, by the ID of the old comment. The text is
+ * null if the new values need no such comment.
  */
-function findNewCommentTexts({ valuesBefore, valuesAfter }: ValuesEdit): ReadonlyMap<string, string | null> {
+function findChangedKeyCommentTexts({
+  valuesBefore,
+  valuesAfter,
+}: ValuesEdit): ReadonlyMap<string, string | null> {
   const newTextsByCommentId = new Map<string, string | null>()
   for (const comment of allKnownFileComments) {
     const oldText = comment.getText(valuesBefore)
