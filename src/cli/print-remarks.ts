@@ -20,6 +20,7 @@ export function printRemarksAndGetRelease(
     io.err(`${describeRejection(fileName, importResult).join('\n')}\n`)
     return null
   }
+  // Registers the secrets in the values, so that they are hidden in the output.
   io.secrets?.addInput(importResult.values)
   printRemarks(io, files, listFileRemarks(importResult))
   return importResult

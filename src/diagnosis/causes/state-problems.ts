@@ -13,8 +13,8 @@ import { findEndlessConflict } from './endless-conflict.ts'
 // that has it.
 
 /**
- * A sign in the output that a control plane should have a pod. `lineIndex` is the line with the sign, and
- * `subject` is the control plane.
+ * A pod that a control plane should have. `subject` is the control plane, and `lineIndex` is the line of the
+ * output that makes us expect the pod.
  */
 type ExpectedPod = Pick<ObservedProblem, 'lineIndex' | 'subject'>
 

@@ -175,8 +175,8 @@ export interface ImportedRelease {
   /** Null if the text does not show which tool installs the release. */
   readonly installer: InstalledBy | null
   /**
-   * The installer passes more to Helm than `values`, as a Helmfile may do. So a Helm command that we print
-   * could not replace the user's installer.
+   * The installer passes more to Helm than `values`, as a Helmfile may do. A Helm command that we print would
+   * lack those inputs.
    */
   readonly hasUnknownInputs?: true | undefined
   readonly definition?: ReleaseDefinition | undefined

@@ -153,10 +153,10 @@ function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawF
   if (isCountUnknown) return [{ ...finding, missingFact: 'nodes' }]
 
   const makePreferredFix = buildMakePreferredFix(context, term)
-  const stayRequiredFix = buildEvenSpreadOrMoreNodesFix(context, term, nodeCount)
-  if (!stayRequiredFix) return [{ ...finding, fix: makePreferredFix }]
-  // Another rule warns about preferred anti-affinity, so making the term preferred is only the alternative.
-  return [{ ...finding, fix: stayRequiredFix, alternatives: [makePreferredFix] }]
+  // Another rule warns about preferred anti-affinity. So if there is a better fix, that comes first.
+  const betterFix = findFixThatKeepsPodsApart(context, term, nodeCount)
+  if (!betterFix) return [{ ...finding, fix: makePreferredFix }]
+  return [{ ...finding, fix: betterFix, alternatives: [makePreferredFix] }]
 }
 
 function describeNodeShortage(
@@ -177,34 +177,34 @@ function describeNodeShortage(
 }
 
 /**
- * Builds one of two fixes for too few nodes. If an even spread lets the workload survive a node failure, the
- * fix replaces the term with that spread. Otherwise the fix raises the stated number of nodes. Returns null
- * if neither would help.
+ * Returns a fix for too few nodes that still guarantees that the pods are distributed, or null if there is
+ * none. For example, with 3 replicas and 2 nodes, there are two ways:
+ * - Replace the anti-affinity with an even spread, which lets two pods share a node.
+ * - Keep the anti-affinity, and plan for 3 nodes.
  */
-function buildEvenSpreadOrMoreNodesFix(
+function findFixThatKeepsPodsApart(
   context: RuleContext,
   term: AffinityTerm,
   fittingNodeCount: number,
 ): Fix | null {
-  // Both fixes are computed from the stated number of nodes, so that must be the number of fitting nodes.
+  // Both ways are computed from the stated number of nodes. They would be wrong if another number of nodes
+  // fits.
   if (fittingNodeCount !== context.cluster.nodes) return null
 
-  // `buildKeepApartFix` chooses between the two fixes. Its patch has `cluster` only if it chose more nodes.
+  // This general fix chooses the way. It is made for a workload without anti-affinity, so it is adapted
+  // below. `patch.edits` changes the values, and `patch.cluster` changes the stated number of nodes.
   const { title, patch } = buildKeepApartFix(context, term.workload)
 
-  if (!patch.cluster) {
-    const evenSpreadEdits = patch.edits ?? []
-    return {
-      kind: 'confirm',
-      title,
-      patch: { edits: [buildRemoveTermEdit(context, term), ...evenSpreadEdits] },
-    }
+  if (patch.cluster) {
+    // The way is more nodes. Stating more nodes does not help if the real nodes are known.
+    if (context.host?.nodes) return null
+    // The workload has its anti-affinity already, so the values need no edits.
+    return { kind: 'confirm', title, patch: { cluster: patch.cluster } }
   }
-  // Stating more nodes does not help if the real nodes are known.
-  if (context.host?.nodes) return null
-  // The edits of the patch would add anti-affinity. They are left out, because the workload already has the
-  // term.
-  return { kind: 'confirm', title, patch: { cluster: patch.cluster } }
+
+  // The way is an even spread. The edits add the spread, and the anti-affinity term must be removed too.
+  const edits = [buildRemoveTermEdit(context, term), ...(patch.edits ?? [])]
+  return { kind: 'confirm', title, patch: { edits } }
 }
 
 function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm): readonly RawFinding[] {
