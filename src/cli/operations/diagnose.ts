@@ -209,7 +209,7 @@ function createRunbookBuilder(
   values: JsonObject,
 ): NonNullable<DiagnosisInput['buildRunbook']> {
   const { catalog } = chart
-  return (release, installer, context) => {
+  return (release, installer, kubeContext) => {
     // The runbook is for a release that already runs with these values, so they are also the previous values.
     const config = {
       ...defaultConfig,
@@ -220,13 +220,14 @@ function createRunbookBuilder(
     }
     const view = derive(config, chart, createCliDeriveOptions())
     const topology = deriveTopology(view.effectiveValues, catalog.minor)
-    return buildRunbook({ config, view, catalog, context, topology })
+    return buildRunbook({ config, view, catalog, context: kubeContext, topology })
   }
 }
 
 /**
  * Returns a function that looks up a setting: its line in the values file, and the findings of `lint` about
- * it. The function also returns the fix of the rule `ruleId`. `lint` runs only once, at the first lookup.
+ * it. If a rule detects the diagnosed cause, the caller passes its `ruleId`, and also gets the title of its
+ * fix. `lint` runs only once, at the first lookup.
  */
 function createSettingLookup(
   loadedRelease: LoadedRelease | null,

@@ -110,7 +110,7 @@ function createBuiltInChart(catalog: Catalog, templates: ChartTemplates): Chart 
  * - `chartVersion` is only printed: in the `chart` label, and as the default image tag. It can be any
  *   version.
  * - `templatesVersion` selects the patch release whose behaviour the templates imitate. The templates of 0.36
- *   can imitate 0.36.0, but not 0.35.0. For such a version, they behave as the version of the catalog.
+ *   can imitate 0.36.0, but not 0.35.0. For a version of another minor, they imitate the catalog's version.
  */
 function renderBuiltInChart(catalog: Catalog, templates: ChartTemplates, input: RenderInput): RenderResult {
   const chartVersion = input.chartVersion ?? catalog.chartVersion

@@ -23,13 +23,16 @@ import {
 // Looks up the type, keys and values of a setting for an editor. There are two sources: the chart's schema
 // and, for a setting that the chart passes on to Kubernetes, its Kubernetes type.
 //
-// A setting gets its Kubernetes type in one of two ways:
-// - The "type tree" (`kubernetesTypesBySettingTree`) has the settings that the chart passes on. For example,
-//   it gives `tolerations` the type `[]Toleration`.
-// - A field or item inside such a setting, such as `tolerations[0].key`, gets its type from the type of its
-//   parent.
+// A "type text" is a Kubernetes type before it is parsed, such as `[]Toleration` (a list) or `{}string` (a
+// map).
 //
-// A "type text" is a type before it is parsed, such as `[]Toleration` (a list) or `{}string` (a map).
+// The "type tree" (`kubernetesTypesBySettingTree`) has the settings that the chart passes on. It gives each
+// of them a "type reference", in one of two forms:
+// - A type text: the setting `tolerations` has `[]Toleration`.
+// - A field of a struct: the setting `dnsPolicy` has `PodSpec.dnsPolicy`, and so gets the type of that field.
+//
+// A field or item inside such a setting, such as `tolerations[0].key`, is not in the tree. It gets its type
+// from the type of its parent.
 
 /** A path in the values, with what the chart's schema and Kubernetes say about it. */
 export interface TypedSetting {
@@ -114,8 +117,7 @@ export function findTypedChildSetting(
     ? findTypeOfFieldOrItem(parent, segment)
     : findTypeOfPassedSetting(typeTreeNode)
   if (isInsideKubernetesType && !typeWithStruct) return null
-  // A field is required only inside its Kubernetes struct. A chart setting that merely has the same type as a
-  // required field is optional.
+  // Kubernetes can require a field of a struct, but not a setting of the chart.
   const isRequiredByKubernetes = isInsideKubernetesType && typeWithStruct?.type.isRequiredField === true
   return {
     path: [...parent.path, segment],
@@ -138,18 +140,17 @@ function findTypeOfFieldOrItem(parent: TypedSetting, segment: string): TypeWithS
 
 /** Returns null if the chart does not pass the setting on to Kubernetes. */
 function findTypeOfPassedSetting(typeTreeNode: PathTreeNode<string> | undefined): TypeWithStruct | null {
-  // The tree has either a type text, such as `[]Toleration`, or a field whose type is meant, such as
-  // `PodSpec.dnsPolicy`.
-  const typeTextOrField = typeTreeNode?.data ?? null
-  if (typeTextOrField === null) return null
-  const typeText = resolveReferenceToTypeText(typeTextOrField)
+  const typeReference = typeTreeNode?.data ?? null
+  if (typeReference === null) return null
+  const typeText = resolveReferenceToTypeText(typeReference)
   if (typeText === undefined) return null
-  // `[]Toleration` gives `Toleration`, and `PodSpec.dnsPolicy` gives `PodSpec`.
-  const [possibleStructName = ''] = removeListOrMapMark(typeTextOrField).split('.')
-  return {
-    type: parseKubernetesType(typeText),
-    nearestStructName: getStructName(parseKubernetesType(possibleStructName)),
-  }
+  return { type: parseKubernetesType(typeText), nearestStructName: findStructInReference(typeReference) }
+}
+
+/** Returns `Toleration` for `[]Toleration`, `PodSpec` for `PodSpec.dnsPolicy`, and null for `{}string`. */
+function findStructInReference(typeReference: string): string | null {
+  const [typeName = ''] = removeListOrMapMark(typeReference).split('.')
+  return getStructName(parseKubernetesType(typeName))
 }
 
 function getStructName(type: KubernetesType): string | null {

@@ -130,8 +130,7 @@ class TabScanner {
   private trackPunctuation(character: string): void {
     if (character === '[' || character === '{') this.bracketDepth++
     if (character === ']' || character === '}') this.bracketDepth--
-    // A colon changes nothing. No key can begin after `key:`, but one can begin after a colon that starts a
-    // line.
+    // A colon keeps `canKeyBegin` as it is: false after `key:`, and true after a colon that starts a line.
     if (character === ':') return
     const isLineBreak = character === '\r' || character === '\n'
     this.canKeyBegin = isLineBreak || character === '?' || character === '-'
