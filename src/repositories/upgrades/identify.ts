@@ -79,12 +79,11 @@ export async function importIfAboutVcluster(
 ): Promise<ImportResult | null> {
   const { name, text, encoding } = file
   if (ignoredFilePattern.test(name) || !mayConcernVcluster(`${name}\n${text}`)) return null
-  // A chart is unrelated unless it has vCluster as a dependency, or the user says that the file is about
-  // vCluster.
+  // A chart counts as unrelated unless it has vCluster as a dependency, or the user says that the file is
+  // about vCluster. A copy of vCluster's own chart has no such dependency, so it counts as unrelated too.
   const isInUnrelatedChart =
     !isNamedByUser && chartYamlText !== undefined && !hasVclusterDependency(chartYamlText)
-  // The values.yaml of an unrelated chart describes no virtual cluster. Even in a copy of the vCluster chart,
-  // it holds only defaults.
+  // The values.yaml of such a chart describes no virtual cluster. It holds only the defaults of the chart.
   if (isInUnrelatedChart && valuesYamlPattern.test(name)) return null
   const content = parseMap(text)
   if (arePlatformValues(content) && !jsonDefinesVcluster(content)) return null
@@ -117,7 +116,9 @@ interface FileEvidence {
   readonly isNamedByUser: boolean
 }
 
-/** Matches the title of an imported release whose values come from a ConfigMap or Secret. */
+/**
+ * An imported release has a title that describes its source. This matches a title such as `ConfigMap team-a`.
+ */
 const dataObjectTitlePattern = /^(?:ConfigMap|Secret)\b/
 /** Starts a multi-line text in YAML, as in `values.yaml: |`. */
 const blockScalarMarker = ': |'

@@ -11,9 +11,13 @@ import { findKindLineNumber, type DisplayedManifest, getWorkloadsFirstRank } fro
 
 // Maps each line of the rendered manifests to the settings that decide it, and back.
 //
-// The input is a list of traces. A trace says how one setting affects one path in the manifests. With the
-// role `value`, the setting supplies the content at that path. With any other role, the setting only decides
-// whether some lines exist. The traces of the settings that decide a line are the "origins" of the line.
+// The input is a list of "traces". A trace says that one setting affects one path in the manifests:
+// - If its `role` is `value`, the setting supplies the content at that path. With any other role, the setting
+//   only decides whether some lines exist.
+// - Its `source` is `yours` if the user has set the setting, and `default` otherwise.
+//
+// The "origins" of a line are the traces that explain it. A line without traces of its own inherits those of
+// the nearest block around it that has some.
 //
 // A manifest path starts with the index of the object: `['3', 'spec', 'replicas']`.
 
@@ -67,9 +71,9 @@ export function explainLines(
     const linePaths = linePathsByObject[objectIndex] ?? []
     return linePaths.map((pathInObject, lineOffset): ExplainedLine => {
       const manifestPath = [String(objectIndex), ...pathInObject]
-      const configYamlPath = findConfigYamlSetting({ object, path: manifestPath })
-      const origins = configYamlPath
-        ? [buildConfigYamlOrigin(manifestPath, configYamlPath, values)]
+      const copiedSettingPath = findConfigYamlSetting({ object, path: manifestPath })
+      const origins = copiedSettingPath
+        ? [buildConfigYamlOrigin(manifestPath, copiedSettingPath, values)]
         : listOrigins(manifestPath, findOrigins, values.effectiveValues)
       const isFromUserValues = origins.some(({ source }) => source === 'yours')
       return {
@@ -99,42 +103,44 @@ export function findConfigYamlSetting({
 /** A line of `config.yaml` needs no trace, because it simply shows the value of its setting. */
 function buildConfigYamlOrigin(
   manifestPath: Path,
-  configYamlPath: Path,
+  copiedSettingPath: Path,
   { effectiveValues, minimalOverrides: overrides }: TracedValues,
 ): SettingTrace {
-  const settingPath = findExistingPrefix(effectiveValues, configYamlPath)
+  const settingPath = findExistingPrefix(effectiveValues, copiedSettingPath)
   const source = getAtPath(overrides, settingPath) === undefined ? 'default' : 'yours'
   return { settingPath, manifestPath, role: 'value', source }
 }
 
 /**
- * Returns the origins of a line outside `config.yaml`. A setting that turns on a whole object is shown only
- * at the object's `kind` line.
+ * Returns the origins of a line outside `config.yaml`. The `kind` line stands for the whole object, so only
+ * that line shows the settings that turn the object on.
  */
 function listOrigins(
   manifestPath: Path,
   findOrigins: OriginFinder,
   effectiveValues: JsonObject,
 ): readonly SettingTrace[] {
-  const origins = findOrigins(manifestPath).map((trace) =>
+  const lineOrigins = findOrigins(manifestPath).map((trace) =>
     narrowTraceToLine(trace, manifestPath, effectiveValues),
   )
   const [_objectIndex, topLevelField] = manifestPath
   const isKindLine = topLevelField === 'kind'
-  if (!isKindLine) return origins.filter((origin) => !isSwitchOfWholeObject(origin))
+  if (!isKindLine) return lineOrigins.filter((origin) => !isSwitchOfWholeObject(origin))
 
-  // The `kind` line stands for the whole object, so it shows the origins of the object first. If the line has
-  // no trace of its own, `findOrigins` has already fallen back to the origins of the object.
-  const hasInheritedObjectOrigins = origins[0]?.manifestPath.length === objectPathLength
-  if (hasInheritedObjectOrigins) return origins
+  // Add the origins of the whole object, unless the line has inherited them already.
+  const areInheritedFromObject = lineOrigins.some(isAboutWholeObject)
+  if (areInheritedFromObject) return lineOrigins
   const objectOrigins = findOrigins(manifestPath.slice(0, objectPathLength))
-  return [...objectOrigins, ...origins]
+  return [...objectOrigins, ...lineOrigins]
+}
+
+function isAboutWholeObject(trace: SettingTrace): boolean {
+  return trace.manifestPath.length <= objectPathLength
 }
 
 /** Checks whether a setting affects an object as a whole, without supplying its content. */
 function isSwitchOfWholeObject(trace: SettingTrace): boolean {
-  const isAboutWholeObject = trace.manifestPath.length <= objectPathLength
-  return isAboutWholeObject && trace.role !== 'value'
+  return isAboutWholeObject(trace) && trace.role !== 'value'
 }
 
 /**

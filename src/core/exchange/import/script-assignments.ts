@@ -65,6 +65,7 @@ export function* parseLineAssignments(
   const { name = '', makeOperator, spacedOperator } = nonShellMatch.groups ?? {}
   const keepsExistingValue = makeOperator === '?=' && findVariable(name) !== undefined
   if (keepsExistingValue) return
+  // The text comes from the whole script, because a backslash can continue the value in the next line.
   const textAfterOperator = scriptText.slice(
     line.contentOffset + nonShellMatch[0].length,
     line.contentOffset + maxLineLength,
@@ -142,10 +143,10 @@ function* parseShellStatements(
     yield { name, value: { text: expandShellVariables(expansion, findVariable) } }
   }
 
-  let readEndInLine = 0
+  let endOfLastValueInLine = 0
   for (const leadIn of content.matchAll(assignmentLeadInPattern)) {
     // In `A="x; B=1"`, the `; ` looks like the start of a statement, but belongs to the value of A.
-    const isInsideEarlierValue = leadIn.index < readEndInLine
+    const isInsideEarlierValue = leadIn.index < endOfLastValueInLine
     if (isInsideEarlierValue) continue
     const nameStartInLine = leadIn.index + leadIn[0].length
     const nameStartInScript = contentOffset + nameStartInLine
@@ -153,7 +154,7 @@ function* parseShellStatements(
     const { assignments, readLength } = parseLeadingAssignments(textFromName, findVariable)
     const followsCondition = leadIn.groups?.['condition'] !== undefined
     for (const assignment of assignments) yield { ...assignment, followsCondition }
-    readEndInLine = nameStartInLine + readLength
+    endOfLastValueInLine = nameStartInLine + readLength
   }
 }
 

@@ -127,11 +127,11 @@ function chooseVariables(kind: TableKind, appliedUpgrades: readonly UpgradeWithC
 /** Checks whether a variable would appear in the commands. The last upgrade serves as a sample. */
 function isUsedByCommands(
   appliedUpgrades: readonly UpgradeWithCommands[],
-  variable: CommandVariables,
+  candidateVariables: CommandVariables,
 ): boolean {
   const sample = appliedUpgrades.at(-1)
   if (!sample) return false
-  const commandsWithVariable = serializeCommands(sample.buildCommands(variable))
+  const commandsWithVariable = serializeCommands(sample.buildCommands(candidateVariables))
   const commandsWithoutVariable = serializeCommands(sample.buildCommands({}))
   return commandsWithVariable !== commandsWithoutVariable
 }
@@ -308,7 +308,8 @@ function formatKubernetesCell({ upgrade: { kubernetesOnlyEdit, from, to } }: Tab
 
 function formatPreparationCell({ upgrade, backupStepNumber }: TableRow): string {
   const backupSentence = backupStepNumber === null ? '' : t`Repeat step ${backupStepNumber}.`
-  if (upgrade.undoMethod.kind === 'roll-back') return backupSentence
+  const canBeRolledBack = upgrade.undoMethod.kind === 'roll-back'
+  if (canBeRolledBack) return backupSentence
   return `${t`Point of no return.`} ${backupSentence}`.trim()
 }
 

@@ -22,21 +22,8 @@ import { platformHeadingSuffixes } from './write.ts'
 // the name and the starting point.
 
 /**
- * A download of wizard 1.2.0 has a title such as `# Highly available on Amazon EKS, vCluster 0.36` within
- * this many lines.
- */
-const titleSearchLineCount = 5
-/**
- * A pasted download counts as another file if the old text lacks one of its first lines. This many lines are
- * compared.
- */
-const identifyingLineCount = 4
-
-const unknownRelease = { name: '', namespace: '' }
-
-/**
- * Clears what may contain passwords of the replaced text: the values saved for earlier answers (`aside`), and
- * the list of what the user has marked as not secret.
+ * Clears two lists that can contain passwords: the values saved for earlier answers (`aside`), and the texts
+ * that the user has marked as not secret.
  */
 const forgetPasswordsPatch = { aside: [], notSecret: [] } as const
 
@@ -52,7 +39,9 @@ export interface DownloadFacts extends Omit<FileHeader, 'platform' | 'origin'> {
 interface TextChange {
   /** Typing changes one line at a time, so a larger change was pasted. */
   readonly isPasted: boolean
+  /** More of the old lines were removed than kept. */
   readonly isMostlyNew: boolean
+  /** One of the first lines is not in the old text. In a download, these lines identify the file. */
   readonly hasNewFirstLines: boolean
 }
 
@@ -70,7 +59,8 @@ export function buildEditorChangePatch(config: Config, newText: string, lastVali
   const isAnotherFile = isMostlyNew || (isDownload && hasNewFirstLines)
   if (isAnotherFile) return buildPastedFilePatch(config, newText, lastValidText)
 
-  // A smaller paste is treated like typing, except that every paste forgets the passwords.
+  // A smaller paste is treated like typing. It may still come from another file, so the passwords are
+  // forgotten.
   return { ...buildTypedTextPatch(config, newText, lastValidText), ...forgetPasswordsPatch }
 }
 
@@ -110,26 +100,28 @@ export function parseDownloadComments(text: string): DownloadFacts | null {
   return { ...header, platform: platformIds.find((id) => id === header.platform) ?? null }
 }
 
+/** A download of wizard 1.2.0 has its title within this many lines. */
+const titleSearchLineCount = 5
+
 /**
- * Downloads of wizard 1.2.0 have only a title with the chart's minor version and the platform. The release
- * name is in their label selectors.
+ * Reads a download of wizard 1.2.0. Its only comment with facts is a title such as
+ * `# Highly available on Amazon EKS, vCluster 0.36`. The release name is in its label selectors.
  */
 function parseOldDownload(text: string): DownloadFacts | null {
   const title = text.split(/\r?\n/, titleSearchLineCount).find(isStartingPointHeading)
   if (title === undefined) return null
   // The title ends with the version, such as `0.36`.
   const version = title.split(' ').at(-1) ?? ''
+  // The platform stands right before the comma.
   const platform =
     platformIds.find((id) => id !== 'other' && title.includes(`${platformHeadingSuffixes[id]},`)) ?? null
-  const releaseInSelectors = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), unknownRelease)
-  return {
-    version,
-    platform,
-    zones: null,
-    name: releaseInSelectors.name,
-    namespace: unknownRelease.namespace,
-  }
+  // The name stays empty if the selectors have none.
+  const { name } = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), { name: '', namespace: '' })
+  return { version, platform, zones: null, name, namespace: '' }
 }
+
+/** This many lines count as the first lines of a text. */
+const identifyingLineCount = 4
 
 function classifyTextChange(oldText: string, newText: string): TextChange {
   const oldLines = collectNonEmptyLines(oldText)
@@ -159,12 +151,10 @@ function buildVersionAndNamePatch(text: string): ConfigPatch {
     (minor) => version === minor || version.startsWith(`${minor}.`),
   )
   const versionPatch = chartMinor ? { chart: chartMinor } : {}
-  const isNamespaceKnown = namespace !== unknownRelease.namespace
-  if (isNamespaceKnown) return { ...versionPatch, release: { name, namespace } }
-  const isNameKnown = name !== unknownRelease.name
-  if (!isNameKnown) return versionPatch
-  // A download of wizard 1.2.0 has a name, which is in its label selectors, but no namespace. The next call
-  // reads the name again, and adds the default namespace for it, `vcluster-NAME`.
+  if (namespace !== '') return { ...versionPatch, release: { name, namespace } }
+  if (name === '') return versionPatch
+  // Only a download of wizard 1.2.0 has a name but no namespace. The default release is renamed to the name
+  // in the label selectors, which also gives it the usual namespace, `vcluster-NAME`.
   const release = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), defaultConfig.release)
   return { ...versionPatch, release }
 }

@@ -329,8 +329,8 @@ function checkSystemPriorityClasses(context: RuleContext): readonly RawFinding[]
   const paths = [hasSelector ? selectorPath : enabledPath]
   const message = t`A pod of class system-node-critical can evict other pods of the host cluster, and no selector prevents that.`
   const stopSyncFix = fix.toConfirm(t`Stop syncing these classes`, editValue.unset(prioritiesFromHostPath))
-  // A user who has both probably trusts the selector to keep tenants from these classes, so this is a
-  // warning.
+  // A user who restricts tenants and also sets a selector probably expects the selector to keep tenants from
+  // the system classes. That mistake deserves a warning.
   if (hasSelector && hasRestrictions) return [{ paths, severity: 'warning', message, fix: stopSyncFix }]
   return [{ paths, message, fix: stopSyncFix }]
 }
