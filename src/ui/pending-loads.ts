@@ -33,7 +33,7 @@ export function useDeferredOutput<Value>(value: Value): Value {
   const deferredValue = useDeferredValue(value)
   const isOutdated = deferredValue !== value
   useLayoutEffect(() => {
-    // React calls the returned function when `isOutdated` changes, which ends the load.
+    // The function that ends the load is the effect's clean-up, so React calls it when `isOutdated` changes.
     return isOutdated ? startManualLoad() : undefined
   }, [isOutdated])
   return deferredValue

@@ -30,32 +30,12 @@ export interface JointCause {
  */
 export const maxJointTrials = 150
 
-/**
- * What a trial did to a field. It is `unknown` if the chart rejects the values, or if the field is a list
- * item that may or may not be gone. It is `untried` if no trials are left.
- */
-type Outcome = 'altered' | 'same' | 'unknown' | 'untried'
-
 /** A computation that yields null after each render, so that the page can respond in between. */
 type Pausable<Result> = Generator<null, Result>
 
-/** Tells what a finished trial did to a field. It does not render. */
-type OutcomeLookup = (fieldPath: Path) => Outcome
-
-/** Runs the trial that resets some settings, and tells what it did to a field of the manifests. */
-type TryReset = (settings: readonly Path[], fieldPath: Path) => Pausable<Outcome>
-
-/** The search for the causes of one field. */
-interface FieldSearch {
-  readonly tryReset: TryReset
-  readonly fieldPath: Path
-}
-
-const listIndexPattern = /^\d+$/
-
 /**
- * Finds the causes of each field that changes or disappears when all of the user's settings are reset.
- * It also yields null after each render, so that the page can respond in between.
+ * Finds the causes of each field that changes or disappears when all of the user's settings are reset. It
+ * also yields null after each render, so that the page can respond in between.
  * @param isExplained tells whether a single setting is already known to alter a field
  */
 export function* findJointCauses(
@@ -67,12 +47,16 @@ export function* findJointCauses(
   if (userSettings.length === 0) return
   const allDifferences = runTrial(resetSettings(overrides, userSettings)) ?? []
   const alterations = allDifferences.filter(isAlteration)
-  const tryReset = createCachedTryReset(runTrial, overrides)
-  for (const difference of [...alterations, ...alterations.flatMap(listGoneRbacRules)]) {
+  const trials = new CachedTrials(runTrial, overrides)
+  for (const difference of [...alterations, ...alterations.flatMap(splitIntoRbacRules)]) {
     if (isExplained(difference.path)) continue
-    const settings = yield* findMinimalGroup({ tryReset, fieldPath: difference.path }, userSettings)
+    const settings = yield* findMinimalGroup(trials, difference.path, userSettings)
     yield { difference, settings: settings ?? [] }
   }
+}
+
+function resetSettings(overrides: JsonObject, settings: readonly Path[]): JsonObject {
+  return settings.reduce((values, setting) => unsetAtPath(values, setting), overrides)
 }
 
 function isAlteration({ kind }: TrialDifference): boolean {
@@ -80,10 +64,11 @@ function isAlteration({ kind }: TrialDifference): boolean {
 }
 
 /**
- * If a whole Role or ClusterRole is gone, lists each of its rules, because they can have different causes.
- * `realValue` is the field in the real manifests. For any field without a list `rules`, the result is empty.
+ * A whole Role or ClusterRole that disappears is a single difference, but each of its rules can have other
+ * causes. Returns one difference for each rule, and none if the altered field has no list `rules`.
  */
-function listGoneRbacRules(difference: TrialDifference): readonly TrialDifference[] {
+function splitIntoRbacRules(difference: TrialDifference): readonly TrialDifference[] {
+  // `realValue` is the content of the field in the real manifests.
   const rbacRules = read.list(difference.realValue, ['rules'])
   return rbacRules.map((rbacRule, index): TrialDifference => ({
     path: [...difference.path, 'rules', String(index)],
@@ -92,101 +77,61 @@ function listGoneRbacRules(difference: TrialDifference): readonly TrialDifferenc
   }))
 }
 
+/** What a trial did to a field. */
+type Outcome = 'altered' | 'same' | 'unknown' | 'no-trials-left'
+
 /**
- * Shrinks a group of settings whose reset alters a field. It tries to drop each half of the group, then each
- * quarter, and so on. Returns null unless each remaining setting is proven to be needed.
+ * Runs trials. Each group is rendered only once, because the searches for different fields try the same
+ * groups.
  */
-function* findMinimalGroup(
-  search: FieldSearch,
-  userSettings: readonly Path[],
-): Pausable<readonly Path[] | null> {
-  let group = userSettings
-  let chunkSize = group.length
-  // Dropping one setting can make another one needless, even if an earlier round had to keep it. So the
-  // rounds go on until one of them has tried each single setting and dropped none.
-  while (true) {
-    chunkSize = Math.ceil(Math.min(chunkSize, group.length) / 2)
-    const round = yield* dropNeedlessChunks(search, group, chunkSize)
-    if (!round) return null
-    const isMinimal = chunkSize === 1 && round.neededSettings.length === group.length
-    if (isMinimal) return round.hasUnknownOutcome ? null : group
-    group = round.neededSettings
+class CachedTrials {
+  private readonly runTrial: RunTrial
+  private readonly overrides: JsonObject
+  private readonly resultByGroup = new Map<string, TrialResult>()
+
+  constructor(runTrial: RunTrial, overrides: JsonObject) {
+    this.runTrial = runTrial
+    this.overrides = overrides
   }
-}
 
-/**
- * Splits a group into chunks, and runs a trial for the group without each chunk in turn. If the rest of the
- * group still alters the field, the chunk is needless and is dropped. Returns null if no trials are left.
- */
-function* dropNeedlessChunks(
-  { tryReset, fieldPath }: FieldSearch,
-  group: readonly Path[],
-  chunkSize: number,
-): Pausable<{ neededSettings: readonly Path[]; hasUnknownOutcome: boolean } | null> {
-  const neededSettings: Path[] = []
-  let hasUnknownOutcome = false
-  for (let start = 0; start < group.length; start += chunkSize) {
-    const chunk = group.slice(start, start + chunkSize)
-    const groupWithoutChunk = [...neededSettings, ...group.slice(start + chunkSize)]
-    const outcome = yield* tryReset(groupWithoutChunk, fieldPath)
-    if (outcome === 'untried') return null
-    if (outcome === 'unknown') hasUnknownOutcome = true
-    const mayChunkBeNeeded = outcome !== 'altered'
-    if (mayChunkBeNeeded) neededSettings.push(...chunk)
-  }
-  return { neededSettings, hasUnknownOutcome }
-}
+  /** Tells what resetting a group of settings does to a field. */
+  *tryReset(group: readonly Path[], fieldPath: Path): Pausable<Outcome> {
+    if (group.length === 0) return 'same'
+    const groupKey = JSON.stringify(group)
+    const cachedResult = this.resultByGroup.get(groupKey)
+    if (cachedResult) return findOutcome(cachedResult, fieldPath)
+    if (this.resultByGroup.size >= maxJointTrials) return 'no-trials-left'
 
-/**
- * Creates the function that runs trials. It renders each group only once, because the searches for different
- * fields try many of the same groups.
- */
-function createCachedTryReset(runTrial: RunTrial, overrides: JsonObject): TryReset {
-  const lookupsByGroup = new Map<string, OutcomeLookup>()
-  return function* (settings, fieldPath) {
-    if (settings.length === 0) return 'same'
-    const groupKey = JSON.stringify(settings)
-    const cachedLookup = lookupsByGroup.get(groupKey)
-    if (cachedLookup) return cachedLookup(fieldPath)
-
-    const usedTrialCount = lookupsByGroup.size
-    if (usedTrialCount >= maxJointTrials) return 'untried'
-    const differences = runTrial(resetSettings(overrides, settings))
-    const isRejectedByChart = differences === null
-    const lookUpOutcome: OutcomeLookup = isRejectedByChart
-      ? () => 'unknown'
-      : createOutcomeLookup(differences)
-    lookupsByGroup.set(groupKey, lookUpOutcome)
+    const differences = this.runTrial(resetSettings(this.overrides, group))
+    const result = differences === null ? 'rejected-by-chart' : indexDifferences(differences)
+    this.resultByGroup.set(groupKey, result)
     yield null
-    return lookUpOutcome(fieldPath)
+    return findOutcome(result, fieldPath)
   }
 }
 
-function resetSettings(overrides: JsonObject, settings: readonly Path[]): JsonObject {
-  return settings.reduce((values, setting) => unsetAtPath(values, setting), overrides)
+type TrialResult = DifferenceIndex | 'rejected-by-chart'
+
+/** The differences of one trial, prepared for looking up many fields. */
+interface DifferenceIndex {
+  readonly alteredFields: PathSet
+  /** List items that have an equal twin. The trial has removed one of the twins, but we cannot tell which. */
+  readonly ambiguousItems: PathSet
+  /** List items that contain a difference. Each path is stored as JSON text. */
+  readonly itemsWithDifference: ReadonlySet<string>
 }
 
-/**
- * Returns a function that tells what a trial did to a field. A difference in a map or list also applies to
- * all fields inside it.
- */
-function createOutcomeLookup(differences: readonly TrialDifference[]): OutcomeLookup {
-  const alteredPaths = new PathSet(differences.filter(isAlteration).map(({ path }) => path))
-  // A list item is ambiguous if the list has equal items, and the trial has removed only some of them.
-  const ambiguousPaths = new PathSet(
-    differences.filter(({ kind }) => kind === 'ambiguous').map(({ path }) => path),
-  )
-  const differingItemPaths = differences.flatMap(({ path }) => listEnclosingItemPaths(path))
-  const differingItemKeys = new Set(differingItemPaths.map((path) => JSON.stringify(path)))
-  return (fieldPath) => {
-    if (alteredPaths.hasPathOrAncestor(fieldPath)) return 'altered'
-    if (ambiguousPaths.hasPathOrAncestor(fieldPath)) return 'unknown'
-    // If the verbs of `rules.0` differ, either that rule has changed, or it is gone and the next rule has
-    // moved up. So the outcome for the item as a whole is not known.
-    const isItemWithInnerDifference = differingItemKeys.has(JSON.stringify(fieldPath))
-    return isItemWithInnerDifference ? 'unknown' : 'same'
+function indexDifferences(differences: readonly TrialDifference[]): DifferenceIndex {
+  const ambiguousDifferences = differences.filter(({ kind }) => kind === 'ambiguous')
+  const itemPaths = differences.flatMap(({ path }) => listEnclosingItemPaths(path))
+  return {
+    alteredFields: new PathSet(differences.filter(isAlteration).map(({ path }) => path)),
+    ambiguousItems: new PathSet(ambiguousDifferences.map(({ path }) => path)),
+    itemsWithDifference: new Set(itemPaths.map((path) => JSON.stringify(path))),
   }
 }
+
+const listIndexPattern = /^\d+$/
 
 /** Lists the list items along a path: `3.rules.0.verbs.1` gives `3.rules.0` and `3.rules.0.verbs.1`. */
 function listEnclosingItemPaths(fieldPath: Path): readonly Path[] {
@@ -196,4 +141,60 @@ function listEnclosingItemPaths(fieldPath: Path): readonly Path[] {
     if (!isManifestIndex && listIndexPattern.test(key)) itemPaths.push(fieldPath.slice(0, depth + 1))
   }
   return itemPaths
+}
+
+function findOutcome(result: TrialResult, fieldPath: Path): Outcome {
+  if (result === 'rejected-by-chart') return 'unknown'
+  if (result.alteredFields.hasPathOrAncestor(fieldPath)) return 'altered'
+  if (result.ambiguousItems.hasPathOrAncestor(fieldPath)) return 'unknown'
+  // If the verbs of `rules.0` differ, that rule may have changed. But it may also be gone, with the next rule
+  // in its place. So the outcome for `rules.0` as a whole is unknown.
+  return result.itemsWithDifference.has(JSON.stringify(fieldPath)) ? 'unknown' : 'same'
+}
+
+/**
+ * Shrinks a group of settings whose reset alters a field. It tries to drop each half of the group, then each
+ * quarter, and so on. Returns null unless each remaining setting is proven to be needed.
+ */
+function* findMinimalGroup(
+  trials: CachedTrials,
+  fieldPath: Path,
+  userSettings: readonly Path[],
+): Pausable<readonly Path[] | null> {
+  let group = userSettings
+  let chunkSize = group.length
+  // Dropping one setting can make another one needless, even if an earlier round had to keep it. So the
+  // rounds go on until one of them has tried each single setting and dropped none.
+  while (true) {
+    chunkSize = Math.ceil(Math.min(chunkSize, group.length) / 2)
+    const round = yield* dropNeedlessChunks(trials, fieldPath, group, chunkSize)
+    if (!round) return null
+    const isMinimal = chunkSize === 1 && round.keptSettings.length === group.length
+    if (isMinimal) return round.hasUnknownOutcome ? null : group
+    group = round.keptSettings
+  }
+}
+
+/**
+ * Splits a group into chunks, and runs a trial for the group without each chunk in turn. If the rest of the
+ * group still alters the field, the chunk is needless and is dropped. Returns null if no trials are left.
+ */
+function* dropNeedlessChunks(
+  trials: CachedTrials,
+  fieldPath: Path,
+  group: readonly Path[],
+  chunkSize: number,
+): Pausable<{ keptSettings: readonly Path[]; hasUnknownOutcome: boolean } | null> {
+  const keptSettings: Path[] = []
+  let hasUnknownOutcome = false
+  for (let start = 0; start < group.length; start += chunkSize) {
+    const chunk = group.slice(start, start + chunkSize)
+    const groupWithoutChunk = [...keptSettings, ...group.slice(start + chunkSize)]
+    const outcome = yield* trials.tryReset(groupWithoutChunk, fieldPath)
+    if (outcome === 'no-trials-left') return null
+    if (outcome === 'unknown') hasUnknownOutcome = true
+    const isChunkNeedless = outcome === 'altered'
+    if (!isChunkNeedless) keptSettings.push(...chunk)
+  }
+  return { keptSettings, hasUnknownOutcome }
 }

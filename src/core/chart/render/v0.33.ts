@@ -11,8 +11,8 @@ const whenSchedulerEnabled = whenAny(
 )
 
 /**
- * The ServiceMonitor reads these endpoints. Unlike in chart 0.34, the component comes first in a path, and
- * there is no endpoint for etcd.
+ * The ServiceMonitor reads these endpoints. Chart 0.34 has paths such as `/metrics/scheduler` instead, and
+ * also an endpoint for etcd.
  */
 const metricsEndpoints = {
   apiserver: { path: '/metrics', isServed: alwaysTrue },

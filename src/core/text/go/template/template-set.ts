@@ -52,7 +52,8 @@ function parseFile(file: SourceFile): TemplateProgram {
 }
 
 function addTemplate(templates: Map<string, Template>, name: string, template: Template): void {
-  if (!isBlankTemplate(template.body) || !templates.has(name)) templates.set(name, template)
+  const isBlankRedefinition = isBlankTemplate(template.body) && templates.has(name)
+  if (!isBlankRedefinition) templates.set(name, template)
 }
 
 /** The errors that `addLocation` has created. */
@@ -89,7 +90,7 @@ export interface RunContext {
   readonly now?: number | undefined
   /** Functions besides those of Helm. */
   readonly functions?: GoFunctionTable
-  /** What a missing map key yields. The default is `zero`, as in Helm. */
+  /** What a missing map key yields. The default is Helm's mode `zero`, in which it yields nil. */
   readonly missingKey?: MissingKeyMode
   /**
    * Creates the evaluator of a template, in place of the usual one. `file` is null for a template in the
