@@ -36,17 +36,17 @@ export type PlanResult = (PlanSuccess | { readonly ok: false }) & WithStderrLine
 
 type FileResult = { readonly ok: true; readonly text: string } | { readonly ok: false }
 
+/** An upgrade may go through several chart versions. A step is one of them, with the values that it needs. */
+interface UpgradeStep {
+  readonly catalog: Catalog
+  readonly values: JsonObject
+}
+
 interface FileRequest {
   /** The chart version of the step, such as `0.36` or `0.36.1`. */
   readonly version: string
   /** Return a plain values file, even if the user's file is a HelmRelease or the like. */
   readonly isOnlyValues: boolean
-}
-
-/** An upgrade may go through several chart versions. A step is one of them, with the values that it needs. */
-interface UpgradeStep {
-  readonly catalog: Catalog
-  readonly values: JsonObject
 }
 
 /** Matches a version with a patch number, such as `0.36.1`. */

@@ -74,13 +74,14 @@ async function traceObjects(
 ): Promise<void> {
   // Wait until the manifests match the values. A load failure is ignored here, because the page reports it.
   await waitUntilReady().catch(() => {})
-  // In a fleet of several virtual clusters, this is the state of the one that the page shows.
+  // In a fleet, this is the state of the member that the user has selected, or else of the first member.
   const state = getShownMemberState('first-member')
   const linePathsByObject = await listLinePathsByObject(objects, signal)
   if (!linePathsByObject) return
 
   const traces: SettingTrace[] = []
   let lastPauseTime = performance.now()
+  // The stream has batches of traces. Between them are markers, which are strings that report the progress.
   for await (const tracesOrMarker of streamTracesAndMarkers(state)) {
     if (performance.now() - lastPauseTime > maxBlockingMs) {
       await yieldToEventLoop()

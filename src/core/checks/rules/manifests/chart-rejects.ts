@@ -37,8 +37,8 @@ export const templateErrorRule: Rule = {
  */
 function isCausedByPlaceholder(context: RuleContext): boolean {
   if (context.placeholderPaths.length === 0) return false
-  const objectsWithoutPlaceholders = listObjectsRenderedWithoutPlaceholders(context)
-  return objectsWithoutPlaceholders.length > 0
+  // The list is empty if the chart still fails.
+  return listObjectsRenderedWithoutPlaceholders(context).length > 0
 }
 
 /** Explains the error. If exactly one setting of the user causes it, the fix removes that setting. */
