@@ -16,11 +16,17 @@ import { usesVclusterConnectContext } from './diagnosed-cluster.ts'
 // the kubectl context and the values files. This file collects them from the pasted text and from what the
 // user has stated.
 
+/** Where our commands run. */
+interface CommandTarget {
+  readonly namespace: string | undefined
+  readonly kubeContext: string | undefined
+}
+
 const defaultValuesFileName = 'vcluster.yaml'
 
 /**
- * Works out the names that replace placeholders such as `$NS` and `$POD` in the texts and commands of a
- * cause.
+ * Works out the values of placeholders such as `$NS` and `$POD` in the texts and commands of a cause. Most of
+ * these values are names, so a `CommandContext` calls them `names`.
  */
 export function resolveNamesForCause(
   investigation: ProblemInvestigation,
@@ -32,7 +38,7 @@ export function resolveNamesForCause(
   return resolvePlaceholderValues({
     subject: problem.subject,
     cluster: diagnosedCluster.cluster ?? findDockerCluster(investigation),
-    namespace: chooseNamespace(investigation),
+    namespace: chooseCommandTarget(investigation).namespace,
     errorLine: outputWithClusters.evidence.faultCandidateLines[problem.lineIndex] ?? '',
     // With several clusters in the pasted text, a chart version found there could be that of the wrong
     // cluster.
@@ -61,7 +67,7 @@ export function buildCommandContext(
     valuesFileNames: [firstFileName ?? defaultValuesFileName, ...laterFileNames],
     names,
     hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
-    kubeContext: chooseKubeContext(investigation),
+    kubeContext: chooseCommandTarget(investigation).kubeContext,
     isCauseProven: isProven,
     getRunbookSection: (sectionId) => buildRunbookSection(sectionId, investigation),
   }
@@ -75,29 +81,20 @@ function findDockerCluster({ outputWithClusters }: ProblemInvestigation): Virtua
 }
 
 /**
- * Checks whether our commands must run on the host cluster, although the user ran the pasted command inside
- * the virtual cluster.
- *
- * That depends on the symptom. If it shows the root cause, our commands are for the host cluster. If it is
- * only the consequence of another fault, such as a crash loop, they run where the user saw it.
+ * Chooses the cluster in which our commands run. Normally, that is the host cluster, with the kubectl context
+ * of the user's pasted command. But the user may have run that command inside the virtual cluster, after
+ * `vcluster connect`. The symptom then decides:
+ * - A specific error, which shows its root cause, is repaired on the host cluster. The user's context is of
+ *   no use there.
+ * - A vague symptom, such as a crash loop, is examined in the virtual cluster, where the user saw it.
  */
-function mustSwitchToHostCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
-  return usesVclusterConnectContext(diagnosedCluster) && canShowRootCause(problemDetails.problem.symptom)
-}
-
-/** Returns the namespace for our commands, in the cluster in which they run. */
-function chooseNamespace(investigation: ProblemInvestigation): string | undefined {
-  const { problemDetails, diagnosedCluster } = investigation
-  const hostNamespace = diagnosedCluster.namespace
-  const runsInsideVirtualCluster =
-    usesVclusterConnectContext(diagnosedCluster) && !mustSwitchToHostCluster(investigation)
-  if (!runsInsideVirtualCluster) return hostNamespace
-  return problemDetails.problem.subject.virtualNamespace ?? hostNamespace
-}
-
-/** Returns the kubectl context of the user's pasted command, unless our commands need another cluster. */
-function chooseKubeContext(investigation: ProblemInvestigation): string | undefined {
-  return mustSwitchToHostCluster(investigation) ? undefined : investigation.diagnosedCluster.kubeContext
+function chooseCommandTarget({ problemDetails, diagnosedCluster }: ProblemInvestigation): CommandTarget {
+  const { namespace: hostNamespace, kubeContext } = diagnosedCluster
+  const { symptom, subject } = problemDetails.problem
+  const wasRunInVirtualCluster = usesVclusterConnectContext(diagnosedCluster)
+  if (!wasRunInVirtualCluster) return { namespace: hostNamespace, kubeContext }
+  if (canShowRootCause(symptom)) return { namespace: hostNamespace, kubeContext: undefined }
+  return { namespace: subject.virtualNamespace ?? hostNamespace, kubeContext }
 }
 
 /**
@@ -112,7 +109,7 @@ function buildRunbookSection(
   const { cluster, namespace, installer } = diagnosedCluster
   const runsWithoutHost = Boolean(outputWithClusters.deploymentMode)
   if (!cluster || namespace === undefined || runsWithoutHost) return []
-  const kubeContext = keepIfValidWord('context', chooseKubeContext(investigation))
+  const kubeContext = keepIfValidWord('context', chooseCommandTarget(investigation).kubeContext)
   const runbook = input.buildRunbook?.({ name: cluster.name, namespace }, installer, kubeContext)
   return runbook?.sections.find((section) => section.id === sectionId)?.blocks ?? []
 }

@@ -101,8 +101,8 @@ function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | u
  */
 function readAnswersFromComments(imported: ImportedRelease) {
   if (hasReliableVersion(imported)) return null
-  const hasImportReadComment = imported.declaredChart?.isFromHeader
-  if (hasImportReadComment) return { version: imported.exactChartVersion ?? '' }
+  const isVersionFromHeaderComment = imported.declaredChart?.isFromHeader
+  if (isVersionFromHeaderComment) return { version: imported.exactChartVersion ?? '' }
   // Older versions of the wizard wrote comments in another format, which the import does not read.
   return parseDownloadComments(imported.valuesFileText ?? '')
 }

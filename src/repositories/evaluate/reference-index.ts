@@ -24,12 +24,13 @@ export interface RepositoryReferenceIndex extends ReferenceGraph {
   readonly filesWithVclusterChartOrValues: ReadonlySet<string>
   /** The `filesOfEvaluatedClusters`, and everything that refers to them in any number of steps. */
   readonly pathsLeadingToEvaluatedCluster: ReadonlySet<string>
-  /** The files of both sets above, and everything that refers to them in any number of steps. */
+  /** Like `pathsLeadingToEvaluatedCluster`, but also starting from the `filesWithVclusterChartOrValues`. */
   readonly pathsLeadingToAnyVcluster: ReadonlySet<string>
   /** Checks whether a field such as `repoURL: https://…` names this repository. */
   readonly isOwnRepoUrlField: (field: string) => boolean
   /**
-   * Finds the YAML document around a line. A file can have objects that have nothing to do with each other.
+   * Returns a line of a file together with the YAML document around it. The other documents of the file may
+   * be unrelated to the line.
    */
   readonly findDocument: (file: string, line: number) => DocumentLine
 }

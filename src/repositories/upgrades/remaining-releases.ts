@@ -29,8 +29,8 @@ export function indexEvaluatedLines(
 
 /**
  * Returns a YAML text with only the releases that have none of the evaluated lines, or null if there are
- * none. Blank lines replace the other documents, so that line numbers stay valid. `evaluatedLines` has at
- * least one line of the text.
+ * none. Blank lines replace the other documents, so that line numbers stay valid.
+ * @param evaluatedLines must contain at least one line number of the text
  */
 export function extractRemainingReleases(text: string, evaluatedLines: ReadonlySet<number>): string | null {
   const documents = splitDocuments(text)

@@ -49,8 +49,7 @@ const tableCellTitle = ''
 /** A field set with its ID and the conditions under which it is shown. */
 interface PlacedFieldSet {
   /**
-   * Identifies the row, cell, tab or section, such as `Pods/Security context`. A cell within a tab or section
-   * shares the ID of that tab or section.
+   * Identifies the row, cell, tab or section, such as `Pods/Security context`.
    */
   readonly id: string
   /** For a cell of a table, this is `tableCellTitle`. */
@@ -80,19 +79,21 @@ export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
   for (const { id: cellId, ...cell } of listTableCells(group.table)) {
     yield { ...cell, id: buildFieldSetId(group, cellId), conditions: [group.when, ...cell.conditions] }
   }
-  const tabsAndSections: readonly CollapsibleSection[] = [
-    ...(group.tabs ?? []),
-    ...(group.collapsibleSections ?? []),
-  ]
-  for (const { title, entries, when, table } of tabsAndSections) {
-    const sectionId = buildFieldSetId(group, title)
-    // A link to one of these cells must open the tab or section, so the cells get the ID of the tab or
-    // section.
-    for (const cell of listTableCells(table)) {
-      yield { ...cell, id: sectionId, conditions: [group.when, when, ...cell.conditions] }
-    }
-    yield { id: sectionId, title, entries, conditions: [group.when, when] }
+  for (const tab of group.tabs ?? []) yield* listFieldSetsOfSection(group, tab)
+  for (const section of group.collapsibleSections ?? []) yield* listFieldSetsOfSection(group, section)
+}
+
+/** Lists the field sets of a collapsible section. A tab is treated as a section without a table. */
+function* listFieldSetsOfSection(
+  group: FieldGroup,
+  { title, entries, when, table }: CollapsibleSection,
+): Generator<PlacedFieldSet> {
+  const sectionId = buildFieldSetId(group, title)
+  // A link to a cell must open the section around it, so each cell gets the ID of the section.
+  for (const cell of listTableCells(table)) {
+    yield { ...cell, id: sectionId, conditions: [group.when, when, ...cell.conditions] }
   }
+  yield { id: sectionId, title, entries, conditions: [group.when, when] }
 }
 
 /** Lists the cells of a table as field sets. Their IDs are only `row/column`, without the group. */
@@ -151,8 +152,8 @@ export const lensFieldsByElementId: ReadonlyMap<string, LensField> = indexLensFi
 function indexLensFields(): ReadonlyMap<string, LensField> {
   const fieldsById = new Map<string, LensField>()
   for (const { title, entries } of allFieldSets) {
-    const isTableCell = title === tableCellTitle
-    if (isTableCell) continue
+    // A `LensField` needs the title of its row, which a table cell does not have.
+    if (title === tableCellTitle) continue
     for (const entry of entries) {
       if ('path' in entry && entry.lens) fieldsById.set(getEntryElementId(entry), { rowTitle: title, entry })
     }
@@ -161,11 +162,12 @@ function indexLensFields(): ReadonlyMap<string, LensField> {
 }
 
 /**
- * Checks whether a setting can hold content that no answer of a question describes. For example, the question
- * about alerts writes one manifest to `manifestsTemplate`, but the user can add any others. Likewise, the
- * question about FIPS writes only one particular image `repository`.
+ * Checks whether a setting is free-form: a question writes it, but the user can also enter content that no
+ * answer describes. For example, the question about alerts writes one manifest to `manifestsTemplate`, and
+ * the user can add others. The question about FIPS writes one image `repository`, and the user can enter
+ * another.
  */
-const canHoldMoreThanAnswers = (path: string): boolean => /\.(?:manifestsTemplate|repository)$/.test(path)
+const isFreeFormSetting = (path: string): boolean => /\.(?:manifestsTemplate|repository)$/.test(path)
 
 /** The locations at which each dotted path is edited, with the best target for a link first. */
 const locationsByPath = indexLocations()
@@ -174,11 +176,11 @@ function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
   const index = new Map<string, readonly FormLocation[]>()
   const addLocation = (path: string, location: FormLocation): void => {
     const knownLocations = index.get(path) ?? []
-    // A field can edit content that no answer describes, so it is then a better target than the questions.
     const { entry } = location
     const isFieldForWholeSetting = entry !== undefined && 'path' in entry && !entry.lens
-    const comesFirst = isFieldForWholeSetting && canHoldMoreThanAnswers(path)
-    index.set(path, comesFirst ? [location, ...knownLocations] : [...knownLocations, location])
+    // Only the field can edit everything in a free-form setting, so links prefer the field to the questions.
+    const isBestTarget = isFieldForWholeSetting && isFreeFormSetting(path)
+    index.set(path, isBestTarget ? [location, ...knownLocations] : [...knownLocations, location])
   }
   // The settings that enable a backing store are edited in the custom component `stores`.
   for (const store of backingStores) {
@@ -208,18 +210,16 @@ function putAlwaysVisibleFieldsFirst(entries: readonly StepEntry[]): readonly St
   return [...entries.filter(isAlwaysVisibleField), ...entries.filter((entry) => !isAlwaysVisibleField(entry))]
 }
 
-/**
- * Lists the paths under which an entry is indexed:
- * - A question has the paths that it writes.
- * - A field has its element ID. Without a lens, that ID is the path of its setting.
- * - If a lens is named like a flag or an environment variable, its field also has the ID with a dot for the
- *   slash. For example, `extraArgs/--v` adds `extraArgs.--v`, and `env/SCHEDULE` adds `env.SCHEDULE`.
- */
+/** Lists the keys under which an entry is stored in `locationsByPath`. */
 function listLookupPaths(entry: StepEntry): Iterable<string> {
   if ('questionId' in entry) return entry.paths
+  // The element ID of a field is the path of its setting. A lens adds a slash and its part: `env/SCHEDULE`.
   const elementId = getEntryElementId(entry)
+  // A flag or an environment variable can also be looked up by a dotted path: `extraArgs.--v`,
+  // `env.SCHEDULE`.
   const slashBeforeFlagOrVariablePattern = /\/(?=--|[A-Z]+$)/
-  return new Set([elementId, elementId.replace(slashBeforeFlagOrVariablePattern, '.')])
+  const dottedPath = elementId.replace(slashBeforeFlagOrVariablePattern, '.')
+  return new Set([elementId, dottedPath])
 }
 
 const questionEntries: readonly QuestionEntry[] = allFieldSets
@@ -231,7 +231,7 @@ const questionEntries: readonly QuestionEntry[] = allFieldSets
  * question counts, which is the first of its `paths`.
  */
 export const findQuestionByPath = (path: string): QuestionEntry | undefined =>
-  canHoldMoreThanAnswers(path) ? undefined : questionEntries.find(({ paths }) => paths[0] === path)
+  isFreeFormSetting(path) ? undefined : questionEntries.find(({ paths }) => paths[0] === path)
 
 /**
  * Lists the questions that are related to a field: first the questions in the same field set, then the
@@ -279,9 +279,12 @@ function findSyncedKindLocations(path: Path): readonly FormLocation[] {
  * and then to its first descendant.
  */
 export function findFormLocations(path: Path): readonly FormLocation[] {
+  // The switch for a synced kind has a cell in the table of all kinds, and may also have a field of its own.
   const syncedKindLocations = findSyncedKindLocations(path)
   if (syncedKindLocations.length > 0)
     return [...(locationsByPath.get(path.join('.')) ?? []), ...syncedKindLocations]
+
+  // The path itself is tried first, and then its ancestors.
   for (let length = path.length; length > 0; length--) {
     const ancestorLocations = locationsByPath.get(path.slice(0, length).join('.'))
     if (ancestorLocations) return ancestorLocations

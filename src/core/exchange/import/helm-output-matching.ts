@@ -12,8 +12,8 @@ export interface MatchedValues {
   readonly candidateFacts: readonly HelmFacts[]
 }
 
-// Each output is compared with every release, so the work is limited. A real session stays far below both
-// limits.
+// Each output is compared with every release. These limits keep that fast for a huge text. A real session
+// stays far below both.
 const maxOutputs = 200
 const maxCandidates = 2000
 

@@ -25,9 +25,9 @@ import {
 import { wrapValuesAsRelease } from './values-file.ts'
 import { chooseRelease } from './choose-release.ts'
 
-// Imports a release from terminal output of Helm that a user pasted. It combines each set of printed values
-// with the facts about its release (name, chart version and so on), which may come from another command in
-// the same text.
+// Imports a release from terminal output of Helm that a user pasted. `helm get values` prints only the
+// values. The "facts" about a release, such as its name and chart version, may come from another command in
+// the same text, such as `helm list`. This file combines the values with those facts.
 
 interface PastedSession {
   /** The text as it was pasted. The commands and tables are read from it. */
@@ -44,13 +44,9 @@ interface PastedSession {
  * matches the time zone in a row of `helm list`: `10:00:00 +0000 UTC`.
  */
 const helmOutputHintPattern = /helm|NAME|VALUES:|deployedAt|app_version|first_deployed|\d \+\d{4} /
-/** Matches a command that installs a chart, or the start of a Kubernetes object. */
-const installCommandOrObjectPattern =
-  /\bhelm[ \t].*\b(?:install|upgrade|template)\b|\bvcluster[ \t]+create\b|^apiVersion:/
 /** Matches the line in which `--debug` logs the chart archive: `CHART PATH: /tmp/vcluster-0.36.1.tgz`. */
 const loggedChartPathPattern = /CHART PATH: \S{0,300}\/vcluster-(?<version>\d[\w.+-]*)\.tgz/
 const byteOrderMarkPattern = /^\ufeff/
-const maxExaminedLineLength = 500
 const maxNamesInMessage = 5
 
 /**
@@ -68,12 +64,15 @@ export function readHelmOutput(
   const outputs = collectHelmOutputs({ terminalLines, yamlLines }, knownSettings)
   if (!isHelmOutput(outputs, terminalLines)) return null
 
-  const factsOfAllReleases = mergeFactsByRelease([...outputs.helmListFacts, ...outputs.singleReleaseFacts])
-  const matches = matchValuesWithFacts(outputs, factsOfAllReleases)
-  if (matches.length === 0) return explainOutputWithoutValues(factsOfAllReleases)
+  // This has one entry for each release that any output in the text describes.
+  const describedReleases = mergeFactsByRelease([...outputs.helmListFacts, ...outputs.singleReleaseFacts])
+  const matchedValueSets = matchValuesWithFacts(outputs, describedReleases)
+  if (matchedValueSets.length === 0) return explainOutputWithoutValues(describedReleases)
 
   const loggedVersion = loggedChartPathPattern.exec(pastedText)?.groups?.['version'] ?? null
-  const results = matches.flatMap((match) => buildReleasesForValues(match, factsOfAllReleases, loggedVersion))
+  const results = matchedValueSets.flatMap((matchedValues) =>
+    buildReleasesForValues(matchedValues, describedReleases, loggedVersion),
+  )
   return chooseResult(results, knownSettings, options)
 }
 
@@ -82,21 +81,30 @@ export function readHelmOutput(
  * better.
  */
 function isHelmOutput(outputs: HelmOutputs, lines: readonly string[]): boolean {
+  // Only Helm prints a heading such as `USER-SUPPLIED VALUES:`.
   const hasValuesHeading = outputs.sections.some(
     ({ kind }) => kind === 'userValues' || kind === 'computedValues',
   )
   if (hasValuesHeading) return true
-  // A script or a manifest may contain a line such as `NAME: team-a`, and a list in JSON or YAML has a reader
-  // of its own.
-  if (hasManifestOrInstallCommand(outputs.sections, lines) || isOnlyStructuredList(outputs)) return false
-  const hasStatusOrChart = outputs.singleReleaseFacts.some(
+
+  // A script or a manifest may look like Helm's output, because it contains a line such as `NAME: team-a`.
+  if (hasManifestOrInstallCommand(outputs.sections, lines)) return false
+  // A list of releases in JSON or YAML has a reader of its own.
+  if (isOnlyStructuredList(outputs)) return false
+
+  // The output of `helm list` or `helm status` has no values. It is accepted anyway, so that we can tell the
+  // user which command prints the values.
+  const hasListOutput = outputs.helmListFacts.length > 0
+  const hasStatusOutput = outputs.singleReleaseFacts.some(
     ({ status, chart }) => status !== undefined || chart !== undefined,
   )
-  // The output of `helm list` or `helm status` counts even without values, so that we can say which command
-  // prints them.
-  if (outputs.helmListFacts.length > 0 || hasStatusOrChart) return true
-  return hasCommandAndItsValues(outputs, lines)
+  return hasListOutput || hasStatusOutput || hasCommandAndItsValues(outputs, lines)
 }
+
+/** Matches a command that installs a chart, or the start of a Kubernetes object. */
+const installCommandOrObjectPattern =
+  /\bhelm[ \t].*\b(?:install|upgrade|template)\b|\bvcluster[ \t]+create\b|^apiVersion:/
+const maxExaminedLineLength = 500
 
 function hasManifestOrInstallCommand(
   sections: readonly TranscriptSection[],
@@ -118,52 +126,48 @@ function hasCommandAndItsValues({ printedValues, sections }: HelmOutputs, lines:
   const hasCommand = sections.some(
     ({ kind, startIndex }) => kind === 'command' && !lines[startIndex]?.startsWith('#'),
   )
-  // A plain values file has no release name, and is not marked as including the chart defaults. Both come
-  // only from a command, such as `helm get values team-a --all`.
+  // The command `helm get values team-a --all` marks the values below it with a release name, and as
+  // including the chart defaults. Values with either mark are therefore the output of a command.
   const hasValuesFromHelm = printedValues.some(
     ({ facts, includesChartDefaults }) => facts.name !== undefined || includesChartDefaults,
   )
   return hasCommand && hasValuesFromHelm
 }
 
-function explainOutputWithoutValues(factsOfAllReleases: readonly HelmFacts[]): ImportFailure {
-  const [vclusterFacts, ...otherVclusterFacts] = factsOfAllReleases.filter(canBeVclusterRelease)
+function explainOutputWithoutValues(describedReleases: readonly HelmFacts[]): ImportFailure {
+  const [vclusterFacts, ...otherVclusterFacts] = describedReleases.filter(canBeVclusterRelease)
   if (vclusterFacts) {
     // With several virtual clusters, the suggested command names none of them.
     const factsForCommand = otherVclusterFacts.length === 0 ? vclusterFacts : {}
     return createImportFailure('unrecognised', explainMissingHelmValues(factsForCommand))
   }
-  const chartNames = new Set(factsOfAllReleases.map(({ chart }) => chart))
+  const chartNames = new Set(describedReleases.map(({ chart }) => chart))
   const shownCharts = [...chartNames].slice(0, maxNamesInMessage).join(', ')
   const message = t`This output of Helm has no release of the vCluster chart, only of ${shownCharts}.`
   return createImportFailure('unrecognised', message)
 }
 
-/** Builds the releases to which one set of printed values may belong. */
+/** Builds one release for each described release to which a set of printed values may belong. */
 function buildReleasesForValues(
-  { printedValues, candidateFacts }: MatchedValues,
-  factsOfAllReleases: readonly HelmFacts[],
+  { printedValues, candidateFacts: fittingReleases }: MatchedValues,
+  describedReleases: readonly HelmFacts[],
   loggedVersion: string | null,
 ): readonly (FoundRelease | ImportFailure)[] {
   const parsedRelease = parsePrintedValues(printedValues)
   if (!parsedRelease.ok) return [parsedRelease]
-  // These facts come from the command or output that has the values, such as the name in
-  // `helm get values team-a`.
-  const ownFacts = printedValues.facts
 
-  // Other outputs, such as `helm list`, describe the releases to which the values may belong.
-  if (candidateFacts.length > 0) {
-    return candidateFacts.map((facts) => addFacts(parsedRelease, { ...ownFacts, ...facts }, loggedVersion))
+  // The values can come with some facts themselves, such as the name in `helm get values team-a`.
+  if (fittingReleases.length > 0) {
+    return fittingReleases.map((facts) =>
+      addFacts(parsedRelease, { ...printedValues.facts, ...facts }, loggedVersion),
+    )
   }
 
-  // No other output fits the values. If that leaves the chart version unknown, a note says why the other
-  // outputs are not used.
-  const release = addFacts(parsedRelease, ownFacts, loggedVersion)
-  const hasUnusedFacts = factsOfAllReleases.length > 0
-  const isVersionUnknown = ownFacts.version === undefined
-  if (hasUnusedFacts && isVersionUnknown)
-    return [{ ...release, notes: [createUnusedFactsNote(factsOfAllReleases)] }]
-  return [release]
+  // No described release fits the values. If that leaves the chart version unknown, a note tells the user
+  // why.
+  const release = addFacts(parsedRelease, printedValues.facts, loggedVersion)
+  const needsNote = describedReleases.length > 0 && printedValues.facts.version === undefined
+  return [needsNote ? { ...release, notes: [createUnusedFactsNote(describedReleases)] } : release]
 }
 
 function parsePrintedValues(printedValues: PrintedValues): FoundRelease | ImportFailure {
@@ -210,8 +214,8 @@ function addFacts(release: FoundRelease, facts: HelmFacts, loggedVersion: string
 }
 
 /** Explains why the facts in the text, and so their chart version, are not used for the values. */
-function createUnusedFactsNote(factsOfAllReleases: readonly HelmFacts[]): ImportNote {
-  const names = factsOfAllReleases
+function createUnusedFactsNote(describedReleases: readonly HelmFacts[]): ImportNote {
+  const names = describedReleases
     .slice(0, maxNamesInMessage)
     .map(({ name, namespace, chart }) => [namespace, name ?? chart].filter(Boolean).join('/'))
   const message = t`The output about ${names.join(', ')} is not used: it may describe another release or revision than the values.`

@@ -157,8 +157,12 @@ function fitsIn64Bits(value: bigint): boolean {
 
 /** U+0085, called "next line", is a line break for Go's YAML parser, but JSON does not escape it. */
 const nextLineCharacter = '\u0085'
-/** Matches one or more U+0085 with the spaces around them. The lookbehind keeps the search linear. */
+/**
+ * Matches one or more U+0085 with the spaces around them. The lookbehind lets a match start only at the first
+ * of several spaces, which keeps the search fast.
+ */
 const nextLineRunPattern = /(?<! ) *\u0085(?: *\u0085)* */g
+/** Matches the characters that JSON does not escape, and that Go's YAML parser rejects. */
 const rejectedCharacterPattern = /[\u007f-\u0084\u0086-\u009f\ufffe\uffff]/
 const unpairedSurrogatePattern = /\p{Surrogate}/gu
 /** Matches U+0085, a rejected character or an unpaired surrogate, in one quick test. */

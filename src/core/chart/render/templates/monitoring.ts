@@ -22,7 +22,10 @@ const hasScheduler = whenAny(
   whenTruthy('controlPlane.advanced.virtualScheduler.enabled'),
 )
 
-/** The metrics of the control plane's components. Kine replaces etcd if there is none. */
+/**
+ * The metrics of the control plane's components in the newest chart. Templates read the table for their own
+ * chart version from `context.versionSpecific`. Kine replaces etcd if there is none.
+ */
 export const metricsEndpoints: Readonly<Record<string, MetricsEndpoint>> = {
   apiserver: { path: '/metrics', isServed: alwaysTrue },
   'controller-manager': { path: '/metrics/controller-manager', isServed: alwaysTrue },
@@ -76,7 +79,7 @@ function hasOldSingleEndpointMonitor(context: TemplateContext): boolean {
   return hasOldBehaviour(context, 'basic-service-monitor')
 }
 
-/** Builds the label by which the ServiceMonitor tells the Service from the headless one. */
+/** Builds the label that makes the ServiceMonitor select the main Service, and not the headless Service. */
 export const buildMonitorLabel = (context: TemplateContext): Record<string, string> =>
   hasOldSingleEndpointMonitor(context) ? {} : { 'vcluster.loft.sh/service': 'true' }
 
