@@ -68,7 +68,7 @@ function reviseMap(valuesInText: JsonObject, overrides: JsonObject, defaults: Js
 
 /** Returns the new value for a key that the text has, or undefined if the key is to be removed. */
 function chooseKeyValue({ inText, inOverrides, inDefaults }: KeyValues): Json | undefined {
-  // Helm merges only two maps. A missing override counts as an empty map.
+  // Helm merges an override into a default only if both are maps. A missing override counts as an empty map.
   const isMergedWithDefault = isObject(inDefaults) && (inOverrides === undefined || isObject(inOverrides))
   if (isMergedWithDefault && isObject(inText)) {
     const revisedMap = reviseMap(inText, inOverrides ?? {}, inDefaults)

@@ -73,10 +73,10 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
   const cacheKey = useWizard(buildCacheKey)
   // The effect depends on the edits as JSON, because their array may be new at each render.
   const editsJson = JSON.stringify(turnOffEdits)
-  const hasEdits = turnOffEdits.length > 0
+  const canHaveSentence = cacheKey !== null && turnOffEdits.length > 0
   const [sentence, setSentence] = useState(() => readCachedSentence(cacheKey, editsJson))
   useEffect(() => {
-    if (cacheKey === null || !hasEdits) return undefined
+    if (!canHaveSentence) return undefined
     let isCancelled = false
     computePermissionSentence(cacheKey, editsJson).then((newSentence) => {
       if (!isCancelled) setSentence(newSentence)
@@ -84,8 +84,7 @@ function usePermissionSentence(turnOffEdits: readonly Edit[]): string {
     return () => {
       isCancelled = true
     }
-  }, [cacheKey, editsJson, hasEdits])
-  const canHaveSentence = cacheKey !== null && hasEdits
+  }, [cacheKey, editsJson, canHaveSentence])
   return canHaveSentence ? sentence : noSentence
 }
 

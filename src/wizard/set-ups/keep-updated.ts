@@ -48,7 +48,7 @@ function isSetByUser(requirementChange: PathChange, oldState: FormState, newStat
   const newValue = getAtPath(newState.config.overrides, path)
   if (newValue === undefined) return false
   const oldValue = getAtPath(oldState.config.overrides, path)
-  const isRequiredValue = isSameJson(newValue, oldRequiredValue)
-  const wasRequiredValue = isSameJson(oldValue, oldRequiredValue)
-  return !isRequiredValue || !wasRequiredValue
+  const hasKeptOldRequiredValue =
+    isSameJson(oldValue, oldRequiredValue) && isSameJson(newValue, oldRequiredValue)
+  return !hasKeptOldRequiredValue
 }

@@ -23,7 +23,10 @@ import { findSecretsInAnyText } from './in-diffs.ts'
 // - It is a "copy": it repeats a secret that was found elsewhere. For example, a comment mentions the
 //   password from the values.
 //
-// A span is the position of a secret in a text.
+// Some secrets are only "guessed", such as `abc` in the unknown URL parameter `&magic=abc`. All others are
+// "certain". Only the copies of certain secrets are searched for.
+//
+// A "span" is the position of a secret in a text.
 
 /** Where a secret was replaced, and why it was treated as one. */
 export interface RedactedSecret {
@@ -88,7 +91,7 @@ export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMa
 
 /** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
 export const redactTextAndCopies = (text: string, values: readonly JsonObject[]): string =>
-  redactFoundSecrets(text, createCopySearch(values))
+  redactWithCopySearch(text, createCopySearchForText(values))
 
 /** Replaces every secret in any text by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment. */
 export const redactText = (text: string): string => redactTextAndCopies(text, [])
@@ -102,8 +105,9 @@ export function redactConfig(config: Config): RedactedConfig {
   const marks = listValidNotSecretMarks(config)
   const redaction = redact(config.overrides, marks)
   const { values, redactedSecrets } = redaction
+  // Overrides without secrets have no copies, so they need not be searched again.
   const valuesWithSecrets = redactedSecrets.length > 0 ? [config.overrides] : []
-  const findCopies = createCopySearch(valuesWithSecrets, marks)
+  const findCopies = createCopySearchForText(valuesWithSecrets, marks)
   return {
     config: {
       ...configWithoutMarks,
@@ -111,7 +115,7 @@ export function redactConfig(config: Config): RedactedConfig {
       cluster: redactRunningRelease(config.cluster, marks),
       overrides: values,
       text: redactValuesFile(config.text, redaction, marks, findCopies),
-      invalidText: config.invalidText === null ? null : redactFoundSecrets(config.invalidText, findCopies),
+      invalidText: config.invalidText === null ? null : redactWithCopySearch(config.invalidText, findCopies),
       mutes: redactMuteReasons(config.mutes, findCopies),
       // `aside` is the stored name of the saved answers.
       aside: config.aside.map(redactSavedAnswer),
@@ -139,18 +143,19 @@ function redactValuesFile(
 ): string {
   const hasMarks = marks.length > 0
   const hasSecretsOrMarks = redaction.redactedSecrets.length > 0 || hasMarks
-  /** Edits a text so that its settings are the redacted values. Comments stay as they are. */
+  /** Sets every setting in a text to its value in `redaction.values`. Comments stay as they are. */
   const writeRedactedValues = (text: string): string =>
     hasSecretsOrMarks ? writeOverridesIntoText(text, redaction.values, /* chartDefaults */ {}) : text
 
   // 1. Redact the settings.
   const textWithRedactedValues = writeRedactedValues(fileText)
 
-  // 2. Redact the whole text, to reach the comments. This can replace too much, which steps 3 and 4 undo.
-  let text = redactFoundSecrets(textWithRedactedValues, findCopies)
+  // 2. Redact the whole text, to reach the comments. This can also hit settings that must stay. For example,
+  //    if the password is `postgres`, a Secret named `postgres` is taken for a copy.
+  let text = redactWithCopySearch(textWithRedactedValues, findCopies)
 
-  // 3. Restore the settings that were taken for copies. For example, the password is `postgres`, and a Secret
-  //    has that name too. Then redact once more, without looking for copies.
+  // 3. Undo the changes of step 2 to the settings. That may bring back a secret that only the search of the
+  //    whole text finds, so repeat that search, this time without copies.
   const mayHaveReplacedTooMuch = text !== textWithRedactedValues
   if (mayHaveReplacedTooMuch) text = redactText(writeRedactedValues(text))
 
@@ -171,7 +176,7 @@ function redactRunningRelease(
 
 function redactMuteReasons(mutes: MuteReasonsByRuleId, findCopies: SecretSearch): MuteReasonsByRuleId {
   return Object.fromEntries(
-    Object.entries(mutes).map(([ruleId, reason]) => [ruleId, redactFoundSecrets(reason, findCopies)]),
+    Object.entries(mutes).map(([ruleId, reason]) => [ruleId, redactWithCopySearch(reason, findCopies)]),
   )
 }
 
@@ -203,7 +208,7 @@ export function listSecrets(input: string | JsonObject): readonly string[] {
 }
 
 /** Replaces the secrets that a text reveals by itself, and those that `findCopies` knows from elsewhere. */
-function redactFoundSecrets(text: string, findCopies: SecretSearch): string {
+function redactWithCopySearch(text: string, findCopies: SecretSearch): string {
   const spans = [...findSecretsInAnyText(text), ...findCopies(text)]
   return redactInRounds(text, spans, findSecretsInAnyText)?.text ?? text
 }
@@ -246,9 +251,8 @@ function findSecretsAndCopiesInTree(
   marks?: readonly NotSecretMark[],
 ): readonly ScalarSecrets[] {
   const allSecrets = findSecretsInTree(root, marks)
-  // Only distinctive secrets are searched for. Replacing each copy of a password such as `postgres` would
-  // change unrelated settings.
-  const findCopies = createKnownSecretSearch(listCertainSecrets(allSecrets).filter(isDistinctive))
+  const distinctiveSecrets = listCertainSecrets(allSecrets).filter(isDistinctive)
+  const findCopies = createKnownSecretSearch(distinctiveSecrets)
   return allSecrets.map((secrets) => {
     const { scalar, spans, exemptParts } = secrets
     // The name of an object stays, even if a password happens to equal it.
@@ -256,6 +260,22 @@ function findSecretsAndCopiesInTree(
     const copySpans = dropExemptSpans(scalar.text, findCopies(scalar.text), exemptParts)
     return { scalar, exemptParts, spans: [...spans, ...copySpans] }
   })
+}
+
+const minDistinctiveSecretLength = 8
+/** Matches a name with several parts, such as `cluster-1` or `db.example.com`. */
+const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
+
+/**
+ * Checks whether a secret is unlikely to occur by chance. Passwords such as `postgres` or `cluster-1` also
+ * name other things, so replacing their copies would change unrelated settings.
+ */
+function isDistinctive(secret: string): boolean {
+  return (
+    secret.length >= minDistinctiveSecretLength &&
+    looksLikeRandomPassword(secret) &&
+    !compoundNamePattern.test(secret)
+  )
 }
 
 function findSecretsInTree(root: ValueNode, marks: readonly NotSecretMark[] = []): readonly ScalarSecrets[] {
@@ -294,28 +314,15 @@ function isHarmlessNumber({ node, name, secretReason }: ClassifiedScalar<ValueNo
 }
 
 /**
- * Returns a search that finds copies of the secrets of `values` in another text, such as a comment. It finds
- * even copies of a common word such as `postgres`.
+ * Returns a search that finds copies of the secrets of `values` in a text, such as a comment. Here, the
+ * secrets need not be distinctive: even copies of `postgres` are found.
  */
-function createCopySearch(values: readonly JsonObject[], marks?: readonly NotSecretMark[]): SecretSearch {
+function createCopySearchForText(
+  values: readonly JsonObject[],
+  marks?: readonly NotSecretMark[],
+): SecretSearch {
   const allSecrets = values.flatMap((tree) => findSecretsInTree(toValueTree(tree), marks))
   return createKnownSecretSearch(listCertainSecrets(allSecrets))
-}
-
-const minDistinctiveSecretLength = 8
-/** Matches a name with several parts, such as `cluster-1` or `db.example.com`. */
-const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
-
-/**
- * Whether a secret is unlikely to occur by chance. Passwords such as `postgres` or `cluster-1` are not
- * distinctive, because they also name other things.
- */
-function isDistinctive(secret: string): boolean {
-  return (
-    secret.length >= minDistinctiveSecretLength &&
-    looksLikeRandomPassword(secret) &&
-    !compoundNamePattern.test(secret)
-  )
 }
 
 /** Lists the texts of the secrets, without the guessed ones. */
@@ -323,10 +330,7 @@ function listCertainSecrets(allSecrets: readonly ScalarSecrets[]): string[] {
   return allSecrets.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans.filter(isCertain)))
 }
 
-/**
- * A secret is either certain or guessed. For example, we only guess that `abc` is a secret if a URL has the
- * unknown parameter `&magic=abc`. Only a guessed secret has a prefix, here `&magic=`.
- */
+/** Only a guessed secret has a prefix, such as `&magic=` in `&magic=abc`. */
 function isCertain(span: SecretSpan): boolean {
   return span.prefixOfGuessedSecret === undefined
 }

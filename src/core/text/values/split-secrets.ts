@@ -38,15 +38,6 @@ const secretsCommentPattern = new RegExp(
   String.raw`^ *${commentTitle}\r?\n(?<list>(?: *${listItemPrefix}.*(?:\r?\n)?)*)`,
   'm',
 )
-/** Matches one key of a listed path: a word, or any text in double quotes. */
-const listedKeyPattern = /"(?<quotedKey>[^"]*)"|[\w-]+/g
-const simpleKeyPattern = /^[\w-]+$/
-const unusualCharacterPattern = /[^\w./-]/g
-
-/** The number of to-do comments is limited, because adding each one parses the text again. */
-const maxTodoComments = 20
-/** The empty path is the root of the values, and so stands for all settings. */
-const rootPath: Path = []
 
 /** Moves the values at the paths into a separate tree. Ignores paths that do not exist. */
 export function splitSecrets(values: JsonObject, secretPaths: readonly Path[]): SplitValues {
@@ -81,6 +72,9 @@ export function listPathsLeftInSecretsFile(mainFileText: string, knownValues: Js
   return listedPaths.filter((path) => path.length > 0 && getAtPath(knownValues, path) === undefined)
 }
 
+/** Matches one key of a listed path: a word, or any text in double quotes. */
+const listedKeyPattern = /"(?<quotedKey>[^"]*)"|[\w-]+/g
+
 /** Parses `a."b.c"` into `['a', 'b.c']`. */
 function parseListedPath(text: string): Path {
   const keyMatches = [...text.matchAll(listedKeyPattern)]
@@ -111,6 +105,9 @@ export function appendSecretsFileComment(
   return textWithoutComment + (needsLineBreak ? '\n' : '') + comment
 }
 
+const simpleKeyPattern = /^[\w-]+$/
+const unusualCharacterPattern = /[^\w./-]/g
+
 /**
  * Quotes a key that is not a simple word. Unusual characters become `?`, so that a quote or a line break in a
  * key cannot end the key or the comment.
@@ -118,6 +115,9 @@ export function appendSecretsFileComment(
 function formatListedKey(key: string): string {
   return simpleKeyPattern.test(key) ? key : `"${key.replaceAll(unusualCharacterPattern, '?')}"`
 }
+
+/** The number of to-do comments is limited, because adding each one parses the text again. */
+const maxTodoComments = 20
 
 /**
  * Replaces the secrets comment with a to-do comment for each missing setting. This is for a main file that is
@@ -129,6 +129,9 @@ export function convertSecretsCommentToTodos(text: string, values: JsonObject): 
   for (const path of missingPaths) newText = addTodoComment(newText, path, 'a value from the second file')
   return newText
 }
+
+/** The empty path is the root of the values, and so stands for all settings. */
+const rootPath: Path = []
 
 /**
  * Returns the settings of a release that may be set in a source that we cannot read:

@@ -33,7 +33,7 @@ const closingBraces = '}}'
 
 /** Matches a string that consists of one parameter, such as `{{ .cluster.name }}` or `{{name}}`. */
 const singleParameterPattern = /^\{\{-?\s*\.?(?<name>[^\s{}|()"]+)\s*-?\}\}$/
-/** Matches each name in a template action, such as `.path.basename` or `path[0]`. */
+/** Matches each name between `{{` and `}}` (an "action" in Go), such as `.path.basename` or `path[0]`. */
 const parameterNamePattern = /\.?(?<name>[A-Za-z_][\w.[\]-]*)/g
 
 /** Creates the renderer for the template syntax and options that an ApplicationSet has chosen. */
@@ -47,7 +47,7 @@ export function createParameterRenderer(applicationSet: TracedMap): ParameterRen
   // parameter loses its location, and the rendered values point to the lines of their templates.
   const useCountsByName = countParameterUses(applicationSet)
   const withoutSharedLocations = memoizePerObject((parameters: TracedMap) =>
-    clearSharedLocations(parameters, useCountsByName),
+    clearLocationsOfSharedParameters(parameters, useCountsByName),
   )
 
   const renderScalar = (scalar: TracedScalar, generatorParameters: TracedMap): TracedScalar => {
@@ -121,7 +121,7 @@ function listNamesInActions(text: string): readonly string[] {
  * it. Such a parameter determines several values, so to change only one of them, the user must edit the
  * template's line.
  */
-function clearSharedLocations(
+function clearLocationsOfSharedParameters(
   parameters: TracedMap,
   useCountsByName: ReadonlyMap<string, number>,
 ): TracedMap {

@@ -1,5 +1,6 @@
-// Ported templates keep some of their pieces in records of functions, such as the RBAC rules by feature. This
-// file derives the record of an older chart version from that of its successor.
+// Our TypeScript versions of the chart's templates keep some of their pieces in records of functions, such as
+// the RBAC rules by feature. This file derives the record of an older chart version from that of its
+// successor.
 
 /** Adds an entry after the one named by `after`. */
 interface Insertion<Entry> {

@@ -63,7 +63,9 @@ export function startConversionDraft(
   const chartHasSetting = (key: string): boolean =>
     existsInMinor(findSettingNode(key), catalog.minor) && !catalog.rejected.includes(key)
   const isNewerThanChart = (key: string): boolean => {
-    const firstMinorWithKey = findSettingNode(key)?.data?.first ?? '0.0'
+    const lifetime = findSettingNode(key)?.data
+    // A key that no chart version has counts as older than every chart.
+    const firstMinorWithKey = lifetime?.first ?? '0.0'
     return compareMinors(firstMinorWithKey, catalog.minor) > 0
   }
   return {
@@ -110,6 +112,7 @@ function addDroppedNote(notes: LegacyNote[], oldPath: Path, reason: string): voi
 }
 
 function combineValues(existingValue: Json | undefined, value: Json, { shouldAppend }: WriteOptions): Json {
+  // Two maps are merged as Helm merges overrides into defaults.
   if (isObject(existingValue) && isObject(value)) return computeEffectiveValues(existingValue, value)
   const areBothLists = Array.isArray(existingValue) && Array.isArray(value)
   return shouldAppend && areBothLists ? appendNewItems(existingValue, value) : value
