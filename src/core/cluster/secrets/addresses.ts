@@ -3,16 +3,14 @@ import { couldBeLiteralSecret } from './names.ts'
 import { findConnectionStringSecrets } from './parameters.ts'
 import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
-// Finds passwords in the URLs and connection strings within a text, such as `postgres://app:hunter2@db/app`,
-// so that they can be redacted. It is often unclear where a URL begins and ends, so the text is cut into
-// candidates in four ways, and all results count:
-// 1. Each line is searched as a whole value.
-// 2. Each quoted text is searched as a whole value.
-// 3. Each word is searched from the place at which a URL, login or connection string starts in it.
-// 4. Each URL whose password contains spaces is searched.
+// Finds the passwords in a text, so that they can be redacted. It knows three formats:
+// - A URL, such as `postgres://app:hunter2@db/app`. Its "login" is `app:hunter2@`.
+// - A connection string, such as `Server=db;Pwd=hunter2`.
+// - An "unusual login", such as Oracle's `app/hunter2@//db`.
 //
-// A "login" is the `app:hunter2@` of a URL. A "connection string" is `Server=db;Pwd=abc`. The upper limits in
-// the patterns, such as `{1,200}`, only keep the search fast on long texts.
+// It is often unclear where these begin and end. So the text is cut into candidates in four ways, and all
+// results count. The upper limits in the patterns, such as `{1,200}`, only keep the search fast on long
+// texts.
 
 /** Returns the positions of the secrets in the text that it is given. */
 type SecretFinder = (text: string) => readonly SecretSpan[]
@@ -20,7 +18,7 @@ type SecretFinder = (text: string) => readonly SecretSpan[]
 /** Every supported format has one of these separators, so a text without them can be skipped. */
 const urlSeparatorPattern = /[@=%]|:\S/
 
-// These patterns select the parts of a text that may be a URL.
+// These four patterns cut a text into candidates.
 const trimmedLinePattern = /\S(?:.*\S)?/g
 /** Matches `"abc"` and `'abc'`, but not from the apostrophe in `it's`. */
 const quotedTextPattern = /(?<![\w\\])(?:"(?:[^"\\\n]|\\.){1,9000}"|'[^'\n]{1,9000}')/g
@@ -30,17 +28,20 @@ const wordPattern = /(?:(?!\\["n])[^\s"`]){4,9000}/g
 const urlWithSpacesPattern =
   /(?<![a-z\d+"'`])[a-z][a-z\d+]{0,30}:\/\/[\w.%-]{0,100}:(?!\d+\b)(?:(?!:\/\/)[^\n@]){1,200}@[^\s"'`]{1,300}/gi
 
-/**
- * Finds the secrets of all URLs and connection strings in a text, whether they are a line, a quoted text or a
- * word.
- */
+/** Finds the secrets of all three formats, anywhere in a text. */
 export function findUrlSecretsInText(text: string): readonly SecretSpan[] {
   if (!urlSeparatorPattern.test(text)) return []
   return [
-    ...findSecretsInEachMatch(text, trimmedLinePattern, findSecretsInUrlValue),
-    ...findSecretsInEachMatch(text, quotedTextPattern, findSecretsBetweenQuotes),
-    ...findSecretsInEachMatch(text, wordPattern, findSecretsInWord),
-    ...findSecretsInEachMatch(text, urlWithSpacesPattern, findSecretsInUrlWithSpaces),
+    // 1. A whole line may be a URL, a connection string or a login.
+    ...searchEachMatch(text, trimmedLinePattern, findSecretsInUrlValue),
+    // 2. So may a quoted text.
+    ...searchEachMatch(text, quotedTextPattern, searchQuotedText),
+    // 3. Each format may also start in the middle of a word, as in `(https://…`.
+    ...searchEachMatch(text, wordPattern, searchWord),
+    // 4. A URL whose password has spaces is not one word. Its match may run on into further URLs of a list.
+    ...searchEachMatch(text, urlWithSpacesPattern, (urls) =>
+      findSecretsInEachListedUrl(urls, findUrlSecrets),
+    ),
   ]
 }
 
@@ -48,25 +49,20 @@ export function findUrlSecretsInText(text: string): readonly SecretSpan[] {
  * Searches each match of the pattern. Variables are masked first, so that the spaces in `{{ .a }}` do not end
  * a match.
  */
-function findSecretsInEachMatch(text: string, pattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
+function searchEachMatch(text: string, pattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
   return [...maskVariablesKeepingLength(text).matchAll(pattern)].flatMap((match) => {
     const unmaskedMatch = text.slice(match.index, match.index + match[0].length)
     return shiftSpans(findSecrets(unmaskedMatch), match.index)
   })
 }
 
-function findSecretsBetweenQuotes(quotedText: string): SecretSpan[] {
+function searchQuotedText(quotedText: string): SecretSpan[] {
   const quoteLength = 1
   const textWithoutQuotes = quotedText.slice(quoteLength, -quoteLength)
   return shiftSpans(findSecretsInUrlValue(textWithoutQuotes), quoteLength)
 }
 
-function findSecretsInUrlWithSpaces(url: string): SecretSpan[] {
-  // The match may run on into further URLs of a list.
-  return findSecretsInEachListedUrl(url, findUrlSecrets)
-}
-
-// Searching a whole value.
+// Searching a whole line or quoted text.
 
 /** Matches `export DB=` or `--url=`, if a connection string (`Server=`), scheme or user (`app:`) follows. */
 const assignmentPrefixPattern = /^(?:export )?[\w.-]{1,200} ?= ?(?=[\w .-]{1,60}=|[\w.@%\\+-]*:)/
@@ -87,20 +83,24 @@ export function findSecretsInUrlValue(value: string): SecretSpan[] {
   const prefix = assignmentPrefixPattern.exec(value)?.[0]
   // In `Pwd=a:b;Server=db`, the prefix is the key of a password, and must not be cut off.
   if (prefix !== undefined && !passwordKeyPattern.test(prefix)) {
-    const spansAfterPrefix = findSecretsInAllFormats(value.slice(prefix.length))
+    const spansAfterPrefix = searchAllThreeFormats(value.slice(prefix.length))
     if (spansAfterPrefix.length > 0) return shiftSpans(spansAfterPrefix, prefix.length)
   }
-  return findSecretsInAllFormats(value)
+  return searchAllThreeFormats(value)
 }
 
 /** Matches the start of `https://a` and of `app:hunter2@db`. */
 const leadingSchemeOrUserPattern = /^[^\s:/="'{[(]*:\S/
 
-/** Reads the whole text as a list of URLs, as a connection string, and as an unusual login. */
-function findSecretsInAllFormats(text: string): SecretSpan[] {
+function searchAllThreeFormats(text: string): SecretSpan[] {
   const startsLikeUrl = leadingSchemeOrUserPattern.test(text)
-  const urlSpans = startsLikeUrl ? findSecretsInEachListedUrl(text, findSecretsIfUrlHasCredentials) : []
+  const urlSpans = startsLikeUrl ? findSecretsInEachListedUrl(text, searchIfRealUrl) : []
   return [...urlSpans, ...findConnectionStringSecrets(text), ...findUnusualLoginSecrets(text)]
+}
+
+/** Other texts start like a URL too, such as `note:see below`. So a URL must show a login or a password. */
+function searchIfRealUrl(url: string): SecretSpan[] {
+  return hasLoginOrPasswordParameter(url) ? findUrlSecrets(url) : []
 }
 
 /** Matches a separator that a scheme follows, such as the comma in `https://a,https://b`. */
@@ -115,10 +115,6 @@ export function findSecretsInEachListedUrl(list: string, findSecrets: SecretFind
     nextStart += url.length + separatorLength
     return shiftSpans(findSecrets(url), start)
   })
-}
-
-function findSecretsIfUrlHasCredentials(url: string): SecretSpan[] {
-  return hasLoginOrPasswordParameter(url) ? findUrlSecrets(url) : []
 }
 
 /** Matches `jdbc:mysql://db?password=`. */
@@ -179,17 +175,18 @@ function findUnusualLoginSecrets(text: string): SecretSpan[] {
 
 // Searching a word.
 
-/** These patterns find where a URL, a login, a value or a connection string starts within a word. */
+/** These patterns find where each format starts within a word. */
 const startPatterns = {
   /** Matches `https://` in `(https://a)`. */
   scheme: /(?<![a-z\d+])[a-z][a-z\d+]{0,30}:\/\//i,
   /** Matches `app:` in `DB=app:hunter2@db`, or the colon in `DB=:hunter2@db`, which has no user. */
   user: /(?<![\w.@%/:\\-])\w[\w.@%\\-]{0,100}:|(?<==):/,
   /**
-   * Matches the empty position after `DB=` in `DB=user/pw@db`, or at the start of a word without such a
-   * prefix. The lookahead rules out a position at which another `NAME=` begins.
+   * An unusual login has no typical start. So this matches the position after a prefix such as `DB=` in
+   * `DB=user/pw@db`, or the start of a word without such a prefix. The lookahead rules out a position at
+   * which another `NAME=` begins.
    */
-  value: /(?<=^(?:[\w-]{1,60}=)?)(?![\w-]{1,60}=)/,
+  unusualLogin: /(?<=^(?:[\w-]{1,60}=)?)(?![\w-]{1,60}=)/,
   /**
    * Matches `Server=` in `DB=Server=db;Pwd=abc`. It skips `DB=`, because another key or a quote follows
    * directly.
@@ -198,27 +195,25 @@ const startPatterns = {
 }
 
 /** Searches a word in which other characters may precede the URL, login or connection string. */
-function findSecretsInWord(word: string): SecretSpan[] {
-  if (word.includes('://')) return findSecretsInEachListedUrl(word, findSecretsFromScheme)
+function searchWord(word: string): SecretSpan[] {
+  if (word.includes('://')) return findSecretsInEachListedUrl(word, searchFromScheme)
   const spans: SecretSpan[][] = []
   const mayHaveLogin = word.includes('@')
-  if (mayHaveLogin) spans.push(findSecretsFromFirstMatch(word, startPatterns.user, findUrlSecrets))
+  if (mayHaveLogin) spans.push(searchFromFirstMatch(word, startPatterns.user, findUrlSecrets))
   const mayHaveUnusualLogin = /[:@%]/.test(word)
   if (mayHaveUnusualLogin) {
-    spans.push(findSecretsFromFirstMatch(word, startPatterns.value, findUnusualLoginSecrets))
+    spans.push(searchFromFirstMatch(word, startPatterns.unusualLogin, findUnusualLoginSecrets))
   }
   const mayHaveConnectionString = word.includes(';')
   if (mayHaveConnectionString) {
-    spans.push(
-      findSecretsFromFirstMatch(word, startPatterns.connectionStringKey, findConnectionStringSecrets),
-    )
+    spans.push(searchFromFirstMatch(word, startPatterns.connectionStringKey, findConnectionStringSecrets))
   }
   return spans.flat()
 }
 
-function findSecretsFromScheme(text: string): SecretSpan[] {
+function searchFromScheme(text: string): SecretSpan[] {
   // A URL can also be a connection string, as in `jdbc:sqlserver://db;password=abc`.
-  return findSecretsFromFirstMatch(text, startPatterns.scheme, (url) => [
+  return searchFromFirstMatch(text, startPatterns.scheme, (url) => [
     ...findUrlSecrets(url),
     ...findConnectionStringSecrets(url),
   ])
@@ -228,11 +223,7 @@ function findSecretsFromScheme(text: string): SecretSpan[] {
  * Searches from the first match to the end of the text. If the match is within single quotes, the search ends
  * at the last quote.
  */
-function findSecretsFromFirstMatch(
-  text: string,
-  startPattern: RegExp,
-  findSecrets: SecretFinder,
-): SecretSpan[] {
+function searchFromFirstMatch(text: string, startPattern: RegExp, findSecrets: SecretFinder): SecretSpan[] {
   const start = maskVariablesKeepingLength(text).search(startPattern)
   if (start < 0) return []
   const lastQuoteIndex = text.lastIndexOf("'")
