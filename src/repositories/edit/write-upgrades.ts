@@ -43,7 +43,8 @@ export interface WrittenUpgrades {
   /** The changes to make by hand, because no edit could be verified to give the desired result. */
   readonly manualInstructions: readonly string[]
   /**
-   * Tells the plan how the user applies each upgrade. A `FilePatch` either names a patch or has instructions.
+   * Tells the plan how the user applies each upgrade. Despite its name, a `FilePatch` is only that
+   * description: it names a Git patch, or it has instructions.
    */
   readonly editByUpgradeId: ReadonlyMap<string, FilePatch>
 }
@@ -79,11 +80,42 @@ interface WriteProgress {
   /** All of the user's files, with the patches so far applied. */
   patchedFiles: readonly NamedFile[]
   /** The instructions for the required upgrades that must be made by hand. Empty if there are none. */
-  requiredInstructions: readonly string[]
+  manualInstructions: readonly string[]
   readonly patches: DownloadablePatch[]
   /** Each file that the required upgrades have changed, with its original and its newest text. */
   readonly requiredChangeByFileName: Map<string, ChangedFile>
-  readonly editByUpgradeId: Map<string, FilePatch>
+  readonly howToApplyByUpgradeId: Map<string, FilePatch>
+}
+
+/**
+ * Makes one patch per upgrade, in order. Once an upgrade must be edited by hand, all later ones get
+ * instructions too, because their patches would not apply to a hand-edited file.
+ */
+export async function writeUpgrades(
+  request: WriteRequest,
+  clusterPlans: readonly ClusterUpgradePlan[],
+  { canIncludeRelatives }: WriteOptions,
+): Promise<WrittenUpgrades> {
+  const upgrades = mergeOrderedLists(clusterPlans.map(({ plan }) => plan.upgrades))
+  const context: WriteContext = { request, clusterPlans, upgrades, canIncludeRelatives }
+  const progress: WriteProgress = {
+    patchedFiles: request.files,
+    manualInstructions: [],
+    patches: [],
+    requiredChangeByFileName: new Map(),
+    howToApplyByUpgradeId: new Map(),
+  }
+  let needsManualEdits = false
+  for (const upgrade of upgrades) {
+    const draft = await draftUpgrade(upgrade, progress.patchedFiles, context)
+    if (!canBecomePatch(draft)) needsManualEdits = true
+    if (needsManualEdits) await addManualInstructions(progress, draft, context)
+    else await addPatch(progress, draft, context)
+  }
+
+  const { howToApplyByUpgradeId, patches, manualInstructions, requiredChangeByFileName } = progress
+  const files = manualInstructions.length > 0 ? [] : [...requiredChangeByFileName.values()]
+  return { editByUpgradeId: howToApplyByUpgradeId, patches, manualInstructions, files }
 }
 
 /** The result of editing a copy of the files for one upgrade. */
@@ -100,45 +132,6 @@ interface UpgradeDraft {
    * installer deploys.
    */
   readonly otherChangedReleases: readonly string[]
-}
-
-/** A file for the user to download. */
-interface Download {
-  readonly name: string
-  readonly text: string
-  /** Tells the plan how the user applies the download. */
-  readonly howToApply: FilePatch
-}
-
-/**
- * Makes one patch per upgrade, in order. Once an upgrade must be edited by hand, all later ones get
- * instructions too, because their patches would not apply to a hand-edited file.
- */
-export async function writeUpgrades(
-  request: WriteRequest,
-  clusterPlans: readonly ClusterUpgradePlan[],
-  { canIncludeRelatives }: WriteOptions,
-): Promise<WrittenUpgrades> {
-  const upgrades = mergeOrderedLists(clusterPlans.map(({ plan }) => plan.upgrades))
-  const context: WriteContext = { request, clusterPlans, upgrades, canIncludeRelatives }
-  const progress: WriteProgress = {
-    patchedFiles: request.files,
-    requiredInstructions: [],
-    patches: [],
-    requiredChangeByFileName: new Map(),
-    editByUpgradeId: new Map(),
-  }
-  let needsManualEdits = false
-  for (const upgrade of upgrades) {
-    const draft = await draftUpgrade(upgrade, progress.patchedFiles, context)
-    if (!canBecomePatch(draft)) needsManualEdits = true
-    if (needsManualEdits) await addManualInstructions(progress, draft, context)
-    else await addPatch(progress, draft, context)
-  }
-
-  const { editByUpgradeId, patches, requiredInstructions, requiredChangeByFileName } = progress
-  const requiredChanges = requiredInstructions.length > 0 ? [] : [...requiredChangeByFileName.values()]
-  return { editByUpgradeId, patches, manualInstructions: requiredInstructions, files: requiredChanges }
 }
 
 async function draftUpgrade(
@@ -172,10 +165,10 @@ async function addManualInstructions(
   if (context.canIncludeRelatives && draft.blockedTasks.some(isBlockedBySharedFile)) {
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }
-  progress.editByUpgradeId.set(draft.upgrade.id, describeManualEdit(instructions))
-  // After the first manual upgrade, every draft starts from the same files, because no more patches are
-  // applied. The instructions of a later upgrade therefore cover the earlier manual upgrades too.
-  if (!draft.upgrade.isOptional) progress.requiredInstructions = instructions
+  progress.howToApplyByUpgradeId.set(draft.upgrade.id, describeManualEdit(instructions))
+  // The new instructions replace those of earlier upgrades, because they include them: after the first manual
+  // upgrade, no patch is applied, so every draft starts from the same files.
+  if (!draft.upgrade.isOptional) progress.manualInstructions = instructions
 }
 
 /**
@@ -201,13 +194,21 @@ async function listUpgradeInstructions({
   return [...new Set(instructions)]
 }
 
+/** Checks whether the edit would have to change a file that other virtual clusters use too. */
 function isBlockedBySharedFile({ obstacles }: BlockedEditTask): boolean {
   return obstacles.some(({ reason }) => reason === 'shared')
 }
 
-/** Tells the plan that the user follows instructions. There is no patch file, so it has no name. */
+/** Tells the plan that the user follows instructions instead of running `git apply`. */
 function describeManualEdit(instructions: readonly string[]): FilePatch {
   return { name: null, files: [], instructions }
+}
+
+/** A file for the user to download. */
+interface Download {
+  readonly name: string
+  readonly text: string
+  readonly howToApply: FilePatch
 }
 
 async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
@@ -228,7 +229,7 @@ async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: W
     : createPatchDownload(changedFiles, nameSuffix, context)
   const warning =
     otherChangedReleases.length > 0 ? describeOtherChangedReleases(otherChangedReleases) : undefined
-  progress.editByUpgradeId.set(upgrade.id, { ...download.howToApply, warning, isCommentOnly })
+  progress.howToApplyByUpgradeId.set(upgrade.id, { ...download.howToApply, warning, isCommentOnly })
   progress.patches.push({ name: download.name, text: download.text, files: changedFiles })
   if (!upgrade.isOptional) accumulateChanges(progress.requiredChangeByFileName, changedFiles)
   progress.patchedFiles = draft.allFilesAfter
@@ -261,6 +262,7 @@ function removeCommentLines(text: string): string {
 
 /** Returns a suffix that tells the downloads apart: `-2-0.35.1` for patch 2, which upgrades to 0.35.1. */
 function formatNameSuffix(patchNumber: number, upgrade: Upgrade): string {
+  // The label may be empty, or have a space, as in `Kubernetes 1.34`.
   const numberAndLabel = `-${patchNumber} ${upgrade.targetVersionLabel}`.trim()
   return numberAndLabel.replaceAll(' ', '-')
 }

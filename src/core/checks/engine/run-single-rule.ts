@@ -29,7 +29,7 @@ interface SeverityBasis {
   readonly isPurposeAssumed: boolean
   /**
    * The severity that each finding has for development. The key is the finding's `paths` as JSON. The map is
-   * only set in the two cases above.
+   * only set if the rule ran a second time, for development.
    */
   readonly developmentSeveritiesByPaths?: ReadonlyMap<string, Severity>
 }
@@ -65,7 +65,6 @@ export function omitFixes<T extends RawFinding>(finding: T): Omit<T, 'fix' | 'al
 /** Copies the fields that all findings of a rule share, and translates its texts. */
 function copyRuleFields({ id, title, why, docs, hiddenIfSeveralEnabled, teamName }: Rule): RuleFields {
   let fields: RuleFields = { rule: id, title: translate(title), why: translate(why), docs }
-  // A finding has this field of the rule under another name.
   if (hiddenIfSeveralEnabled) fields = { ...fields, hiddenIfSeveralEnabled }
   if (teamName !== undefined) fields = { ...fields, teamName }
   return fields

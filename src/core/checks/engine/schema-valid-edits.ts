@@ -9,7 +9,7 @@ import { pickEditedBranches } from './edited-values.ts'
 import { editValue } from './fixes.ts'
 import type { RuleContext } from './rule.ts'
 
-// Adapts the edits of a fix, or the values that it is tried on, so that the chart's schema accepts them.
+// Makes the edits of a fix, or a set of values, acceptable to the chart's schema.
 
 /**
  * Adapts edits that move a value, by removing keys that are unknown at the new path. Returns null if the

@@ -65,8 +65,10 @@ export function planUpgradesOfUntestedKubernetes(
 
 /**
  * Returns the edit that sets the Kubernetes version of an intermediate release. For example, an upgrade from
- * chart 0.30 to 0.32 passes through an intermediate release with chart 0.31. Returns null if that release
- * already has the right version, or if the version is unknown or cannot be set.
+ * chart 0.30 to 0.32 passes through an intermediate release with chart 0.31. That release gets the next
+ * Kubernetes minor version if possible, and otherwise keeps the running version.
+ *
+ * Returns null if the release already has that version, or if the version is unknown or cannot be set.
  */
 export function buildIntermediateKubernetesEdit(
   runningRelease: RenderedRelease,

@@ -53,6 +53,10 @@ const secretHintPatterns = {
 const secretHintSources = Object.values(secretHintPatterns).map(({ source }) => source)
 const anySecretHintPattern = new RegExp(secretHintSources.join('|'), 'i')
 
+/**
+ * Searches the values, the keys and the comments of a document. If the document is not worth parsing, it is
+ * searched as plain text.
+ */
 export function findSecretsInDocument(document: string, depth = 0): readonly SecretSpan[] {
   const isWorthParsing =
     depth <= maxNestingDepth && structureHintPattern.test(document) && anySecretHintPattern.test(document)
@@ -62,7 +66,7 @@ export function findSecretsInDocument(document: string, depth = 0): readonly Sec
   const scalars = structure.roots.flatMap((root) => classifyScalars(root))
   const keysAndValues = [...structure.keys, ...scalars.map(({ node }) => node)]
   return [
-    ...scalars.flatMap((scalar) => searchScalarAndComment(document, scalar, depth)),
+    ...scalars.flatMap((scalar) => searchScalar(document, scalar, depth)),
     ...structure.keys.flatMap((key) => searchKey(document, key)),
     ...findSecretsInComments(document, keysAndValues, (block) => findSecretsInDocument(block, depth + 1)),
   ]
@@ -82,6 +86,7 @@ export function findSecretsInScalarText(
   // A template is not a secret itself, but a string within it can be.
   if (isMarkedAsSecret && text.includes('{{')) return findTemplateLiterals(text, secretReason)
   if (isDatabaseConnectionString(name, text)) return findDatabaseConnectionSecrets(text)
+  // The name of a Kubernetes object, as in `secretName: db-login`, is not a secret.
   if (isObjectNameField(name, text)) return []
   // A single line is also searched as a whole, because parsing it as YAML would split a password that
   // contains ` #` or `: `.
@@ -113,7 +118,7 @@ function searchInvalidYaml(document: string, depth: number): readonly SecretSpan
   return [
     ...scalars
       .filter(needsMoreThanPlainTextSearch)
-      .flatMap((scalar) => searchScalarAndComment(document, scalar, depth)),
+      .flatMap((scalar) => searchScalar(document, scalar, depth)),
     ...findSecretsInPlainText(document),
     ...searchEmbeddedJson(document, depth),
     ...findSecretsInComments(document, scalarRanges, (block) => findSecretsInDocument(block, depth + 1)),
@@ -160,34 +165,40 @@ function searchKey(document: string, key: OffsetRange): SecretSpan[] {
   return shiftSpans(findSecretsInPlainText(text), key.start)
 }
 
-/** Finds the secrets in a scalar and in the comment after it. The positions are relative to the document. */
-function searchScalarAndComment(
-  document: string,
-  scalar: DocumentScalar,
-  depth: number,
-): readonly SecretSpan[] {
+/** Finds the secrets in a scalar. The positions are relative to the document. */
+function searchScalar(document: string, scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
   const { node, secretReason } = scalar
   if (isProse(scalar)) return []
-  const isMarkedAsSecret = secretReason !== null
-  if (!isMarkedAsSecret) {
-    // An alias (`*name`) has the offsets of its anchored value, which is searched where it is defined.
-    return node.isAlias ? [] : searchScalarByStyle(document, scalar, depth)
-  }
+  if (secretReason !== null) return searchMarkedScalar(document, { ...scalar, secretReason }, depth)
+  // An alias (`*name`) has the offsets of its anchored value, which is searched where it is defined.
+  return node.isAlias ? [] : searchScalarByStyle(document, scalar, depth)
+}
 
+/**
+ * Finds the secrets in a scalar that is marked as secret. The comment after it is searched too, because it
+ * often names the previous secret: `password: abc # was Tr0ub4dor`.
+ */
+function searchMarkedScalar(
+  document: string,
+  scalar: DocumentScalar & { readonly secretReason: SecretReason },
+  depth: number,
+): readonly SecretSpan[] {
+  const { node, text, secretReason } = scalar
+  const isLiteral = couldBeLiteralSecret(text)
+  if (isLiteral && isHarmlessJsonNumber(scalar)) return []
+  // A literal is hidden as a whole. A variable or template such as `${PASSWORD}` only provides the secret
+  // later, so we search within it.
+  const valueSpans = isLiteral
+    ? [coverWholeValue(node, secretReason)]
+    : searchScalarByStyle(document, scalar, depth)
   const offsetAfterScalar = node.end + node.quote.length
-  const commentSpans = findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)
-  // A variable or template such as `${PASSWORD}` only provides the secret later, so it is not hidden as a
-  // whole.
-  if (!couldBeLiteralSecret(scalar.text))
-    return [...searchScalarByStyle(document, scalar, depth), ...commentSpans]
-  if (isHarmlessJsonNumber(scalar)) return []
+  return [...valueSpans, ...findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)]
+}
 
-  // The whole value is a secret. JSON stays valid only if the placeholder is in quotes.
+function coverWholeValue(node: PositionedNode, reason: SecretReason): SecretSpan {
+  // JSON stays valid only if the placeholder is in quotes.
   const replacement = isUnquotedJsonValue(node) ? `"${secretPlaceholder}"` : secretPlaceholder
-  return [
-    { start: node.blockIndicatorOffset ?? node.start, end: node.end, reason: secretReason, replacement },
-    ...commentSpans,
-  ]
+  return { start: node.blockIndicatorOffset ?? node.start, end: node.end, reason, replacement }
 }
 
 function isUnquotedJsonValue(node: PositionedNode): boolean {
@@ -221,15 +232,18 @@ function isProse({ node, name, text, secretReason }: DocumentScalar): boolean {
  */
 function searchScalarByStyle(document: string, scalar: DocumentScalar, depth: number): SecretSpan[] {
   const { node } = scalar
+  const { quote, blockIndicatorOffset } = node
+  const isQuoted = quote !== ''
+  const isBlock = blockIndicatorOffset !== undefined
   let spans: readonly SecretSpan[]
-  if (node.quote !== '') {
-    spans = findSecretsInQuotedString(scalar.text, node.quote, (text) =>
+  if (isQuoted) {
+    spans = findSecretsInQuotedString(scalar.text, quote, (text) =>
       findSecretsInScalarText({ ...scalar, text }, depth),
     )
-  } else if (node.blockIndicatorOffset === undefined) {
-    spans = searchBareScalar(scalar, depth)
+  } else if (isBlock) {
+    spans = searchBlockScalar(scalar, depth, { isFolded: document[blockIndicatorOffset] === '>' })
   } else {
-    spans = searchBlockScalar(scalar, depth, { isFolded: document[node.blockIndicatorOffset] === '>' })
+    spans = searchBareScalar(scalar, depth)
   }
   return shiftSpans(spans, node.start)
 }

@@ -24,11 +24,6 @@ import {
 // the path of a field, so that findings can point to the lines of that field. `buildRelease` merges the
 // layers.
 
-/** Matches the texts `true`, `false` and `null`, in any case. */
-const booleanOrNullPattern = /^(?:true|false|null)$/i
-/** Matches a comma that is not escaped yet, which is one after an even number of backslashes. */
-const unescapedCommaPattern = /(?<!\\)(?<backslashPairs>(?:\\\\)*),/g
-
 const isKindInGroup = (object: JsonObject, kind: string, apiGroup: string): boolean =>
   object['kind'] === kind && readNonEmptyText(object, ['apiVersion'])?.startsWith(`${apiGroup}/`) === true
 
@@ -194,12 +189,18 @@ function readSetOptions(object: JsonObject): readonly SetOption[] {
   return sortSetOptions(entries.map(([name, value]) => toSetOption(name, value)))
 }
 
+/** Matches the texts `true`, `false` and `null`, in any case. */
+const booleanOrNullPattern = /^(?:true|false|null)$/i
+
 /** The controller passes strings with `--set-string`, except for `true`, `false` and `null`. */
 function toSetOption(name: string, value: Json): SetOption {
   if (typeof value !== 'string' || booleanOrNullPattern.test(value)) return buildSetOption(name, value)
   const setOptionKind = 'string'
   return buildSetOption(name, escapeCommas(value), setOptionKind)
 }
+
+/** Matches a comma that is not escaped yet, which is one after an even number of backslashes. */
+const unescapedCommaPattern = /(?<!\\)(?<backslashPairs>(?:\\\\)*),/g
 
 function escapeCommas(text: string): string {
   return text.replaceAll(unescapedCommaPattern, String.raw`$<backslashPairs>\,`)
