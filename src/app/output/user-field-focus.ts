@@ -22,6 +22,7 @@ export function subscribeToUserFieldFocus(listener: (path: Path) => void): () =>
     lastConfig = config
   })
   const unsubscribeFromFocus = useLastFocusedField.subscribe(({ path }) => {
+    // If the config has changed since the last click or key press, we assume that the page moved the focus.
     if (hasConfigChangedSinceInput) return
     if (path && path.length > 0) listener(path)
   })
