@@ -9,8 +9,6 @@ import { dismissNotice, type Notice, notify } from '../base/state/notices.ts'
  * first one. The warning is dismissed when that list of fields changes.
  */
 export function showInvalidInputWarning(): void {
-  // This call also puts the list into `useInvalidInputStore`. The store replaces the array on every change,
-  // so the subscription below can compare by identity.
   const invalidInputs = revealAndListInvalidInputs()
   const [firstInput] = invalidInputs
   if (!firstInput) return
@@ -26,6 +24,7 @@ export function showInvalidInputWarning(): void {
   }
   notify(warning)
   const unsubscribe = useInvalidInputStore.subscribe(({ reportedInputs: currentInputs }) => {
+    // The store holds the very array that we got above, until the list changes.
     const hasListChanged = currentInputs !== invalidInputs
     if (!hasListChanged) return
     dismissNotice(warning)

@@ -48,7 +48,7 @@ export function Backups({ group }: { readonly group: FieldGroup }): React.JSX.El
   )
 }
 
-/** Only a row with a multiple-choice question shows the tag that says that a licence is needed. */
+/** Hides the tag "a licence is needed" in a row that has only fields. A row with a question keeps the tag. */
 function shouldHideLicenceTags({ entries }: FormRow): boolean {
   // A field has a `path`, and a question has none.
   return entries.every((entry) => 'path' in entry)

@@ -58,7 +58,7 @@ export function checkValues(
   options: CheckOptions = { files: [], team: null },
 ): LintVerdict {
   if (!importResult.ok) {
-    const fileFinding = toFileFinding({ kind: 'unreadable', ...importResult })
+    const fileFinding = convertRemarkToFinding({ kind: 'unreadable', ...importResult })
     return {
       config: null,
       findings: applyTeamPolicyToFindings([fileFinding], options.team),
@@ -103,7 +103,7 @@ function buildConfig(importedRelease: ImportedRelease, configWithoutValues: Conf
 
 function addInstaller(cluster: Config['cluster'], { installer }: ImportedRelease): Config['cluster'] {
   if (!installer) return cluster
-  // This is set if Flux appends the digest of an OCIRepository to the chart version.
+  // `tracksDigest` means that Flux appends the digest of an OCIRepository to the chart version.
   if (installer.tracksDigest) return { ...cluster, tool: installer.tool, tracksDigest: true }
   return { ...cluster, tool: installer.tool }
 }
@@ -124,15 +124,16 @@ const patchNumberPattern = /\.\d+$/
 
 /**
  * Switches to the patch release that the file states, such as `0.36.0`, because some settings and defects
- * depend on it. If the user has asked for a different version, that version wins.
+ * depend on it. A version that the user has chosen on the command line wins over the file.
+ * @param chart the chart that the user has chosen, or else the latest patch release of the file's minor
  */
 function selectExactChartVersion(chart: LoadedChart, statedVersion: string | null): LoadedChart {
   if (statedVersion === null) return chart
   const statedMinor = statedVersion.replace(patchNumberPattern, '')
-  const hasUserChosenOtherMinor = statedMinor !== chart.catalog.minor
-  // The loaded chart is the latest patch release, unless the user has asked for an earlier one.
-  const hasUserChosenPatchRelease = chart.catalog !== getLatestPatchCatalog(chart.catalog)
-  if (hasUserChosenOtherMinor || hasUserChosenPatchRelease) return chart
+  const isLatestPatchOfStatedMinor =
+    chart.catalog.minor === statedMinor && chart.catalog === getLatestPatchCatalog(chart.catalog)
+  // Any other chart can only be the user's choice.
+  if (!isLatestPatchOfStatedMinor) return chart
   return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, statedVersion) }
 }
 
@@ -209,15 +210,17 @@ export function sortErrorsFirst(findings: readonly Finding[]): readonly Finding[
 /** The patch is empty because the values stay the same: saving the file again is what repairs it. */
 const resaveFix: Fix = { kind: 'safe', title: 'Save the file in a form that Helm can read', patch: {} }
 
+/** Lists the findings about the text of a file that our import was able to read. */
 function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] {
   const findings: Finding[] = []
   for (const remark of listFileRemarks(importedRelease)) {
     const isOnlyInformation = remark.kind === 'note'
     if (isOnlyInformation) continue
-    const finding = toFileFinding(remark)
-    // The only errors here are syntax defects that Helm rejects, but that our import was able to read past.
-    const isRepairedBySaving = finding.severity === 'error'
-    findings.push(isRepairedBySaving ? { ...finding, fix: resaveFix } : finding)
+    const finding = convertRemarkToFinding(remark)
+    // Our import reads past some syntax defects that Helm rejects. When we save the file, we write it without
+    // these defects.
+    const isUnreadableForHelm = finding.severity === 'error'
+    findings.push(isUnreadableForHelm ? { ...finding, fix: resaveFix } : finding)
   }
   return findings
 }
@@ -226,7 +229,7 @@ function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] 
  * Converts a remark to a finding. The remark is about unreadable text, or else about a key that Helm ignores
  * because it appears twice.
  */
-function toFileFinding(remark: FileRemark & { readonly column?: number }): Finding {
+function convertRemarkToFinding(remark: FileRemark & { readonly column?: number }): Finding {
   const { kind, message, line = 1, column = 1, file, path } = remark
   const rule = kind === 'unreadable' ? fileRules.unreadableFile : fileRules.duplicateKey
   return {

@@ -87,6 +87,7 @@ function readProtection(
     const isDeletionOff = syncOptions.includes(`${trigger}=false`)
     return isDeletionOff ? { kind: 'kept', settingText: `${trigger}=false` } : null
   }
+  // Helm reads its resource policy only from annotations. The other Flux owners also accept labels.
   const metadataFields = owner.kind === 'HelmRelease' ? ['annotations'] : ['annotations', 'labels']
   const entry = protectiveEntriesByOwnerKind[owner.kind]?.find(({ key, value }) =>
     metadataFields.some((field) => readField(object, 'metadata', field, key).toLowerCase() === value),

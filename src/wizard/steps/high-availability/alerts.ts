@@ -100,17 +100,17 @@ export const prometheusAlertsSetUp: SetUp = {
   question: alertSwitch,
   ...valuesOwnedByAlerts,
   updateAfterChange: (before, after) => updateAlertManifests(before.config.overrides, after.config.overrides),
-  mergeManifestChange: (manifest, _beforeChange, afterChange) => copyBackupPeriod(afterChange, manifest),
+  mergeManifestChange: updateSavedManifest,
   listHostChecks: listAlertChecks,
 }
 
 /**
- * Returns the target with the backup period of the source, if the source has alert rules. The wizard uses
- * this to combine two versions of the rules, such as the current one and one that it saved earlier.
+ * Updates a manifest that the wizard has saved earlier and now restores. The user may have changed the backup
+ * schedule in the meantime, so the saved manifest gets the backup period of the current one.
  */
-function copyBackupPeriod(sourceManifest: string, targetManifest: string): string {
-  const sourceSettings = parseAlertSettings(sourceManifest)
-  return sourceSettings ? replaceBackupPeriod(targetManifest, sourceSettings.backupPeriod) : targetManifest
+function updateSavedManifest(savedManifest: string, _olderManifest: string, currentManifest: string): string {
+  const currentSettings = parseAlertSettings(currentManifest)
+  return currentSettings ? replaceBackupPeriod(savedManifest, currentSettings.backupPeriod) : savedManifest
 }
 
 function isAlertManifest(manifest: string): boolean {
@@ -140,27 +140,30 @@ function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[]
   return diffOverridesToEdits(state, values)
 }
 
-/**
- * Updates both manifests after the values have changed:
- * - The rules get the current backup period.
- * - The monitor gets the labels of the rules, unless the user has edited it. The labels can differ after the
- *   wizard has restored rules that were saved without a monitor.
- */
+/** Keeps both manifests in line with the values: the monitor's labels, and the backup period in the rules. */
 function updateAlertManifests(oldValues: JsonObject, newValues: JsonObject): JsonObject {
-  const oldSettings = findAlertSettings(oldValues)
+  const oldLabels = findAlertSettings(oldValues)?.labels
   const newLabels = findAlertSettings(newValues)?.labels
-  const updateManifest = (manifest: string): string => {
-    const areNewLabelsValid = newLabels !== undefined && areValidAlertLabels(newLabels)
-    // An unedited monitor is exactly what we generate for the old labels.
-    if (areNewLabelsValid && oldSettings !== null) {
-      const isUneditedMonitor = manifest === buildEtcdSizeServiceMonitor(oldSettings.labels)
-      if (isUneditedMonitor) return buildEtcdSizeServiceMonitor(newLabels)
-    }
-    // Only the rules contain a backup period, so this leaves an edited monitor as it is.
-    return replaceBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
-  }
-
   const manifestsText = getDottedValue(newValues, manifestsPath)
-  const updatedText = updateManifests(manifestsText, isAlertManifest, updateManifest)
+  const updatedText = updateManifests(manifestsText, isAlertManifest, (manifest) => {
+    const updatedMonitor = rebuildMonitor(manifest, oldLabels, newLabels)
+    // The monitor has no backup period, so `replaceBackupPeriod` changes only the rules.
+    return updatedMonitor ?? replaceBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
+  })
   return updatedText === manifestsText ? newValues : withDottedValue(newValues, manifestsPath, updatedText)
+}
+
+/**
+ * Builds the monitor again with the new labels of the rules, because Prometheus must select both by the same
+ * labels. Returns null if the labels are missing or invalid, or if the manifest is not the monitor as we
+ * generated it.
+ */
+function rebuildMonitor(
+  manifest: string,
+  oldLabels: string | undefined,
+  newLabels: string | undefined,
+): string | null {
+  if (oldLabels === undefined || newLabels === undefined || !areValidAlertLabels(newLabels)) return null
+  const isGeneratedMonitor = manifest === buildEtcdSizeServiceMonitor(oldLabels)
+  return isGeneratedMonitor ? buildEtcdSizeServiceMonitor(newLabels) : null
 }

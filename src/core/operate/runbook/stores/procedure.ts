@@ -39,8 +39,8 @@ export interface BackupProcedures {
     extraCommands: readonly PrintedCommand[],
   ) => readonly RunbookBlock[]
   /**
-   * Checks the backup and retains the volumes of workloads before it stops anything. If the data is not
-   * restored, the control plane ends up stopped.
+   * Before it stops anything, the procedure checks the backup and sets the volumes of workloads to Retain. If
+   * the restore then fails, the control plane stays stopped.
    */
   readonly restore: (context: RunbookContext) => readonly RunbookBlock[]
 }
@@ -125,8 +125,8 @@ export const incompleteBackupMessage =
   'the backup is empty or incomplete. Restoring it would remove workloads.'
 
 /**
- * Counts the lines with the key of the namespace kube-system. The C locale lets grep read binary data on
- * macOS.
+ * Counts the lines of a backup that contain `/namespaces/kube-system`, which is part of the key under which
+ * the store keeps that namespace. The C locale lets grep read binary data on macOS.
  */
 const buildCountSystemKeysCommand = (...files: readonly ShellWord[]): PrintedCommand =>
   shellCode`LC_ALL=C ${buildShellCommand('grep -c', '/namespaces/kube-system', ...files.map(toInputFileArgument))}`
