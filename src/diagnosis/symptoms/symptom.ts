@@ -109,9 +109,9 @@ export interface Cause {
   /**
    * The roles of the objects to which the cause applies. The default is every role except `other`.
    *
-   * An unknown role never rules a cause out, but it affects the rank of a cause that lists only `other`. Such
-   * a cause normally ranks low. It ranks high if any cluster can write the message and nothing points to
-   * vCluster.
+   * If the role of the faulty object is unknown, every cause stays possible. A cause that lists only `other`
+   * then ranks low. The exception is a message that any Kubernetes cluster can write, in output where nothing
+   * points to vCluster: the cause then ranks high.
    */
   readonly appliesToComponents?: readonly VclusterRole[]
   /** The cause is possible only in these deployment modes. */
@@ -119,8 +119,8 @@ export interface Cause {
   /** A message from one of these log sources makes this cause more likely. */
   readonly likelyFromSources?: readonly LogSource[]
   /**
-   * For a failed DNS lookup of a Service's name. The cause requires that the lookup came from inside a
-   * cluster, or from outside.
+   * For a failed DNS lookup of a Service's name: where the lookup must have been made for this cause to
+   * apply, inside a cluster or outside.
    */
   readonly dnsLookupOrigin?: 'inside' | 'outside'
   /** A match in the text makes this cause more likely. */

@@ -30,11 +30,15 @@ export interface ReleaseIdentity {
 
 type IdentityField = Exclude<keyof ReleaseIdentity, 'tool'>
 
-/** The value of a field. Null stands for a namespace that a HelmRelease leaves open until it is applied. */
-type IdentityValue = string | null
-
-/** An identity in a form that can be compared. A field that is undefined is not compared. */
+/**
+ * An identity in a form that can be compared:
+ * - A field that is undefined is unknown, and is not compared.
+ * - A namespace is null if Flux uses the namespace of the HelmRelease, and no file states that namespace.
+ *   Null is compared like any other value, so it differs from a stated namespace.
+ */
 type ComparableIdentity = { readonly [F in IdentityField]?: IdentityValue | undefined }
+
+type IdentityValue = string | null
 
 /** A field of the identity that differs. */
 export interface IdentityChange {
@@ -130,29 +134,42 @@ function makeComparable(
       { name: to.name, namespace: to.namespace },
     ]
   }
-  // If only one of the two files states the namespace of the HelmRelease, we assume that both are applied in
-  // that namespace.
-  const oldObjectNamespace = from.objectNamespace ?? to.objectNamespace ?? null
-  const newObjectNamespace = to.objectNamespace ?? from.objectNamespace ?? null
-  return [normaliseIdentity(from, oldObjectNamespace), normaliseIdentity(to, newObjectNamespace)]
+  return [
+    normaliseIdentity(from, guessObjectNamespace(from, to)),
+    normaliseIdentity(to, guessObjectNamespace(to, from)),
+  ]
+}
+
+/**
+ * Returns the namespace in which a HelmRelease is applied. If its file states none, we assume the namespace
+ * that the other version of the file states. Returns null if neither version states one.
+ */
+function guessObjectNamespace(identity: ReleaseIdentity, otherVersion: ReleaseIdentity): string | null {
+  return identity.objectNamespace ?? otherVersion.objectNamespace ?? null
 }
 
 /** An Application can refer to the cluster in which Argo CD runs by this address or by this name. */
 const argoLocalCluster = { address: 'https://kubernetes.default.svc', name: 'in-cluster' }
 
-/** Replaces the address of Argo CD's own cluster with its name, or fills in Flux's default namespaces. */
-function normaliseIdentity(identity: ReleaseIdentity, objectNamespace: IdentityValue): ComparableIdentity {
+/** Chooses one spelling for each field that an installer lets the user write in two ways. */
+function normaliseIdentity(
+  identity: ReleaseIdentity,
+  helmReleaseNamespace: string | null,
+): ComparableIdentity {
   const { tool, namespace, storageNamespace, destination } = identity
+  // Argo CD: its own cluster is always given by name.
   if (destination === argoLocalCluster.address) return { ...identity, destination: argoLocalCluster.name }
-  if (!tool || !installerTraitsById[tool].defaultsToObjectNamespace) return identity
 
-  // In Flux, both namespaces default to that of the HelmRelease. Source: docs/spec/v2/helmreleases.md of
-  // fluxcd/helm-controller.
-  return {
-    ...identity,
-    namespace: namespace ?? objectNamespace,
-    storageNamespace: storageNamespace ?? objectNamespace,
+  // Flux: a missing namespace is spelled out as that of the HelmRelease. Source: docs/spec/v2/helmreleases.md
+  // of fluxcd/helm-controller.
+  if (tool && installerTraitsById[tool].defaultsToObjectNamespace) {
+    return {
+      ...identity,
+      namespace: namespace ?? helmReleaseNamespace,
+      storageNamespace: storageNamespace ?? helmReleaseNamespace,
+    }
   }
+  return identity
 }
 
 /**
@@ -196,6 +213,7 @@ function describeDataOutcome(runningRelease: RenderedRelease, changes: readonly 
     dataLocationKind === 'claims' && read.string(storeWorkload?.object, claimRetentionPath) === 'Delete'
   if (dataLocationKind === 'emptyDir' || deletesClaims)
     return t`The data is deleted with the old release. The new virtual cluster starts empty.`
+  // The data is on a volume that the user has provided, such as a hostPath.
   if (dataLocationKind !== 'claims') return t`The data stays on your own volume, if that outlives the pod.`
   return changes.some(({ field }) => fieldsThatLocateClaims.has(field))
     ? t`The new virtual cluster starts empty. The old data stays on its volume until the claim or the namespace is deleted.`

@@ -120,7 +120,7 @@ export function isZoneSpreadLeftToChance(
 
 /**
  * Checks whether the required placement rules always leave enough pods of a workload when one node or zone
- * fails.
+ * fails. That is not certain either if tainted nodes can keep some pods Pending.
  */
 export function areEnoughPodsCertainToSurvive(
   workload: SimulatedWorkload,
@@ -148,7 +148,7 @@ function listRulesHoldingDuringUpgrades(
   if (domainKind !== 'zone') return rulesHoldingDuringDrain
 
   // A zone with a single node disappears while that node is replaced. Its pod then moves to another zone,
-  // unless a volume ties the pod to its zone.
+  // unless a volume ties the pod to its zone. A volume on one node does that too.
   const nodeCountsOfZones = countNodesPerZone(nodes)
   const canZoneDisappear = nodeCountsOfZones.includes(1)
   const isTiedToZoneByVolume = persistentVolumeScope === 'zone' || persistentVolumeScope === 'node'

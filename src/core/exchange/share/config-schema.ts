@@ -31,8 +31,8 @@ const draftLimits: TreeLimits = {
 export const senderTextLimits = { note: 500, file: 131_072 } as const
 
 /**
- * The page keeps a link to its configuration in the browser's address bar. That link may be incomplete, and
- * then names the parts that it leaves out.
+ * The parts of a configuration that a link can leave out. The link in the browser's address bar may be
+ * incomplete, and then lists its missing parts by these names.
  */
 export const omittablePartNames = [
   'unknown', // Settings that no chart version has.
@@ -179,7 +179,7 @@ const savedAnswerSchema = z.strictObject({
   // The ID of the question that `answer` belongs to.
   choice: z.string().check(z.maxLength(200)),
   answer: z.string().check(z.maxLength(200)),
-  // The values that anyone gets who chooses this answer.
+  // The values that this answer sets by itself, without any changes by the user.
   plain: draftValuesSchema,
   // The values that the user had for the same settings, such as the 5 members.
   wanted: draftValuesSchema,

@@ -127,13 +127,14 @@ function checkDisabledSections(context: RuleContext): readonly RawFinding[] {
 }
 
 function buildEnableOrRemoveFix(section: SwitchedSection, removablePaths: readonly Path[]): Fix {
-  // Enabling some sections changes the kind of virtual cluster or has prerequisites, so no fix offers that.
-  const canOfferEnabling = !section.hasNoEnablingFix
-  if (canOfferEnabling)
-    return fix.toConfirm(t`Enable ${section.dottedPath}`, editValue.set(getSwitchPath(section), true))
-  // Several unused settings can have the same removable path. The map keeps one edit for each path.
-  const removeEditsByPath = new Map(removablePaths.map((path) => [formatPath(path), editValue.unset(path)]))
-  return fix.toConfirm(t`Remove the settings`, ...removeEditsByPath.values())
+  if (section.hasNoEnablingFix) {
+    // Enabling this section would change the kind of virtual cluster, or has prerequisites. So the fix
+    // removes the settings instead. Several of them can have the same removable path, and the map keeps one
+    // edit for each path.
+    const removeEditsByPath = new Map(removablePaths.map((path) => [formatPath(path), editValue.unset(path)]))
+    return fix.toConfirm(t`Remove the settings`, ...removeEditsByPath.values())
+  }
+  return fix.toConfirm(t`Enable ${section.dottedPath}`, editValue.set(getSwitchPath(section), true))
 }
 
 /**
@@ -205,6 +206,7 @@ function listUnusedSettings(context: RuleContext, ruleId: RuleId): readonly Unus
     if (responsibleRuleId !== ruleId || isSwitchSetByUser(context, section)) continue
     const sectionPath = splitDottedPath(section.dottedPath)
     const writtenPaths = listLeafPaths(read.object(context.overrides, sectionPath), sectionPath)
+    // Sections can be nested. A setting is reported only for the outermost disabled section around it.
     const unusedPaths = writtenPaths
       .filter((path) => hasCustomValue(context, path))
       .filter((path) => findDisabledSection(context, path) === section)
