@@ -25,7 +25,7 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unreadablePaths' | 'fi
    * dates were collected.
    */
   readonly today?: string
-  /** Faster encodings than the built-in ones. */
+  /** Faster implementations of Base64 and SHA-256, which take most of the time of a render. */
   readonly fastEncodings?: ChartRenderEncoders
   /**
    * Looks up a scalar as the user spelt it in the file, such as `1.10` for the number 1.1. Default: looks in
@@ -76,6 +76,7 @@ export function buildRuleInput(
   const { catalog, effectiveValues } = renderedConfig
   const purpose = resolvePurpose(config)
   const fileText = environment.valuesFileText ?? config.text
+  // A comment in the values file can list settings that were moved to a separate file with secrets.
   const pathsInSecretsFile = listPathsLeftInSecretsFile(fileText, config.overrides)
   return {
     values: effectiveValues,

@@ -40,9 +40,8 @@ export function traceInstallation(
   // The wizard prints its own Helm command for an upgrade. If it does not know all that the installation
   // passes to Helm, that command cannot replace the user's. For Terraform, no Helm command is printed.
   const isTerraform = parsedInstallation.kind === 'terraform'
-  const areInputsKnown =
-    isTerraform || usesOnlyKnownValuesFiles(installation, mergedValues, getLines(span.filePath))
-  const hasUnknownInputs = !areInputsKnown
+  const hasUnknownInputs =
+    !isTerraform && !usesOnlyKnownValuesFiles(installation, mergedValues, getLines(span.filePath))
   if (!computedVersionLocation) return { ...cluster, hasUnknownInputs }
   return { ...cluster, computedVersionLocation, hasUnknownInputs }
 }
@@ -58,12 +57,12 @@ function createCluster(
   // The installation of a Terraform module starts at the block that calls the module.
   const outermostSpan = moduleCallSpan ?? span
   const startLocation = getSpanStart(outermostSpan)
-  const traceToSource = (word: string | null | undefined): TracedString | null => {
+  const addLocation = (word: string | null | undefined): TracedString | null => {
     if (!word || hasExternalPlaceholder(word)) return null
     const location = findWord(word, [outermostSpan, span], variableFilePaths) ?? startLocation
     return { kind: 'scalar', value: word, location }
   }
-  const name = traceToSource(release.name)
+  const name = addLocation(release.name)
   // If the name is unknown, reports name the cluster after its `file`. A values file such as
   // `values/team-a.yaml` says more than a script such as `deploy.sh`, so the last values file becomes the
   // `file` then.
@@ -74,8 +73,8 @@ function createCluster(
     // A release is protected if Terraform has `prevent_destroy` for it.
     ...(installer?.isProtected && { installerObject: { isProtected: true } }),
     name: name ?? createPlaceholderName(unmergedInputs.rawReleaseName, startLocation),
-    namespace: traceToSource(release.namespace),
-    ...toVersionOrRangeFields(traceToSource(chart.version)),
+    namespace: addLocation(release.namespace),
+    ...toVersionOrRangeFields(addLocation(chart.version)),
     values: traceValues(values, valuesFiles, parsedInstallation, getSpanStart(span)),
     commandValuesFiles: valuesFiles.map(({ filePath }) => filePath),
     installingBlock: getInstallingBlock(installation),

@@ -56,6 +56,7 @@ export function buildFailedGuide(problem: string): InstallGuide {
 /**
  * Builds the files and steps for one virtual cluster. A running one gets no steps here, because its upgrade
  * plan has them.
+ * @param hasSecrets whether the user's values contain any secret
  */
 export function buildSingleClusterGuide(
   request: DeliveryRequest,
@@ -74,12 +75,14 @@ export function buildSingleClusterGuide(
   if (isRunning) return guideWithoutSteps
 
   const downloadFormat = getDownloadFormat(request.installerId)
+  // The steps treat the files as secret, unless the secrets were split off into a file of their own.
+  const areSecretsInMainFiles = hasSecrets && !hasSplitOffSecrets(fileInput, files)
   const stepInput = {
     ...view,
     config,
     chart: catalog,
     files: listFilesToInstall(files),
-    hasSecrets: hasSecrets && !hasSplitOffSecrets(fileInput, files),
+    hasSecrets: areSecretsInMainFiles,
     setUps,
   }
   // `valuesSource` says how an install command reads the values. It is unset if the installer's own files
@@ -94,13 +97,11 @@ export function buildSingleClusterGuide(
   return { ...guideWithoutSteps, steps, valuesFileReason: valuesDelivery.reasonForFile }
 }
 
-/**
- * Checks whether the secrets are in a file of their own. The install steps then treat the other files as free
- * of secrets.
- */
 function hasSplitOffSecrets(fileInput: DownloadInput, files: readonly DownloadFile[]): boolean {
-  const areSecretsMoved = fileInput.secrets !== null
-  return areSecretsMoved && files.some(({ name }) => !isInSecretsFolder(name))
+  // `secrets` lists the settings to move into the secrets folder. It is null if the user wants none moved.
+  if (fileInput.secrets === null) return false
+  const areAllFilesInSecretsFolder = files.every(({ name }) => isInSecretsFolder(name))
+  return !areAllFilesInSecretsFolder
 }
 
 /**
@@ -113,15 +114,16 @@ function listFilesToInstall(files: readonly DownloadFile[]): readonly string[] {
   return names.every(isInSecretsFolder) ? names.map((name) => name.replace(`${secretsFolder}/`, '')) : names
 }
 
-/** Builds the files and steps for a fleet. */
+/**
+ * Builds the files and steps for a fleet. Both are derived from one sample member, whose release has a
+ * placeholder name. Wherever that name appears, each real member gets its own name.
+ */
 export function buildFleetGuide(
   fleet: Fleet,
   request: DeliveryRequest,
   { config, catalog, view, secrets }: DownloadInput,
   operations: ConfigOperations,
 ): InstallGuide {
-  // The release is renamed to a placeholder name. Each value that then contains this name differs between the
-  // members of the fleet.
   const placeholderConfig = operations.performAction(config, {
     type: 'edit',
     patch: { release: madeUpRelease },
@@ -138,7 +140,11 @@ export function buildFleetGuide(
   if (!fleetResult.ok) return buildFailedGuide(fleetResult.message)
 
   const { output } = fleetResult
-  const memberSteps = buildMemberSteps(fleet, { ...request, config: placeholderConfig, catalog }, operations)
+  const memberSteps = buildSampleMemberSteps(
+    fleet,
+    { ...request, config: placeholderConfig, catalog },
+    operations,
+  )
   return {
     ...buildFilesOnlyGuide(listFleetFiles(fleet, output, request)),
     steps: buildFleetInstallSteps(fleet, output, memberSteps, request.shell),
@@ -161,15 +167,18 @@ function hasListOfNames(fleet: Fleet): boolean {
   return fleet.kind === 'several'
 }
 
-/** Builds the install steps for one member of a fleet. The config of the request has the placeholder name. */
-function buildMemberSteps(
+/**
+ * Builds the steps that would install the sample member alone. The fleet reuses the steps before and after
+ * the installation, and replaces the installation itself.
+ */
+function buildSampleMemberSteps(
   fleet: Fleet,
   request: DeliveryRequest,
   operations: ConfigOperations,
 ): readonly InstallStep[] {
   const { config, catalog, shell } = request
-  // In the values, the user can write `each-vcluster` for the name of the member. That word becomes the
-  // placeholder name too.
+  // In the values, the user can write `each-vcluster` for the name of a member. Here, that is the placeholder
+  // name.
   const memberConfig = { ...config, overrides: insertMadeUpName(config.overrides) }
   const mayOverwriteExistingRelease =
     hasListOfNames(fleet) && !findFleetSupport(request.installerId)?.failsIfReleaseExists
@@ -181,9 +190,9 @@ function buildMemberSteps(
     hasSecrets: false,
     setUps,
     // This makes the steps ask the user to check that no release exists yet under any of the names.
-    mayOverwriteExistingRelease: mayOverwriteExistingRelease,
+    mayOverwriteExistingRelease,
   }
-  // The steps before and after the installation are the same for all installers, so Helm's are used.
+  // The reused steps are the same for all installers, so those of Helm serve for all.
   const commonSteps = buildInstallSteps(getDownloadFormat('helm'), stepInput, shell)
   // Only the steps that register the virtual cluster with Argo CD or Flux depend on the installer.
   const registrationSteps = buildGitOpsRegistrationSteps(

@@ -1,8 +1,8 @@
 import { type Catalog, getLatestPatchCatalog } from './catalog.ts'
 
-// Tells whether we have verified our templates against the real chart of a patch version. Any other patch
-// version is rendered like the built-in one of its minor version, so its real manifests and images may
-// differ.
+// Tells whether we have verified our templates against the real chart of a patch version. Each minor version
+// has one "built-in" patch version: the latest one for which we have a catalog. An unverified patch version
+// is rendered like the built-in one, so its real manifests and images may differ.
 
 /**
  * The number 6 for `0.20` means that the charts from 0.20.0 to 0.20.6 are all verified. There is no entry for

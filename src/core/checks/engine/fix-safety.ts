@@ -200,11 +200,11 @@ function tightensLimit(
 ): boolean {
   const newAmount = isResourceLimitPath(path) ? quantityToNumber(value) : null
   if (newAmount === null) return false
-  const isOnlyMoved = removals.some((removal) => isSameJson(removal.value, value))
-  if (isOnlyMoved) return false
+  const isMovedFromOtherPath = removals.some((removal) => isSameJson(removal.value, value))
+  if (isMovedFromOtherPath) return false
   const currentLimit = getAtPath(context.values, path) ?? findLimitRangeDefault(path, context)
-  const isFirstLimit = currentLimit === undefined
-  if (isFirstLimit) return newAmount < Infinity
+  // Having no limit counts as an infinite limit.
+  if (currentLimit === undefined) return newAmount < Infinity
   // A current limit that is not a valid quantity counts as 0, so the fix may replace it.
   return newAmount < (quantityToNumber(currentLimit) ?? 0)
 }
