@@ -41,6 +41,7 @@ function listReleaseAndNamespaceNames(args: readonly string[]): readonly string[
 
 /** A report in JSON is redacted string by string, so that it remains valid JSON. */
 function redactReport(report: string, secrets: KnownSecrets): string {
+  // The files of a folder are searched for secrets only once the output mentions them.
   secrets.includeFilesNamedInText(report)
   if (secrets.hasNoSecrets()) return report
   const json = parseJsonReport(report)

@@ -57,8 +57,8 @@ export function judgeFieldChange(
 }
 
 function hasObjectNamedByField({ objects }: InstallerDefinition, field: InstallerField): boolean {
-  // An object that is named by a field records that field: the pairing key of the field's object, and the
-  // field's dotted path.
+  // `referringField` is the field that names an object. Its `key` is the pairing key of the object that
+  // contains the field, and its `field` is the dotted path.
   return objects.some(
     ({ referringField }) =>
       referringField?.key === field.object.pairingKey && referringField.field === field.dottedPath,

@@ -109,13 +109,13 @@ function buildInstallerBlocks(
   // For Standalone, `operations.apply` below only replaces the settings. A new version needs the upgrade
   // command instead.
   const isStandaloneUpgrade = installer.tool === 'standalone' && changesVersion(change)
-  const standaloneCommands = isStandaloneUpgrade ? findHostlessInstaller(installerSupport) : null
-  if (standaloneCommands) {
+  const standaloneInstaller = isStandaloneUpgrade ? findHostlessInstaller(installerSupport) : null
+  if (standaloneInstaller) {
     const { steps: mergeSteps, file: mergedFile } = planStandaloneValuesFile(
       valuesFile,
       overridingValuesFiles,
     )
-    const upgradeCommand = standaloneCommands.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
+    const upgradeCommand = standaloneInstaller.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
     return [
       ...convertInstallerStepsToBlocks(mergeSteps),
       runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),

@@ -22,7 +22,11 @@ import { internalOnlyAccessAnswer, buildAccessMethodEdits } from '../access/acce
 import type { FormState } from '../../form/step.ts'
 
 // The question that changes the chart version or the distribution, and converts the values accordingly. The
-// two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`.
+// two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`. In this
+// file, a `chart` is always a version, such as `0.32`.
+//
+// When the user changes the answer to a question, the wizard saves the old answer with its values. These
+// "saved answers" let the user switch back.
 
 /** A parsed answer. */
 interface DistroAndChart {
@@ -46,26 +50,39 @@ export const chartAndDistroQuestion: Question = {
   applyAnswer,
 }
 
-/** Changes the distribution, generates the starting point again, and converts the values to the new chart. */
+/** Changes the distribution and the chart, and generates the starting point again for them. */
 function applyAnswer(state: FormState, answer: string, environment: ActionEnvironment): Config {
-  const oldConfig = state.config
   const target = parseAnswer(answer)
   const edits = [
     ...buildDistroEdits(state, target.distro),
     ...buildRemoveUnsupportedAccessEdits(state, target.chart, environment),
   ]
-  const newConfig = patchAndRegeneratePreset(applyPatch(oldConfig, { edits }), { chart: target.chart })
-  if (target.chart === oldConfig.chart) return newConfig
+  const newConfig = patchAndRegeneratePreset(applyPatch(state.config, { edits }), { chart: target.chart })
+  if (target.chart === state.config.chart) return newConfig
 
-  const sourceCatalog = state.catalog
-  const targetCatalog = environment.getCatalog(target.chart)
-  const catalogs = { sourceCatalog, targetCatalog }
-  const valuesOfRunningRelease = oldConfig.cluster.previous?.values
-  let overrides = keepBudgetsRemoved(newConfig.overrides, oldConfig)
-  overrides = convertOverrides(overrides, sourceCatalog, targetCatalog, valuesOfRunningRelease)
-  const isDowngradeOfNewCluster = isNewCluster(oldConfig) && !isMinorAtLeast(target.chart, oldConfig.chart)
-  if (isDowngradeOfNewCluster) overrides = withoutSettingsMissingInTarget(overrides, catalogs)
+  const catalogs = { sourceCatalog: state.catalog, targetCatalog: environment.getCatalog(target.chart) }
+  const overrides = convertToTargetChart(newConfig.overrides, state.config, target.chart, catalogs)
   return convertSavedAnswers(applyPatch(newConfig, { overrides }), catalogs)
+}
+
+/** Converts overrides from the chart of `oldConfig` to `targetChart`. */
+function convertToTargetChart(
+  overrides: JsonObject,
+  oldConfig: Config,
+  targetChart: string,
+  catalogs: CatalogChange,
+): JsonObject {
+  const valuesOfRunningRelease = oldConfig.cluster.previous?.values
+  const convertedOverrides = convertOverrides(
+    keepBudgetsRemoved(overrides, oldConfig),
+    catalogs.sourceCatalog,
+    catalogs.targetCatalog,
+    valuesOfRunningRelease,
+  )
+  const isDowngradeOfNewCluster = isNewCluster(oldConfig) && !isMinorAtLeast(targetChart, oldConfig.chart)
+  return isDowngradeOfNewCluster
+    ? withoutSettingsMissingInTarget(convertedOverrides, catalogs)
+    : convertedOverrides
 }
 
 /** Returns the answer for another chart with the same distribution. */
@@ -73,22 +90,28 @@ export const toChartVersionAnswer = ({ overrides }: Config, chart: string): stri
   formatAnswer({ distro: readDistroId(overrides), chart })
 
 /**
- * Returns the answer for another distribution. For example, choosing k3s on chart 0.37 gives `k3s@0.32`,
- * because later charts lack k3s. Choosing k8s again then gives `k8s@0.37`.
+ * Returns the answer for another distribution. The chart stays, with two exceptions:
+ * - The chart lacks the distribution. Choosing k3s on chart 0.37 gives `k3s@0.32`, the last chart with k3s.
+ * - The user leaves a distribution that forced an older chart in this way. Choosing k8s again gives
+ *   `k8s@0.37`.
  */
 export function toDistroVersionAnswer(config: Config, distro: string): string {
   const chartToRestore = wasChartForcedByDistro(config) ? findEarlierChart(config, distro) : undefined
   const wantedChart = chartToRestore ?? config.chart
+  return formatAnswer({ distro, chart: limitToSupportingChart(wantedChart, distro) })
+}
+
+/** Returns `chart` if it has the distribution, and otherwise the newest chart that has it. */
+function limitToSupportingChart(chart: string, distro: string): string {
   const lastSupportingChart = findLastSupportingChart(distro)
-  const isWantedChartTooNew =
-    lastSupportingChart !== undefined && !isMinorAtLeast(lastSupportingChart, wantedChart)
-  return formatAnswer({ distro, chart: isWantedChartTooNew ? lastSupportingChart : wantedChart })
+  if (lastSupportingChart === undefined) return chart
+  return isMinorAtLeast(lastSupportingChart, chart) ? chart : lastSupportingChart
 }
 
 /**
- * Checks whether the current chart was set because the user chose a distribution that later charts lack. For
- * example, that is true for `k3s@0.32` after `k8s@0.37`. It is false for `k3s@0.32` after `k3s@0.31`, because
- * the user then chose the chart.
+ * Checks whether the user has just switched to the current distribution, and now has the last chart that
+ * supports it. That is true for `k3s@0.32` after `k8s@0.37`. It is false for `k3s@0.32` after `k3s@0.31`,
+ * because the user then chose the chart.
  */
 function wasChartForcedByDistro(config: Config): boolean {
   const currentDistro = readDistroId(config.overrides)
@@ -171,10 +194,7 @@ function keepBudgetsRemoved(overrides: JsonObject, oldConfig: Config): JsonObjec
   return hasRestoredBudgets ? withoutDisruptionBudgets(overrides) : overrides
 }
 
-/**
- * The wizard saves the values of earlier answers, to restore them when the user switches back. This converts
- * the saved values of all other questions to the new chart.
- */
+/** Converts the values in the saved answers of all other questions to the new chart. */
 function convertSavedAnswers(config: Config, { sourceCatalog, targetCatalog }: CatalogChange): Config {
   const convertValues = (values: JsonObject) => convertOverrides(values, sourceCatalog, targetCatalog)
   return rewriteSavedValues(config, convertValues, { exceptQuestionId: questionId })

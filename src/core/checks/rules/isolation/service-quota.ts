@@ -98,8 +98,8 @@ export function checkNodePortsForTenantBalancers(context: RuleContext): readonly
   const paths = [loadBalancersPath, nodePortsPath]
   const message = t`Kubernetes rejects a tenant's LoadBalancer Service once the node ports are used up, and services.nodeports leaves ${portsLeftForTenants} for tenants.`
   const raiseFix = buildRaiseNodePortsFix(context, allowedBalancerCount)
-  // A file may allow the default number of load balancers, and also set the node ports. Such a file is
-  // usually a copy of the chart defaults, and does not show that tenants need a load balancer.
+  // Some files set both keys, and allow just the default number of load balancers. Such a file is usually a
+  // copy of the chart defaults, and does not show that tenants need a load balancer.
   const isCopyOfDefaults = allowedBalancerCount === defaultLoadBalancerQuota && nodePortsKey in userQuota
   const hasPortsForSomeBalancers = portsLeftForTenants > 0
   if (isCopyOfDefaults || hasPortsForSomeBalancers)
