@@ -41,7 +41,7 @@ export interface DiagnosisInput {
 }
 
 /**
- * What rendering the chart and running the lint rules gives for the user's values. It can rule out causes.
+ * The results of rendering the chart and running the rules on the user's values. They can rule out causes.
  */
 interface ValuesAnalysis {
   /** The overrides merged with the chart defaults. */

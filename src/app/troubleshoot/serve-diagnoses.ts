@@ -8,8 +8,8 @@ import {
 import type { LanguageId } from '../../i18n/index.ts'
 import { loadDiagnosisTranslations, loadLanguageInWorker } from '../../i18n/languages.ts'
 
-// The logic of the diagnosis worker, which finds the cause of an error in a pasted text, and the messages
-// that it exchanges with the page.
+// The diagnosis worker finds the cause of an error in a pasted text. This file has the worker's logic, and
+// the types of the messages that it exchanges with the page.
 
 /** The page first sends `begin` with its language, and then one question at a time. */
 export type DiagnosisRequest =

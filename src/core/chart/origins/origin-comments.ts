@@ -19,6 +19,7 @@ function formatCommentedManifest(manifest: ManifestWithOrigins): string {
   const yaml = dumpManifests([manifest])
   const findStartLine = createStartLineFinder(yaml)
   const originsByLineNumber = groupItems(manifest.origins ?? [], ({ path }) => {
+    // A comment about the whole object goes on the line with its `kind`.
     const isWholeObject = path.length === 0
     return String(findStartLine(isWholeObject ? ['kind'] : path))
   })

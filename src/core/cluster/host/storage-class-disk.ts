@@ -5,7 +5,7 @@ import { read } from '../../text/values/tree.ts'
 // Finds out which kind of disk is behind a storage class of the host cluster, from its provisioner and its
 // parameters.
 
-/** Matches a provisioner such as `efs.csi.aws.com` or `file.csi.azure.com`. */
+/** Matches the provisioner of a network file system, such as `efs.csi.aws.com` or `file.csi.azure.com`. */
 const fileProvisionerPattern = /efs|nfs|file|cephfs/
 /** Matches a provisioner such as `rancher.io/local-path`. */
 const localProvisionerPattern = /local-path|openebs\.io\/local|topolvm/

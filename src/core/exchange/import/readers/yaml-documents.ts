@@ -11,11 +11,11 @@ import { mergeMapsIntoRelease } from '../values-file.ts'
 import type { ImportReader, ReaderInput } from './reader.ts'
 
 // Import readers for values files and Kubernetes objects. Each returns a release, a failure, or null to pass
-// the text on to the next reader.
+// the text on to the next reader. The readers run in the order in which they appear in this file.
 //
-// The readers share the result of `getParsedYaml`. It sorts the YAML documents into Kubernetes objects and
-// "plain maps", which are all other maps. It also selects the release for vCluster among them:
-// `selectedRelease`. If that release comes from the plain maps, `selectedPlainValuesRelease` is set too.
+// All readers get the same result from `getParsedYaml`. It sorts the YAML documents into Kubernetes objects
+// and "plain maps", which are all other maps. It also tries to select the release for vCluster among the
+// documents.
 
 const maxUnreadableDocumentNotes = 5
 
@@ -31,20 +31,21 @@ export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
   return createImportFailure('unreadable', limitMessages.documents(documentCount))
 }
 
-/** Reads the release in the plain maps, if they have settings of the chart. */
+/** Returns the selected release if it comes from the plain maps, as in a values file. */
 export const readPlainValuesRelease: ImportReader = (input) => {
   const {
     selectedPlainValuesRelease: release,
-    firstSyntaxFailure: syntaxFailure,
+    firstSyntaxFailure,
     plainMaps,
     parsedDocuments,
   } = input.getParsedYaml()
   if (!release) return null
-  if (syntaxFailure) return syntaxFailure
-  // `isValuesFile` means that the whole text could be passed to Helm. Helm then rejects a document that is
-  // not a map.
+  if (firstSyntaxFailure) return firstSyntaxFailure
+
+  // Helm rejects a values file with a document that is not a map, such as a list. We reject it only if the
+  // caller wants Helm's behaviour, and the whole text is meant as a values file.
   const hasNonMapDocument = plainMaps.length < parsedDocuments.length
-  if (input.options.shouldReadLikeHelm && release.isValuesFile && hasNonMapDocument) {
+  if (hasNonMapDocument && input.options.shouldReadLikeHelm && release.isValuesFile) {
     const helmFailure = findHelmReadFailure(input.text)
     if (helmFailure) return helmFailure
   }
@@ -52,15 +53,19 @@ export const readPlainValuesRelease: ImportReader = (input) => {
   return addReportOnOtherDocuments(release, releaseDocuments, input)
 }
 
-/** Reads a Kubernetes object that installs or stores a release, such as a HelmRelease or a Secret. */
+/**
+ * Returns the selected release. The previous reader has handled a release from plain maps, so this release
+ * comes from a Kubernetes object, such as a HelmRelease or a Secret.
+ */
 export const readKubernetesObjectRelease: ImportReader = (input) => {
-  const selection = input.getParsedYaml().selectedRelease
-  if (!selection) return null
-  if (selection.ok) return addReportOnOtherDocuments(selection, [selection.document], input)
+  const releaseOrFailure = input.getParsedYaml().selectedRelease
+  if (!releaseOrFailure) return null
+  if (releaseOrFailure.ok)
+    return addReportOnOtherDocuments(releaseOrFailure, [releaseOrFailure.document], input)
   // If there are several releases, the user must choose one. After any other failure, such as a release of
   // another chart, a later reader may still find a virtual cluster in the text.
-  const hasSeveralReleases = selection.reason === 'several'
-  return hasSeveralReleases ? selection : null
+  const hasSeveralReleases = releaseOrFailure.reason === 'several'
+  return hasSeveralReleases ? releaseOrFailure : null
 }
 
 /**
@@ -81,9 +86,9 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   const hasSingleKey = Object.keys(plainMaps[0]?.object ?? {}).length === 1
   const isChartNamed = options.chart !== undefined
   if (!hasSingleKey && !isChartNamed) return null
-  const plainDocuments = { documents: getDocuments(), plainMaps, canBeValuesFile }
-  // The last argument selects the maps to merge. Helm merges all of them.
-  return mergeMapsIntoRelease(text, plainDocuments, plainMaps)
+  const fileContents = { documents: getDocuments(), plainMaps, canBeValuesFile }
+  // Helm merges all maps of a values file, so all of them are passed as the maps to merge.
+  return mergeMapsIntoRelease(text, fileContents, plainMaps)
 }
 
 function findHelmReadFailure(text: string): ImportFailure | null {

@@ -24,11 +24,7 @@ import type { DownloadFormat } from './target.ts'
 // Puts together the instructions for installing a virtual cluster from one download format, such as the files
 // for Helm or Flux, or plain manifests. The instructions are a list of steps, each with a title and commands.
 
-/**
- * The virtual cluster to install. The inherited field `delivery` says how a command such as `helm install`
- * gets the values: from files, or pasted into its standard input. `delivery` is unset if the values are part
- * of a manifest, such as a HelmRelease.
- */
+/** The virtual cluster to install. */
 export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'chart'> {
   readonly config: InstallContext['config'] & Pick<Config, 'chart' | 'confirmedChecks'>
   readonly effectiveValues: JsonObject
@@ -38,10 +34,7 @@ export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'ch
   readonly setUps?: readonly InstallContributions[]
   /** Pods that will wait for a node. */
   readonly nodeShortage?: NodeShortage | null
-  /**
-   * Whether the virtual cluster is one of several in a fleet. It is only set if the fleet's installer would
-   * overwrite an existing release of the same name.
-   */
+  /** Set for a fleet whose installer would overwrite an existing release of the same name. */
   readonly mayOverwriteExistingRelease?: boolean
 }
 
@@ -52,23 +45,26 @@ export function buildInstallSteps(
   shell: Shell = 'posix',
 ): readonly InstallStep[] {
   const { config, effectiveValues } = request
-  const chartMinor = parseMinorNumber(config.chart) ?? 0
+  // Some features need a licence, for which the virtual cluster must be connected to vCluster Platform.
   const platformConnection = buildPlatformConnection(format, {
     values: effectiveValues,
-    chartMinor,
+    chartMinor: parseMinorNumber(config.chart) ?? 0,
     release: config.release,
   })
   const licenceSteps = platformConnection ? [buildLicenceStep(platformConnection, request, shell)] : []
+
   const installer = format.install
   const isStandaloneOrDocker = 'deploymentMode' in installer
   if (isStandaloneOrDocker) {
     const steps = buildStandaloneOrDockerSteps(installer, request, shell)
+    // The licence step goes just before the step that installs.
     const installIndex = steps.findIndex(({ id }) => id === 'install')
     return steps.toSpliced(installIndex, 0, ...licenceSteps)
   }
 
-  // Most installations have one stage. Embedded etcd with several members needs two: the first stage installs
-  // one member, and the second upgrades the release to add the other members.
+  // A "stage" is one run of the installer. Most installations have one stage. Embedded etcd with several
+  // members needs two: the first stage installs one member, and the second upgrades the release to add the
+  // other members.
   const stages = buildInstallStages(
     installer,
     buildInstallContext(request, platformConnection),
@@ -96,10 +92,7 @@ export function buildInstallSteps(
   ]
 }
 
-/**
- * Returns the request with two more facts for the install commands: whether an earlier step creates the
- * namespace, and which options pass the values, such as `--values -`.
- */
+/** Returns the request with the further facts that the install commands need. */
 function buildInstallContext(
   request: InstallRequest,
   platformConnection: PlatformConnection | null,
@@ -111,6 +104,8 @@ function buildInstallContext(
     ...request,
     isNamespaceCreated: mustCreateNamespaceFirst(request) || isLicenceSecretInNamespace,
   }
+  // `delivery` says how a command such as `helm install` gets the values, for example with `--values -`. It
+  // is unset if the values are part of a manifest, such as a HelmRelease.
   return request.delivery ? { ...context, valuesOptions: request.delivery.options } : context
 }
 
@@ -130,36 +125,46 @@ function omitLicenceSecretCheck(
   }
 }
 
-/**
- * Returns the install steps for a virtual cluster without a host cluster. Standalone runs on a Linux server,
- * so it always uses a POSIX shell, and the user can paste the values there. Docker always uses a values file,
- * because every upgrade needs the file again.
- */
+/** Returns the install steps for a virtual cluster without a host cluster. */
 function buildStandaloneOrDockerSteps(
   installer: HostlessInstaller,
-  { config, chart, delivery }: InstallRequest,
+  request: InstallRequest,
   shell: Shell,
 ): readonly InstallStep[] {
-  const { saveValuesOnServerCommand = '' } = installer
-  // Only Standalone has a command that saves the values on a server.
-  const isStandalone = saveValuesOnServerCommand !== ''
-  const pastedValues = isStandalone ? (delivery?.stdinText ?? '') : ''
-  const hasPastedValues = pastedValues !== ''
-  const valuesFileName = hasPastedValues ? null : 'values.yaml'
-  return buildHostlessInstallSteps(installer, config, chart, valuesFileName).map(
-    ({ commands, ...step }): InstallStep => {
-      const needsValues = step.id === 'install'
-      if (needsValues && hasPastedValues) {
-        const script = buildScriptWithInput(
-          { readingCommand: saveValuesOnServerCommand, input: pastedValues, laterCommands: commands.text },
-          'posix',
-        )
-        return { ...step, readsFiles: false, script }
-      }
-      const script = buildShellScript(commands.text, isStandalone ? 'posix' : shell)
-      return { ...step, readsFiles: needsValues, script }
-    },
-  )
+  const { saveValuesOnServerCommand } = installer
+  // The commands for Docker run on the user's computer. They always read a values file, because every upgrade
+  // needs the file again.
+  if (!saveValuesOnServerCommand) return buildStepsWithValuesFile(installer, request, shell)
+
+  // The commands for Standalone run on a Linux server, so they always use a POSIX shell. The user may have
+  // chosen to paste the values there, instead of copying a file to the server.
+  const valuesToPaste = request.delivery?.stdinText
+  if (!valuesToPaste) return buildStepsWithValuesFile(installer, request, 'posix')
+
+  const noValuesFile = null
+  const steps = buildHostlessInstallSteps(installer, request.config, request.chart, noValuesFile)
+  return steps.map(({ commands, ...step }): InstallStep => {
+    const script =
+      step.id === 'install'
+        ? buildScriptWithInput(
+            { readingCommand: saveValuesOnServerCommand, input: valuesToPaste, laterCommands: commands.text },
+            'posix',
+          )
+        : buildShellScript(commands.text, 'posix')
+    return { ...step, readsFiles: false, script }
+  })
+}
+
+function buildStepsWithValuesFile(
+  installer: HostlessInstaller,
+  { config, chart }: InstallRequest,
+  shell: Shell,
+): readonly InstallStep[] {
+  return buildHostlessInstallSteps(installer, config, chart, 'values.yaml').map(({ commands, ...step }) => ({
+    ...step,
+    readsFiles: step.id === 'install',
+    script: buildShellScript(commands.text, shell),
+  }))
 }
 
 /** Returns the step that adds nodes to the host cluster, if the user has decided to add some. */
