@@ -98,10 +98,6 @@ interface CauseAssessment extends CauseInvestigation {
   readonly isReplicaDown: boolean
 }
 
-/** Matches the placeholders for the name of a pod. */
-const podPlaceholderPattern = /\$(?:POD|MEMBER)\b/
-const virtualClusterPrefixPattern = /[Ff]or a virtual cluster/
-
 /** Builds the answer for one possible cause of a problem. */
 export function buildCauseAnswer(
   likelyCause: LikelyCause,
@@ -113,7 +109,7 @@ export function buildCauseAnswer(
   const { isVirtualClusterAssumed, failedNode, commandContext, allowedSteps } = assessment
   const condition = isVirtualClusterAssumed ? buildCondition(assessment) : null
   const canChangeValues = failedNode === null && !assessment.isReplicaDown
-  const proofGaps = { isVirtualClusterAssumed, hasWithheldRepairSteps: allowedSteps.hasWithheldSteps }
+  const limitsOfAnswer = { isVirtualClusterAssumed, hasWithheldRepairSteps: allowedSteps.hasWithheldSteps }
   return {
     id: `${investigation.problemDetails.problem.symptom.id}/${likelyCause.indexInTable}`,
     title: formatTitle(assessment, condition),
@@ -125,7 +121,7 @@ export function buildCauseAnswer(
     check: buildCheck(assessment),
     never: listWarnings(assessment),
     steps: buildSteps(assessment, condition),
-    notes: listRemarksOnCause(cause, proofGaps, commandContext.names, investigation),
+    notes: listRemarksOnCause(cause, limitsOfAnswer, commandContext.names, investigation),
     failedNode,
   }
 }
@@ -158,8 +154,8 @@ function assessCause(investigation: CauseInvestigation): CauseAssessment {
  * Finds the setting behind a cause. It takes the first of these that exists:
  * 1. A setting of the cause that the user's file sets.
  * 2. The setting in the error message.
- * 3. The first setting of the cause, but only if the cause names suspect settings. Other causes merely test
- *    settings to see whether they apply.
+ * 3. The first setting of the cause, but only if the cause blames settings (`suspectSettingPaths`). A cause
+ *    may also list settings only to test whether it applies.
  */
 function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | null {
   const { cause, problemDetails, diagnosedCluster, referenceData, fileFacts } = investigation
@@ -217,6 +213,9 @@ function buildCondition(assessment: CauseAssessment): AnswerCondition | null {
   return { text, includesTitle, includesCheck }
 }
 
+/** Matches the placeholders for the name of a pod. */
+const podPlaceholderPattern = /\$(?:POD|MEMBER)\b/
+
 /**
  * Returns the title of the cause. If the condition already contains that title, or the title needs a pod name
  * that we do not know, it returns the general meaning of the error message instead.
@@ -264,6 +263,9 @@ function buildSteps(
     text: adaptSettingPathsInText(step.text, fileFacts.adaptPathToComponent),
   }))
 }
+
+/** Matches a step that already says that it is only for a virtual cluster. */
+const virtualClusterPrefixPattern = /[Ff]or a virtual cluster/
 
 function prefixIfOnlyForVcluster(step: RepairStep): RepairStep {
   const needsPrefix = hasVclusterTerms(step.text) && !virtualClusterPrefixPattern.test(step.text)

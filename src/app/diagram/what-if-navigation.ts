@@ -23,8 +23,8 @@ export function closeWhatIf(): void {
   // Only the "What if" button of the diagram saves the document title when it opens the page.
   const wasOpenedByButton = returnTitle !== ''
   shouldFocusWhatIfButton = wasOpenedByButton
-  // A step focuses its heading when the document title is not yet its own. Restoring the title first prevents
-  // that, so the button can keep the focus.
+  // A step moves the focus to its heading if it finds the title of another page in `document.title`.
+  // Restoring the title first prevents that, so the button can keep the focus.
   if (wasOpenedByButton) document.title = returnTitle
   const isOriginKnown = returnViewId !== ''
   navigate(isOriginKnown ? returnViewId : firstStepId)

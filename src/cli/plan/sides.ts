@@ -45,6 +45,7 @@ export async function readRunningSide(
   const runningSide = await readSide(io, '--from', options.from, chooseConversionMinor(versionFromOption))
   if (!runningSide) return null
   if (versionFromOption !== null) return { runningSide, hasLegacyValues: isLegacyVersion(versionFromOption) }
+  // The importer sets `convertedFromDistro`, for example to `k3s`, only if it has converted legacy values.
   const wasConvertedFromLegacyFormat = runningSide.convertedFromDistro !== null
   const hasLegacyValues = isLegacyVersion(runningSide.exactChartVersion) || wasConvertedFromLegacyFormat
   return { runningSide, hasLegacyValues }

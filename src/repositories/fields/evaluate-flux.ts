@@ -72,6 +72,13 @@ export function mergeValuesThatFluxPreserves(before: ReleaseSide, after: Release
   return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values
 }
 
+interface ChartRename {
+  readonly oldName: string
+  readonly newName: string
+  /** True for the usual rename, such as `vcluster-k8s` to `vcluster`. */
+  readonly dropsDistroSuffix: boolean
+}
+
 /**
  * Flux uninstalls a release whose chart gets another name, unless the HelmRelease asks for `InPlaceUpdate`.
  */
@@ -81,39 +88,53 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   const newField = findChartField(after.definition)
   if (!oldField || !newField) return null
 
-  // If the user gave only new values or a new version, both sides share one definition, which may still name
-  // a chart such as `vcluster-k8s`. No supported version has that name, so the user must rename the chart
-  // before the upgrade. We report that rename in advance.
-  const hasSharedDefinition = before.definition === after.definition
-  const mustUserStillRename = hasSharedDefinition && triggersHelmUpgrade(comparison)
-  const oldName = getBaseName(oldField.chartAddress)
-  const newName = mustUserStillRename
-    ? oldName.replace(distroSuffixPattern, '')
-    : getBaseName(newField.chartAddress)
-  // The name of an archive changes with each version, although its chart stays the same. The new name is
-  // empty if its address ends in a slash.
-  const isArchive = (newName || oldName).endsWith('.tgz')
-  if (oldName === newName || isArchive) return null
+  // If the user gave only new values or a new version, both sides share one definition.
+  const isUpgradeWithoutNewFiles = before.definition === after.definition && triggersHelmUpgrade(comparison)
+  const rename = isUpgradeWithoutNewFiles
+    ? predictRename(oldField.chartAddress)
+    : findRename(oldField.chartAddress, newField.chartAddress)
+  if (!rename) return null
 
-  const reportRename = (verdict: Verdict): InstallerChange =>
-    reportFluxField({
-      field: newField,
-      installer: after.definition,
-      oldText: oldName,
-      newText: newName,
-      verdict,
-    })
-  const strategy = readHelmReleaseField(after.definition, ['spec', 'upgrade', 'chartNameChangeStrategy'])
-  if (strategy !== 'InPlaceUpdate') return reportRename(createEffectVerdict('chart-renamed'))
-  // With `InPlaceUpdate`, the release stays. Only the expected rename, such as `vcluster-k8s` to `vcluster`,
-  // is called harmless; this check says nothing about any other.
-  const dropsDistroSuffix =
-    mustUserStillRename || isChartRenamed(oldField.chartAddress, newField.chartAddress)
-  if (!dropsDistroSuffix) return null
-  return reportRename(
-    createHarmlessVerdict(
-      t`With InPlaceUpdate, helm-controller 1.6 keeps the release. Older versions uninstall it.`,
-    ),
+  const verdict = judgeRename(rename, after.definition)
+  if (!verdict) return null
+  return reportFluxField({
+    field: newField,
+    installer: after.definition,
+    oldText: rename.oldName,
+    newText: rename.newName,
+    verdict,
+  })
+}
+
+/**
+ * Returns the rename that the user must make before an upgrade, because no supported chart has a name like
+ * `vcluster-k8s`.
+ */
+function predictRename(chartAddress: string): ChartRename | null {
+  const oldName = getBaseName(chartAddress)
+  const newName = oldName.replace(distroSuffixPattern, '')
+  return oldName === newName ? null : { oldName, newName, dropsDistroSuffix: true }
+}
+
+function findRename(oldAddress: string, newAddress: string): ChartRename | null {
+  const oldName = getBaseName(oldAddress)
+  const newName = getBaseName(newAddress)
+  if (oldName === newName) return null
+  // A name is empty if its address ends in a slash.
+  const nonEmptyName = newName === '' ? oldName : newName
+  // The name of an archive changes with each version, although its chart stays the same.
+  if (nonEmptyName.endsWith('.tgz')) return null
+  return { oldName, newName, dropsDistroSuffix: isChartRenamed(oldAddress, newAddress) }
+}
+
+function judgeRename(rename: ChartRename, definition: InstallerDefinition): Verdict | null {
+  const strategy = readHelmReleaseField(definition, ['spec', 'upgrade', 'chartNameChangeStrategy'])
+  if (strategy !== 'InPlaceUpdate') return createEffectVerdict('chart-renamed')
+  // The release stays. But only the usual rename is known to be harmless, so any other rename gets no
+  // verdict.
+  if (!rename.dropsDistroSuffix) return null
+  return createHarmlessVerdict(
+    t`With InPlaceUpdate, helm-controller 1.6 keeps the release. Older versions uninstall it.`,
   )
 }
 
@@ -130,9 +151,9 @@ function findChartField({ objects }: InstallerDefinition): ChartField | null {
 /**
  * Returns the path at which an object can name the chart, or null if it has no such field. The chart is named
  * by the HelmRelease itself, or by the HelmChart or OCIRepository that the HelmRelease refers to.
- * `pairingKey` tells the role of the object in the release, such as being the source of the HelmRelease.
  */
 function findPathOfChartAddress({ pairingKey, kind }: InstallerObject): Path | null {
+  // These three objects have fixed pairing keys, whatever their names are.
   if (pairingKey === 'HelmRelease') return ['spec', 'chart', 'spec', 'chart']
   const isHelmChartOfRelease = pairingKey === 'HelmRelease chart'
   if (isHelmChartOfRelease) return ['spec', 'chart']
@@ -175,12 +196,15 @@ function checkPreservedValues(comparison: InstallerComparison): InstallerChange 
 
 function judgePreservedValues(comparison: InstallerComparison): Verdict | null {
   const { before, after } = comparison
-  if (!preservesValues(after.definition)) {
-    if (!preservesValues(before.definition)) return null
+  const didPreserve = preservesValues(before.definition)
+  const willPreserve = preservesValues(after.definition)
+  if (didPreserve && !willPreserve) {
     return createUnknownVerdict(
       t`Settings that were removed earlier now lose their effect. They are not in these files.`,
     )
   }
+  if (!willPreserve) return null
+
   const preservedSettings = diffValues(after.values, mergeValuesThatFluxPreserves(before, after))
   if (preservedSettings.length > 0) {
     const preservedPaths = preservedSettings.map(({ path }) => formatPath(path))

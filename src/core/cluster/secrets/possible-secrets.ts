@@ -33,8 +33,9 @@ export interface SplitConfig {
 /** Each `filter…` function returns the safe part of its input, and records the rest here. */
 interface FilterState {
   /**
-   * The paths and values that the wizard itself wrote, and that are therefore safe. A "signature" is a text
-   * that identifies either a path, or a value at a path.
+   * What the wizard itself wrote, and what is therefore safe. Each value is recorded as a "signature": a text
+   * such as `[["a","b"],"abc"]` for the value `abc` at the path `a.b`. Each path also has a signature without
+   * a value.
    */
   readonly wizardSignatures: ReadonlySet<string>
   readonly possibleSecrets: PossibleSecret[]
@@ -54,20 +55,20 @@ interface ValueContext {
   readonly pathWithoutIndices: Path
   /** What the chart's schema or Kubernetes says about this path. It is null if neither knows the path. */
   readonly place: KnownPlace | null
-  /** What is added to `omittedSettings` if the value is unsafe, such as `controlPlane.statefulSet.env`. */
-  readonly settingName: string
   /**
-   * Whether the value is inside a list, or below a key that the schema does not name. From there on,
-   * `settingName` stays the same for all deeper values.
+   * The setting to list in `omittedSettings` if the value is unsafe, such as `controlPlane.statefulSet.env`.
    */
-  readonly isInsideSetting: boolean
+  readonly setting: EnclosingSetting
 }
 
-const unknownSettingName = ''
-/** In the schema, this key stands for any key that the user chooses. */
-const wildcardKey = '*'
-/** Matches `v1.35.2` in `v1.35.2-eks-abc`. */
-const versionNumbersPattern = /^v?\d{1,2}\.\d{1,3}(?:\.\d{1,3})?/
+interface EnclosingSetting {
+  /**
+   * The dotted path. It grows as the filter descends, until it reaches a list or a key that the schema lacks.
+   */
+  readonly name: string
+  /** True once the name has stopped growing. */
+  readonly isNameFinal: boolean
+}
 
 /**
  * Splits a config into the values that cannot be secrets and the text that could be. The setting that holds a
@@ -76,7 +77,8 @@ const versionNumbersPattern = /^v?\d{1,2}\.\d{1,3}(?:\.\d{1,3})?/
  * variable, is not.
  */
 export function separatePossibleSecrets(config: Config): SplitConfig {
-  // The wizard wrote the starting values if the user chose a preset or one of its options.
+  // The wizard wrote the starting values if the user chose a preset or one of its options. Otherwise they may
+  // be the user's own.
   const startingPoint = config.start
   const isWrittenByWizard = startingPoint.presetId !== null || startingPoint.presetOptions.length > 0
   const wizardText = isWrittenByWizard ? startingPoint.text : ''
@@ -169,6 +171,9 @@ function filterName(name: string, path: Path, state: FilterState): string | null
   return null
 }
 
+/** Matches `v1.35.2` in `v1.35.2-eks-abc`. */
+const versionNumbersPattern = /^v?\d{1,2}\.\d{1,3}(?:\.\d{1,3})?/
+
 function filterKubeVersion(version: string | null, state: FilterState): string | null {
   if (version === null) return null
   const match = versionNumbersPattern.exec(version)
@@ -182,8 +187,7 @@ function filterValues(values: JsonObject, path: Path, state: FilterState): JsonO
     path,
     pathWithoutIndices: [],
     place: getRootPlace(),
-    settingName: unknownSettingName,
-    isInsideSetting: false,
+    setting: { name: '', isNameFinal: false },
   }
   const safeValues = filterJson(values, rootContext, state)
   return isObject(safeValues) ? safeValues : {}
@@ -198,22 +202,21 @@ function filterJson(value: Json, context: ValueContext, state: FilterState): Jso
     path: context.path,
     text: typeof value === 'string' ? value : JSON.stringify(value),
   })
-  state.omittedSettings.add(context.settingName)
+  state.omittedSettings.add(context.setting.name)
   return undefined
 }
 
 /** A list is kept whole or not at all, because a partial item would change its meaning. */
 function filterList(list: JsonArray, context: ValueContext, state: FilterState): Json | undefined {
-  const secretsInList: PossibleSecret[] = []
-  const listState: FilterState = { ...state, possibleSecrets: secretsInList }
   const place = context.place && getItemPlace(context.place)
+  const setting = { name: context.setting.name, isNameFinal: true }
+  const secretCountBefore = state.possibleSecrets.length
   for (const [index, item] of list.entries()) {
-    const itemContext = { ...context, path: [...context.path, String(index)], place, isInsideSetting: true }
     // The item is only filtered to record its possible secrets.
-    filterJson(item, itemContext, listState)
+    filterJson(item, { ...context, path: [...context.path, String(index)], place, setting }, state)
   }
-  for (const secret of secretsInList) state.possibleSecrets.push(secret)
-  return secretsInList.length > 0 ? undefined : list
+  const hasPossibleSecret = state.possibleSecrets.length > secretCountBefore
+  return hasPossibleSecret ? undefined : list
 }
 
 function filterMap(map: JsonObject, context: ValueContext, state: FilterState): Json | undefined {
@@ -230,30 +233,26 @@ function buildChildContext(parent: ValueContext, key: string): ValueContext {
     path: [...parent.path, key],
     pathWithoutIndices: [...parent.pathWithoutIndices, key],
     place: parent.place && getKeyPlace(parent.place, key),
-    ...findSettingOfChild(parent, key),
+    setting: findEnclosingSetting(parent, key),
   }
 }
 
-/**
- * Returns the name under which a key of a map would be listed in `omittedSettings`. The name of the parent
- * grows by the key only if the schema names that key.
- */
-function findSettingOfChild(
-  parent: ValueContext,
-  key: string,
-): Pick<ValueContext, 'settingName' | 'isInsideSetting'> {
-  const sameNameAsParent = { settingName: parent.settingName, isInsideSetting: true }
-  if (parent.isInsideSetting || parent.place === null) return sameNameAsParent
+/** Returns the setting to list in `omittedSettings` if the value of a key in a map is unsafe. */
+function findEnclosingSetting(parent: ValueContext, key: string): EnclosingSetting {
+  const parentName = parent.setting.name
+  if (parent.setting.isNameFinal || parent.place === null) return { name: parentName, isNameFinal: true }
 
-  // For example, the schema names the key `statefulSet` in `controlPlane`.
-  const isKeyInSchema = key !== wildcardKey && parent.place.schemaNode?.children.has(key) === true
-  if (isKeyInSchema) {
-    return { settingName: [...parent.pathWithoutIndices, key].join('.'), isInsideSetting: false }
-  }
-  // `controlPlane` has fixed keys, so any other key is an unknown setting. In a map such as `labels`, the
-  // user chooses the keys.
-  const isUnknownSetting = areKeysFixedBySchema(parent.place)
-  return isUnknownSetting ? { settingName: unknownSettingName, isInsideSetting: true } : sameNameAsParent
+  // The schema has the key `statefulSet` in `controlPlane`, so the name grows to `controlPlane.statefulSet`.
+  // A `*` in the schema is no real key: it stands for any key that the user chooses.
+  const isKeyInSchema = key !== '*' && parent.place.schemaNode?.children.has(key) === true
+  if (isKeyInSchema) return { name: [...parent.pathWithoutIndices, key].join('.'), isNameFinal: false }
+
+  // `controlPlane.typo` is an unknown setting, which is listed with an empty name.
+  if (areKeysFixedBySchema(parent.place)) return { name: '', isNameFinal: true }
+
+  // In a map such as `labels`, the user chooses the keys. They could be secrets, so the name ends at
+  // `labels`.
+  return { name: parentName, isNameFinal: true }
 }
 
 function isSafeLeaf(

@@ -88,9 +88,9 @@ function countEtcdMembers(toleratedFailures: number): number {
  * - With embedded etcd, each pod is a member of etcd, so a majority must remain.
  * - Otherwise, one pod more than may fail is enough.
  *
- * For one failure, we prefer the preset's 3 replicas to the 2 that are enough. But the result must not
- * tolerate more failures than the user chose. So we use 3 only if the pods of etcd or CoreDNS on the host
- * cluster still limit the virtual cluster to one failure. For two failures, 3 is the right number anyway.
+ * There is one exception. For one failure, 2 pods are enough, but we prefer the preset's 3. On their own, 3
+ * pods would survive two failures, which is more than the user chose. So we use 3 only if etcd or CoreDNS
+ * also has pods on the host cluster, because those survive only one failure.
  */
 function countControlPlaneReplicas({ config, view }: FormState, toleratedFailures: number): number {
   if (readStoreId(view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
@@ -174,9 +174,10 @@ function buildPresetValues(component: PodComponentId, config: Config): JsonObjec
   if (component === 'etcd') return { controlPlane: { backingStore: buildDeployedEtcd(presetInput) } }
   if (component === 'coredns')
     return { controlPlane: { coredns: buildDnsReplicas(presetDnsReplicas, presetInput) } }
+  const appLabel = 'vcluster'
   const statefulSet: Record<string, Json> = {
     resources: buildProductionResources(config.chart),
-    scheduling: buildSpreadScheduling('vcluster', presetInput),
+    scheduling: buildSpreadScheduling(appLabel, presetInput),
   }
   if (readStoreId(config.overrides) === 'embedded-etcd')
     statefulSet['persistence'] = buildSsdPersistence('10Gi', presetInput)

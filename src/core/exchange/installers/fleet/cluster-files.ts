@@ -104,8 +104,7 @@ function areSecretsShared({ getSecretValues }: FleetInput): boolean {
 
 /**
  * Checks whether the secret values of one virtual cluster contain its name, or the placeholder that the user
- * can type for the name. This search is used where the secrets of only one virtual cluster are known, so that
- * none can be compared.
+ * can type for the name. This replaces `areSecretsShared` if we know the secrets of only one virtual cluster.
  */
 function containsClusterName(secrets: JsonObject, name: string): boolean {
   const secretsJson = JSON.stringify(secrets)
