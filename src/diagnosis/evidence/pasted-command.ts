@@ -121,6 +121,7 @@ function parseArguments(program: string, words: readonly string[]): ParsedArgume
       // The namespace is attached, as in `-ndev`.
       options.set('-n', option.slice('-n'.length))
     } else if (!isFollowOption && !valuelessOptionPattern.test(word)) {
+      // The next word is the value. Taking it from the iterator makes the loop skip it.
       options.set(option, remainingWords.next().value ?? '')
     }
   }
@@ -131,6 +132,7 @@ function findNamedObject(tool: string, verb: string, args: readonly string[]): P
   if (tool === 'kubectl' || tool === 'oc') return findKubectlObject(verb, args)
   if (tool === 'helm') return { kind: 'release', name: args[0] }
   if (tool === 'vcluster') {
+    // The name follows the subcommands, as in `vcluster snapshot create dev`.
     const subcommandPattern = /^(?:create|check|rotate|get|vcluster|list)$/
     return { kind: 'vcluster', name: args.find((word) => !subcommandPattern.test(word)) }
   }

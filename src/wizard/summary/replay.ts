@@ -14,9 +14,10 @@ import { formatSettingValue, withComponentPrefix } from './settings.ts'
 
 // Finds out how much of a config the user's answers explain, for the summary of the config.
 //
-// The "replay" begins with the starting point, and repeats the user's answers one by one. Each answer becomes
-// a row of the summary. Any setting that still differs from the user's config afterwards is not explained by
-// an answer.
+// The "replay" begins with the starting point, and repeats the user's inputs one by one: first the answers to
+// the questions, and then the values of the fields with a lens, which edit only a part of a setting. Each
+// input becomes a row of the summary. Any setting that still differs from the user's config afterwards is not
+// explained by an input.
 //
 // In the summary, each step of the wizard also has a "step row" that sums it up. A step row may include an
 // answer, or numbers such as replica counts.
@@ -29,8 +30,10 @@ type ReplayChange = (replayState: FormState) => Config
 
 /** One question or field to replay: its row in the summary, and the changes that reproduce its value. */
 interface ReplayItem {
-  /** Null if another row already shows the value. */
+  /** Null for a field that never gets a row of its own. */
   readonly row: SummaryRow | null
+  /** Whether the step row shows the same value as `row`. */
+  readonly repeatsStepRow: boolean
   readonly changes: readonly ReplayChange[]
 }
 
@@ -47,12 +50,12 @@ export function replayAnswers(
 ): { readonly result: FormState; readonly rows: readonly SummaryRow[] } {
   let replayState = buildFormState(resetToStartingPoint(userState.config), environment)
   const rows: SummaryRow[] = []
-  const items = [...listAnswerItems(userState, environment), ...listLensItems(userState)]
-  for (const { row, changes } of items) {
+  const items = [...listAnswerItems(userState, environment), ...listLensFieldItems(userState)]
+  for (const { row, repeatsStepRow, changes } of items) {
     const nextState = applyChanges(replayState, changes, environment)
     const hasChangedNothing = nextState === replayState
-    // An implied row is hidden in the summary, because it only repeats the starting point or another row.
-    if (row) rows.push({ ...row, isImplied: hasChangedNothing || isRepeatOfStepRow(row) })
+    // An implied row says nothing new. The summary does not list it, but keeps it to compare two configs.
+    if (row) rows.push({ ...row, isImplied: hasChangedNothing || repeatsStepRow })
     replayState = nextState
   }
   return { result: replayState, rows }
@@ -80,22 +83,13 @@ function applyChanges(
   return state
 }
 
-/**
- * Checks whether the step row already shows the value of a row. It can show the answer to a question, but
- * never the value of a field.
- */
-function isRepeatOfStepRow({ summaryOptions, isCode }: SummaryRow): boolean {
-  // Only the rows of fields show their value as code.
-  const isFieldRow = isCode === true
-  return summaryOptions?.isShownInStepRow === true && !isFieldRow
-}
-
 function listAnswerItems(userState: FormState, environment: ActionEnvironment): readonly ReplayItem[] {
   const askedQuestions = questions.filter(
     (question) => !question.summary?.isStartingPointQuestion && question.isAsked(userState),
   )
   return askedQuestions.map((question) => ({
     row: buildAnswerRow(question, userState),
+    repeatsStepRow: question.summary?.isShownInStepRow === true,
     changes: listAnswerChanges(question, userState, environment),
   }))
 }
@@ -144,7 +138,7 @@ function buildTextChange(textInput: QuestionTextInput, userState: FormState): Re
   }
 }
 
-/** All fields of the form. Each has the options that say how the summary shows the field's question. */
+/** All fields of the form. Each field gets the `summaryOptions` of the question to which it belongs. */
 const formFields = allFieldSets.flatMap(({ step: stepId, entries, conditions }) => {
   // An entry of a field set is either a field, which has a path, or a question.
   const fields = entries.filter((entry) => 'path' in entry)
@@ -157,16 +151,14 @@ const formFields = allFieldSets.flatMap(({ step: stepId, entries, conditions }) 
   })
 })
 
-/**
- * Lists the items for the fields with a lens. Such a field edits only a part of a setting, such as one flag
- * or the schedule of the backup job.
- */
-function listLensItems(userState: FormState): readonly ReplayItem[] {
-  return formFields.map((formField) => buildLensItem(formField, userState)).filter((item) => item !== null)
+function listLensFieldItems(userState: FormState): readonly ReplayItem[] {
+  return formFields
+    .map((formField) => buildLensFieldItem(formField, userState))
+    .filter((item) => item !== null)
 }
 
 /** Returns null if the field has no lens, has no value, or is hidden. */
-function buildLensItem(
+function buildLensFieldItem(
   { stepId, field, summaryOptions, conditions }: (typeof formFields)[number],
   userState: FormState,
 ): ReplayItem | null {
@@ -190,8 +182,9 @@ function buildLensItem(
     isCode: true,
     summaryOptions,
   }
+  // The question lists the fields whose value is already a part of its answer or of the step row.
   const isShownInAnotherRow = summaryOptions?.hiddenLensNames?.includes(lens.partName)
-  return { row: isShownInAnotherRow ? null : row, changes: [repeatFieldValue] }
+  return { row: isShownInAnotherRow ? null : row, repeatsStepRow: false, changes: [repeatFieldValue] }
 }
 
 /** A missing condition counts as met. */

@@ -22,8 +22,8 @@ export function findHumanWrittenText(fragment: string, senderConfig: Config): Hu
     const { config: configWithoutSecrets } = redactConfig(senderConfig)
     return { freeText: listFreeText(configWithoutSecrets), note: '' }
   }
-  // A starting point is a ready-made configuration. The sender's is restored here, so that its ready-made
-  // text does not count as written by a person.
+  // The text of the sender's starting point was not written by a person. With `start` in the config, that
+  // text is recognised and left out.
   const configWithStartingPoint = { ...decodedLink.config, start: senderConfig.start }
   return { freeText: listFreeText(configWithStartingPoint), note: decodedLink.senderNote ?? '' }
 }

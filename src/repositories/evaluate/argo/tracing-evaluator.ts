@@ -73,7 +73,7 @@ const serializerNamePattern = /^to(?:Yaml|\w*Json)$/
  */
 export class TracingEvaluator extends Evaluator {
   private readonly valueFactory: MarkedValueFactory
-  /** Null for a template that comes from the values, as with `tpl`. */
+  /** Null if the template is not a file, such as a string of the values that `tpl` renders. */
   private readonly getMarkerAtOffset: TemplateMarkerLookup | null
 
   constructor(
@@ -87,7 +87,7 @@ export class TracingEvaluator extends Evaluator {
     this.getMarkerAtOffset = getMarkerAtOffset
   }
 
-  /** Marks each line of the literal text between the actions of the template. */
+  /** Marks each line of the literal text between the template's "actions", its `{{ … }}` parts. */
   protected override renderTextStatement({ text, offset: textStart }: TextStatement): string {
     const { getMarkerAtOffset } = this
     if (!getMarkerAtOffset) return text

@@ -105,8 +105,8 @@ function isInThisRepository(
   const isSubfolder = folder !== ''
   if (isSubfolder) return true
 
-  // The Kustomization applies the root, which every repository has. So we go by the subfolders that other
-  // Kustomizations apply. If those exist here only for another source, that source is this repository.
+  // The Kustomization applies the root, which every repository has. So we go by the other Kustomizations: a
+  // source is this repository if a subfolder that they apply from it exists here.
   if (sourcesWithLocalFolders.size > 0) return sourcesWithLocalFolders.has(sourceName)
 
   // Applying the root of this repository with a `targetNamespace` would move all objects, including the
