@@ -10,8 +10,8 @@ export function buildPagePlanInput(
   { runningRelease, newRelease, chart }: ChangeAnalysis,
   config: Config,
 ): PlanInput {
-  // The ID `name` stands for both the release name and the namespace. Until the user confirms them, the
-  // commands have placeholders for them.
+  // The user confirms the release name and the namespace together, which is stored as `name`. Until then, the
+  // commands have placeholders for both.
   const areNamesConfirmed = config.cluster.confirmed?.includes('name') === true
   return {
     config,

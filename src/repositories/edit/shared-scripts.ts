@@ -65,13 +65,14 @@ export function parameterizeBlock(
   blocks: readonly RunbookBlock[],
   clusterNames: readonly ClusterNames[],
 ): RunbookBlock | null {
-  const blockWithoutCode = parameterizeProse(blocks, clusterNames)
-  if (blockWithoutCode === null) return null
-  if (blockWithoutCode.kind !== 'command') return blockWithoutCode
+  const sharedBlock = parameterizeProse(blocks, clusterNames)
+  if (sharedBlock === null) return null
+  if (sharedBlock.kind !== 'command') return sharedBlock
+  // A command block still lacks its shell code.
   const commandBlocks = blocks.filter((block) => block.kind === 'command')
   const sharedCommand = parameterizeCommand(commandBlocks, clusterNames)
   if (!sharedCommand) return null
-  return { ...blockWithoutCode, text: sharedCommand.text, programCalls: sharedCommand.programCalls }
+  return { ...sharedBlock, text: sharedCommand.text, programCalls: sharedCommand.programCalls }
 }
 
 /**

@@ -113,6 +113,7 @@ function formatRestartNote(restartSummary: string, change: PlannedChange): strin
 function describeRepetition(restartSummary: string, { from, to, effects }: PlannedChange): readonly string[] {
   const upgradeCount = countUpgrades(from, to, effects)
   if (upgradeCount === 1) return []
+  // Find out whether `restartSummary` is the summary of an effect on etcd.
   const isEtcdRestart = effects.some(
     ({ name, affectedComponent }) => affectedComponent === 'etcd' && summariseEffect(name) === restartSummary,
   )

@@ -180,12 +180,6 @@ function createCluster(
   }
 }
 
-/**
- * If a release of these kinds is installed, the evaluation always finds it. `config-text` is the
- * configuration of a virtual cluster in base64.
- */
-const fullyEvaluatedReleaseKinds = new Set<ImportedRelease['kind']>(['flux', 'argo-cd', 'config-text'])
-
 const yamlFilePattern = /\.ya?ml$/
 
 /**
@@ -197,19 +191,21 @@ function guessHasInstaller(
   filePath: string,
   repository: RepositoryWithFiles,
 ): boolean | null {
-  // In a set of unrelated files, each file counts as installed.
+  // Without Flux, Argo CD, Kustomize or a wrapper chart, nothing says which files are in use. Then all count.
   if (!repository.definesWhatIsInstalled) return true
-  // A gap uses this file, and may install it.
+  // A part of the repository that we could not evaluate refers to this file, and may install it.
   if (repository.isFileInRelevantGap(filePath)) return null
-  // A file in another format, such as a script or Terraform, is taken to be an installer itself.
-  const isYamlFile = yamlFilePattern.test(filePath)
-  if (!isYamlFile) return true
-  if (fullyEvaluatedReleaseKinds.has(kind)) return false
-  const isPlainValuesFile = installer === null
-  if (!isPlainValuesFile) return true
-  // A values file is unused if the evaluation has reached similar files, but not this one. For example, it
-  // has reached `teams/a/values.yaml`, but not `teams/b/values.yaml`.
-  return !repository.isLocatedLikeContributingFile(filePath)
+  // A file that is not YAML, such as a script or Terraform, is taken to be an installer itself.
+  if (!yamlFilePattern.test(filePath)) return true
+  // The evaluation reaches every installed HelmRelease, Application and base64-encoded configuration. It has
+  // not reached this release, so nothing installs it.
+  if (kind === 'flux' || kind === 'argo-cd' || kind === 'config-text') return false
+  // The file is an installer of another kind, such as a Helmfile.
+  if (installer !== null) return true
+  // This is a plain values file. It is unused if the evaluation has reached similar files. For example, the
+  // evaluation has reached `teams/a/values.yaml`, but not this file, `teams/b/values.yaml`.
+  const wereSimilarFilesReached = repository.isLocatedLikeContributingFile(filePath)
+  return !wereSimilarFilesReached
 }
 
 /**
@@ -223,11 +219,11 @@ const sourceFolderPattern = /\bpath: ["']?(?<sourceFolder>[\w./-]+)/
 const repositoryChartKeyPattern = /^[^#\n]*\bchart:/m
 
 /**
- * Checks whether the import has mistaken the values of another chart for those of vCluster. This is assumed
- * if all of the following holds:
- * - The file is an Argo CD Application that we could not evaluate.
- * - Its values have no key `vcluster`.
- * - It installs a local chart that has dependencies, such as `charts/team`.
+ * Checks whether the import has mistaken the values of another chart for those of vCluster.
+ *
+ * That can happen with an Argo CD Application that we could not evaluate, and that installs a local chart
+ * with dependencies, such as `charts/team`. Such a chart takes the values for vCluster below the key
+ * `vcluster`. Without that key, the values in the Application are not for vCluster.
  */
 function isApplicationOfOtherChart(
   result: ImportResult,

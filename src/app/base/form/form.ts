@@ -42,6 +42,8 @@ export const lastEditsByFieldName = new Map<string, FieldEdit>()
 /** The fields that are on screen. `useField` adds and removes them. */
 export const mountedFieldNames = new Set<string>()
 
+// When the config changes, some input may become outdated. When errors change, the rest of the page must
+// know.
 subscribeBeforePaint(discardOutdatedInputs)
 pageForm.subscribe({ formState: { errors: true, touchedFields: true }, callback: publishInvalidInputs })
 
@@ -189,6 +191,7 @@ function toSavedInput({
   return {
     content: pageForm.getValues(fieldName) as SavedInput['content'],
     value: lastEditsByFieldName.get(fieldName)?.configAfterEdit?.value,
+    // `reminder` is the stored name for the entry in the list of values to correct.
     reminder: { title, message, suggestion, step: stepId, path: path && [...path] },
   }
 }

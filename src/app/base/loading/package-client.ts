@@ -107,33 +107,36 @@ export async function openPackageInWorker(
 }
 
 /**
- * Creates a client that starts its worker on demand. A worker first replies `started`, when it has loaded its
- * script, and then `opened`, when it has opened the chart. Only then can it take a request.
+ * Creates a client that starts its worker on demand. The messages come in this order:
+ * 1. We start the worker, and post `open`.
+ * 2. The worker replies `started` when it has loaded its script.
+ * 3. The worker replies `opened` when it has opened the chart. That is the result of `open()`.
+ * 4. We post a request, and the worker replies. That is the result of `send()`.
+ *
+ * If `send()` finds no running worker, it goes through steps 1 to 3 first.
  */
 function createChartClient(connectWorker: PackageWorkerConnector, source: PackageSource): ChartClient {
   const worker = new WorkerClient<PackageRequest, PackageReply, PackageReply>(connectWorker, { onReply })
   const now = Date.now()
   let requestToSendAfterOpening: RenderRequest | null = null
 
-  // `sendAndAwaitResult` runs its callback at once. It returns a promise that `onReply` resolves with the
-  // final reply.
-  function open(): Promise<PackageReply | null> {
-    return worker.sendAndAwaitResult(() => {
-      requestToSendAfterOpening = null
-      startWorkerAndOpenChart()
-    })
+  // `sendAndAwaitResult` runs its callback at once, and returns a promise. `onReply` resolves that promise.
+  return {
+    open: () => worker.sendAndAwaitResult(() => startWorker({ thenSend: null })),
+    send: (request) =>
+      worker.sendAndAwaitResult(() => {
+        // The worker does not run if it was never started, or was stopped after a failure or timeout.
+        if (worker.isRunning) postWithTimeLimit(request)
+        else startWorker({ thenSend: request })
+      }),
   }
-  function send(request: RenderRequest): Promise<PackageReply | null> {
-    return worker.sendAndAwaitResult(() => {
-      if (worker.isRunning) {
-        postWithTimeLimit(request)
-      } else {
-        // The worker was never started, or was stopped after a failure or timeout.
-        requestToSendAfterOpening = request
-        startWorkerAndOpenChart()
-      }
-    })
+
+  function startWorker({ thenSend }: { readonly thenSend: RenderRequest | null }): void {
+    requestToSendAfterOpening = thenSend
+    worker.start()
+    worker.post({ kind: 'open', source, now, language: getLanguageId() })
   }
+
   function onReply(reply: PackageReply): void {
     if (reply.kind === 'started') {
       // The time limit for opening the chart begins now, so that loading the script does not count.
@@ -141,25 +144,19 @@ function createChartClient(connectWorker: PackageWorkerConnector, source: Packag
       return
     }
     worker.stopFailureTimer()
-    if (reply.kind === 'opened' && requestToSendAfterOpening) {
-      postWithTimeLimit(requestToSendAfterOpening)
-      return
-    }
-    // This is the final reply, which `open` or `send` returns.
-    worker.resolvePendingRequests(reply)
+    if (reply.kind === 'opened' && requestToSendAfterOpening) postWithTimeLimit(requestToSendAfterOpening)
+    else worker.resolvePendingRequests(reply)
   }
-  function startWorkerAndOpenChart(): void {
-    worker.start()
-    worker.post({ kind: 'open', source, now, language: getLanguageId() })
-  }
+
   function postWithTimeLimit(request: RenderRequest): void {
     worker.startFailureTimer(timeoutMs)
     worker.post(request)
   }
-
-  return { open, send }
 }
 
+/**
+ * Returns a function that asks the worker for one step of a trace after the other, and yields each result.
+ */
 function createRemoteTracer(client: ChartClient): Tracer {
   let traceCount = 0
   let latestReply: Promise<PackageReply | null> = Promise.resolve(null)
@@ -167,7 +164,8 @@ function createRemoteTracer(client: ChartClient): Tracer {
     traceCount++
     const nextStepRequest = { ...input, kind: 'trace', key: String(traceCount) } as const
     for (;;) {
-      // The worker takes one request at a time, and that of an abandoned trace may still be running.
+      // The worker takes one request at a time. A step of an earlier trace may still run, so wait for its
+      // reply.
       latestReply = latestReply.then(() => client.send(nextStepRequest))
       const reply = await latestReply
       // Any other reply, such as null after a timeout, is reported as a chart that is too large to trace.
@@ -188,12 +186,11 @@ function createRemoteChart(catalog: Catalog, client: ChartClient, onRendered: ()
   const cache = new RenderingCache()
   const requestRendering = createRenderQueue(client, cache, onRendered)
   // `validate` and `render` receive effective values, which are long. Cache keys and requests use the much
-  // shorter overrides instead, so `mergeWithDefaults` remembers them. Values that were merged elsewhere are
-  // used whole.
+  // shorter overrides instead. So `mergeWithDefaults` records from which overrides it made the values.
   const overridesByValues = new WeakMap<JsonObject, JsonObject>()
+  // If there is no record, the effective values serve as overrides.
   const findOverrides = (values: JsonObject): JsonObject => overridesByValues.get(values) ?? values
-  // A cache key is the JSON of the overrides, a space, and the JSON of the release and the Kubernetes
-  // version. The prefix ends after the space.
+  // A cache key looks like `{overrides} [release, kubeVersion]`. This returns the part up to the `[`.
   const buildKeyPrefix = (values: JsonObject): string => `${JSON.stringify(findOverrides(values))} `
   return {
     mergeWithDefaults(overrides) {
