@@ -65,13 +65,6 @@ interface UpgradeAnalysis extends RenderedNewValues {
   readonly installerReport: InstallerReport
 }
 
-const defaultTimeoutMinutes = 10
-
-/**
- * A plan has this step if the new chart has errors with the running values, which the user must fix first.
- */
-const fixRunningValuesStepId = 'fix-running'
-
 export async function evaluateChange(change: LoadedChange): Promise<ChangeDetails> {
   const runningRelease = change.runningRelease
   const analysis = await planUpgrade(change)
@@ -99,11 +92,11 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
 /** Plans the steps from the running release to the new one, through all chart versions between them. */
 export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis> {
   const { runningSide } = change
-  const runningInstallerSide = readRunningInstallerSide(change)
-  const newInstallerSide = readNewInstallerSide(change)
-  const installerReport = compareInstallers(runningInstallerSide, newInstallerSide)
+  const runningInstallerInput = readRunningInstallerInput(change)
+  const newInstallerInput = readNewInstallerInput(change)
+  const installerReport = compareInstallers(runningInstallerInput, newInstallerInput)
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
-  const newValues = mergeValuesThatFluxPreserves(runningInstallerSide, newInstallerSide)
+  const newValues = mergeValuesThatFluxPreserves(runningInstallerInput, newInstallerInput)
   const { newRelease, requiredMigrations } = renderNewValues(change, newValues)
   const harmfulInstallerEffects = listInstallerFieldEffects(installerReport).filter(
     ({ severity }) => severity === 'error',
@@ -129,8 +122,8 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
   return { plan, newRelease, requiredMigrations, installerReport }
 }
 
-/** Returns the installer object, chart version and values of the running side. */
-function readRunningInstallerSide({ runningSide, charts }: LoadedChange): ReleaseSide {
+/** Returns what the installer gets on the running side: its own object, the chart version and the values. */
+function readRunningInstallerInput({ runningSide, charts }: LoadedChange): ReleaseSide {
   return {
     definition: findInstallerOfImportedRelease(runningSide, runningSide.sources),
     version: charts.runningChart.catalog.chartVersion,
@@ -138,8 +131,8 @@ function readRunningInstallerSide({ runningSide, charts }: LoadedChange): Releas
   }
 }
 
-/** Returns the installer object, chart version and values of the new side. */
-function readNewInstallerSide({
+/** Returns what the installer gets on the new side: its own object, the chart version and the values. */
+function readNewInstallerInput({
   runningSide,
   newSideAsWritten,
   newSideWithSetFlags,
@@ -187,10 +180,12 @@ async function loadUpgradeCharts({ charts }: LoadedChange): Promise<PlanInput['c
 }
 
 /**
- * Returns a function that gives the lint options for each release on the way from the running side to the new
- * side. The options differ only in the team policy, which includes the findings that comments in the files
- * accept. Releases with the new chart get the policy of the new side. Earlier releases get the policy of the
- * running side.
+ * Returns a function that gives the "lint environment" of a release in the plan, which is the options with
+ * which that release is checked.
+ *
+ * Only the team policy differs between the releases. The policy includes the findings that comments in the
+ * files accept, so each side has its own. A release that has reached the new chart gets the policy of the new
+ * side.
  */
 function createLintEnvironmentGetter(
   change: LoadedChange,
@@ -209,6 +204,8 @@ function createLintEnvironmentGetter(
     return { ...createCliDeriveOptions(), team: hasReachedNewChart ? newTeamPolicy : runningTeamPolicy }
   }
 }
+
+const defaultTimeoutMinutes = 10
 
 /** Completes the installer of the change with what the new side's files say about it. */
 function mergeInstallerDetails(change: LoadedChange): PlanInput['installer'] {
@@ -259,6 +256,11 @@ function listAllEffects(
     ...listSkippedMinorEffects(runningRelease, newRelease),
   ]
 }
+
+/**
+ * A plan has this step if the new chart has errors with the running values, which the user must fix first.
+ */
+const fixRunningValuesStepId = 'fix-running'
 
 function hasHarmOrRejection(
   { plan, requiredMigrations, installerReport }: UpgradeAnalysis,

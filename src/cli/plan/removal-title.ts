@@ -6,7 +6,7 @@ import type { ClusterDifference } from '../../repositories/index.ts'
  * installer, and on settings that protect it from deletion.
  */
 export function describeRemoval({ latestSnapshot: removedRelease, removal }: ClusterDifference): string {
-  // The field is optional, and a missing value does not mean that the installer is unknown.
+  // Only `false` means that we have searched for an installer without finding one.
   const isInstallerUnknown = removedRelease.isInstallerFound === false
   if (isInstallerUnknown) return 'Its file is removed. We did not find what installed it'
   if (removal) return describeGitOpsRemoval(removal)

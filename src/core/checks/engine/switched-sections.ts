@@ -210,7 +210,8 @@ export function findDisabledMoveTarget(
     if (!section) continue
     // A value that moves within the disabled section had no effect before either.
     const isMoveWithinSection = oldPaths.some((oldPath) => containsPath(section, oldPath))
-    // If the switch moves too, alone or with its whole section, it was already off at its old path.
+    // The edits may also move the key `enabled`, alone or with its whole section. The section was then
+    // disabled before the move too.
     const isSwitchMovedToo = edits.some((edit) => isPathPrefix(edit.path, getSwitchPath(section)))
     if (!isMoveWithinSection && !isSwitchMovedToo) return section
   }

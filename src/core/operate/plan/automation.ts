@@ -38,7 +38,7 @@ export function buildPauseAndResumeSteps(
   if (!controls) return null
   const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
   const needsPause =
-    hasIrreversibleUpgrade || (controlsAutomaticSyncs(controls) && steps.some(isStepUndoneBySync))
+    hasIrreversibleUpgrade || (isAboutAutomaticSyncs(controls) && steps.some(isStepUndoneBySync))
   if (!needsPause) return null
   if (hasFileWithoutAutomation(input)) return buildVerifyOnlySteps(controls, installer)
   return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
@@ -62,7 +62,7 @@ function buildVerifyOnlySteps(
  * automation off pauses the whole installer. The controls of the other installers are for automatic
  * rollbacks.
  */
-function controlsAutomaticSyncs(controls: AutomationControls | undefined): boolean {
+function isAboutAutomaticSyncs(controls: AutomationControls | undefined): boolean {
   return controls?.turningOffPausesInstaller === true
 }
 
@@ -78,17 +78,18 @@ function hasFileWithoutAutomation({ hasInstallerFile, installer }: PlanInput): b
 
 function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanStep {
   const blocks: RunbookBlock[] = []
-  const canBeSkipped = !input.hasInstallerFile && !controlsAutomaticSyncs(controls)
+  // Without the user's file, we do not know whether automatic rollbacks are on at all.
+  const canBeSkipped = !input.hasInstallerFile && !isAboutAutomaticSyncs(controls)
   if (canBeSkipped) blocks.push(runbookBlock.text(t`Skip this if your file has no ${controls.setting}.`))
   blocks.push(...convertInstallerStepsToBlocks([controls.buildTurnOffStep(getInstallerForCommands(input))]))
-  const title = controlsAutomaticSyncs(controls)
+  const title = isAboutAutomaticSyncs(controls)
     ? t`Turn off automatic syncs`
     : t`Turn off automatic rollbacks`
   return { id: 'automation-off', title, blocks }
 }
 
 function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const title = controlsAutomaticSyncs(controls)
+  const title = isAboutAutomaticSyncs(controls)
     ? t`Turn on automatic syncs again`
     : t`Turn on automatic rollbacks again`
   // An installer without a step of its own only needs its setting back in the user's file.
@@ -150,7 +151,7 @@ export function keepArgoCdPaused<Step extends PlanStep>(
 function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | null {
   const installer = getInstallerForCommands(input)
   const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
-  if (!controlsAutomaticSyncs(controls) || !pauseAndResume) return null
+  if (!isAboutAutomaticSyncs(controls) || !pauseAndResume) return null
   if (hasFileWithoutAutomation(input) && controls?.buildVerifyOffStep) {
     return convertInstallerStepsToBlocks([controls.buildVerifyOffStep(installer)])
   }

@@ -107,8 +107,8 @@ export function markAllScalars(value: GoValue, marker: string): GoValue {
   if (isGoMap(value)) {
     return createGoMap(Object.entries(value).map(([key, item]) => [key, markAllScalars(item, marker)]))
   }
-  // A `GoObject` is a value with methods, such as a time, or a scalar that is already wrapped in a
-  // `MarkedValue`.
+  // A `GoObject` is a value with methods, such as a time. `MarkedValue` extends it, so a scalar that is
+  // already marked keeps its marker.
   if (value instanceof GoObject) return value
   return new MarkedValue(value, marker)
 }

@@ -21,11 +21,6 @@ import { withForwardedZones, dnsZoneRows, parseForwardedZones } from './forwarde
 // The forwarding rules are server blocks in a file that CoreDNS imports. That file is kept in a ConfigMap or,
 // for embedded CoreDNS, in a pod annotation that is mounted as a file.
 //
-// The lists of volumes and mounts, and the text with the manifests, also hold "items" of the user and of
-// other set-ups. Each item has a key by which we recognise ours: a volume or mount has its name as key, and a
-// manifest has `kind/name`. The `elements` of an item are its content: the list entry, or the YAML text of
-// the manifest.
-//
 // The default Corefile of every chart imports /etc/coredns/custom/*.server, so zones need no overwriteConfig.
 // Sources: loft-sh/vcluster chart/templates/_coredns.tpl@v0.20.0, pkg/coredns/template.go@v0.36.1.
 
@@ -46,13 +41,6 @@ interface FileStorage {
   readonly readFileText: (settingValue: Json | undefined) => Json | undefined
   /** Returns the new value of the setting. Without `fileText`, the file is removed. */
   readonly withFileText: (settingValue: Json | undefined, fileText: string | undefined) => Json | undefined
-}
-
-/** The rules that one setting of the network policy must contain. */
-interface PolicyRuleList {
-  /** The dotted path of the setting; null if the chart does not have it. */
-  readonly path: string | null
-  readonly items: readonly Json[]
 }
 
 /** The pods of CoreDNS mount the ConfigMap `coredns-custom` of the virtual cluster, if it exists. */
@@ -84,17 +72,22 @@ export const dnsZoneFields: readonly FieldEntry[] = [configMapStorage, annotatio
     canImportZones(effectiveValues) && chooseStorage(effectiveValues) === storage,
 }))
 
+// The volumes, the mounts and the manifests are lists that also hold "items" of the user and of other
+// set-ups. We recognise our items by their key. The key of a volume or mount is its name, and the key of a
+// manifest is `kind/name`.
 const isZonesVolumeItem = ({ key }: { readonly key: string }): boolean => key === volumeName
-const ownsVolumeItemByListPath = { [volumesPath]: isZonesVolumeItem, [mountsPath]: isZonesVolumeItem }
+const zonesVolumeTestsByListPath = { [volumesPath]: isZonesVolumeItem, [mountsPath]: isZonesVolumeItem }
 
 /**
  * Tells the form which values belong to the zones, keeps them consistent after a change, and adds a restart
  * of CoreDNS to the installation.
  */
 export const dnsZonesSetUp: SetUp = {
+  // This setting belongs to the zones as a whole.
   ownedPaths: [`${annotationsPath}.${annotationName}`],
+  // In each of these lists, only the items that pass the test belong to the zones.
   ownsItemByListPath: {
-    ...ownsVolumeItemByListPath,
+    ...zonesVolumeTestsByListPath,
     [virtualClusterManifestsPath]: ({ key }) => key === configMapKey,
   },
   updateAfterChange: (before, after) => {
@@ -119,19 +112,26 @@ export const dnsZonesSetUp: SetUp = {
   },
 }
 
+/** One setting of the network policy, with the rules that it must contain. */
+interface PolicyRuleList {
+  /** The dotted path of the setting; null if the chart does not have it. */
+  readonly path: string | null
+  /** The rules. */
+  readonly items: readonly Json[]
+}
+
 /**
- * Adds a network policy rule that lets CoreDNS reach the DNS servers of the zones. The rule is for the
- * control plane if CoreDNS is embedded, and otherwise for the workloads.
- * @param rulePaths the settings that hold the egress rules of the control plane and of the workloads
- * @param ruleLists the rules for each setting of the network policy; only the chosen setting gets the new
- *   rule
+ * Returns `ruleLists` with one more egress rule, which lets CoreDNS reach the DNS servers of the zones.
+ * Embedded CoreDNS runs in the control plane, so the rule then goes into the list of the control plane.
+ * Otherwise it goes into the list of the workloads.
+ * @param egressPaths the paths of those two lists
  */
 export function withDnsServerEgressRule<RuleList extends PolicyRuleList>(
-  rulePaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
+  egressPaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
   values: JsonObject,
   ruleLists: readonly RuleList[],
 ): readonly RuleList[] {
-  const egressPath = isCorednsEmbedded(values) ? rulePaths.controlPlaneEgress : rulePaths.workloadEgress
+  const egressPath = isCorednsEmbedded(values) ? egressPaths.controlPlaneEgress : egressPaths.workloadEgress
   return ruleLists.map((ruleList) => {
     if (ruleList.path !== egressPath) return ruleList
     const peers = listDnsServerPeers(values)
@@ -156,6 +156,7 @@ function listDnsServerPeers(values: JsonObject): readonly JsonObject[] {
 function buildZonesLens(storage: FileStorage): Lens {
   return {
     partName: 'dns-zones',
+    // This is the type of each value in the map: the servers of one zone, separated by spaces.
     type: 'string',
     rowShape: dnsZoneRows,
     read: (settingValue) => {
@@ -218,7 +219,7 @@ function addOrRemoveVolume(oldValues: JsonObject, newValues: JsonObject): JsonOb
   const hasAnnotation = readStoredFile(newValues, annotationStorage) !== undefined
   if (hadAnnotation === hasAnnotation) return newValues
   if (hasAnnotation) return withAnnotationVolume(newValues)
-  return withoutOwnedValues(newValues, { ownsItemByListPath: ownsVolumeItemByListPath })
+  return withoutOwnedValues(newValues, { ownsItemByListPath: zonesVolumeTestsByListPath })
 }
 
 /** Adds the volume and the mount that present the annotation to the control plane as a file. */
@@ -232,6 +233,7 @@ function withAnnotationVolume(values: JsonObject): JsonObject {
   // Other set-ups add volumes for the API server. With a fixed order, it does not matter which set-up comes
   // first.
   const sortOrder = [volumeName, ...apiServerVolumeOrder]
+  // The `elements` of an item are its content, here one list entry.
   const valuesWithVolume = withKeyedItem(
     values,
     volumesPath,
@@ -244,6 +246,7 @@ function withAnnotationVolume(values: JsonObject): JsonObject {
 /** Returns the ConfigMap `coredns-custom` from the manifests, or a new one without data. */
 function readConfigMap(manifests: Json | undefined): JsonObject {
   const manifestItems = splitSettingIntoItems(virtualClusterManifestsPath, manifests)
+  // The only element of a manifest item is its YAML text.
   const configMapText = manifestItems.findLast(({ key }) => key === configMapKey)?.elements[0]
   const parsedYaml = typeof configMapText === 'string' ? parseYaml(configMapText) : null
   if (parsedYaml?.ok) return asMap(parsedYaml.value)

@@ -18,9 +18,14 @@ import {
 import { buildArgoPauseCheckCommands, buildArgoPauseCheckStep, buildArgoPauseStep } from './pause.ts'
 import { buildArgoPruneSteps } from './prune.ts'
 
-// The steps that upgrade, pause, resume and remove a release which Argo CD manages. To pause means to turn
-// off automatic syncs, and to resume means to restore them. The `InstallerDetails` of such a release describe
-// its Application.
+// The steps that upgrade, pause, resume and remove a release which Argo CD manages. The `InstallerDetails` of
+// such a release describe its Application.
+//
+// To "pause" Argo CD means to turn off its automatic syncs. There are two occasions, with different
+// instructions:
+// - A long pause lasts for a whole upgrade plan, so that Argo CD does not deploy each commit at once. The
+//   user removes the automatic syncs in Git too.
+// - A short pause surrounds manual commands that Argo CD would undo, such as `kubectl scale`.
 //
 // An Application may have an owner, such as an ApplicationSet or a parent Application. The owner resets
 // manual changes to the Application, so the steps then ask the user to edit the owner's files.
@@ -35,7 +40,7 @@ export const argoOperations: InstallerOperations = {
   describeRenaming: () =>
     t`Argo CD treats this as another installation. If it prunes or deletes the old one, all workloads are deleted.`,
   getUpgradeTitle: () => t`Commit the new Application, then sync it`,
-  // The pause for an upgrade plan, so that Argo CD does not deploy each commit at once.
+  // The long pause.
   automaticRollbackOrSync: {
     setting: 'spec.syncPolicy.automated',
     buildTurnOffStep: buildTurnOffAutoSyncStep,
@@ -45,10 +50,10 @@ export const argoOperations: InstallerOperations = {
   },
   apply: buildApplySteps,
   prune: buildArgoPruneSteps,
-  // The pause around manual commands that Argo CD would undo, such as `kubectl scale`.
+  // The short pause.
   pauseAndResume: {
     pause: (application) => buildArgoPauseStep(application, t`Pause Argo CD, or it undoes the next steps`),
-    resume: buildResumeStep,
+    resume: buildResumeAfterManualCommandsStep,
   },
   remove: ({ installer }) => [buildRemoveStep(installer)],
 }
@@ -58,8 +63,8 @@ function buildTurnOffAutoSyncStep(application: InstallerDetails): InstallerStep 
     application,
     t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`,
   )
-  // The text introduces commands, so it must end with a colon. For an Application with an owner, the step has
-  // a text about that owner, which lacks the colon.
+  // Commands follow the text, so it must end with a colon. If the Application has an owner,
+  // `buildArgoPauseStep` replaces our text with one about the owner, which has no colon.
   const text = step.text.endsWith(':') ? step.text : `${step.text}:`
   const keepPauseNote = t`Keep the pause in each file that a later step applies, also on the way back.`
   return { ...step, text, note: `${step.note} ${keepPauseNote}` }
@@ -72,6 +77,7 @@ function buildRestoreAutoSyncStep(application: InstallerDetails): InstallerStep 
   return buildUpdateStep(application, text)
 }
 
+/** Builds the steps that deploy a change. If Argo CD is paused, they also end the pause. */
 function buildApplySteps(change: {
   readonly installer: InstallerDetails
   readonly isPaused: boolean
@@ -82,12 +88,15 @@ function buildApplySteps(change: {
     t`Make sure that the change is pushed.`,
     buildSyncCommand(application),
   )
+  // With an owner, the pause is set in the owner's files, so ending it takes a step of its own.
   const hasOwner = application.owners !== undefined
   if (hasOwner) return isPaused ? [step, buildRestoreAutoSyncStep(application)] : [step]
 
+  // Without an owner, updating the Application from its file ends the pause by itself.
   const notes: string[] = []
   if (isPaused) notes.push(t`The file also restores the sync policy.`)
-  // In this case the step runs `kubectl apply`, which is wrong if there is an owner that we have not found.
+  // With known inputs, the step runs `kubectl apply`. That is wrong if there is an owner that we have not
+  // found.
   if (application.areInputsKnown) {
     notes.push(t`If another Application creates this one, sync that one instead of applying the file.`)
   }
@@ -95,10 +104,10 @@ function buildApplySteps(change: {
 }
 
 /**
- * Builds the step that ends a pause. It does not sync, because that would also deploy a commit that has been
- * waiting, such as an upgrade.
+ * Builds the step that ends a short pause. It does not sync, because that would also deploy a commit that has
+ * been waiting, such as an upgrade.
  */
-function buildResumeStep(application: InstallerDetails): InstallerStep {
+function buildResumeAfterManualCommandsStep(application: InstallerDetails): InstallerStep {
   const hasOwner = application.owners !== undefined
   if (hasOwner) return buildRestoreAutoSyncStep(application)
   const text = t`Restore the sync policy from your file, which must have the running version and values.`
