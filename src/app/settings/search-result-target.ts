@@ -12,12 +12,22 @@ import { isFormLocationShown } from '../base/state/visible-entries.ts'
 
 // Decides where a click on a search result leads: to a form field in a step of the wizard or, if no such
 // field is visible, to the setting in the view "All settings".
+//
+// A result is a setting, a section of settings, or a part of a setting, such as one flag in a list of
+// arguments. A field that edits only such a part is a "lens field".
 
 interface SearchResultTarget {
   /** It is null if no step shows a field for the result. */
   readonly formLocation: FormLocation | null
   /** The setting to open in "All settings" if there is no form location. */
   readonly settingPath: Path
+}
+
+/** Returns the lens field of a result that is a part of a setting. Returns undefined for any other result. */
+export function findLensField(result: SearchEntry): FieldEntry | undefined {
+  // `pathText` is usually the dotted path. A part of a setting has no path, and has the ID of its field
+  // there.
+  return lensFieldsByElementId.get(result.pathText)?.entry
 }
 
 export function findSearchResultTarget(result: SearchEntry, formState: FormState): SearchResultTarget {
@@ -32,43 +42,29 @@ export function findSearchResultTarget(result: SearchEntry, formState: FormState
 function listCandidateLocations(result: SearchEntry): readonly FormLocation[] {
   // The selected chart version does not have the setting, so no field shows it.
   if (result.onlyInOtherVersions) return []
+  if (!findLensField(result)) return listSettingLocations(result)
+  const fieldLocations = findFormLocations(result.path)
+  // While a field such as "Bucket URL" is hidden, the result leads to the question that reveals it, such as
+  // "Backups".
+  return [...fieldLocations, ...fieldLocations.flatMap(listRelatedQuestionLocations)]
+}
+
+/** Lists the fields for a result that is a setting, or a section of settings. */
+function listSettingLocations(result: SearchEntry): readonly FormLocation[] {
+  // These fields edit the path itself. If there are none, they edit a path above or below it.
   const pathLocations = findFormLocations(result.path)
-  if (findLensField(result)) {
-    // While a field such as "Bucket URL" is hidden, the result leads to the question that reveals it, such as
-    // "Backups".
-    return [...pathLocations, ...pathLocations.flatMap(listRelatedQuestionLocations)]
-  }
-  return listSettingLocations(result, pathLocations)
-}
+  // For a section such as `sync.toHost.ingresses`, `editedPath` is its switch
+  // `sync.toHost.ingresses.enabled`. For a result without a switch, `editedPath` equals `path`.
+  const switchLocations = findFormLocations(result.editedPath)
 
-/**
- * Lists the fields for a result that is a setting, or a section of settings. Such a result has two paths. For
- * the section `sync.toHost.ingresses`, `path` is the section itself, and `editedPath` is its switch
- * `sync.toHost.ingresses.enabled`. Without such a switch, both paths are the same.
- * @param pathLocations the fields that edit `result.path`, or else a path above or below it
- */
-function listSettingLocations(
-  result: SearchEntry,
-  pathLocations: readonly FormLocation[],
-): readonly FormLocation[] {
-  const editedPathLocations = findFormLocations(result.editedPath)
-  // A field for exactly the result's path can do more than a switch, so it comes first. The `anchor` of a
-  // field is its dotted path.
-  const hasFieldForExactPath = pathLocations[0]?.anchor === result.pathText
-  // The search shows `stepTitle` next to the result. It is the step that edits `editedPath`, so a click must
-  // lead there.
+  // A field for the whole section can do more than the switch, so it comes first.
+  const firstFieldPathText = pathLocations[0]?.anchor
+  if (firstFieldPathText === result.pathText) return [...pathLocations, ...switchLocations]
+
+  // The search may show the title of the step with the switch next to the result. A click must then lead to
+  // that step.
   const showsStepTitle = result.stepTitle !== null
-  if (showsStepTitle && !hasFieldForExactPath) return editedPathLocations
-  return [...pathLocations, ...editedPathLocations]
-}
-
-/**
- * Returns the field of a result that is only a part of a setting, such as one flag in a list of arguments.
- * Returns undefined for any other result.
- */
-export function findLensField(result: SearchEntry): FieldEntry | undefined {
-  // A part of a setting has no path of its own, so its `pathText` is the ID of its field's element.
-  return lensFieldsByElementId.get(result.pathText)?.entry
+  return showsStepTitle ? switchLocations : [...pathLocations, ...switchLocations]
 }
 
 /** Standalone and Docker have no host cluster, so the steps that need one are skipped. */

@@ -14,8 +14,11 @@ import { extractRemainingReleases, indexEvaluatedLines } from './remaining-relea
 import { listValuesSources, listSourceFiles } from './values-sources.ts'
 
 // Imports, one by one, the files that the evaluation of a repository has not reached, such as a lone values
-// file or saved output of Helm. (The evaluation only follows Flux objects, Applications, scripts and modules
-// to their virtual clusters.) It also reports gaps, which are parts that we cannot check.
+// file or saved output of Helm. It also reports gaps, which are parts that we cannot check.
+//
+// The evaluation follows Flux objects, Applications, scripts and modules to their virtual clusters. It calls
+// a file "covered" if the file must not be imported as a whole. For example, the evaluation has taken a
+// virtual cluster from the file, or the file is only a template.
 
 /** Matches the chart name in saved output of Helm or kubectl, such as `vcluster-0.36.1`. */
 const releaseChartPattern = /\bvcluster(?:-k8s|-k0s|-eks|-pro)?-\d+\.\d+\.\d/
@@ -41,6 +44,8 @@ export async function importSingleFiles(
   repository: RepositoryWithFiles,
 ): Promise<SingleFileImports> {
   const candidateFiles = files.filter(isCandidateFile)
+  // For each file from which the evaluation has taken a virtual cluster, these are the lines that it has
+  // used.
   const evaluatedLinesByPath = indexEvaluatedLines([
     ...repository.clusters,
     ...repository.unreferencedClusters,
@@ -50,17 +55,12 @@ export async function importSingleFiles(
     .filter((remainingFile) => remainingFile !== null)
   const imports = await importRemainingFiles(remainingFiles, files, repository)
 
-  const problems = [...imports.problems]
-  for (const file of candidateFiles) {
-    if (evaluatedLinesByPath.has(repository.getPath(file))) continue
-    const gap = (await findTemplateGap(file, repository)) ?? findChartCopyGap(file, repository)
-    if (gap) problems.push(gap)
-  }
-  for (const file of files) {
-    const problem = findSkippedFileProblem(file, repository)
-    if (problem) problems.push(problem)
-  }
-  return { ...imports, problems }
+  const filesWithoutCluster = candidateFiles.filter(
+    (file) => !evaluatedLinesByPath.has(repository.getPath(file)),
+  )
+  const gaps = await listTemplateAndChartCopyGaps(filesWithoutCluster, repository)
+  const skippedFileProblems = files.flatMap((file) => findSkippedFileProblem(file, repository) ?? [])
+  return { ...imports, problems: [...imports.problems, ...gaps, ...skippedFileProblems] }
 }
 
 /** Checks whether we have read a file, and it is of a kind that could install vCluster or list releases. */
@@ -81,8 +81,7 @@ function findRemainingPart(
   if (!repository.isFileCoveredByEvaluation(filePath)) {
     return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
   }
-  // `isFileCoveredByEvaluation` is already true if one virtual cluster comes from the file. The file may
-  // define further releases on lines that the evaluation has not reached.
+  // A covered file may define several releases, of which the evaluation has reached only some.
   const evaluatedLines = evaluatedLinesByPath.get(filePath)
   if (!evaluatedLines) return null
   const remainingText = extractRemainingReleases(file.text, evaluatedLines)
@@ -117,16 +116,27 @@ async function importRemainingFiles(
   }
 }
 
+async function listTemplateAndChartCopyGaps(
+  files: readonly NamedFile[],
+  repository: RepositoryWithFiles,
+): Promise<readonly ImportProblem[]> {
+  const gaps: ImportProblem[] = []
+  for (const file of files) {
+    const gap = (await findTemplateGap(file, repository)) ?? findChartCopyGap(file, repository)
+    if (gap) gaps.push(gap)
+  }
+  return gaps
+}
+
 /** Returns a gap for a file about vCluster whose path is a template, such as `{{team}}/vcluster.yaml`. */
 async function findTemplateGap(
   file: NamedFile,
   repository: RepositoryWithFiles,
 ): Promise<ImportProblem | null> {
   const filePath = repository.getPath(file)
-  // The evaluation marks such a template as evaluated without checking it, so it is never imported. The gap
-  // tells the user that it was skipped.
-  const isTemplate = filePath.includes('{{') && repository.isFileCoveredByEvaluation(filePath)
-  if (!isTemplate) return null
+  // A template that is not covered has been imported like any other file, and needs no gap.
+  const isSkippedTemplate = filePath.includes('{{') && repository.isFileCoveredByEvaluation(filePath)
+  if (!isSkippedTemplate) return null
   const isAboutVcluster = (await importIfAboutVcluster(file, { filePath })) !== null
   if (!isAboutVcluster) return null
   const message = t`The path has a placeholder, so this template is not checked.`

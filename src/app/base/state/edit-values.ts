@@ -51,7 +51,7 @@ export function applyEditorTextToConfig(): void {
   const text = pendingText
   pendingText = null
   const undoStepNumber = assignKeystrokeToUndoStep()
-  // The parser is loaded lazily. `dispatch` waits until the parser is there, and then calls this function.
+  // The parser is loaded lazily. `dispatch` waits until the parser is there, and then calls `buildPatch`.
   const buildPatch = (): ConfigPatch => parseAndCachePatch(text)
   // An ordinary edit would also adapt related settings. Typed values must stay exactly as they are.
   dispatch({ type: 'edit-without-follow-ups', patch: buildPatch }, { undoGroup: `text ${undoStepNumber}` })

@@ -18,8 +18,9 @@ const sentencesByNeededNodeCount: Readonly<Record<number, () => string>> = {
 export function describeMissingNodes(shortage: NodeShortage): string {
   const missingNodeCount = countMissingNodes(shortage)
   if (missingNodeCount > 1) return t`${missingNodeCount} nodes are missing.`
-  const neededNodeCount = shortage.neededNodeCount ?? 0
-  const getOrdinalSentence = sentencesByNeededNodeCount[neededNodeCount]
+  const { neededNodeCount } = shortage
+  const getOrdinalSentence =
+    neededNodeCount === null ? undefined : sentencesByNeededNodeCount[neededNodeCount]
   return getOrdinalSentence ? getOrdinalSentence() : t`1 node is missing.`
 }
 

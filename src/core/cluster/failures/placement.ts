@@ -30,9 +30,11 @@ export interface SimulatedWorkload {
   /** Its volumes contain the data of the virtual cluster. */
   readonly storesClusterData: boolean
   /**
-   * Where a pod can run with its existing persistent volume: on the same node, in the same zone, or anywhere.
-   * A `shared` volume can even be mounted by several pods at once. It is `none` if the pods have no
-   * persistent volume.
+   * Where a pod can run again with its existing persistent volume:
+   * - `node`, `zone`: only on the same node, or in the same zone.
+   * - `any`: on any node.
+   * - `shared`: on any node, even while another pod still mounts the volume.
+   * - `none`: the pods have no persistent volume.
    */
   readonly persistentVolumeScope: 'none' | 'shared' | 'any' | FailureDomainKind
   /** Seconds until its pods are evicted from an unreachable node; infinite if they tolerate that forever. */
@@ -85,6 +87,7 @@ export interface HostNodeState {
 /** The reasons against a node as numbers, the most important first. Each later number only breaks ties. */
 type Penalties = readonly number[]
 
+/** The value of `unusableNodeNames` if all nodes work. */
 export const noNodeNames: ReadonlySet<string> = new Set()
 
 export const hasNode = (pod: Pod): pod is Pod & ScheduledPod => pod.node !== null
@@ -152,9 +155,9 @@ function createSchedulerPenalties(
   const workloadPodCounts = countPodsPerNodeAndZone(workloadPods)
   const allPodCounts = countPodsPerNodeAndZone(otherScheduledPods)
   const preferredRules = placementRules.filter((rule) => !rule.isRequired)
-  // Pods without any rule, or only with required rules about nodes, usually end up in different zones anyway
-  // (measured with CoreDNS).
-  const shouldBreakTiesByZone = placementRules.every((rule) => rule.isRequired && rule.domainKind === 'node')
+  // We have measured with CoreDNS that pods usually end up in different zones even if no rule asks for that.
+  // We imitate this only for pods without preferred rules and without rules about zones.
+  const hasPreferredOrZoneRule = placementRules.some((rule) => !rule.isRequired || rule.domainKind !== 'node')
 
   return (node) => {
     const workloadPodsOnNode = workloadPodCounts.node.get(node.name) ?? 0
@@ -164,11 +167,15 @@ function createSchedulerPenalties(
       preferencePenalty +=
         rule.weight * (rule.domainKind === 'node' ? workloadPodsOnNode : workloadPodsInZone)
     }
-    const defaultSpreadPenalty = usesDefaultSpreading ? workloadPodsInZone : 0
-    const allPodsOnNode = allPodCounts.node.get(node.name) ?? 0
-    const penalties = [preferencePenalty, workloadPodsOnNode, defaultSpreadPenalty, allPodsOnNode]
-    if (shouldBreakTiesByZone) penalties.push(workloadPodsInZone, allPodCounts.zone.get(node.zone) ?? 0)
-    return penalties
+    const penalties = [
+      preferencePenalty,
+      workloadPodsOnNode,
+      usesDefaultSpreading ? workloadPodsInZone : 0,
+      allPodCounts.node.get(node.name) ?? 0,
+    ]
+    if (hasPreferredOrZoneRule) return penalties
+    // Of nodes that are equal so far, the one in the emptier zone wins.
+    return [...penalties, workloadPodsInZone, allPodCounts.zone.get(node.zone) ?? 0]
   }
 }
 
@@ -354,10 +361,11 @@ function computePodLimit(
     // With too few domains, Kubernetes assumes a further, empty one. No domain may exceed it by more than the
     // skew.
     if (domainCount < rule.minDomains) return rule.skew
-    // The fullest domain has at most `skew` more pods than each other domain. For example, 5 replicas in 3
-    // zones with a skew of 2 can be placed as 3, 1 and 1.
-    const totalIfAllWereFullest = constraints.replicaCount + (domainCount - 1) * rule.skew
-    return Math.floor(totalIfAllWereFullest / Math.max(1, domainCount))
+    // Each other domain may have up to `skew` fewer pods than the fullest. If we add these missing pods, all
+    // domains are as full as the fullest, so we can divide evenly. For example, 5 replicas in 3 zones with a
+    // skew of 2 give (5 + 4) / 3 = 3, and are placed as 3, 1 and 1.
+    const missingPodCount = (domainCount - 1) * rule.skew
+    return Math.floor((constraints.replicaCount + missingPodCount) / Math.max(1, domainCount))
   })
   return Math.min(constraints.replicaCount, ...limits)
 }

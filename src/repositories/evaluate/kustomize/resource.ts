@@ -179,6 +179,7 @@ export function parseKustomizeSelector(selector: TracedValue, place: SelectorPla
  */
 function listVisibleIdentities(resource: Resource, place: SelectorPlace): readonly Identity[] {
   const identities = listCurrentAndFormerIdentities(resource)
+  // The list starts with the current identity, followed by the oldest.
   return place === 'patch' ? identities.slice(0, 2) : identities
 }
 

@@ -34,11 +34,12 @@ import {
 } from '../../../chart/generators/backup-settings.ts'
 
 // The wizard can add a CronJob that backs up etcd to the host manifests. This rule checks that such a job
-// will work. Jobs from older versions of the wizard have two faults:
-// - A job from 1.1.0 makes a trial restore with etcdutl, which not every image of etcd contains. Later jobs
-//   call only etcdctl.
-// - An S3 job from 1.1.0 to 1.4.0 has one faulty line in its script. The line uses shell variables such as
-//   `${BUCKET}`, and Flux can substitute them as if they were its own.
+// will work. Older versions of the wizard wrote jobs with known faults:
+// - A "trial restore job", from wizard 1.1.0, verifies its snapshot by restoring it. That needs etcdutl,
+//   which not every image of etcd contains. Its upload to S3 also fails with some buckets. Later jobs need
+//   only etcdctl.
+// - An S3 job from wizard 1.1.0 to 1.4.0 has one "faulty line" in its script. The line uses shell variables
+//   such as `${BUCKET}`, and Flux can substitute them as if they were its own.
 
 /** The backup job in the user's values. */
 interface ConfiguredJob {
@@ -86,7 +87,7 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
     return [{ paths: [manifestsPath], severity: 'warning', message }]
   }
   const job = { settings, manifest: listHostManifestTexts(values).find(isBackupJob) ?? '' }
-  const imageFindings = callsEtcdutl(job)
+  const imageFindings = isBackupJobWithTrialRestore(job.manifest)
     ? checkTrialRestoreJob(context, job)
     : checkImageIsKnown(values, job)
   return [
@@ -96,10 +97,6 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
     ...checkSchedule(values),
     ...checkKeepCount(values),
   ]
-}
-
-function callsEtcdutl({ manifest }: ConfiguredJob): boolean {
-  return isBackupJobWithTrialRestore(manifest)
 }
 
 function checkBucket(values: JsonObject): readonly RawFinding[] {
@@ -137,7 +134,8 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
     const message = t`Flux's postBuild replaces the shell variables of this backup job, so no backup reaches the bucket. Newer versions of Flux reject the whole Kustomization instead.`
     return [attachFix({ paths: [manifestsPath], message }, substitutionFix)]
   }
-  // With such variables, Flux is set up to substitute, so the failure is more likely.
+  // An optional source of variables shows that the Kustomization uses postBuild, so the failure is more
+  // likely.
   const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
   const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
   return [attachFix(buildPossibleFailureFinding(severity, message), substitutionFix)]
@@ -178,20 +176,18 @@ function checkImageIsKnown(values: JsonObject, job: ConfiguredJob): readonly Raw
   ]
 }
 
-/**
- * Checks a job from version 1.1.0 of the wizard. The fix replaces it with the job that the wizard writes
- * today.
- */
+/** Reports a fault of a trial restore job. The fix replaces it with the job that the wizard writes today. */
 function checkTrialRestoreJob(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
   const image = resolveJobImage(context.values, job)
   const finding = findMissingEtcdutl(image) ?? findS3UploadWeakness(job)
   return finding ? [attachFix(finding, buildReplaceJobFix(context, job))] : []
 }
 
-/** Matches an image of etcd 3.4 or 3.5, such as `etcd:v3.5.21`. Their etcdctl can do the work of etcdutl. */
+/** Matches an image of etcd 3.4 or 3.5, such as `etcd:v3.5.21`. */
 const etcd34Or35ImagePattern = /:v?3\.[45]\b/
 
 function findMissingEtcdutl(image: string): RawFinding | null {
+  // Without etcdutl, the job tries to restore with etcdctl. That works only up to etcd 3.5.
   if (etcd34Or35ImagePattern.test(image)) return null
   const programs = listImagePrograms(image)
   const isUnknownImage = programs === null
@@ -204,7 +200,7 @@ function findMissingEtcdutl(image: string): RawFinding | null {
   return { paths: [manifestsPath], message }
 }
 
-/** A job from 1.1.0 also uploads to S3 in a way that some buckets do not allow. */
+/** A trial restore job uploads to S3 in a way that some buckets do not allow. */
 function findS3UploadWeakness({ settings }: ConfiguredJob): RawFinding | null {
   if (settings.storage !== 's3') return null
   const message = t`This backup job fails if the bucket is encrypted with KMS, or forbids reading or deleting.`
@@ -218,9 +214,9 @@ function resolveJobImage(values: JsonObject, { manifest }: ConfiguredJob): strin
   return findCustomSnapshotImage(manifest) ?? `${repository}:${tag}`
 }
 
-/** Repairs the S3 script. A job that calls etcdutl is outdated in other ways too, so it is replaced. */
+/** Repairs the faulty line. A trial restore job has further faults, so it is replaced as a whole. */
 function buildSubstitutionFix(context: RuleContext, job: ConfiguredJob): Fix | null {
-  if (callsEtcdutl(job)) return buildReplaceJobFix(context, job)
+  if (isBackupJobWithTrialRestore(job.manifest)) return buildReplaceJobFix(context, job)
   const edit = buildManifestReplacementEdit(context.values, job.manifest, repairS3Script(job.manifest))
   return fix.safe(t`Update the backup script`, edit)
 }
