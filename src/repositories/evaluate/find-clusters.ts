@@ -6,15 +6,14 @@ import type { Repository } from './repository.ts'
 import type { TracedCluster } from './traced-cluster.ts'
 import { toPlainJson, type TracedMap } from './traced.ts'
 
-// Decides which virtual clusters a repository really installs. The terms in this file:
-// - An entry point is a folder or file at which applying may start, such as the bootstrap folder of Flux.
-// - An installer is an object that installs other things, such as an Argo CD Application.
-// - A run simulates applying one entry point. It starts with its `initialObjects`. Its `nestedInstallers` are
-//   the installers that other installers create, and its `installations` are the virtual clusters that it
-//   reaches.
-// - A source ID says where objects come from: a file, the folder of a chart, or the `FILE:LINE` of one
-//   object.
-// - A GitOps root is a run that is meant to install the rest of the repository.
+// Decides which virtual clusters a repository really installs. There are two steps:
+// 1. Simulate applying each "entry point": a folder or file that nothing else in the repository installs,
+//    such as the bootstrap folder of Flux. One such simulation is a "run".
+// 2. Guess for each run whether anyone really applies its entry point, or whether the entry point is unused.
+//
+// An "installer" is an object that installs other things, such as an Argo CD Application. A run starts with
+// its `initialObjects`. The installers that these objects create in turn are its `nestedInstallers`. The
+// virtual clusters that the run reaches are its `installations`.
 
 export interface RepositoryClusters {
   readonly clusters: readonly TracedCluster[]
@@ -34,12 +33,13 @@ export interface RepositoryClusters {
 
 /** Says how much of the repository is installed by the repository's own objects. */
 interface RepositoryLayout {
-  readonly hasGitOpsRoot: boolean
   /**
-   * True if there is a GitOps root, or if Argo CD installs virtual clusters from a folder of the repository.
+   * Whether one of the runs is a "GitOps root": a run that is meant to install the rest of the repository.
    */
+  readonly hasGitOpsRoot: boolean
+  /** Whether a GitOps root or an Argo CD object installs folders of this repository. */
   readonly installsOwnFolders: boolean
-  /** True if an object of the repository installs an ApplicationSet. */
+  /** Whether an object of the repository installs an ApplicationSet. */
   readonly installsApplicationSets: boolean
 }
 
@@ -48,8 +48,8 @@ export function findRepositoryClusters(repository: Repository): RepositoryCluste
   for (const gap of runs.flatMap(({ gaps }) => gaps)) {
     repository.reportGap(gap)
   }
-  // A wrapper chart has vCluster as a dependency. This finds the clusters of the wrapper charts that no run
-  // installs.
+  // A wrapper chart has vCluster as a dependency. A source ID identifies a file, a chart or a single object.
+  // The wrapper charts that a run has installed are skipped here.
   const installedSourceIds = new Set(runs.flatMap((run) => [...run.installedSourceIds]))
   const wrapperChartClusters = findClustersOfAllWrapperCharts(repository, installedSourceIds)
 
@@ -88,35 +88,42 @@ function detectLayout(runs: readonly EntryPointRun[]): RepositoryLayout {
 
 function isGitOpsRoot({ entryPoint, installedSourceIds, nestedInstallers }: EntryPointRun): boolean {
   // Both kinds are a Flux Kustomization that applies the folder which contains it.
-  const isFluxRoot = entryPoint.kind === 'flux-bootstrap' || entryPoint.kind === 'flux-self-applying'
+  if (entryPoint.kind === 'flux-bootstrap' || entryPoint.kind === 'flux-self-applying') return true
   const isAppOfApps = nestedInstallers.some(isArgoObject)
-  if (isFluxRoot || isAppOfApps) return true
-  const installsOwnSource = entryPoint.sourceIds.some((sourceId) => installedSourceIds.has(sourceId))
-  const createsInstallers = nestedInstallers.length > 0
-  return installsOwnSource && createsInstallers
+  if (isAppOfApps) return true
+  // Any other run is a root if it creates installers and also installs the files from which it started.
+  const installsOwnEntryPoint = entryPoint.sourceIds.some((sourceId) => installedSourceIds.has(sourceId))
+  return nestedInstallers.length > 0 && installsOwnEntryPoint
 }
 
-/** Checks whether a run is an Argo CD object that installs virtual clusters from files of this repository. */
-function isArgoInstallFromFolder({
-  initialObjects,
-  installedSourceIds,
-  installations,
-}: EntryPointRun): boolean {
-  return initialObjects.some(isArgoObject) && installedSourceIds.size > 0 && installations.length > 0
+function isArgoInstallFromFolder(run: EntryPointRun): boolean {
+  return installsClusterWithArgo(run) && installsRepositoryFiles(run)
+}
+
+function installsClusterWithArgo({ initialObjects, installations }: EntryPointRun): boolean {
+  return installations.length > 0 && initialObjects.some(isArgoObject)
+}
+
+function installsRepositoryFiles({ installedSourceIds }: EntryPointRun): boolean {
+  return installedSourceIds.size > 0
 }
 
 /**
- * Guesses whether anyone applies the entry point of a run. No other run installs that entry point, so it is
- * either applied by hand or unused.
+ * Guesses whether anyone applies the entry point of a run. Nothing in the repository installs that entry
+ * point. So we look at how the repository treats other objects of the same kind. If the repository installs
+ * them itself, this entry point was left out, and is unused. Otherwise, people apply such objects by hand.
  */
 function isProbablyInstalled(run: EntryPointRun, layout: RepositoryLayout): boolean {
   if (isGitOpsRoot(run)) return true
-  // An ApplicationSet is usually applied by hand, unless the repository installs other ApplicationSets.
-  if (!layout.installsApplicationSets && run.initialObjects.some(isApplicationSet)) return true
-  // If there is a GitOps root, it would install an Argo CD object that is in use.
-  if (run.initialObjects.some(isArgoObject)) return !layout.hasGitOpsRoot
-  // Other files and folders would be installed by a GitOps root or by an Argo CD object, if they were in use.
-  return !layout.installsOwnFolders
+
+  const areApplicationSetsAppliedByHand = !layout.installsApplicationSets
+  if (areApplicationSetsAppliedByHand && run.initialObjects.some(isApplicationSet)) return true
+
+  const areArgoObjectsAppliedByHand = !layout.hasGitOpsRoot
+  if (run.initialObjects.some(isArgoObject)) return areArgoObjectsAppliedByHand
+
+  const areFoldersAppliedByHand = !layout.installsOwnFolders
+  return areFoldersAppliedByHand
 }
 
 /**
@@ -126,16 +133,18 @@ function isProbablyInstalled(run: EntryPointRun, layout: RepositoryLayout): bool
  */
 function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster[] {
   const clusters: TracedCluster[] = []
-  const firstRunByApplication = new Map<TracedMap, EntryPointRun>()
+  const applicationsOfEarlierRuns = new Set<TracedMap>()
   for (const run of runs) {
+    const applicationsOfThisRun: TracedMap[] = []
     for (const installation of run.installations) {
       if (isInstalledByArgoOnly(installation, run)) {
         const application = installation.directInstaller
-        if (!firstRunByApplication.has(application)) firstRunByApplication.set(application, run)
-        if (firstRunByApplication.get(application) !== run) continue
+        if (applicationsOfEarlierRuns.has(application)) continue
+        applicationsOfThisRun.push(application)
       }
       clusters.push({ ...installation.cluster, comparisonKey: formatComparisonKey(installation, run) })
     }
+    for (const application of applicationsOfThisRun) applicationsOfEarlierRuns.add(application)
   }
   return clusters
 }
@@ -203,7 +212,5 @@ function listAppliedFiles(runs: readonly EntryPointRun[]): ReadonlySet<string> {
 
 function doesRunDefineInstallation(run: EntryPointRun): boolean {
   const startsAtFluxOrKustomize = run.entryPoint.kind !== 'plain-objects'
-  const installsOtherFiles = run.installedSourceIds.size > 0
-  const installsClusterWithArgo = run.installations.length > 0 && run.initialObjects.some(isArgoObject)
-  return startsAtFluxOrKustomize || installsOtherFiles || installsClusterWithArgo
+  return startsAtFluxOrKustomize || installsRepositoryFiles(run) || installsClusterWithArgo(run)
 }

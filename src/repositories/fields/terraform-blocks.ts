@@ -49,15 +49,26 @@ export function collectTerraformBlocks(
   allFiles: readonly NamedFile[],
 ): TerraformBlocks {
   const releaseFolder = readTerraformFolder(releaseFile, allFiles)
-  if (!call) {
-    const release = convertRelease(definition, releaseFile, releaseFolder.variables)
-    const provider = findProvider(releaseFolder, getProviderName(release, 'helm'), release)
-    return {
-      objects: provider ? [release, provider] : [release],
-      movedAddresses: releaseFolder.movedAddresses,
-    }
-  }
+  if (call) return collectBlocksWithCall(definition, releaseFile, releaseFolder, call, allFiles)
 
+  const release = convertRelease(definition, releaseFile, releaseFolder.variables)
+  const provider = findProvider(releaseFolder, getProviderName(release, 'helm'), release)
+  return {
+    objects: provider ? [release, provider] : [release],
+    movedAddresses: releaseFolder.movedAddresses,
+  }
+}
+
+/**
+ * With a call, the calling folder contributes too: the `module` block, variables, and perhaps the provider.
+ */
+function collectBlocksWithCall(
+  definition: TerraformDefinition,
+  releaseFile: NamedFile,
+  releaseFolder: TerraformFolder,
+  call: TerraformCall,
+  allFiles: readonly NamedFile[],
+): TerraformBlocks {
   const callingFolder = readTerraformFolder(call.file, allFiles)
   const variables = applyInputs(call.inputs, releaseFolder, callingFolder)
   const release = convertRelease(definition, releaseFile, variables)
@@ -117,11 +128,18 @@ function convertRelease(
 
 /**
  * Returns the arguments of a remote module that affect one release. The block can define several releases,
- * each as a map: `module "apps" { source = "…", shop = { chart = "vcluster" } }`.
+ * each as a map:
+ *
+ *     module "apps" {
+ *       source = "…"
+ *       values = […]
+ *       shop   = { chart = "vcluster" }
+ *       blog   = { chart = "wordpress" }
+ *     }
  */
 function buildRemoteModuleBody({ body, text, line: lineIndex }: TerraformDefinition): HclBody {
-  // `body` has the entries of this release's map, merged with those of the surrounding map. The surrounding
-  // map also contains the maps of all releases, which we leave out.
+  // For the release `shop`, `body` has the entries of its map (`chart`), and the keys next to that map
+  // (`source`, `values`, `shop` and `blog`). The maps `shop` and `blog` are not arguments of the release.
   const releaseArguments = Object.entries(body.attributes).filter(([, value]) => !isReleaseMap(value))
 
   // These arguments of the `module` block itself affect every release.
@@ -190,8 +208,7 @@ function getProviderName({ content }: InstallerObject, defaultName: string): str
 
 /**
  * Returns the `provider` block of this name; null if the folder has none.
- * @param referringBlock the release or call that uses the provider. The result records which argument of that
- *   block selects the provider.
+ * @param referringBlock the release or call that uses the provider
  */
 function findProvider(
   folder: TerraformFolder,
@@ -207,6 +224,7 @@ function findProvider(
     pairingKey: 'provider',
     fieldRoles: terraformFieldRoles.provider,
     content,
+    // This records which block selects the provider, and with which argument.
     referringField: { key: referringBlock.pairingKey, field: referringArgument },
   }
 }

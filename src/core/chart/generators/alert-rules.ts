@@ -27,8 +27,8 @@ export const defaultAlertLabels = 'release=kube-prometheus-stack'
 const labelsPath = ['metadata', 'labels']
 
 /**
- * Matches `{{- $backupPeriod := 86400`. The period is a variable of the template, so the parsed object lacks
- * it.
+ * Matches `{{- $backupPeriod := 86400`. The period is a variable of the template, so it must be read from the
+ * text of the manifest, and not from its parsed YAML.
  */
 const periodPattern = /(?<assignment>\{\{-?\s*\$backupPeriod\s*:=\s*)(?<seconds>\d+)/
 
@@ -49,8 +49,8 @@ const storeVariableLines = [
 
 /** The steps of a Helm pipeline that finds etcd's size limit in its environment variables and flags. */
 const sizeLimitPipeline = [
-  // The third item is the flags of embedded etcd. With deployed etcd, it is just `true`, which matches
-  // nothing.
+  // The third item is the flags of embedded etcd. With deployed etcd, these flags must be ignored, so the
+  // `or` yields just `true` instead.
   'list $pods.env $pods.extraArgs (or $deployed $store.etcd.embedded.extraArgs)',
   'toJson',
   'lower',

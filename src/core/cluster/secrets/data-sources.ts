@@ -45,14 +45,14 @@ export function findDatabaseConnectionSecrets(text: string): readonly SecretSpan
 }
 
 /**
- * Returns the secrets of a value in PostgreSQL's format, or of a list of URLs. Returns null for any other
- * value.
+ * Returns the secrets of a value in the format of PostgreSQL or of Go's MySQL driver, or of a list of URLs.
+ * Returns null for any other value.
  */
 function findSecretsByParsing(value: string): readonly SecretSpan[] | null {
   if (value.length > maxParsedLength) return null
   if (libpqPattern.test(value)) return findParameterSecrets(value, 'space-separated')
   const endpoints = value.split(endpointSeparatorPattern)
-  if (!endpoints.every(isCompleteUrl)) return null
+  if (!endpoints.every(isCompleteUrlOrMysqlAddress)) return null
   // `isWeb: false` treats every query parameter as a secret unless it is known to be harmless. That also
   // applies to `https://` here, because such a URL leads to etcd and not to a website.
   return findSecretsInEachListedUrl(value, (url) => findUrlSecrets(url, { isWeb: false }))
@@ -69,7 +69,7 @@ const leadingParameterPattern = /^[^:@?]*=/
 const clearHostPattern = /\.[a-z\d-]+(?::\d+)?$|:(?:5432|3306|2379)$|\)$/i
 
 /** Whether the text is a URL, or has Go's MySQL format, and does not stop in the middle of its login. */
-function isCompleteUrl(url: string): boolean {
+function isCompleteUrlOrMysqlAddress(url: string): boolean {
   const hostsAndPath = parseUrlHostsAndPath(url)
   if (!hostsAndPath) return false
   const scheme = readSchemeWithSlashes(url)

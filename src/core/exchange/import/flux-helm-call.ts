@@ -47,7 +47,7 @@ interface OrderedValuesReferences {
 
 const maxReleaseNameLength = 53
 const nameHashLength = 12
-/** The timeout that we recommend. The timeout of a HelmRelease is recorded only if it is longer. */
+/** The timeout that we recommend. The import keeps the timeout of a HelmRelease only if it is longer. */
 const recommendedTimeoutMinutes = 10
 const secondsPerMinute = 60
 /** Matches `"a"` or `'a'`. */
@@ -166,8 +166,9 @@ export function readFluxChart<Field extends ScalarField>(
  * Splits the items of `valuesFrom` into those to apply before and after the inline values (`spec.values`).
  *
  * Flux normally applies all items first, so the inline values win. The exception is an item with a
- * `targetPath`, which wins against the inline values. Such an item is moved only if the inline values would
- * overwrite it, because moving it also makes it win against later items. Source: fluxcd/pkg, chartutil.
+ * `targetPath`, which wins against the inline values. Such an item goes after the inline values only if they
+ * would overwrite it. Otherwise it keeps its position, so that later items can still overwrite it. Source:
+ * fluxcd/pkg, chartutil.
  */
 export function orderFluxValuesReferences(
   helmRelease: ObjectFieldReader,
