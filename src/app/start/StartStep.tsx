@@ -107,7 +107,7 @@ function OwnValuesAndSpecialPresets({
   // "Your own values" is chosen like a preset, so it has an ID too. That ID is null if the option is not
   // offered.
   const { chosenId, ownValuesOptionId } = usePresetSelection()
-  // For a new virtual cluster, this state belongs to the section of the special presets.
+  // The Start step has one stored open state, which this variant of the step uses for the special presets.
   const isOpen = useStartStepSectionOpen()
   const chosenPreset = specialPresets.find(({ id }) => id === chosenId)
   const summary = chosenPreset

@@ -16,7 +16,7 @@ import {
 
 // Compares the virtual clusters in the user's files with those that run in the host cluster. An upgrade must
 // start from the version that runs, and needs a healthy virtual cluster. Texts for users call the files
-// "Git".
+// "Git". To "assess" a cluster is to find its next safe upgrade, and whatever blocks it.
 //
 // We learn what runs from two sources:
 // - A "live dump" is saved output of kubectl or Helm among the user's files, such as the Secret of a release.
@@ -58,13 +58,17 @@ export async function compareWithRunningClusters(
     return mergedClusters.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
   }
 
-  // 2. Add the clusters that only the host facts have.
-  const allClusters = assignUniqueLabels([
-    ...(await reassessClustersWithVersionComment(mergedClusters, { ...options, runningClusters })),
-    ...(await assessClustersWithoutFiles(runningClusters, mergedClusters, options)),
-  ])
+  // 2. Replace versions that only a comment states with the versions in the host facts.
+  const reassessedClusters = await reassessClustersWithVersionComment(mergedClusters, {
+    ...options,
+    runningClusters,
+  })
 
-  // 3. Compare each cluster with the host facts.
+  // 3. Add the clusters that only the host facts have.
+  const clustersWithoutFiles = await assessClustersWithoutFiles(runningClusters, mergedClusters, options)
+  const allClusters = assignUniqueLabels([...reassessedClusters, ...clustersWithoutFiles])
+
+  // 4. Compare each cluster with the host facts.
   const wereFilesRead = clustersInFiles !== null
   return allClusters.map((cluster) => {
     if (isUnusedCopy(cluster, mergedClusters)) return cluster
@@ -89,9 +93,8 @@ export const describeRunningState = ({ runningHealth, driftDescription }: Assess
   [runningHealth?.text, driftDescription].filter(Boolean).join('; ') || null
 
 /**
- * Assesses a cluster again if only a comment in its values file states its version. Such a comment may be
- * outdated, so the version in the host facts overrides it. The first assessment may not have had the host
- * facts.
+ * Assesses each cluster again whose version comes from a comment in its values file. Such a comment may be
+ * outdated, so the assessment prefers the version in `options.runningClusters`.
  */
 function reassessClustersWithVersionComment(
   clusters: readonly AssessedCluster[],
@@ -116,6 +119,8 @@ function getCurrentHealth(
 }
 
 function isLiveDump({ importedRelease, tracedCluster }: AssessedCluster): boolean {
+  // Only a cluster from an evaluated repository has a `tracedCluster`. A live dump is imported as a single
+  // file.
   const isFromSingleFile = tracedCluster === null
   return isFromSingleFile && isLiveClusterOutput(importedRelease)
 }
@@ -153,26 +158,31 @@ function clearMissingInstaller(cluster: AssessedCluster): AssessedCluster {
   return hasNoInstaller(cluster) ? { ...cluster, isInstallerFound: null } : cluster
 }
 
-/** Merges each cluster of the files with its live dump, so that it is listed only once. */
+/**
+ * Merges each cluster of the files with its live dump, so that it is listed only once. Unused copies take no
+ * part in that, and move to the end of the list.
+ */
 async function mergeLiveDumps(
   clusters: readonly AssessedCluster[],
   options: AssessmentOptions,
 ): Promise<readonly AssessedCluster[]> {
   if (!clusters.some(isLiveDump)) return clusters
   const unusedCopies = clusters.filter((cluster) => isUnusedCopy(cluster, clusters))
-  const candidates = clusters.filter((cluster) => !unusedCopies.includes(cluster))
-  const clustersByName = groupItems(candidates, ({ name }) => name)
-  const keptClusters: AssessedCluster[] = []
-  for (const cluster of candidates) {
-    const counterpart = findCounterpart(cluster, clustersByName.get(cluster.name) ?? [])
+  const mergeableClusters = clusters.filter((cluster) => !unusedCopies.includes(cluster))
+  const clustersByName = groupItems(mergeableClusters, ({ name }) => name)
+  const mergedClusters: AssessedCluster[] = []
+  for (const cluster of mergeableClusters) {
+    const sameNamedClusters = clustersByName.get(cluster.name) ?? []
     if (isLiveDump(cluster)) {
+      const clusterInFiles = findCounterpart(cluster, sameNamedClusters)
       // A dump is listed only if no cluster of the files takes its place.
-      if (!counterpart) keptClusters.push(cluster)
+      if (!clusterInFiles) mergedClusters.push(cluster)
     } else {
-      keptClusters.push(await applyVersionOfDump(cluster, counterpart, options))
+      const liveDump = findCounterpart(cluster, sameNamedClusters)
+      mergedClusters.push(await applyVersionOfDump(cluster, liveDump, options))
     }
   }
-  return assignUniqueLabels([...keptClusters, ...unusedCopies])
+  return assignUniqueLabels([...mergedClusters, ...unusedCopies])
 }
 
 /**

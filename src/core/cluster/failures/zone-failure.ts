@@ -48,8 +48,8 @@ function countMaxPodsInOneZone({ placementRules, replicaCount }: SimulatedWorklo
 function computePodLimitPerZone({ kind, skew, minDomains }: PlacementRule, replicaCount: number): number {
   const isAntiAffinity = kind === 'apart'
   if (isAntiAffinity) return 1
-  // Each other zone has at most `skew` fewer pods than the fullest zone. Adding these missing pods would make
-  // all zones equally full.
+  // In the worst case, the fullest zone has `limit` pods, and each other zone has `limit - skew`. So
+  // `replicaCount = limit * minDomains - otherZoneCount * skew`, which is solved for `limit` here.
   const otherZoneCount = minDomains - 1
   const maxMissingPodCount = otherZoneCount * skew
   return Math.floor((replicaCount + maxMissingPodCount) / minDomains)

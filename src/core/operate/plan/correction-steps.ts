@@ -18,45 +18,49 @@ import { formatPlanEdit } from './upgrades.ts'
 // the cluster. A plan may pass through intermediate chart versions. Its last upgrade is the one to the new
 // values.
 //
-// A "version error" is an error that comes with the new chart version, and not with the user's edits.
+// Two kinds of problem are corrected:
+// - A "version error" is a finding that comes with the new chart version, and not with the user's edits.
+// - A "harmful effect" is something that the upgrade would do to the running cluster, such as losing data.
 
 export interface CorrectedValues {
   /** One step for each correction. */
   readonly correctionSteps: readonly PlanStep[]
-  /** The result of the last upgrade, once all corrections are made. */
+  /** The corrected new release, with the effects that the last upgrade still has. */
   readonly lastUpgrade: CorrectedRelease
   /** The version errors that no correction removes. */
   readonly remainingErrors: readonly Finding[]
 }
 
 /**
- * Corrects the new values in three ways:
- * 1. It updates an image tag that is pinned to the running version.
- * 2. It removes the version errors.
- * 3. It avoids each harmful effect of the upgrade that a setting can avoid.
+ * Corrects the new values, and returns a step of the plan for each correction.
  * @param precedingRelease the last intermediate version, or the running release if there is none
  */
 export function correctNewValues(input: PlanInput, precedingRelease: RenderedRelease): CorrectedValues {
   const { newRelease } = input
-  const renderNewChart = (overrides: JsonObject): RenderedRelease =>
-    renderWithOverrides(input, newRelease, overrides)
+
+  // 1. Update an image tag that is pinned to the running version.
+  const imageTagCorrections = findImageTagCorrections(input)
+
+  // 2. Remove the version errors.
   const versionErrorRuleIds = findVersionErrorRuleIds(input)
   const hasVersionErrors = versionErrorRuleIds.size > 0
   const isVersionError = ({ severity, rule }: Finding): boolean =>
     severity === 'error' && versionErrorRuleIds.has(rule)
+  const errorCorrections = hasVersionErrors ? findAutomaticCorrections(input, newRelease, isVersionError) : []
 
-  const versionCorrections = [...findImageTagCorrections(input)]
-  if (hasVersionErrors)
-    versionCorrections.push(...findAutomaticCorrections(input, newRelease, isVersionError))
-  const releaseForNewVersion = renderWithCorrections(input, versionCorrections)
-
-  const lastUpgrade = correctHarmfulEffects(precedingRelease, releaseForNewVersion, renderNewChart)
-  // `lastUpgrade.corrections` has only the corrections of harmful effects.
+  // 3. With those corrections made, avoid each harmful effect that a setting can avoid.
+  const partlyCorrectedRelease = renderWithCorrections(input, [...imageTagCorrections, ...errorCorrections])
+  const lastUpgrade = correctHarmfulEffects(
+    precedingRelease,
+    partlyCorrectedRelease,
+    (overrides: JsonObject) => renderWithOverrides(input, newRelease, overrides),
+  )
   const effectCorrections = lastUpgrade.corrections.map((correction) => ({
     ...correction,
     reason: summariseEffect(correction.effect.name),
   }))
-  const corrections = [...versionCorrections, ...effectCorrections]
+
+  const corrections = [...imageTagCorrections, ...errorCorrections, ...effectCorrections]
   return {
     correctionSteps: corrections.map((correction, index) => buildCorrectionStep(input, correction, index)),
     lastUpgrade,
@@ -132,8 +136,8 @@ export function buildMigrationSteps(
 }
 
 /**
- * Returns the step that asks the user to fix the errors in the new values by hand. The list is empty if the
- * corrections remove all errors, or if the plan already reports every invalid setting elsewhere.
+ * Returns the step that asks the user to fix the errors in the new values by hand, or an empty list if that
+ * step is not needed.
  */
 export function buildInvalidValuesSteps(
   uncorrectedUpgrade: { readonly from: RenderedRelease; readonly to: RenderedRelease },
@@ -145,15 +149,14 @@ export function buildInvalidValuesSteps(
     error.paths.some((path) => correctedPaths.some((correctedPath) => isPathPrefix(correctedPath, path)))
   const uncorrectedErrors = errors.filter((error) => !isCorrected(error))
   if (uncorrectedErrors.length === 0) return []
+  // An error can also show up as a harmful effect, such as a refused change of the store. The plan explains
+  // those effects elsewhere.
   if (areAllErrorsReportedAsEffects(uncorrectedUpgrade.from, uncorrectedUpgrade.to, errors)) return []
   const blocks = runbookBlock.list(uncorrectedErrors.map(({ message }) => message))
   return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
 }
 
-/**
- * Checks whether the setting of each error also causes a specific effect of the upgrade, such as a refused
- * store.
- */
+/** Checks whether the analysis of the upgrade has a specific effect for the setting of each error. */
 function areAllErrorsReportedAsEffects(
   from: RenderedRelease,
   to: RenderedRelease,
@@ -162,6 +165,7 @@ function areAllErrorsReportedAsEffects(
   // The first path of an error is its main setting.
   const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
   const { effects } = analyseUpgrade(from, to, invalidPaths)
-  // An invalid setting without a specific effect gets the general effect `value-invalid`.
-  return effects.every(({ name }) => name !== 'value-invalid')
+  // If the analysis has nothing specific to say about an invalid setting, it reports `value-invalid`.
+  const hasUnexplainedError = effects.some(({ name }) => name === 'value-invalid')
+  return !hasUnexplainedError
 }
