@@ -25,6 +25,7 @@ type MembershipWithVirtualNamespace = ClusterMembership & Pick<ObjectOfLine, 'vi
 
 /** A line with what surrounds it. */
 interface LineInContext {
+  /** The text of the line; empty if the line cannot report a fault, as in a values file. */
   readonly line: string
   readonly lineIndex: number
   /** The object that the line shows, if it is a row of a table. */
@@ -34,16 +35,6 @@ interface LineInContext {
   /** The command that printed the line. */
   readonly command: OutputSection['command']
 }
-
-/** How far above a line we look for the lines that explain it. */
-const maxLinesAbove = 20
-
-/** Matches the heading of Helm's schema errors, and the name of a chart on the next line. */
-const schemaErrorHeadingPattern = /following chart\(s\):\n[\w-]+:\n/
-/** Matches a chart such as `bitnami/redis`, but not `loft/vcluster`. */
-const otherChartPattern = /^[\w-]+\/(?!vcluster)[\w-]+$/
-/** The syncer, which copies objects to the host cluster, puts this into their names: `db-x-shop-x-dev`. */
-const syncedNameSeparator = '-x-'
 
 /**
  * Finds the object that a line is about. Sources, in order: the line itself, its table row, the described
@@ -58,22 +49,15 @@ export function findObjectOfLine(
     return { kind: 'release', role: 'other', isInsideVirtualCluster: false }
   const { describedObject, command } = output.findSection(lineIndex)
   const rowObject = output.rowObjectsByLine.get(lineIndex)
-  // This is empty for a line that cannot report a fault, such as a line of configuration.
-  const faultLine = output.faultCandidateLines[lineIndex] ?? ''
-  const context = {
-    line: faultLine,
-    lineIndex,
-    rowObject,
-    describedObject,
-    command,
-  }
+  const line = output.faultCandidateLines[lineIndex] ?? ''
+  const context = { line, lineIndex, rowObject, describedObject, command }
 
   const nameInMessage = findNameInMessage(context, output)
   const name = nameInMessage.name ?? rowObject?.name ?? describedObject?.name ?? findNameInCommand(context)
   const namespace = findHostNamespace(context, name, nameInMessage.namespace)
   const membership: MembershipWithVirtualNamespace =
-    findMembershipFromSurroundings(context, name, clusters) ??
-    findMembershipFromLine(context.line, { name, namespace }, output, clusters)
+    findMembershipFromSourceOfOutput(context, name, clusters) ??
+    findMembershipFromNamesAndWording(line, { name, namespace }, output, clusters)
   // An Argo CD Application is in another namespace than the release that it installs. We want the namespace
   // of the release.
   const releaseNamespace = describedObject?.installedRelease?.namespace
@@ -83,13 +67,20 @@ export function findObjectOfLine(
     namespace: releaseNamespace ?? namespace ?? membership.cluster?.namespace,
     isInsideVirtualCluster: isAboutVirtualClusterContent(context),
     node: rowObject?.node ?? describedObject?.node,
+    // This adds `role`, and possibly `cluster` and `virtualNamespace`.
     ...membership,
   }
 }
 
+/** How far above a line we look for the lines that explain it. */
+const maxLinesAbove = 20
+
 function listLinesUpTo(lineIndex: number, output: ParsedOutput): readonly string[] {
   return output.allLines.slice(Math.max(0, lineIndex - maxLinesAbove), lineIndex + 1)
 }
+
+/** Matches the heading of Helm's schema errors, and the name of a chart on the next line. */
+const schemaErrorHeadingPattern = /following chart\(s\):\n[\w-]+:\n/
 
 /**
  * Checks whether the line is a schema error of a chart other than vCluster. Helm prints the name of the chart
@@ -97,6 +88,7 @@ function listLinesUpTo(lineIndex: number, output: ParsedOutput): readonly string
  */
 function isSchemaErrorOfOtherChart(lineIndex: number, output: ParsedOutput): boolean {
   const textAbove = listLinesUpTo(lineIndex, output).join('\n')
+  // vCluster shows in the name of the chart, or in an error about its settings below `controlPlane`.
   return schemaErrorHeadingPattern.test(textAbove) && !/vcluster|controlPlane/i.test(textAbove)
 }
 
@@ -139,11 +131,12 @@ function findHostNamespace(
   if (namespaceInMessage !== undefined && !isDeniedByVirtualCluster) return namespaceInMessage
   if (isAboutVirtualClusterContent(context)) return undefined
 
-  const isLineAboutOtherObjectThanRow = rowObject !== undefined && rowObject.name !== name
-  // For example, an event in `kubectl describe pod` may be about a volume claim. The namespace of the
-  // described pod is then not used.
-  const describedNamespace = isLineAboutOtherObjectThanRow ? undefined : describedObject?.namespace
-  return rowObject?.namespace ?? describedNamespace ?? command?.namespace
+  if (rowObject?.namespace !== undefined) return rowObject.namespace
+  // A row can contain a message that names another object. Only the command can tell the namespace of that
+  // object.
+  const isOtherObjectNamedInRow = rowObject !== undefined && rowObject.name !== name
+  if (isOtherObjectNamedInRow) return command?.namespace
+  return describedObject?.namespace ?? command?.namespace
 }
 
 function isAboutVirtualClusterContent({ line, command }: LineInContext): boolean {
@@ -161,11 +154,14 @@ function inferKind({ line, rowObject, command }: LineInContext, name: string | u
   return isNamedByKubelet ? 'pod' : ''
 }
 
+/** Matches a chart such as `bitnami/redis`, but not `loft/vcluster`. */
+const otherChartPattern = /^[\w-]+\/(?!vcluster)[\w-]+$/
+
 /**
- * Finds the object's membership from what surrounds the line. Returns null if the surroundings do not show
- * it.
+ * Finds the object's membership from the description, table or command to which the line belongs. Returns
+ * null if none of them shows it.
  */
-function findMembershipFromSurroundings(
+function findMembershipFromSourceOfOutput(
   { line, rowObject, describedObject, command }: LineInContext,
   name: string | undefined,
   clusters: VirtualClusters,
@@ -201,6 +197,9 @@ function findMembershipFromSurroundings(
 const quotedObjectPattern =
   /\b(?:configmap|secret|persistentvolumeclaim|service)s? "(?<name>[a-z0-9.-]{1,253})"/i
 
+/** The syncer, which copies objects to the host cluster, puts this into their names: `db-x-shop-x-dev`. */
+const syncedNameSeparator = '-x-'
+
 /** Matches the syncer's failure to create an object. It creates only objects of tenants. */
 const syncerFailurePattern =
   /(?:\bSyncError\b|\spod-syncer\s|Error syncing to |"controller": "pod").{0,1000}(?:create object|is forbidden|is invalid|denied the request)/
@@ -209,7 +208,7 @@ const syncerFailurePattern =
  * Finds the object's membership from the line itself. It tries the object's name, then a synced name
  * (`…-x-…`) in the line, then the wording of the line.
  */
-function findMembershipFromLine(
+function findMembershipFromNamesAndWording(
   line: string,
   { name, namespace }: MentionedObjectName,
   output: ParsedOutput,
