@@ -56,7 +56,9 @@ export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.J
 
   // The first plan is that of the selected virtual cluster. The edit may affect other virtual clusters too.
   const otherPlans = fileChange?.clusterPlans.slice(1).map((clusterPlan) => clusterPlan.plan) ?? []
-  const areFilesEditedAutomatically = fileChange?.manualInstructions.length === 0
+  const areFilesEditedAutomatically = fileChange !== null && fileChange.manualInstructions.length === 0
+  // This panel is shown if the user has opened no files. If the commands can use the values file that the
+  // page generates, no files are needed. Otherwise the panel asks for them.
   const panelWithoutUserFiles = doCommandsUseGeneratedValues(config) ? (
     secretsPanel
   ) : (
@@ -124,7 +126,8 @@ function planSelectedCluster(
 function isUpgradeImpossible({ effects }: ChangeAnalysis, plan: Plan): boolean {
   const needsNewCluster = effects.some((effect) => findUpgradeWorkaround(effect) === 'new-cluster')
   if (!needsNewCluster) return false
-  if (plan.upgrades.length === 0) return true
+  const isPlanBlocked = plan.upgrades.length === 0
+  if (isPlanBlocked) return true
   // A step with `edits` tells the user to revert a setting. Such a plan upgrades, but not to the values that
   // the user wants.
   return plan.steps.some(({ edits }) => edits !== undefined)

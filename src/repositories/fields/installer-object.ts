@@ -122,7 +122,8 @@ interface FieldNode {
 /** Descends as far as the tables go, and yields the fields that are set. */
 function* walkLeaves(node: FieldNode): Generator<FieldNode> {
   if (isUnset(node.value)) return
-  const children = typeof node.roleSpec === 'object' ? listChildren(node, node.roleSpec) : null
+  const table = typeof node.roleSpec === 'object' ? node.roleSpec : null
+  const children = table ? listChildren(node, table) : null
   if (children === null) {
     yield node
     return
@@ -145,8 +146,8 @@ function resolveRole(
   if (typeof roleSpec === 'object') return 'unchecked'
   const fieldName = pathWithoutIndexes.at(-1) ?? ''
   const role = typeof roleSpec === 'function' ? roleSpec(value, fieldName) : roleSpec
-  // If the other files were not evaluated, a change has an unknown effect. The field then gets the role of a
-  // repository URL, `origin`.
+  // If the other files were not evaluated, a change has an unknown effect. The role `origin` says that a
+  // field points to content that we cannot see, as a repository URL does.
   if (role === 'folder-input') return definition.isWholeFolderEvaluated ? null : 'origin'
   return role === 'input' || role === 'harmless' ? null : role
 }
@@ -167,8 +168,8 @@ function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[
   })
   if (value.kind === 'map') return [...value.entries].map(([key, child]) => createChild(key, child))
   if (value.kind === 'list') {
-    // The table of a list applies to each of its items. A text item such as `Replace=true` gets no index,
-    // because the next call of this function adds its name, `Replace`, to the path.
+    // The table of a list applies to each of its items. A text item such as `Replace=true` gets no index. Its
+    // name, `Replace`, is added to the path instead, when the text is split into options.
     return value.items.map((item, index) => ({
       ...parent,
       value: item,

@@ -14,8 +14,12 @@ import { sortNewHostManifests } from '../set-ups/item-order.ts'
 // answer": the answer "deployed etcd" with the flag as its saved value. When the user chooses deployed etcd
 // again, the flag is restored.
 //
-// In the code, `writtenConfig` is what an answer gives by itself: etcd without the flag. `userConfig` also
-// has the user's own settings: etcd with the flag. The saved values are the difference between the two.
+// So a change has two steps:
+// 1. Write the new answer, and restore its saved values.
+// 2. Save the values of the old answer.
+//
+// In the code, a `writtenConfig` is what an answer gives by itself: etcd without the flag. A `userConfig`
+// also has the user's own settings: etcd with the flag. The saved values are the difference between the two.
 
 /** A switch from one answer to another that is about to happen. */
 interface AnswerChange {
@@ -41,7 +45,7 @@ export function changeAnswer(
 ): Config {
   const change = prepareAnswerChange(config, question, newAnswer, environment)
   if (change === null) return config
-  const newConfig = writeAndRestore(change)
+  const newConfig = switchToNewAnswer(change)
   return updateSavedAnswers(newConfig, change)
 }
 
@@ -62,7 +66,7 @@ export function prepareAnswerChange(
  * Writes the new answer and restores the values that were saved for it. If it was never saved, it inherits
  * values from other saved answers.
  */
-function writeAndRestore(change: AnswerChange): Config {
+function switchToNewAnswer(change: AnswerChange): Config {
   const { question, oldConfig, newAnswer, savedAnswers, environment } = change
   const writtenConfig = writeAnswer(oldConfig, question, newAnswer, environment)
   const savedAnswer = savedAnswers.find(({ answer }) => answer === newAnswer)
@@ -93,19 +97,21 @@ export function writeAnswer(
 }
 
 /**
- * Writes an answer only to see the result. The answer may change the answers to other questions too. Their
- * saved answers are then not refreshed, because that would multiply the cost.
+ * Writes an answer only to see the result.
+ *
+ * Some answers call `changeAnswer` for other questions. `skipsSavedAnswerUpdate` tells those nested calls not
+ * to refresh their saved answers, because that would multiply the cost.
  */
-function simulateAnswer(config: Config, answer: string, change: AnswerChange): Config {
+function simulateWriting(config: Config, answer: string, change: AnswerChange): Config {
   return writeAnswer(config, change.question, answer, { ...change.environment, skipsSavedAnswerUpdate: true })
 }
 
 /**
- * Simulates switching from the old config to a saved answer. Returns the config before and after the saved
- * values are restored.
+ * Simulates that the user returns from the old config to a saved answer. Returns the config without and with
+ * the saved values.
  */
-function simulateSavedAnswer(savedAnswer: SavedAnswer, change: AnswerChange) {
-  const writtenConfig = simulateAnswer(change.oldConfig, savedAnswer.answer, change)
+function simulateReturn(savedAnswer: SavedAnswer, change: AnswerChange) {
+  const writtenConfig = simulateWriting(change.oldConfig, savedAnswer.answer, change)
   const configsAroundWrite = { configBefore: change.oldConfig, configAfter: writtenConfig }
   const userConfig = restoreSavedValues(savedAnswer, configsAroundWrite, change.environment)
   return { writtenConfig, userConfig }
@@ -121,26 +127,26 @@ function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config
   let config = writtenConfig
   for (const savedAnswer of answersToInheritFrom) {
     const inheritedValues = findInheritedValues(savedAnswer, change)
-    // An inherited value must not replace an existing one. `restoreSavedValues` may replace only the values
-    // that differ between `configBefore` and `configAfter`, so both are the same config here.
-    config = restoreSavedValues(
-      inheritedValues,
-      { configBefore: config, configAfter: config },
-      change.environment,
-    )
+    // Restoring may overwrite a value that an answer has just written. An inherited value must not overwrite
+    // anything, so we say that nothing was written.
+    const nothingWritten = { configBefore: config, configAfter: config }
+    config = restoreSavedValues(inheritedValues, nothingWritten, change.environment)
   }
   return config
 }
 
 /**
- * Returns the values of a saved answer that would survive a switch from that answer to the new one. It
- * simulates the switch twice, without and with the saved values, and compares the results.
+ * Returns the values of a saved answer that would survive a direct switch from that answer to the new answer.
  */
 function findInheritedValues(savedAnswer: SavedAnswer, change: AnswerChange): SavedValues {
-  const beforeSwitch = simulateSavedAnswer(savedAnswer, change)
-  const writtenConfig = simulateAnswer(beforeSwitch.writtenConfig, change.newAnswer, change)
-  const userConfig = simulateAnswer(beforeSwitch.userConfig, change.newAnswer, change)
-  return findValuesToSave({ writtenConfig, userConfig }, change.environment)
+  // Go back to "Ingress", once without and once with the saved address.
+  const atSavedAnswer = simulateReturn(savedAnswer, change)
+  // Switch both configs to "Gateway". If they still differ in the address, the address has survived.
+  const atNewAnswer = {
+    writtenConfig: simulateWriting(atSavedAnswer.writtenConfig, change.newAnswer, change),
+    userConfig: simulateWriting(atSavedAnswer.userConfig, change.newAnswer, change),
+  }
+  return findValuesToSave(atNewAnswer, change.environment)
 }
 
 /**
@@ -166,28 +172,26 @@ export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Con
   return withSavedAnswers(forgetSavedSetUpValues(newConfig, question), question.id, answersToSave)
 }
 
-/**
- * Builds a saved answer. It simulates switching from `newConfig` back to `answer`, and saves the values in
- * which `userConfig` differs from the result.
- */
+/** Builds a saved answer, such that switching from `newConfig` back to `answer` will give `userConfig`. */
 function buildSavedAnswer(
   answer: string,
   { newConfig, userConfig }: { readonly newConfig: Config; readonly userConfig: Config },
   change: AnswerChange,
 ): SavedAnswer {
-  const writtenConfig = simulateAnswer(newConfig, answer, change)
+  const writtenConfig = simulateWriting(newConfig, answer, change)
   const savedValues = findValuesToSave({ writtenConfig, userConfig }, change.environment)
   return { choice: change.question.id, answer, ...savedValues }
 }
 
 /**
- * Builds a saved answer anew. Its values were saved for a switch from the old config, but the next switch
- * will start from `newConfig`. That switch should give the same result.
+ * Updates an answer that was saved earlier. For example, the user has gone from deployed etcd to SQLite, and
+ * now chooses an external database. The saved values of etcd were computed for a return from SQLite. They are
+ * computed again for a return from the external database.
  */
 function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
-  // `simulateAnswer` sets this flag, so that a simulation starts no further ones.
-  if (change.environment.skipsSavedAnswerUpdate) return savedAnswer
-  const { userConfig } = simulateSavedAnswer(savedAnswer, change)
+  const isNestedInSimulation = change.environment.skipsSavedAnswerUpdate
+  if (isNestedInSimulation) return savedAnswer
+  const { userConfig } = simulateReturn(savedAnswer, change)
   return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig }, change)
 }
 

@@ -22,7 +22,7 @@ import { listSavedAnswers, hasSavedValues } from './saved-answers.ts'
 
 /** What an action needs besides the config: access to the loaded charts, and an option for how it runs. */
 export interface ActionEnvironment {
-  readonly getCatalog: (chart: string) => Catalog
+  readonly getCatalog: (chartMinor: string) => Catalog
   /**
    * Renders the manifests. Returns none if the values cannot be rendered, or the templates are not loaded
    * yet.

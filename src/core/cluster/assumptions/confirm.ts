@@ -11,8 +11,8 @@ import { resolveInstaller, isConfirmed, buildDefaultInstaller } from './assume.t
 export function isInstallerAssumed(config: Config): boolean {
   if (isConfirmed(config, 'installer')) return false
   const hasRunningRelease = config.cluster.previous !== null
-  // A running release gets the default installer if its source names none, so only another installer is
-  // certain.
+  // If the files of a running release name no installer, the release gets the default installer. So the
+  // default installer may be only a guess, while any other installer is certain.
   return !hasRunningRelease || resolveInstaller(config).tool === defaultInstallerId
 }
 

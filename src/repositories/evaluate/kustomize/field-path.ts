@@ -30,9 +30,7 @@ interface ItemFilter {
 
 interface FieldChange {
   readonly change: (oldValue: TracedValue | undefined) => TracedValue
-  /**
-   * If this is set, missing fields are created, and get this location. If it is null, all fields must exist.
-   */
+  /** The file and line for the fields that must be created. Null means that no field may be created. */
   readonly newFieldLocation: FileLine | null
 }
 
@@ -118,7 +116,8 @@ function changeRecursively(
   const childKeys = listSelectedChildKeys(node, segment)
   if (childKeys.length > 0) return changeChildren(node, childKeys, remainingSegments, fieldChange)
 
-  // The segment selects nothing. That is fine for `*` on an existing node, and a filter can get a new item.
+  // The segment selects nothing. For `*` on an existing node, there is nothing to change. For a filter, a
+  // matching item is appended.
   if (segment === '*' && node !== undefined) return node
   const filter = parseFilter(segment)
   if (!filter) throw createMissingFieldError(fieldChange)

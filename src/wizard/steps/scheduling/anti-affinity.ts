@@ -97,7 +97,8 @@ export function defineAntiAffinityQuestion(options: AntiAffinityOptions): Questi
 export function readAntiAffinityAnswer(affinity: Json | undefined, appLabel: string): string | null {
   const position = findWizardTerm(affinity, appLabel)
   if (position) return position.strength
-  // With an empty affinity, etcd gets the chart default.
+  // With an empty affinity, etcd gets the chart default. Any other affinity is custom, because etcd has no
+  // answer "None".
   if (appLabel === etcdAppLabel) return hasAnyKey(asMap(affinity)) ? null : spreadPreferred
   const hasCustomAntiAffinity = isObject(asMap(affinity)['podAntiAffinity'])
   return hasCustomAntiAffinity ? null : noSpread
@@ -127,9 +128,9 @@ export function withEtcdAntiAffinity(affinity: Json | undefined, release: string
 
 function applyAnswerToAffinity(affinity: Json | undefined, podLabels: PodLabels, answer: string): JsonObject {
   if (answer === noSpread) return withoutWizardTerm(affinity, podLabels.app)
-  const isChartDefault = podLabels.app === etcdAppLabel && answer === spreadPreferred
+  const doesAnswerMatchChartDefault = podLabels.app === etcdAppLabel && answer === spreadPreferred
   // If the affinity has nothing but the wizard term, it is emptied, so that the chart default applies.
-  if (isChartDefault && !hasAnyKey(withoutWizardTerm(affinity, podLabels.app))) return {}
+  if (doesAnswerMatchChartDefault && !hasAnyKey(withoutWizardTerm(affinity, podLabels.app))) return {}
   return withWizardTerm(affinity, podLabels, answer as SpreadStrength)
 }
 
@@ -150,6 +151,7 @@ function withWizardTerm(
     const newTerms = terms.with(position.index, buildTerm(strength, podLabels, terms[position.index]))
     return { ...otherAffinities, podAntiAffinity: { ...termLists, [listKey]: newTerms } }
   }
+  // An existing wizard term is in the list of the other strength, so removing it does not change `terms`.
   const remainingLists = position ? withoutTerm(termLists, position) : termLists
   const newTerms = [...terms, buildTerm(strength, podLabels)]
   return { ...otherAffinities, podAntiAffinity: { ...remainingLists, [listKey]: newTerms } }

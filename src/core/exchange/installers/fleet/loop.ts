@@ -32,11 +32,6 @@ const releaseVariables = {
   version: requiredShellVariable('version'),
 }
 
-const firstStageReplicaCount = 1
-
-/** Matches the start of each line that is not empty. */
-const nonEmptyLineStartPattern = /^(?=.)/gm
-
 /** Returns `apply.sh` with the values files that it reads, and the step that runs it. */
 export function writeFleetScript(
   installerCommands: InstallerScriptCommands,
@@ -102,6 +97,7 @@ function buildValuesOptions(input: FleetInput): readonly ShellOption[] {
  * member.
  */
 function formatTwoStageInstall(installCommand: string, { chartVersion }: FleetInput): string {
+  const firstStageReplicaCount = 1
   const statefulSet = wordWithShellVariables('statefulset/$name')
   const printReplicas = formatInlineCommand(
     'kubectl get',
@@ -130,6 +126,9 @@ ${indentLines(waitForFirstMember)}
 fi
 apply`
 }
+
+/** Matches the start of each line that is not empty. */
+const nonEmptyLineStartPattern = /^(?=.)/gm
 
 function indentLines(text: string): string {
   return text.replaceAll(nonEmptyLineStartPattern, '  ')
