@@ -61,25 +61,6 @@ interface SurroundingReleases {
 
 type RenderOverrides = (overrides: JsonObject) => RenderedRelease
 
-const k3sPath: Path = ['controlPlane', 'distro', 'k3s']
-const etcdTagPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
-const imageTagPath = splitDottedPath('controlPlane.statefulSet.image.tag')
-const lastMinorConvertingK3s = '0.32'
-
-/**
- * Splits `v0.33.4-rc.1-fips@sha256:…` into the prefix `v`, the version `0.33.4-rc.1`, its minor version
- * `0.33` and the suffix `-fips`.
- */
-const imageTagPattern =
-  /^(?<prefix>v?)(?<version>(?<minor>\d+\.\d+)\.\d+(?:-(?:alpha|beta|rc)\.\d+)?)(?<suffix>[^@]*)/
-
-/** Matches the tags of etcd 3.0 to 3.5, such as `v3.5.21-0`. */
-const etcdBefore36Pattern = /^v?3\.[0-5]\./
-const etcd35VersionPattern = /3\.5\.\d+/
-
-/** etcd 3.6 requires a late 3.5 release first, and this is the one that we install. */
-const lateEtcd35Version = '3.5.25'
-
 /** Plans the upgrades that lead up to the final one, oldest first. */
 export function planIntermediateUpgrades(
   runningRelease: RenderedRelease,
@@ -126,6 +107,9 @@ export function combineEffectsOfUpgradePath(
   ])
 }
 
+const k3sPath: Path = ['controlPlane', 'distro', 'k3s']
+const lastMinorConvertingK3s = '0.32'
+
 /**
  * Migrates the running overrides to a later chart. For chart 0.32 or later, it also removes the k3s settings,
  * because 0.32 is the last chart that can convert k3s to k8s.
@@ -164,8 +148,9 @@ function listUpgradeDrafts(
   }
   const { runningChart, intermediateCharts } = charts.targetChart
   const minorDrafts = (intermediateCharts ?? []).map(createDraft)
-  const hasOfficialChart = runningChart && !runningChart.catalog.userChart
-  if (!hasOfficialChart) return minorDrafts
+  // We know the patch releases only of an official running chart, not of a chart package that the user has
+  // loaded.
+  if (!runningChart || runningChart.catalog.userChart) return minorDrafts
 
   // Two things may have to happen before the next minor version: updating etcd, and converting k3s to k8s.
   // Both are done with the latest patch of the running minor version.
@@ -251,6 +236,15 @@ function toCorrections(title: string, edit: Edit | null): readonly ValueCorrecti
   return edit ? [{ title, edits: [edit] }] : []
 }
 
+const imageTagPath = splitDottedPath('controlPlane.statefulSet.image.tag')
+
+/**
+ * Splits `v0.33.4-rc.1-fips@sha256:…` into the prefix `v`, the version `0.33.4-rc.1`, its minor version
+ * `0.33` and the suffix `-fips`.
+ */
+const imageTagPattern =
+  /^(?<prefix>v?)(?<version>(?<minor>\d+\.\d+)\.\d+(?:-(?:alpha|beta|rc)\.\d+)?)(?<suffix>[^@]*)/
+
 /**
  * Updates the tag of the vCluster image if the user has pinned it to the running chart version. The image
  * must match the chart, so for chart 0.34.7, `0.33.4-fips` becomes `0.34.7-fips`. A digest belongs to the old
@@ -279,6 +273,15 @@ export function correctPinnedImageTag(
   const newTag = `${prefix}${catalog.chartVersion}${suffix}`
   return toCorrections(t`Use the image of this chart`, { op: 'set', path: imageTagPath, value: newTag })
 }
+
+const etcdTagPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
+
+/** Matches the tags of etcd 3.0 to 3.5, such as `v3.5.21-0`. */
+const etcdBefore36Pattern = /^v?3\.[0-5]\./
+const etcd35VersionPattern = /3\.5\.\d+/
+
+/** etcd 3.6 requires a late 3.5 release first, and this is the one that we install. */
+const lateEtcd35Version = '3.5.25'
 
 /**
  * Deployed etcd stays on 3.5 if the target values keep it there. Otherwise, it gets a late 3.5 release right

@@ -11,12 +11,12 @@ import type { DownloadFormat } from './shared/target.ts'
 export interface InstallerSupport extends Omit<DownloadFormat, 'title'> {
   readonly traits: InstallerTraits
   /**
-   * The tool cannot read values from a second file or a Secret, so its whole file is private if the values
-   * contain a password.
+   * The installer cannot read values from a second file or a Secret, so its whole file is private if the
+   * values contain a password.
    */
   readonly keepsSecretsInMainFile?: true
   /**
-   * How the tool installs several virtual clusters with shared values; null if it installs only one at a
+   * How the installer installs several virtual clusters with shared values; null if it installs only one at a
    * time.
    */
   readonly fleetSupport: FleetSupport | null
@@ -25,6 +25,6 @@ export interface InstallerSupport extends Omit<DownloadFormat, 'title'> {
    * depends on other files, as with Flux.
    */
   readonly describeRemoval?: (installer: { readonly isProtected: boolean }) => string
-  /** How the tool upgrades, pauses and removes a release. */
+  /** How the installer upgrades, pauses and removes a release. */
   readonly operations: InstallerOperations
 }

@@ -70,7 +70,8 @@ export function restoreUnicodeBreaks(
     const valueStart = extendedText.length
     extendedText += escapedValue
     const valueEnd = extendedText.length
-    // With `fast`, js-yaml would copy the content without decoding its escapes.
+    // `fast` is a flag of js-yaml's events. If it stayed true, js-yaml would copy the content without
+    // decoding its escapes.
     return { ...event, valueStart, valueEnd, style: SCALAR_STYLE.DOUBLE_QUOTED, fast: false }
   })
   return { events: correctedEvents, source: extendedText }

@@ -54,6 +54,18 @@ interface MergeState {
 /** The `encryptedText` of a text that is absent from the repository. */
 const absentEncryptedText = ''
 
+/** Checks whether the text, or at least a part of it, was replaced by a placeholder. */
+function hasUnreadablePart(referencedText: TracedString): boolean {
+  return referencedText.encryptedText !== undefined
+}
+
+const singlePlaceholderPattern = /^\$\{[^}]*\}$/
+
+/** Checks whether the text is one placeholder and nothing else. */
+function isWhollyUnreadable(referencedText: TracedString): boolean {
+  return hasUnreadablePart(referencedText) && singlePlaceholderPattern.test(referencedText.value)
+}
+
 /** Returns the merged values, and lists the ConfigMaps and Secrets that we cannot read. */
 export function mergeHelmReleaseValues(
   release: TracedMap,
@@ -67,6 +79,8 @@ export function mergeHelmReleaseValues(
     gitOpsValuesFiles: [],
   }
   const inlineValues = getTracedMap(release, ['spec', 'values']) ?? createTracedMap(release.location)
+  // The inline values normally win, so the entries of `valuesFrom` come first. Only an entry with a
+  // `targetPath` wins against the inline values, and may have to come after them.
   const referenceOrder = orderFluxValuesReferences(
     createTracedFieldReader(release),
     toPlainJson(inlineValues),
@@ -90,10 +104,10 @@ function mergeReferences(
 ): void {
   for (const reference of references) {
     const referencedText = readReferencedText(reference, release, store)
-    // `hasValuesFromSecret` keeps secret values out of our output. That is not needed for a Secret that is
-    // replaced by a placeholder. All other Secrets count, even an optional one that is missing.
-    const isHiddenByPlaceholder = referencedText !== null && hasUnreadablePart(referencedText)
-    if (reference.kind === 'Secret' && !isHiddenByPlaceholder) state.hasValuesFromSecret = true
+    // `hasValuesFromSecret` makes our reports leave out values. It is set for every Secret, even a missing
+    // optional one. The exception is an unreadable Secret, for which a report shows only a placeholder.
+    const isUnreadable = referencedText !== null && hasUnreadablePart(referencedText)
+    if (reference.kind === 'Secret' && !isUnreadable) state.hasValuesFromSecret = true
     if (referencedText) mergeReferencedText(state, reference, referencedText, repository)
   }
 }
@@ -181,7 +195,9 @@ function setAtTargetPath(
   referencedText: TracedString,
   { targetPath, isLiteral }: { readonly targetPath: string; readonly isLiteral: boolean },
 ): TracedMap {
-  // `--set` splits a text at its commas, which would break a placeholder such as `${Secret db, key url}`.
+  // `--set` splits a text at its commas, which would break a placeholder such as `${Secret db, key url}`. The
+  // text itself is searched too, because a placeholder that a Flux variable has brought in can lack
+  // `encryptedText`.
   const containsPlaceholder =
     hasUnreadablePart(referencedText) || hasEncryptedPlaceholder(referencedText.value)
   const isTakenVerbatim = isLiteral || containsPlaceholder
@@ -195,15 +211,4 @@ function setAtTargetPath(
     values = setInTracedMap(values, pathSegments, tracedValue)
   }
   return values
-}
-
-function hasUnreadablePart(referencedText: TracedString): boolean {
-  return referencedText.encryptedText !== undefined
-}
-
-/** Matches a text that is one placeholder and nothing else. */
-const singlePlaceholderPattern = /^\$\{[^}]*\}$/
-
-function isWhollyUnreadable(referencedText: TracedString): boolean {
-  return hasUnreadablePart(referencedText) && singlePlaceholderPattern.test(referencedText.value)
 }
