@@ -20,8 +20,9 @@ import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
 // The frame around every form control: its label, help, licence tag and feedback. The feedback is the
 // control's error, its findings and its requirements for the host cluster.
 //
-// A field either has a row of the form to itself (`RowLayout`), or shares a row with other fields
-// (`CellLayout`). A shared row is part of a table, or is "inline", which means outside a table.
+// A field either has a row of the form to itself (`RowLayout`), or is a cell in a row that it shares with
+// other fields (`CellLayout`). Such a cell is either in a table, or "inline": side by side with other fields,
+// without a table.
 
 /** A valid text that is offered in place of an invalid one, such as `50Gi` for `50 GB`. */
 export interface SuggestedFix {
@@ -76,7 +77,7 @@ export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
   const findings = useFieldFindings(field.anchors)
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(field.path, catalog.minor)?.tier)
   const [isFocusInside, setFocusInside] = useState(false)
-  // The first anchor identifies the field.
+  // The page records the field that was focused last by the field's first anchor.
   const isLastFocusedField = useLastFocusedField(({ rowAnchor }) => rowAnchor === field.anchors[0])
   // A button that is removed while it has the focus causes no blur event, so `isFocusInside` can stay true.
   // `isLastFocusedField` corrects that as soon as another field gets the focus.
@@ -181,9 +182,9 @@ interface CellLayoutProps extends LayoutProps {
 
 /**
  * Lays out a field that shares its row. A cell has little room, so portals move some parts elsewhere:
- * - The feedback goes into `findingsContainer`, a full-width element below the row.
- * - In a table, the help of the focused field goes into `helpLine`, below the table.
- * - In a table, a text area goes into `findingsContainer` as a whole. Its cell only says "see below".
+ * - The feedback goes into a full-width element below the row.
+ * - In a table, the help of the focused field goes into an element below the table.
+ * - In a table, a whole text area goes into the element below the row. Its cell only says "see below".
  */
 function CellLayout(props: CellLayoutProps): React.JSX.Element {
   const { findingsContainer, isInline } = props.cell

@@ -56,7 +56,9 @@ export function findValuesFilesPerRelease(
   textsByFilePath: ReadonlyMap<string, string>,
   guessFiles: ValuesFileGuesser,
 ): readonly FilesByWrittenPath[] {
+  // A script installs with a command. Helmfile and Terraform install with a block.
   const isScript = parsedInstallation.kind === 'command'
+  // A path may be relative to the installer's file, or to the file that calls its Terraform module.
   const origin = { filePath: span.filePath, moduleCallerPath: moduleCallSpan?.filePath, isScript }
   // Start with one release that has no files yet.
   let filesPerRelease: readonly FilesByWrittenPath[] = [new Map()]

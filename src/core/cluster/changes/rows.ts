@@ -123,25 +123,32 @@ export function buildChangeRows(
     overrides: moves.reduce(applyMove, unmigratedOldRelease.overrides),
     effectiveValues: moves.reduce(applyMove, unmigratedOldRelease.effectiveValues),
   }
-  const isRejected = newRelease.helmRejections.length > 0
+  const rows = [...buildRowsWithEffects(oldRelease, newRelease, effects), ...moves.map(buildMigratedRow)]
+  return rows.toSorted((a, b) => effectGroups.indexOf(a.group) - effectGroups.indexOf(b.group))
+}
+
+/** Builds the rows of the changed settings and the version row, with all their explanations. */
+function buildRowsWithEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  effects: readonly ChangeEffect[],
+): readonly ChangedValueRow[] {
+  const isRejectedByHelm = newRelease.helmRejections.length > 0
   const hasHostCluster = !newRelease.deploymentMode
-  const losses = hasHostCluster && !isRejected ? listLostProtections(oldRelease, newRelease) : []
-  const appliesWithoutRestart = hasEffect(effects, 'no-restart')
-  const defaultGroup = appliesWithoutRestart ? 'at-once' : 'restarts'
-  const rows = groupEffectsPerSetting(oldRelease, newRelease, effects).map((setting) => {
+  const losses = hasHostCluster && !isRejectedByHelm ? listLostProtections(oldRelease, newRelease) : []
+  const defaultGroup = hasEffect(effects, 'no-restart') ? 'at-once' : 'restarts'
+  return groupEffectsPerSetting(oldRelease, newRelease, effects).map((setting) => {
     let row = buildRow(oldRelease, newRelease, setting, defaultGroup)
     row = addLoss(row, losses)
     row = addRestartNote(row, effects)
     const isVersionRow = !row.path
-    return isVersionRow && !isRejected ? addVersionNotes(row, oldRelease, newRelease, effects) : row
+    return isVersionRow && !isRejectedByHelm ? addVersionNotes(row, oldRelease, newRelease, effects) : row
   })
-  return [...rows, ...moves.map(buildMigratedRow)].toSorted(
-    (a, b) => effectGroups.indexOf(a.group) - effectGroups.indexOf(b.group),
-  )
 }
 
+/** The `name` of an effect is its ID. */
 function hasEffect(effects: readonly ChangeEffect[], ...effectIds: readonly EffectId[]): boolean {
-  return effects.some(({ name: effectId }) => effectIds.includes(effectId))
+  return effects.some(({ name }) => effectIds.includes(name))
 }
 
 /**
@@ -212,10 +219,12 @@ function groupEffectsPerSetting(
     if (effect === namespacePrunedEffect) addEntry(null, [effect])
     else addEntry(findCauseOfEffect(effect, oldRelease, newRelease, changedPaths) ?? fallbackPath, [effect])
   }
-  const pathsWithEffects = effectsToAssign.flatMap(({ paths }) => paths)
+  // Each effect lists the settings or sections that it concerns. A changed setting outside all of them gets
+  // an entry without effects.
+  const pathsOfEffects = effectsToAssign.flatMap(({ paths }) => paths)
   for (const path of changedPaths) {
-    const hasOwnEffect = pathsWithEffects.some((effectPath) => isPathPrefix(effectPath, path))
-    if (!hasOwnEffect) addEntry(path, [])
+    const isCoveredByEffect = pathsOfEffects.some((effectPath) => isPathPrefix(effectPath, path))
+    if (!isCoveredByEffect) addEntry(path, [])
   }
   if (isNewChart) addEntry(null, [])
   return [...entriesByPath.values()]
@@ -289,8 +298,8 @@ function addLoss(row: ChangedValueRow, losses: readonly LostProtection[]): Chang
 }
 
 /**
- * Adds a sentence about the restart to a refused change that the user can still make with manual steps. The
- * heading of the group `refused` does not mention a restart.
+ * Adds a sentence about the restart to a refused change that has manual steps as a workaround. The user would
+ * not expect a restart otherwise, because the heading of the group `refused` does not mention one.
  */
 function addRestartNote(row: ChangedValueRow, effects: readonly ChangeEffect[]): ChangedValueRow {
   const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
@@ -302,8 +311,8 @@ function addRestartNote(row: ChangedValueRow, effects: readonly ChangeEffect[]):
 }
 
 /**
- * Describes the restart that follows "orphaning": the user deletes a StatefulSet or Service by hand, but
- * leaves the pods running. Returns null if no effect asks for orphaning, or if nothing restarts.
+ * Describes the restart that follows the manual step of "orphaning": the user deletes a StatefulSet or
+ * Service, but leaves the pods running. Returns null if no effect asks for orphaning, or if nothing restarts.
  */
 export function describeRestartAfterOrphaning(effects: readonly ChangeEffect[]): string | null {
   const needsOrphaning = effects.some(
@@ -334,21 +343,25 @@ function addVersionNotes(
     ...describeEtcdChange(oldRelease, newRelease),
     ...describeApproximatedCharts(oldRelease, newRelease),
   ]
-  // A main explanation of something worse than a restart, such as a refusal, must stand alone. So the notes
-  // join the main explanation only in the group `restarts`.
+  // If the row explains something worse than a restart, such as a refusal, the notes must not distract from
+  // it.
   if (row.group !== 'restarts') return { ...row, furtherExplanations: [...row.furtherExplanations, ...notes] }
 
-  // A Kubernetes note names both versions. It replaces the general sentence about a new minor version.
-  const isRedundant = (sentence: string): boolean =>
-    kubernetesNotes.length > 0 && sentence === summariseEffect('kubernetes-minor')
-  const hasExplanation = row.explanation !== ''
-  const openingSentences = hasExplanation
-    ? [row.explanation].filter((sentence) => !isRedundant(sentence))
-    : describePlainRestart(oldRelease, newRelease, effects)
+  // The general sentence about a new Kubernetes minor is dropped if a note names the exact versions.
+  const dropGeneralSentence = (sentences: readonly string[]): readonly string[] =>
+    kubernetesNotes.length === 0
+      ? sentences
+      : sentences.filter((sentence) => sentence !== summariseEffect('kubernetes-minor'))
+
+  // The row's `explanation` describes the restart first, and then continues with the notes.
+  const restartSentences =
+    row.explanation === ''
+      ? describePlainRestart(oldRelease, newRelease, effects)
+      : dropGeneralSentence([row.explanation])
   return {
     ...row,
-    explanation: [...openingSentences, ...notes].join(' '),
-    furtherExplanations: row.furtherExplanations.filter((sentence) => !isRedundant(sentence)),
+    explanation: [...restartSentences, ...notes].join(' '),
+    furtherExplanations: dropGeneralSentence(row.furtherExplanations),
   }
 }
 

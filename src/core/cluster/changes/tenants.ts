@@ -9,8 +9,8 @@ import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './r
 // Lists what a change of sync settings, policies or integrations does to the objects that tenants already
 // have in a running virtual cluster.
 //
-// An effect lists the settings that the user can revert to avoid it. If none of these settings has changed,
-// the user must revert the whole section at its `fallbackSectionPath`.
+// `createEffect` takes the ID of an effect, and the settings that the user can revert to avoid the effect.
+// Its option `fallbackSectionPath` is the section to revert if none of these settings has changed.
 
 /** An effect that editing certain sections of the values can have. */
 interface SectionEffect {
@@ -40,7 +40,7 @@ const sectionEffects: readonly SectionEffect[] = [
       'runtimeClasses',
       'priorityClasses',
     ]),
-    isTriggered: areClassesNewlyLimited,
+    isTriggered: isClassSyncStartedOrNarrowed,
   },
   // New volume claims that name a storage class of the host cluster stay Pending.
   { effectId: 'claims-pending', sections: ['sync.toHost.storageClasses'], isTriggered: isTurnedOn },
@@ -178,7 +178,7 @@ function listRenderedSpecs({ manifests }: RenderedRelease, kind: string): readon
  * Checks whether the sync of a kind of class, such as storage classes, is turned on or now selects fewer
  * classes.
  */
-function areClassesNewlyLimited(
+function isClassSyncStartedOrNarrowed(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
   section: string,

@@ -62,7 +62,10 @@ const apiVersionPatternsByProduct: Readonly<Record<Product, RegExp>> = {
   'cluster-api': /^(?:infrastructure|controlplane)\.cluster\.x-k8s\.io\//,
 }
 
-/** vCluster Platform copies the template of an instance to this path, and fills in the parameters. */
+/**
+ * vCluster Platform copies the template of a VirtualClusterInstance to this path, and fills in its
+ * parameters.
+ */
 const statusHelmReleasePath: Path = ['status', 'virtualCluster', 'helmRelease']
 
 /** Matches the namespace of a project in vCluster Platform: `p-team` or `loft-p-team`. */
@@ -130,7 +133,8 @@ function selectHelmRelease(
   const hasCopyInStatus = isObject(getAtPath(resource, statusHelmReleasePath))
   if (hasCopyInStatus) return readHelmReleaseAtPath(resource, statusHelmReleasePath, { versionIndex: null })
 
-  // The status has no copy of the template yet. We read the template itself, and treat it as that copy.
+  // The status has no copy of the template yet, so we read the template itself. The returned path is the
+  // place where the copy will be.
   const { helmRelease, values, notes, usedObjects } = readReferencedTemplate(resource, allObjects)
   return { content: helmRelease, path: statusHelmReleasePath, templateValues: values, notes, usedObjects }
 }
@@ -207,8 +211,8 @@ function listStrayValueNotes(
   valuesField: 'values' | 'valuesObject',
 ): readonly ImportNote[] {
   const parentPath = helmReleasePath.slice(0, -1)
-  // `validFields` lists only the fields that look like Helm values, but belong in that map. An empty `values`
-  // may stand next to `valuesObject`, so `values` is always valid.
+  // `validFields` are the fields that belong in a map, although they look like Helm values. `values` is valid
+  // even if `valuesObject` is used, because an empty `values` may stand next to it.
   const mapsToCheck = [
     { mapPath: parentPath, validFields: ['helmRelease', 'parameters'] },
     { mapPath: helmReleasePath, validFields: ['values', valuesField] },
