@@ -32,7 +32,10 @@ const objectNamePattern =
  */
 const likelyValuePattern = /(?<=")[^"\s]+(?=")|(?<=:)[^\s:@/]+(?=@)|(?<![\w.])\d{5,}(?!\w)/g
 
+/** Matches a key that has only letters, such as `severity`. */
 const fieldNamePattern = /^[a-z]+$/i
+
+// These patterns split the path of a file into names.
 const fileExtensionPattern = /\.\w+$/
 const folderSeparatorPattern = /[/\\]/
 const folderSeparatorOrExtensionPattern = /[/\\]|\.\w+$/
@@ -43,7 +46,7 @@ export class KnownSecrets {
   readonly #pendingInputs = new Set<SearchableInput>()
   /** A file is read again for each of its releases, but is searched only once. */
   readonly #searchedInputs = new Set<SearchableInput>()
-  /** The texts of the deferred files, by the last word of their file name. */
+  /** The texts of the deferred files, by the last word of their file name: `db` for `apps/shop-db.yaml`. */
   readonly #deferredTextsByWord = new Map<string, string[]>()
   /**
    * The names of files and objects. They must stay readable in the output, so a secret that equals such a

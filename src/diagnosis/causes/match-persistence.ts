@@ -70,6 +70,7 @@ export function keepRelevantMatches(
   const backupFaultLineIndices = new Set(
     matches.filter(isBackupFault).flatMap(({ lineIndices }) => lineIndices),
   )
+  // A harmless symptom with an `escalation` can still become a fault, so it is not always harmless.
   const alwaysHarmlessPatterns = symptoms
     .filter(({ rankedAs, escalation }) => rankedAs === 'harmless' && !escalation)
     .flatMap(({ patterns }) => patterns)

@@ -30,8 +30,8 @@ export type ListFromValues<CheckOrStep> = (
  */
 export interface InstallContributions {
   /**
-   * Lists what the host cluster must have. The instructions verify each object, or create it first if the
-   * check comes with commands that are always needed.
+   * Lists what the host cluster must have. The instructions verify each object. If a check has a
+   * `preparation`, which are commands that create the object, the instructions start with those commands.
    */
   readonly listHostChecks?: ListFromValues<HostCheck>
   readonly listPostInstallSteps?: ListFromValues<PostInstallStep>

@@ -10,8 +10,9 @@ import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 const azureCloneAddressPattern = /^(?<organisation>[\w.-]+)@[\w.-]+\/\k<organisation>\/[\w./%-]*$/
 
 /**
- * Finds the secrets in the login and in the query of one URL. With `isWeb`, a query parameter counts only if
- * its name or its shape marks it as a secret. Otherwise, it counts unless it is known to be harmless.
+ * Finds the secrets in the login and in the query of one URL. In a web address (`isWeb`), a query parameter
+ * is a secret only if its name or its shape says so. In any other URL, every parameter is a secret unless it
+ * is known to be harmless.
  */
 export function findUrlSecrets(url: string, { isWeb = isWebAddress(url) } = {}): SecretSpan[] {
   const scheme = readSchemeWithSlashes(url)
@@ -98,7 +99,7 @@ function findLoginSecret(scheme: string, login: string): SecretSpan[] {
   // The structure is read from the masked login, so that the colon in `${PORT:-5432}` does not count. Whether
   // a part is a secret depends on its real text, which has the same offsets.
   const maskedLogin = maskVariablesKeepingLength(login)
-  if (isHostInsteadOfLogin(scheme, maskedLogin)) return []
+  if (isAtSignAfterHost(scheme, maskedLogin)) return []
 
   const colonIndex = maskedLogin.indexOf(':')
   const hasColon = colonIndex >= 0
@@ -143,7 +144,7 @@ const schemeAlwaysWithLoginPattern = /^(?:nats|tls|redis)/i
 /**
  * Checks whether the `@` comes after the host, as in `https://example.com/app@v1`, so that there is no login.
  */
-function isHostInsteadOfLogin(scheme: string, beforeAtSign: string): boolean {
+function isAtSignAfterHost(scheme: string, beforeAtSign: string): boolean {
   if (scheme === '' || schemeAlwaysWithLoginPattern.test(scheme)) return false
   return hostBeforePathPattern.test(beforeAtSign) || hostBeforeSpacePattern.test(beforeAtSign)
 }
@@ -156,6 +157,7 @@ const schemeOfUserNamesPattern = /postgres|mysql|maria|mongo|ssh|ftp|amqp/i
 
 function isCertainlyUserName(scheme: string, name: string): boolean {
   const doesSchemeHaveUsers = scheme === '' || schemeOfUserNamesPattern.test(scheme)
+  // With the other schemes, only the conventional user `git` is certainly no token.
   return doesSchemeHaveUsers ? userNamePattern.test(name) : name === 'git'
 }
 

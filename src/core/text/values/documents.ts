@@ -11,12 +11,13 @@ const preambleLinePattern = /^\s*(?:#|$)|^%/
  * Returns the first document of a YAML stream; positions in the returned text are the same as in the stream.
  */
 export function extractFirstDocument(text: string): string {
-  let hasStarted = false
+  let hasSeenOpeningMarker = false
   for (const marker of text.matchAll(startOrEndMarkerPattern)) {
     const textBefore = text.slice(0, marker.index)
-    const opensFirstDocument = marker[0] === '---' && !hasStarted && isPreamble(textBefore)
+    const opensFirstDocument = marker[0] === '---' && !hasSeenOpeningMarker && isPreamble(textBefore)
+    // Every other marker ends the first document.
     if (!opensFirstDocument) return textBefore
-    hasStarted = true
+    hasSeenOpeningMarker = true
   }
   return text
 }
@@ -34,7 +35,8 @@ export interface SourceDocument {
 
 /**
  * Splits a stream at each `---`, and returns the documents that contain more than comments and directives. It
- * stops after `maxCount` + 1 of them, so that the caller can tell that the limit is exceeded.
+ * stops soon after it has more than `maxCount` of them, so that the caller can tell that the limit is
+ * exceeded.
  */
 export function splitDocuments(text: string, maxCount = Infinity): readonly SourceDocument[] {
   const documents: SourceDocument[] = []

@@ -86,7 +86,8 @@ function isMountOnlyForFile(
   if (!providesFile) return false
 
   // The mount serves something else if another setting of the control plane mentions its path. To find out,
-  // remove the mounts, the volumes and the related flags, and search the rest as one text.
+  // remove the mounts and the volumes as whole lists, and the related flags as single items. Then search the
+  // rest as one text.
   const otherValues = withoutOwnedValues(values, {
     ownedPaths: [mountsPath, volumesPath],
     ownsItemByListPath: { [apiServerArgsPath]: isRelatedFlag },
