@@ -36,6 +36,7 @@ export function SecretMarkToggles({ path }: { readonly path: Path }): React.JSX.
   const rowsWithSavedMark = savedMarks
     .filter((mark) => isSameJson(mark.path, path))
     .map((mark) => ({ mark, isSaved: true }))
+  // A marked text is no longer found as a secret, so no text gets two rows.
   const findSecrets = getSecretFinder(config)
   const rowsWithSecret = findSecrets(path).map((secretText) => ({
     mark: { ...markTemplate, part: secretText },

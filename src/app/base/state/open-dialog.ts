@@ -24,6 +24,7 @@ type DialogRequest =
   // This dialog asks for facts about the host cluster.
   | { readonly name: 'host' }
   | { readonly name: 'import-running-clusters' }
+  // `isCopied` tells whether the share link has reached the clipboard.
   | { readonly name: 'share'; readonly isCopied: Promise<boolean> }
   | { readonly name: 'chart'; readonly differences: ChartDifferences }
   | SaveDialogRequest

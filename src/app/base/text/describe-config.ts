@@ -32,16 +32,14 @@ export function isSameConfig(first: Config, second: Config): boolean {
 }
 
 function toComparableJson(config: Config): Json {
+  // `aside` holds earlier answers, to restore the user's values if an answer is selected again.
   const earlierAnswers = config.aside
   const answersWithUserEdits = earlierAnswers.filter(hasUserEditsToRestore)
   // The cast is safe, because a config is plain JSON.
   return { ...config, aside: answersWithUserEdits } as unknown as Json
 }
 
-/**
- * The config remembers earlier answers, to restore the user's values if an answer is selected again. An
- * answer whose values the user never edited has nothing to restore.
- */
+/** An answer whose values the user never edited has nothing to restore. */
 function hasUserEditsToRestore(earlierAnswer: Config['aside'][number]): boolean {
   const { plain: valuesWrittenByAnswer, wanted: userValues } = earlierAnswer
   return !isSameJson(valuesWrittenByAnswer, userValues)

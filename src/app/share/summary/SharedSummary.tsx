@@ -139,7 +139,7 @@ function WorstEffect({ view: { runningChanges } }: { readonly view: DerivedView 
   const isHarmful = mustBeReverted || isRejectedByHelmOrKubernetes
   // If the link leaves values out, a mild effect may not be the worst one, and naming it would mislead.
   if (hasMissingValues && !isHarmful) return null
-  // A change has no explanation if it only causes a restart. The title of the effect is shown then.
+  // `explanation` is empty for a change that only causes a restart. The title of the effect is shown then.
   const text = worstChange.explanation || runningChanges.describeWorstEffect().title
   return (
     <p>

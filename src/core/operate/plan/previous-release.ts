@@ -23,17 +23,18 @@ import { summariseEffect } from '../../cluster/changes/effect.ts'
 // Writes the instructions to return to the previous state after a failed upgrade. A state is a chart version
 // with its values. Both a rollback and a restore need these instructions.
 //
-// A plan may have several upgrades, and cannot know which one will fail. So the commands are written for one
-// upgrade, with the shell variables VERSION and VALUES for the chart version and the values file. The user
-// sets these variables to the state before the upgrade that failed.
+// A plan may have several upgrades, and cannot know which one will fail. So the commands use the shell
+// variables VERSION and VALUES for the chart version and the values file. The user sets these variables to
+// the state before the upgrade that failed. The rest of a command is taken from one "model upgrade", which
+// can be any of the upgrades.
 
 /** How the user undoes the change in their own files. */
 export interface FileUndoInstructions {
   /** A sentence, such as "Revert the commit of the upgrade". */
   readonly undoSentence: string
   /**
-   * If the plan has edited the files with Git patches, the commands that reverse those patches. These
-   * commands replace `undoSentence`.
+   * Commands that replace `undoSentence`, by reversing the plan's Git patches. Null if the plan has no
+   * patches, or if the user had to make a change by hand.
    */
   readonly reversePatchBlocks: readonly RunbookBlock[] | null
 }
@@ -45,7 +46,7 @@ interface ApplyPreviousOptions extends FileUndoInstructions {
 
 interface InstallerCommandOptions {
   readonly upgrades: readonly PlannedUpgrade[]
-  readonly firstUpgrade: PlannedUpgrade
+  readonly modelUpgrade: PlannedUpgrade
   readonly valuesFile: ShellWord
 }
 
@@ -57,16 +58,14 @@ export function buildApplyPreviousBlocks(
 ): readonly RunbookBlock[] {
   const [firstUpgrade] = upgrades
   if (!firstUpgrade) return []
-  // The user gets the previous values back in one of three ways:
-  // 1. The plan has edited the user's files with Git patches, and `reversePatchBlocks` undo the patches.
-  // 2. The command takes a values file, and the user sets VALUES to the previous file.
-  // 3. Otherwise, the user undoes the change by hand, as `undoSentence` says.
-  const usesGitPatches = input.patchesByUpgradeId !== undefined
-  const usesValuesVariable = !usesGitPatches && doesCommandTakeValuesFile(input)
-  const mustUndoByHand = reversePatchBlocks === null && !usesValuesVariable
+  // If the plan has left the user's values files as they were, VALUES only has to name the previous file.
+  const editsFilesInPlace = input.patchesByUpgradeId !== undefined
+  const usesValuesVariable = !editsFilesInPlace && doesCommandTakeValuesFile(input)
+  // Otherwise, a file must be changed back: by reversing the patches if that is possible, or else by hand.
+  const mustUndoByHand = !usesValuesVariable && reversePatchBlocks === null
 
   const valuesFile = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
-  const commandBlocks = buildInstallerCommands(input, { upgrades, firstUpgrade, valuesFile })
+  const commandBlocks = buildInstallerCommands(input, { upgrades, modelUpgrade: firstUpgrade, valuesFile })
   const versionsSentence = describePreviousVersions(upgrades)
   const blocks = [
     ...(reversePatchBlocks ?? []),
@@ -80,15 +79,12 @@ export function buildApplyPreviousBlocks(
   return [...blocks, ...commandBlocks]
 }
 
-/**
- * Writes the commands that undo the first upgrade. The shell variables make them work for the later upgrades
- * too.
- */
+/** Writes the commands with which the installer applies the previous state. */
 function buildInstallerCommands(
   input: PlanInput,
-  { upgrades, firstUpgrade, valuesFile }: InstallerCommandOptions,
+  { upgrades, modelUpgrade, valuesFile }: InstallerCommandOptions,
 ): readonly RunbookBlock[] {
-  const { from: previousState, to: failedState } = firstUpgrade
+  const { from: previousState, to: failedState } = modelUpgrade
   const chartVersionVariable = findVersionVariable(upgrades)
   // Standalone and Docker have no host cluster, and therefore no runbook context.
   const previousContext = findRunbookContextOfRelease(input, previousState)
@@ -128,10 +124,9 @@ export function buildPreviousVersionCheck(
   upgrades: readonly PlannedUpgrade[],
   { shouldWaitForPods }: { readonly shouldWaitForPods: boolean },
 ): readonly RunbookBlock[] {
-  // Any upgrade can serve as the model for the commands, because VERSION stands for the chart version.
-  const lastUpgrade = upgrades.at(-1)
-  if (!lastUpgrade) return []
-  const { from: previousState, to: failedState } = lastUpgrade
+  const modelUpgrade = upgrades.at(-1)
+  if (!modelUpgrade) return []
+  const { from: previousState, to: failedState } = modelUpgrade
   const previousContext = findRunbookContextOfRelease(input, previousState)
   if (!previousContext) return []
   const waitCommands = shouldWaitForPods ? buildRolloutWaits(previousContext) : []
@@ -139,12 +134,11 @@ export function buildPreviousVersionCheck(
   const mayReturnToLegacyChart = upgrades.some((upgrade) => startsFromLegacyChart(input, upgrade))
   if (mayReturnToLegacyChart) return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
 
-  // The evidence is what proves the deployment: the chart version, else the Kubernetes version, else the age
-  // of the pods. With several upgrades, we do not know which one is undone, so only the chart version is
-  // checked.
+  // The "evidence" says what the commands check. With several upgrades, it is empty, and they check the chart
+  // version. With one upgrade, it has one field, which depends on what changes: the chart version, the
+  // Kubernetes version, or only the values. The field for the last case is `shouldCheckPodAge`.
   const evidence = upgrades.length === 1 ? chooseDeploymentEvidence(failedState, previousState) : {}
-  // The field `shouldCheckPodAge` is present, as true or false, only if neither version changes.
-  const changesOnlyValues = evidence.shouldCheckPodAge !== undefined
+  const changesOnlyValues = 'shouldCheckPodAge' in evidence
   const expectedResult = changesOnlyValues
     ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
     : t`You should see the previous version, and no error. Otherwise, stop.`
@@ -157,13 +151,12 @@ export function buildPreviousVersionCheck(
   return buildVersionCheckBlocks(deploymentGoal, waitCommands, expectedResult)
 }
 
-/**
- * Checks whether an upgrade starts from a chart before 0.20. If such a chart is running, the plan begins with
- * an extra upgrade that converts the values to the current format. Despite its name, `input.runningRelease`
- * is then the state after that conversion.
- */
+/** Checks whether an upgrade is the one that leaves a chart before 0.20 and converts the values. */
 function startsFromLegacyChart(input: PlanInput, upgrade: PlannedUpgrade): boolean {
-  return input.hasLegacyValuesFormat === true && upgrade.to === input.runningRelease
+  if (input.hasLegacyValuesFormat !== true) return false
+  // A legacy chart cannot be rendered, so `runningRelease` holds the converted values instead.
+  const convertedState = input.runningRelease
+  return upgrade.to === convertedState
 }
 
 export function hasSeveralPreviousVersions(upgrades: readonly PlannedUpgrade[]): boolean {
