@@ -94,25 +94,29 @@ function resolveCommandPlaceholders(
   likelyCluster: VirtualCluster | null,
   evidence: ParsedOutput,
 ): PlaceholderValues {
-  // A guessed cluster is not used for a pod. The pod may be in another namespace, and a command with the
-  // namespace of that cluster would not find it.
-  const isClusterGuessed = !subject.cluster
-  const cluster = isClusterGuessed && isSubjectPod(subject, likelyCluster) ? null : likelyCluster
+  const cluster = findClusterForCommands(subject, likelyCluster)
   // The commands run on the host cluster. There, everything inside a virtual cluster is in the namespace of
-  // that virtual cluster.
-  if (subject.isInsideVirtualCluster) {
-    return resolvePlaceholderValues({ subject, cluster, namespace: likelyCluster?.namespace })
-  }
-  const namespace = subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence)
+  // that virtual cluster. Even a guess is better than the subject's own namespace, which exists only inside.
+  const namespace = subject.isInsideVirtualCluster
+    ? likelyCluster?.namespace
+    : (subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence))
   return resolvePlaceholderValues({ subject, cluster, namespace })
 }
 
-/** Checks whether the subject is a pod, even if its `kind` is unknown. */
-function isSubjectPod(subject: ObjectOfLine, cluster: VirtualCluster | null): boolean {
-  // `resolvePlaceholderValues` recognises pods by their names too. It sets `POD` to the name of the subject
-  // only if the subject is a pod.
-  const { POD: podName } = resolvePlaceholderValues({ subject, cluster, namespace: undefined })
-  return subject.name === podName
+/**
+ * Returns the likely cluster, unless it is only a guess and the subject is a pod. A wrong guess would make
+ * `kubectl describe pod` look in the wrong namespace.
+ */
+function findClusterForCommands(
+  subject: ObjectOfLine,
+  likelyCluster: VirtualCluster | null,
+): VirtualCluster | null {
+  const isGuess = !subject.cluster
+  if (!isGuess) return likelyCluster
+  // The `kind` of a pod can be unknown. `$POD` is reliable, because it also recognises a pod by its name.
+  const { POD } = resolvePlaceholderValues({ subject, cluster: likelyCluster, namespace: undefined })
+  const isSubjectPod = subject.name === POD
+  return isSubjectPod ? null : likelyCluster
 }
 
 /** Returns the namespace that the commands in the pasted text have looked into, if it is only one. */
@@ -175,7 +179,8 @@ function listTemplatesForSubject(
       followUpTemplates.events,
     ]
   }
-  // Without the name of the release, its description cannot be relied on to show the claim.
+  // Usually, we describe the whole release, including its volume claims. Without its name, we list the
+  // claims.
   if (kind === 'persistentvolumeclaim' && !isReleaseKnown) return [followUpTemplates.volumeClaims]
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return [followUpTemplates.events]

@@ -27,8 +27,8 @@ export function addFileSecrets(secrets: KnownSecrets, files: readonly NamedFile[
   for (const { name: filePath, text, unreadReason } of files) {
     if (unreadReason) continue
     const isManifest = kindLinePattern.test(text)
-    const mayReachValues = doesAnyFileCopyFields || !isManifest || installerOrValuesPattern.test(text)
-    if (mayReachValues) secrets.addInput(text, filePath)
+    const mayProvideHelmValues = doesAnyFileCopyFields || !isManifest || installerOrValuesPattern.test(text)
+    if (mayProvideHelmValues) secrets.addInput(text, filePath)
     else secrets.addDeferredFile(text, filePath)
   }
 }

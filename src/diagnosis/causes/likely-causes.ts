@@ -67,10 +67,7 @@ type Clue = keyof typeof scoresByClue
 
 /**
  * Lists the possible causes of a problem, the most likely first. Causes with the same score keep the order of
- * the table, which starts with the most frequent cause.
- *
- * Returns null if the values file rules out a cause, and every remaining cause has the clue
- * `patternsMissingInText`. A ranking would then name a cause that the text speaks against.
+ * the table, which starts with the most frequent cause. Returns null if no cause is credible.
  */
 export function rankPossibleCauses(
   details: ProblemDetails,
@@ -87,7 +84,11 @@ export function rankPossibleCauses(
       remainingCauses.push(scoreCause(cause, indexInTable, details, fileFacts))
     }
   }
-  if (isAnyCauseRefuted && remainingCauses.every(({ lacksItsPatterns }) => lacksItsPatterns)) return null
+  // For example, the values file has ruled out the obvious cause, and the text lacks the typical lines of all
+  // other causes. Naming one of those would mislead the user.
+  const isNoCauseCredible =
+    isAnyCauseRefuted && remainingCauses.every(({ lacksItsPatterns }) => lacksItsPatterns)
+  if (isNoCauseCredible) return null
   return remainingCauses.toSorted((a, b) => b.score - a.score).map(({ likelyCause }) => likelyCause)
 }
 
@@ -126,16 +127,14 @@ function isSettingOnlyInSomeVersions({ settingVersionRemark }: ProblemDetails): 
 }
 
 /**
- * Checks whether a cause is meant for the kind of DNS lookup that failed. If the problem is no DNS lookup,
- * every cause fits.
- *
- * For the name of a Service, both the lookup and the cause have an origin: inside or outside a cluster. For a
- * public name, such as `ghcr.io`, neither has an origin.
+ * Checks whether a cause is meant for the kind of DNS lookup that failed. Without a failed lookup, every
+ * cause fits.
  */
 function fitsFailedDnsLookup(cause: Cause, { failedDnsLookup }: ProblemDetails): boolean {
   if (!failedDnsLookup) return true
-  const expectedOrigin = cause.dnsLookupOrigin ?? null
-  return failedDnsLookup.origin === expectedOrigin
+  // If a Service was looked up, `origin` says whether the client was inside or outside a cluster. It is null
+  // for a public name, such as `ghcr.io`. A cause without `dnsLookupOrigin` is meant for public names.
+  return failedDnsLookup.origin === (cause.dnsLookupOrigin ?? null)
 }
 
 function scoreCause(
@@ -194,30 +193,34 @@ function findLogSourceClue({ likelyFromSources }: Cause, { problem }: ProblemDet
 function findPatternsClue(cause: Cause, details: ProblemDetails): Clue | null {
   if (!cause.supportingPatterns) return null
   if (!arePatternsMissing(cause, details)) return 'patternsFoundInText'
-  // If many faults produce the message, missing patterns do not count against the most frequent cause. That
-  // cause should stay first, because the output of its check command tells the causes apart.
-  const { needsEvidenceToPickCause, causes } = details.problem.symptom
+  // Some messages are so vague that only more output can tell their causes apart. The check command of the
+  // most frequent cause prints that output. So this cause is not penalised, and stays first.
+  const { needsEvidenceToPickCause: isMessageVague, causes } = details.problem.symptom
   const isMostFrequentCause = causes?.[0] === cause
-  return needsEvidenceToPickCause && isMostFrequentCause ? null : 'patternsMissingInText'
+  return isMessageVague && isMostFrequentCause ? null : 'patternsMissingInText'
 }
 
 function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {
   const { appliesToComponents: expectedRoles } = cause
-  const { subject, symptom } = details.problem
   if (!expectedRoles) return null
   // A known role is always an expected one, because the causes for other roles have been dropped.
-  if (subject.role !== 'unknown') return 'objectHasExpectedRole'
+  if (details.problem.subject.role !== 'unknown') return 'objectHasExpectedRole'
+  if (!expectedRoles.includes('other')) return null
 
-  // The role is unknown. The remaining clues are about causes that can occur outside vCluster.
-  const canOccurOutsideVcluster = expectedRoles.includes('other')
-  if (!canOccurOutsideVcluster) return null
-  const isTextAboutVcluster = !symptom.alsoOccursWithoutVcluster || details.involvesVirtualCluster
-  if (isTextAboutVcluster) {
+  // We do not know the role, and the cause can occur outside vCluster. So it matters whether the text is
+  // about vCluster at all.
+  if (isTextAboutVcluster(details)) {
     const occursOnlyOutsideVcluster = expectedRoles.length === 1
     return occursOnlyOutsideVcluster ? 'causeOnlyOutsideVcluster' : null
   }
-  if (arePatternsMissing(cause, details) || doesCauseAssumeVcluster(cause)) return null
-  return 'causeFitsAnyCluster'
+  // The user may have no vCluster, so we prefer a cause whose advice works without one.
+  const doesAdviceNeedVcluster = doesCauseAssumeVcluster(cause)
+  return doesAdviceNeedVcluster || arePatternsMissing(cause, details) ? null : 'causeFitsAnyCluster'
+}
+
+function isTextAboutVcluster({ problem, involvesVirtualCluster }: ProblemDetails): boolean {
+  const isMessageSpecificToVcluster = !problem.symptom.alsoOccursWithoutVcluster
+  return isMessageSpecificToVcluster || involvesVirtualCluster
 }
 
 /** Lists the clues that the values file gives about a cause that the file does not rule out. */

@@ -126,11 +126,9 @@ function isGeneratedByWizard(text: string): boolean {
   return content.ok && text === `${toYaml(content.values)}\n`
 }
 
-function matchesNames({ release: namesInFile }: ImportedRelease, { release: runningNames }: Config): boolean {
-  return (
-    isEqualIfKnown(namesInFile.name, runningNames.name) &&
-    isEqualIfKnown(namesInFile.namespace, runningNames.namespace)
-  )
+function matchesNames(importedRelease: ImportedRelease, config: Config): boolean {
+  const { name, namespace } = importedRelease.release
+  return isEqualIfKnown(name, config.release.name) && isEqualIfKnown(namespace, config.release.namespace)
 }
 
 function matchesInstaller(importedRelease: ImportedRelease, config: Config): boolean {

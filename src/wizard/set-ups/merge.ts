@@ -43,19 +43,6 @@ interface MergeRequest extends Versions<JsonObject> {
   readonly mayOverwrite?: ConflictResolver
 }
 
-/** The merge of all values, with the default conflict resolver filled in. */
-type ValuesMerge = Required<MergeRequest>
-
-/** The merge of one shared list. */
-interface ListMerge {
-  readonly valuesMerge: ValuesMerge
-  /** How the whole list changes from the base to the incoming values. */
-  readonly listChange: PathChange
-  readonly dottedPath: string
-  readonly baseItems: readonly KeyedItem[]
-  readonly incomingItems: readonly KeyedItem[]
-}
-
 /**
  * Applies the changes from `base` to `incoming` to the `current` values, and returns the result.
  *
@@ -81,7 +68,7 @@ export function isListSharedWithSetUps(path: Path): boolean {
 }
 
 /** Returns the current values with one incoming change, or without it if it loses a conflict. */
-function mergeSetting(change: PathChange, merge: ValuesMerge): JsonObject {
+function mergeSetting(change: PathChange, merge: Required<MergeRequest>): JsonObject {
   const { path, before: baseValue, after: incomingValue } = change
   const { current } = merge
   const hasConflict = !isSameJson(getAtPath(current, path), baseValue)
@@ -104,14 +91,25 @@ function canSetPath(values: JsonObject, path: Path): boolean {
   })
 }
 
+/** What is needed to merge the items of one shared list. */
+interface ListMerge {
+  /** The three versions of all values, and the conflict resolver. */
+  readonly request: Required<MergeRequest>
+  /** How the whole list changes from the base to the incoming values. */
+  readonly listChange: PathChange
+  readonly dottedPath: string
+  readonly baseItems: readonly KeyedItem[]
+  readonly incomingItems: readonly KeyedItem[]
+}
+
 /** Merges a shared list item by item, and returns the new value of its setting. */
-function mergeSharedList(listChange: PathChange, valuesMerge: ValuesMerge): Json | undefined {
+function mergeSharedList(listChange: PathChange, request: Required<MergeRequest>): Json | undefined {
   const dottedPath = listChange.path.join('.')
-  const currentList = getAtPath(valuesMerge.current, listChange.path)
+  const currentList = getAtPath(request.current, listChange.path)
   const currentItems = splitSettingIntoItems(dottedPath, currentList)
   const baseItems = splitSettingIntoItems(dottedPath, listChange.before)
   const incomingItems = splitSettingIntoItems(dottedPath, listChange.after)
-  const listMerge = { valuesMerge, listChange, dottedPath, baseItems, incomingItems }
+  const listMerge = { request, listChange, dottedPath, baseItems, incomingItems }
 
   const itemKeys = new Set([...incomingItems, ...baseItems].map(({ key }) => key))
   let mergedItems = currentItems
@@ -130,7 +128,7 @@ function mergeItem(
   itemKey: string,
   listMerge: ListMerge,
 ): readonly KeyedItem[] {
-  const { valuesMerge, listChange, dottedPath, baseItems, incomingItems } = listMerge
+  const { request, listChange, dottedPath, baseItems, incomingItems } = listMerge
   const hasKey = (item: KeyedItem): boolean => item.key === itemKey
   // A key can occur several times, as with a repeated flag. All such items are compared as one value.
   const current = joinItems(dottedPath, currentItems.filter(hasKey))
@@ -139,11 +137,11 @@ function mergeItem(
   if (isSameJson(base, incoming)) return currentItems
 
   const itemChange = { ...listChange, before: base, after: incoming }
-  const incomingWinsConflict = valuesMerge.mayOverwrite(itemChange, itemKey)
+  const incomingWinsConflict = request.mayOverwrite(itemChange, itemKey)
   const incomingItem = incomingItems.find(hasKey)
 
   // If the item is a manifest that has changed on both sides, its set-up may be able to keep both changes.
-  const owningSetUp = incomingItem && findOwningSetUp(dottedPath, incomingItem, valuesMerge.incoming)
+  const owningSetUp = incomingItem && findOwningSetUp(dottedPath, incomingItem, request.incoming)
   const combinedManifest =
     owningSetUp && combineManifestChanges(owningSetUp, { current, base, incoming }, { incomingWinsConflict })
   if (combinedManifest) {
@@ -164,27 +162,26 @@ function mergeItem(
 function writeIncomingItem(
   currentItems: readonly KeyedItem[],
   incomingItem: KeyedItem,
-  { valuesMerge, dottedPath, incomingItems }: ListMerge,
+  { request, dottedPath, incomingItems }: ListMerge,
 ): readonly KeyedItem[] {
   // An item must follow the new one if it does so in the incoming list.
   const keysFromItemOnwards = incomingItems.slice(incomingItems.indexOf(incomingItem)).map(({ key }) => key)
-  // The items of different set-ups keep the order of `setUps`, so an item with a higher rank must follow too.
-  const hasHigherRank = (item: KeyedItem): boolean =>
-    getListItemRank(dottedPath, item, valuesMerge.current) >
-    getListItemRank(dottedPath, incomingItem, valuesMerge.incoming)
+  // Set-ups have a fixed order, so an item must also follow if it belongs to a later set-up. The rank of an
+  // item is its place in that order.
+  const belongsToLaterSetUp = (item: KeyedItem): boolean =>
+    getListItemRank(dottedPath, item, request.current) >
+    getListItemRank(dottedPath, incomingItem, request.incoming)
   const mustFollowNewItem = (item: KeyedItem): boolean =>
-    keysFromItemOnwards.includes(item.key) || hasHigherRank(item)
+    keysFromItemOnwards.includes(item.key) || belongsToLaterSetUp(item)
   // A repeated flag has several items with the same key, which are written together.
   const newItems = incomingItems.filter(({ key }) => key === incomingItem.key)
   return replaceItems(currentItems, incomingItem.key, newItems, mustFollowNewItem)
 }
 
 /**
- * Returns the incoming manifest with the user's edits applied to it, such as a new backup schedule. The
- * user's edits are the differences between `base` and `current`.
- *
- * Returns undefined if the item is not an edited manifest, or if its set-up cannot carry over all edits.
- * Losing some edits is accepted if the incoming version would overwrite them anyway.
+ * Returns the incoming manifest with the user's edits applied to it. The user's edits are the differences
+ * between `base` and `current`. Returns undefined if the item is no edited manifest, or if the two changes
+ * cannot be combined.
  */
 function combineManifestChanges(
   { mergeManifestChange }: SetUp,
@@ -193,9 +190,13 @@ function combineManifestChanges(
 ): string | undefined {
   const areManifests = typeof current === 'string' && typeof base === 'string' && typeof incoming === 'string'
   if (!mergeManifestChange || !areManifests || current === base) return undefined
-  const applyUserEdits = (manifest: string): string =>
+  // A set-up copies only the edits that it understands, such as a new backup schedule.
+  const copyUserEdits = (manifest: string): string =>
     mergeManifestChange(manifest, /* beforeChange */ base, /* afterChange */ current)
-  // The set-up can carry over all edits if applying them to the base gives exactly the current manifest.
-  const canCombine = incomingWinsConflict || applyUserEdits(base) === current
-  return canCombine ? applyUserEdits(incoming) : undefined
+
+  // The user would otherwise lose all edits, so keeping some of them is better.
+  if (incomingWinsConflict) return copyUserEdits(incoming)
+  // Here no edit may get lost. As a test, copying the edits to the base must give the user's manifest.
+  const areAllEditsCopied = copyUserEdits(base) === current
+  return areAllEditsCopied ? copyUserEdits(incoming) : undefined
 }

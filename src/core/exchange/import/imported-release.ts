@@ -91,24 +91,29 @@ function buildKindAndTitle({ vcluster, overrides }: ImportContext): Pick<Importe
  * Returns the user's YAML with its comments, edited so that it yields the imported values. Returns null if
  * that is not possible.
  */
-function buildValuesFileText({ input, vcluster, overrides }: ImportContext): string | null {
-  const { release } = vcluster
-  const isWholeInput = release.valuesText === input.text
-  const originalYaml = isWholeInput ? prepareInputForSaving(input) : release.valuesText
-  if (originalYaml === null) return null
+function buildValuesFileText(context: ImportContext): string | null {
+  const { release } = context.vcluster
+  const { values } = context.overrides
+  const userYaml = findUserYaml(context)
+  if (userYaml === null) return null
   // Helm prints `null` for a release without values, which is no basis for a file.
-  if (originalYaml.trim() === 'null') return null
-  // The YAML no longer fits if the import has converted the values or removed chart defaults from them. In
-  // both cases, `overrides.values` is a new object.
-  const wereValuesRewritten = release.includesChartDefaults || release.values !== overrides.values
+  if (userYaml.trim() === 'null') return null
+  // If the import has converted the values or removed chart defaults, too little of the YAML is left to keep.
+  const wereValuesRewritten = release.includesChartDefaults || release.values !== values
   if (wereValuesRewritten) return null
 
-  const patchedYaml = patchValuesText(originalYaml, overrides.values)
+  // The YAML can still lack values from other sources, such as `--set` options. Patching adds them.
+  const patchedYaml = patchValuesText(userYaml, values)
   const parsedYaml = readValues(patchedYaml)
-  return parsedYaml.ok && isSameJson(parsedYaml.values, overrides.values) ? patchedYaml : null
+  return parsedYaml.ok && isSameJson(parsedYaml.values, values) ? patchedYaml : null
 }
 
-function prepareInputForSaving(input: RepairedInput): string | null {
+/** Returns the YAML in which the user has written the values, or null if there is none that we can use. */
+function findUserYaml({ input, vcluster }: ImportContext): string | null {
+  const { valuesText } = vcluster.release
+  // For example, the values are only one block in a HelmRelease.
+  const isOnlyPartOfInput = valuesText !== input.text
+  if (isOnlyPartOfInput) return valuesText
   return input.helmYamlProblems.length > 0 ? repairYamlForSaving(input.textToSave) : input.textToSave
 }
 
@@ -127,7 +132,7 @@ function buildChartAndNameFields(
     targetMinor: overrides.targetMinor,
     compatibleMinors: listCompatibleMinors(overrides.values, knownSettings),
     release: nameAndNamespace,
-    // For a wrapper chart, this is the version of the wrapper.
+    // This is the version of the chart that the text installs, even if that chart is a wrapper.
     exactChartVersion: parseExactChartVersion(chart.version),
     ...(unsupportedRangeMinor !== null && { unsupportedMinor: unsupportedRangeMinor }),
   }
@@ -166,8 +171,8 @@ function buildPositionFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'valuesOrigin' | 'locateValue' | 'findSpelling'> {
   const { release } = context.vcluster
-  // Values for a chart before 0.20 were converted, so the text does not contain them as they are now. Only
-  // the locator can deal with that, because it looks for settings by their old names.
+  // Converted values have other paths than the text, so `valuesOrigin`, their position in the text, does not
+  // apply to them. `locateValue` still works, because it can look for a setting by its old name.
   const usesLegacyNames = context.overrides.convertedFromDistro !== null
   const originOfImportedValues = usesLegacyNames ? null : release.valuesOrigin
   return {
@@ -184,12 +189,13 @@ function buildValuesFileFields({
   input,
   vcluster,
 }: ImportContext): Pick<ImportedRelease, 'isValuesFile' | 'syntaxDefects'> {
-  if (!vcluster.release.isValuesFile) return { isValuesFile: false, syntaxDefects: [] }
-  // The values file of a wrapper chart cannot be passed to the vCluster chart, so it does not count as a
-  // values file in the result. Its syntax defects are still reported.
-  const isForWrapperChart = vcluster.subchart !== null
+  // The input may be a values file, as opposed to a script or a HelmRelease, for example.
+  const isInputValuesFile = vcluster.release.isValuesFile
+  if (!isInputValuesFile) return { isValuesFile: false, syntaxDefects: [] }
+  // The result counts as a values file only if it can be passed to the vCluster chart itself.
+  const isForVclusterChart = vcluster.subchart === null
   return {
-    isValuesFile: !isForWrapperChart,
+    isValuesFile: isForVclusterChart,
     syntaxDefects: [...input.pasteProblems, ...input.helmYamlProblems],
   }
 }

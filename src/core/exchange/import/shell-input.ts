@@ -24,7 +24,7 @@ export function resolveInputSource(word: string, findVariable: ShellVariableLook
   const expandedWord = unquoteShellWord(word, findVariable)
   const isFileName = !expandedWord.includes('\n')
   if (isFileName) return expandedWord
-  // With no known variables, each variable expands to its placeholder.
+  // We look up no variables this time, so that `"$INPUT"` becomes `${INPUT}` instead of its text.
   return unquoteShellWord(word, () => undefined)
 }
 

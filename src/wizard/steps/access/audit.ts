@@ -50,8 +50,8 @@ const annotationVolumeSource = {
 }
 
 /**
- * This log path is the API server's stdout. vCluster rewrites that, which breaks the JSON of audit events.
- * Tested with 0.36.1.
+ * This log path is the API server's stdout. vCluster reformats the lines on that stdout, which breaks the
+ * JSON of audit events. Tested with 0.36.1.
  */
 const apiServerStdoutPath = '-'
 
@@ -124,8 +124,8 @@ function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
 }
 
 /**
- * Chooses the container's stdout only if the container runs as root on a host cluster. Whether other users
- * may open it depends on the container runtime, and the API server does not start if it cannot.
+ * Chooses the container's stdout only if the container runs as root on a host cluster. Some container
+ * runtimes forbid a non-root process to open that stdout, and the API server then does not start.
  */
 function chooseLogPath({ config, view }: FormState): string {
   const userId = getDottedValue(

@@ -40,7 +40,7 @@ export const argoCdInstaller: InstallerSupport = {
     describeExpectedResult: () =>
       t`If another Application creates this one, sync that one instead of applying the file.`,
   },
-  // A commit installs the release only if another Application syncs the file.
+  // Committing the file may install the release, namely if another Application syncs that file.
   commitEffect: 'may-install',
   // This note is shown if the values contain a password. “From a Secret” is the option of the form that lets
   // an environment variable refer to a Secret, so that its value stays out of the Application.
