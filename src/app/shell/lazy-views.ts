@@ -8,7 +8,8 @@ type ScreenName = keyof typeof screenImports
 type ScreenModule<Name extends ScreenName> = Awaited<ReturnType<(typeof screenImports)[Name]>>
 
 /**
- * Loads a view, pane or dialog in two steps: first the table of all `import()` calls, then its own module.
+ * Loads a "screen", which is a view, a pane or a dialog. The table of all `import()` calls is loaded first.
+ * That table is large, so it is not part of the first download.
  */
 export async function importScreen<Name extends ScreenName>(name: Name): Promise<ScreenModule<Name>> {
   const table = await import('./screen-imports.ts')

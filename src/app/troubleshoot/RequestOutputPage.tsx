@@ -99,8 +99,8 @@ function buildRequestForMessage(message: ExplainedMessage, causeIndex: number): 
   const { answers: causes, means: meaning, next: rootCauseCommand } = message
   const currentCause = causes[causeIndex]
   if (!currentCause) {
-    // All causes are ruled out, so the check of the last one is offered again. The list is never empty, but
-    // TypeScript knows that only for the index 0.
+    // All causes are ruled out, so the check of the last one is offered again. The list is never empty, so
+    // `?? causes[0]` is only there for the type checker.
     const lastCause = causes.at(-1) ?? causes[0]
     return {
       explanation: messages.commandMayShowCause(),

@@ -19,9 +19,8 @@ export interface InstallerComparison {
   readonly before: ReleaseSide & { readonly definition: InstallerDefinition }
   readonly after: ReleaseSide & { readonly definition: InstallerDefinition }
   /**
-   * Predicts what happens to the release if one of its owners no longer applies it. An owner is an object
-   * that applies the release's own object, such as a Flux Kustomization. The prediction needs the whole
-   * repository.
+   * Predicts what happens to the release if one of its owners no longer applies it. For example, the Flux
+   * Kustomization that applies a HelmRelease is an owner. The prediction needs the whole repository.
    */
   readonly predictOwnerLoss?: ((owner: InstallerObject) => RemovalOutcome | null) | undefined
 }

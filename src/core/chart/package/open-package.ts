@@ -51,11 +51,6 @@ interface VclusterLocation {
   readonly sectionPath: Path
 }
 
-/** Matches a version that begins with `0.`, such as `v0.38.1-rc.1`, and captures it without the `v`. */
-const vclusterVersionPattern = /^v?(?<bareVersion>0\.\d+\..*)$/
-
-const digestLength = 16
-
 /**
  * Reads a chart package.
  * @param source the bytes of a `.tgz`, or the files of a folder
@@ -108,6 +103,9 @@ function findVcluster(chart: ParsedChart): VclusterLocation | null {
   return null
 }
 
+/** Matches a version that begins with `0.`, such as `v0.38.1-rc.1`, and captures it without the `v`. */
+const vclusterVersionPattern = /^v?(?<bareVersion>0\.\d+\..*)$/
+
 /**
  * Returns a label for the package's version, and the nearest minor of vCluster. The label is the version
  * itself, such as `0.36.1`. A version that does not look like one of vCluster is appended to the newest
@@ -132,6 +130,8 @@ async function loadKubernetesVersionSupport(chartMinor: string) {
   const catalog = (await loadCatalog(chartMinor)) ?? (await loadCatalog(newestMinor))
   return catalog?.kubernetesVersionSupport ?? {}
 }
+
+const digestLength = 16
 
 /** Identifies the contents, packed or not, by the start of a SHA-256 over names and files. */
 function hashFiles(files: readonly ChartPackageFile[]): string {
@@ -170,8 +170,8 @@ function createPackageChart(
   const resolveWithSection = (section: JsonObject): ResolvedChart =>
     resolveChartValues(rootChart, mergeValues(wrapperValues, nestValuesAtPath(sectionPath, section)))
 
-  // The caller passes the section that `mergeWithDefaults` has returned on to `validate` and `render`. These
-  // two need the whole resolved chart, so `mergeWithDefaults` stores it here.
+  // `mergeWithDefaults` returns only the vCluster section. The caller later gives that section to `validate`
+  // and `render`, which need the whole resolved chart. So the resolved chart of each section is stored here.
   const resolvedChartsBySection = new WeakMap<JsonObject, ResolvedChart>()
   const getResolvedChart = (section: JsonObject): ResolvedChart =>
     resolvedChartsBySection.get(section) ?? resolveWithSection(section)

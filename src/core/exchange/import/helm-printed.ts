@@ -66,17 +66,6 @@ interface Collector extends HelmOutputs, SessionLines {
   pendingCommands: ValuesCommand[]
 }
 
-/** Only the start of a command line is examined, which limits the work of the patterns. */
-const maxCommandLineLength = 1000
-/** Matches `helm` and its arguments, up to a pipe, a redirection, the next command or a comment. */
-const helmCallPattern = /\bhelm(?:\.exe)?[ \t](?<argumentsText>[^|>;&#]*)/g
-const shellQuotingPattern = /["'\\`]/g
-/** Matches `helm get values a > values.yaml`. */
-const redirectedHelmCallPattern = /\bhelm\b.*\s>/
-/** Matches a heading such as `USER-SUPPLIED VALUES:`. The keys of values start with a small letter. */
-const headingPattern = /^[A-Z]/
-const firstWordPattern = /\w+/
-
 export function collectHelmOutputs(lines: SessionLines, knownSettings: KnownSettingsTree): HelmOutputs {
   const collector: Collector = {
     ...lines,
@@ -133,6 +122,9 @@ function getTerminalLines({ terminalLines }: SessionLines, section: TranscriptSe
   return terminalLines.slice(section.startIndex, section.endIndex)
 }
 
+/** Matches a heading such as `USER-SUPPLIED VALUES:`. The keys of values start with a small letter. */
+const headingPattern = /^[A-Z]/
+
 /**
  * Returns the YAML of a section. Its heading and log lines become blank, so that line numbers stay the same.
  */
@@ -144,6 +136,13 @@ function extractYaml({ yamlLines }: SessionLines, { startIndex, endIndex }: Tran
   return { text: lines.join('\n'), firstLineIndex: startIndex }
 }
 
+/** Only the start of a command line is examined, which limits the work of the patterns. */
+const maxCommandLineLength = 1000
+/** Matches `helm` and its arguments, up to a pipe, a redirection, the next command or a comment. */
+const helmCallPattern = /\bhelm(?:\.exe)?[ \t](?<argumentsText>[^|>;&#]*)/g
+/** Matches `helm get values a > values.yaml`. */
+const redirectedHelmCallPattern = /\bhelm\b.*\s>/
+
 /** Finds the commands in a line that print values to the terminal. */
 function findValuesCommands(fullLine: string): readonly ValuesCommand[] {
   const line = fullLine.slice(0, maxCommandLineLength)
@@ -153,6 +152,9 @@ function findValuesCommands(fullLine: string): readonly ValuesCommand[] {
     .map((call) => parseValuesCommand(call.groups?.['argumentsText'] ?? ''))
     .filter((command) => command !== null)
 }
+
+/** Matches the quotes and escape characters of a shell. */
+const shellQuotingPattern = /["'\\`]/g
 
 /** Parses arguments such as `get values team-a -n teams --all`. Returns null for Helm's other commands. */
 function parseValuesCommand(argumentsText: string): ValuesCommand | null {
@@ -182,6 +184,7 @@ function addVersionFromManifest({ printedValues }: Collector, manifest: string):
   const lastValues = printedValues.at(-1)
   const version = findChartVersionInLabels(manifest)
   if (!lastValues || version === null) return
+  // If the facts already have a version, that version wins.
   printedValues[printedValues.length - 1] = { ...lastValues, facts: { version, ...lastValues.facts } }
 }
 
@@ -263,6 +266,8 @@ function addUnlabelledValues(collector: Collector, output: OutputText): void {
   const { facts = {}, includesChartDefaults = false } = takeOldestPendingCommand(collector) ?? {}
   collector.printedValues.push({ ...output, valuesPath: [], includesChartDefaults, facts })
 }
+
+const firstWordPattern = /\w+/
 
 /** Invalid YAML counts as values if a command asked for them, or if its first word is a top-level setting. */
 function isInvalidYamlMeantAsValues({ pendingCommands, knownSettings }: Collector, text: string): boolean {

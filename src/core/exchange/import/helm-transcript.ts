@@ -51,6 +51,7 @@ const maxExaminedLineLength = 500
 
 /** Each item of `helm list -o yaml` starts with this. */
 const yamlListItemStart = '- app_version:'
+/** Matches the `sync:` at the start of a line that is not indented. The key may be quoted. */
 const topLevelKeyPattern = /^["']?(?<key>[a-z][\w-]*)["']?:(?:\s|$)/
 
 /**

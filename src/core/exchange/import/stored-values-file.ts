@@ -27,6 +27,7 @@ export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
 
   const isBase64 = objectKind === 'Secret' && dataField === 'data'
   if (!isBase64) {
+    // The values are plain text, so `buildRelease` can read them at their path in the object.
     return buildRelease(objectInDocument, {
       ...commonFields,
       layers: { mainValuesSource: { path: [dataField, fileName] } },

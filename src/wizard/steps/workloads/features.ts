@@ -27,6 +27,7 @@ export const ingressSwitch = defineFeatureSwitch({
   valuesWhenOn: { 'sync.toHost.ingresses.enabled': true },
 })
 
+/** Each of these settings gives the virtual cluster a scheduler of its own. */
 const schedulerConditions = [
   'controlPlane.advanced.virtualScheduler.enabled',
   'controlPlane.distro.k8s.scheduler.enabled',
@@ -37,7 +38,7 @@ const schedulerConditions = [
  * Checks whether vCluster syncs the host classes if their setting is `auto`, which is the default. Source:
  * loft-sh/vcluster pkg/config/validation.go@v0.36.1.
  */
-const isAutoTreatedAsTrue: ConfigCondition = (config, view) => {
+const doesAutoSyncHostClasses: ConfigCondition = (config, view) => {
   const hasScheduler = schedulerConditions.some((isEnabled) => isEnabled(config, view))
   const syncsVolumeClaims = whenSettingIsTrue('sync.toHost.persistentVolumeClaims.enabled')
   return hasScheduler && syncsVolumeClaims(config, view) && !syncsTenantStorageClasses(config, view)
@@ -45,7 +46,7 @@ const isAutoTreatedAsTrue: ConfigCondition = (config, view) => {
 
 const syncsHostStorageClasses: ConfigCondition = (config, view) => {
   const value = getDottedValue(view.effectiveValues, hostStorageClassesPath)
-  if (value === 'auto') return isAutoTreatedAsTrue(config, view)
+  if (value === 'auto') return doesAutoSyncHostClasses(config, view)
   return value === true || value === 'true'
 }
 
@@ -58,13 +59,13 @@ export const storageClassSwitch = defineFeatureSwitch({
   pathsRemovedWhenOff: ['sync.fromHost.storageClasses.selector'],
   isActive: syncsHostStorageClasses,
   getExtraValues: (isOn, config, view) => {
-    // Host classes replace tenant classes.
+    // Host classes replace tenant classes. The value `undefined` removes a setting.
     if (isOn) return { [tenantStorageClassesPath]: undefined }
 
     // The host classes are being turned off, so tenant PersistentVolumes need tenant classes instead.
     if (syncsTenantVolumes(config, view)) return { [tenantStorageClassesPath]: true }
     // Turning a switch off only resets its setting to the default. If `auto` means true, that is not enough.
-    if (isAutoTreatedAsTrue(config, view)) return { [hostStorageClassesPath]: false }
+    if (doesAutoSyncHostClasses(config, view)) return { [hostStorageClassesPath]: false }
     return {}
   },
 })

@@ -17,6 +17,7 @@ export const terraformInstaller: InstallerSupport = {
   folderInZip: 'terraform/',
   install: terraformInstallCommands,
   commitEffect: 'nothing', // The files belong in Git, but a commit installs nothing.
+  // Adds a warning to the instruction about the files that contain secrets.
   adaptSecretsInstruction: (defaultInstruction) => ({
     ...defaultInstruction,
     note: `${defaultInstruction.note} ${t`The Terraform state contains them too, and plans may print them: never commit or publish either.`}`,
