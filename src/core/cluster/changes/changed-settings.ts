@@ -7,7 +7,11 @@ import { type ChangeEffect, summariseEffect } from './effect.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
-// Finds the setting that causes an effect on a running virtual cluster, and formats its old and new value.
+// Finds the cause of an effect on a running virtual cluster, and formats the old and the new value of that
+// cause. A cause has the type `Path | null`, and is one of three things:
+// - A setting, given by its path.
+// - The replacement of the whole backing store, such as SQLite by etcd. It is given as `storeReplacedMarker`.
+// - The new chart version, given as null.
 
 interface ValueTexts {
   readonly before: string
@@ -15,12 +19,8 @@ interface ValueTexts {
 }
 
 const backingStorePath = splitDottedPath('controlPlane.backingStore')
-/**
- * A special cause of an effect: the backing store is replaced, such as SQLite by etcd. This array has the
- * same keys as `backingStorePath`, so it must be recognised with `===`.
- */
+/** Callers can use this marker as the path of the backing store. Only `===` tells it apart from that path. */
 const storeReplacedMarker: Path = [...backingStorePath]
-const maxValueLength = 48
 
 /** Describes an effect in a sentence, with the old and new value of the setting that causes it. */
 export function describeEffect(
@@ -31,9 +31,9 @@ export function describeEffect(
   const changedPaths = listUserChangedPaths(runningRelease, newRelease)
   const causePath = findCauseOfEffect(effect, runningRelease, newRelease, changedPaths)
   const summary = summariseEffect(effect.name)
-  // If no setting causes the effect, a new chart version is shown as the cause.
   const isSameChart = runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion
-  if (!causePath && isSameChart) return summary
+  const isCauseUnknown = causePath === null && isSameChart
+  if (isCauseUnknown) return summary
   const { before, after } = formatOldAndNewValue(runningRelease, newRelease, causePath)
   return before === after ? summary : t`From ${before} to ${after}: ${summary}`
 }
@@ -61,19 +61,17 @@ export function isSetByUser({ overrides }: RenderedRelease, path: Path): boolean
   return node !== undefined
 }
 
-/**
- * Returns the path of the setting that causes an effect, or `storeReplacedMarker`. Returns null if the user
- * changed no setting that causes it.
- */
+/** Returns the cause of an effect. It is null if the user changed no setting that causes the effect. */
 export function findCauseOfEffect(
   effect: ChangeEffect,
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
   changedPaths: readonly Path[],
 ): Path | null {
-  const mainPath = effect.paths[0] ?? null
-  // A rejected setting is the cause whether or not it has changed.
-  if (effect.name === 'chart-refuses') return mainPath
+  // `effect.paths` lists the settings that can cause the effect, the most specific first.
+  const mostSpecificPath = effect.paths[0] ?? null
+  // A setting that the new chart rejects is the cause, whether or not it has changed.
+  if (effect.name === 'chart-refuses') return mostSpecificPath
 
   // Replacing the store changes several settings, which count as one cause. An effect on the pods of etcd is
   // the exception: its cause is a single setting, which is found below.
@@ -82,8 +80,8 @@ export function findCauseOfEffect(
     effect.paths.some((path) => isPathPrefix(backingStorePath, path))
   if (isStoreReplaced && effect.affectedComponent !== 'etcd') return storeReplacedMarker
 
-  // The effect lists its possible causes. If none of them has changed, any change in its fallback section
-  // counts.
+  // An effect may also name a whole section. That section is searched last, in case none of the listed
+  // settings has changed.
   const suspectPaths = effect.fallbackSectionPath
     ? [...effect.paths, effect.fallbackSectionPath]
     : effect.paths
@@ -93,10 +91,12 @@ export function findCauseOfEffect(
   }
   // A setting is dropped if a chart version between the two releases lacks it. It is then the cause even if
   // both releases have the same value.
-  return effect.name === 'setting-dropped' ? mainPath : null
+  return effect.name === 'setting-dropped' ? mostSpecificPath : null
 }
 
-/** Formats the two values of a setting. Without a path, it returns the two chart versions. */
+/**
+ * Formats the old and the new value of a cause: two chart versions, two stores, or two values of a setting.
+ */
 export function formatOldAndNewValue(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
@@ -114,9 +114,8 @@ export function formatOldAndNewValue(
   }
   const before = formatRedactedSetting(runningRelease, path)
   const after = formatRedactedSetting(newRelease, path)
-  if (before !== after) return { before, after }
-  const areBothUnset = before === t`not set`
-  if (areBothUnset) return { before, after }
+  const needsTypeHint = before === after && before !== t`not set`
+  if (!needsTypeHint) return { before, after }
 
   // The two values look the same, but their types may differ, like the number 20 and the text "20". The text
   // then gets quotes.
@@ -125,6 +124,8 @@ export function formatOldAndNewValue(
   if (wasText === isText) return { before, after }
   return wasText ? { before: `"${before}"`, after } : { before, after: `"${after}"` }
 }
+
+const maxValueLength = 48
 
 /** Formats the value at a path, shortened and without secrets. */
 export function formatRedactedSetting({ effectiveValues }: RenderedRelease, path: Path): string {

@@ -169,7 +169,7 @@ function buildFsGroupCorrection(newRelease: RenderedRelease): ValueCorrection {
 
 /**
  * Restores the running values of the settings that cause an effect. If none of these settings has changed,
- * restores the effect's fallback section instead. Returns null if there is nothing to restore.
+ * the effect may name a whole section to restore instead. Returns null if there is nothing to restore.
  */
 function buildRestoringCorrection(
   runningRelease: RenderedRelease,
@@ -251,7 +251,10 @@ export function buildEtcdMigration(
  */
 export type UpgradeWorkaround = 'steps' | 'new-cluster'
 
-/** These remedy steps undo the user's change, because the running virtual cluster cannot take it. */
+/**
+ * These remedy steps undo the user's change, because the running virtual cluster cannot take it. Only a new
+ * virtual cluster can.
+ */
 const stepsThatUndoChange: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
 
 /** These remedy steps make the change possible. The user carries them out by hand. */

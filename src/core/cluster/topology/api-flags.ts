@@ -17,7 +17,10 @@ interface ParsedFlag {
 export interface ApiServerFile {
   /** The flag that tells the API server where the file is. */
   readonly flagName: string
-  /** The volume and its folder in /etc have this name too. */
+  /**
+   * The name of the ConfigMap. It is also the name of the volume, and of the folder in /etc where the volume
+   * is mounted.
+   */
   readonly configMapName: string
   /** This is also the key in the ConfigMap. */
   readonly fileName: string

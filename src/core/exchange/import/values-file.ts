@@ -12,14 +12,17 @@ import { type ImportNote, createCautionNote } from './result.ts'
 import { detectValuesFormat } from './values-format.ts'
 
 // Builds the import's result for a plain values file, which has no name, namespace or chart version.
+//
+// The user's file may be a "template": it has placeholders that another tool fills in, and is not valid YAML.
+// The import has then rewritten each such document, so that it can be parsed.
 
 /** The YAML documents of an imported text. */
 interface PlainDocuments {
   /** All documents, as the user wrote them. */
   readonly documents: readonly SourceDocument[]
   /**
-   * The content of each document that is a map, but not a Kubernetes object. If a document is a template with
-   * placeholders of another tool, its map has a rewritten copy of the document that is valid YAML.
+   * One entry for each document that is a map, but not a Kubernetes object. `object` is the parsed map, and
+   * `document` is its text. For a template, that is the rewritten text.
    */
   readonly plainMaps: readonly ObjectInDocument[]
   /** Whether all documents are readable and none is a Kubernetes object. */
@@ -95,17 +98,16 @@ export function mergeMapsIntoRelease(
   const selectedDocuments = selectedMaps.map(({ document }) => document)
   const [firstDocument] = selectedDocuments
   if (!firstDocument) return null
-  const areAllSelected = selectedDocuments.length === plainDocuments.documents.length
+  const hasAllDocuments = selectedDocuments.length === plainDocuments.documents.length
   const isTemplate = hasRewrittenDocument(selectedDocuments, plainDocuments.documents)
 
   // The user's text can serve as the values file only if nothing in it was left out or rewritten.
-  const valuesText = areAllSelected && !isTemplate ? text : joinDocuments(selectedDocuments)
+  const valuesText = hasAllDocuments && !isTemplate ? text : joinDocuments(selectedDocuments)
 
-  // The origin tells where the values are written. It can name only one continuous piece of text. If the
-  // values consist of all documents, that piece is the whole text. Otherwise, it is the first selected
-  // document.
-  const isOriginWholeText = areAllSelected && selectedDocuments.length > 1
-  const valuesOrigin = isOriginWholeText
+  // The origin tells where the values are written, and can name only one continuous piece of text. That is
+  // the first selected document, unless several documents together make up the whole text.
+  const doSeveralDocumentsFillText = selectedDocuments.length > 1 && hasAllDocuments
+  const valuesOrigin = doSeveralDocumentsFillText
     ? createTopLevelOrigin(text)
     : createTopLevelOrigin(firstDocument.text, firstDocument.linesBefore)
 
@@ -117,10 +119,7 @@ export function mergeMapsIntoRelease(
   }
 }
 
-/**
- * Checks whether a selected document differs from all that the user wrote, as the rewritten copy of a
- * template does.
- */
+/** A rewritten document is recognised by its text, which none of the original documents has. */
 function hasRewrittenDocument(
   selectedDocuments: readonly SourceDocument[],
   originalDocuments: readonly SourceDocument[],
