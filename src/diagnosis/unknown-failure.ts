@@ -93,7 +93,7 @@ export function describeUnknownFailure(
   }
 }
 
-/** Returns the diagnosis of a text that proves nothing. */
+/** Returns the diagnosis of a text that has no failure to report, such as a question. */
 export function buildInconclusiveDiagnosis({
   input,
   outputWithClusters,
@@ -156,7 +156,8 @@ function findRelatedSetting(
 
   // 2. The message has a name, such as a host name, that is also in the value of a setting.
   if (values && !isOtherCluster) {
-    const setting = findSettingSharingName(failure.message, values, [release?.name, release?.namespace])
+    const ignoredNames = [release?.name, release?.namespace]
+    const setting = findSettingSharingName(failure.message, values, ignoredNames)
     if (setting) return setting
   }
 

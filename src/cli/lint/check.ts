@@ -68,65 +68,59 @@ export async function checkTarget(
     folderFiles: target.folderFiles,
     mayHaveUnreadValues: mayBeMergedWithOtherFiles(target),
   }
-  const result = await checkConfiguration(targetRequest, io)
-  return { ...result, cluster: target.cluster }
+  const lintedRelease = await checkConfiguration(targetRequest, io)
+  return { ...lintedRelease, cluster: target.cluster }
 }
 
 /**
- * Checks whether a values file may be only one of several. That is possible if its installer may be in a part
- * of the repository that we could not evaluate.
+ * Checks whether a plain values file may be only one of several. An installer that we could not evaluate may
+ * pass further values files to Helm.
  */
-function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
-  const isPlainValuesFile = target.releaseFromSingleFile?.installer === null
-  // Null means that the search for the installer has skipped a part of the repository.
-  const isInstallerUnknown = target.cluster?.isInstallerFound === null
+function mayBeMergedWithOtherFiles({ releaseFromSingleFile, cluster: virtualCluster }: LintTarget): boolean {
+  // A plain values file has no installer of its own, unlike a HelmRelease.
+  const isPlainValuesFile = releaseFromSingleFile?.installer === null
+  // `isInstallerFound` is neither true nor false if the search had to skip a part of the repository.
+  const isInstallerUnknown = virtualCluster?.isInstallerFound === null
   return isPlainValuesFile && isInstallerUnknown
 }
 
 /** Reads one configuration, and finds its problems with the rules and defaults of its team. */
 export async function checkConfiguration(request: LintRequest, io: ReadingIo): Promise<LintedRelease> {
+  // 1. Load the team's file, the release, and the host facts from the files of the option `--cluster`.
   const teamFile = await loadTeamFile(io, request, request.file?.[0])
-  const options = addTeamDefaults(request, 'lint', teamFile)
-  const loadedRelease = await loadRelease(io, options, defaultConfig.release)
-  printInformationalRemarks(io, loadedRelease, options)
+  const requestWithDefaults = addTeamDefaults(request, 'lint', teamFile)
+  const loadedRelease = await loadRelease(io, requestWithDefaults, defaultConfig.release)
+  printInformationalRemarks(io, loadedRelease, requestWithDefaults)
+  const { cluster: hostFactFiles, file: valuesFiles, failOn } = requestWithDefaults
+  const hostFacts = await requestWithDefaults.loadHostFacts(hostFactFiles, valuesFiles)
 
-  // The option `--cluster` names files with host facts.
-  const { cluster: hostFactFiles, file: valuesFiles, failOn } = options
-  const hostFacts = await options.loadHostFacts(hostFactFiles, valuesFiles)
+  // 2. Run the rules. The `verdict` has the findings, and the config that was checked.
   const configWithoutValues = confirmNameIfGiven(
-    buildConfigWithoutValues(options, loadedRelease, hostFacts),
+    buildConfigWithoutValues(requestWithDefaults, loadedRelease, hostFacts),
     loadedRelease,
   )
-  const namesToHide = chooseNamesToHide(loadedRelease, { hasHostFacts: Boolean(hostFacts) })
-  const teamAndFiles = collectTeamAndFiles(request, loadedRelease, teamFile)
+  const checkInputs = {
+    ...collectTeamAndFiles(request, loadedRelease, teamFile),
+    assumedNames: chooseAssumedNamesToHide(loadedRelease, { hasHostFacts: Boolean(hostFacts) }),
+  }
   const { importResult, chart } = loadedRelease
-  const verdict = checkValues(importResult, configWithoutValues, chart, {
-    ...teamAndFiles,
-    assumedNames: namesToHide,
-  })
+  const verdict = checkValues(importResult, configWithoutValues, chart, checkInputs)
 
-  const resultWithoutFixInputs: LintedRelease = {
+  // 3. Keep what `--fix` needs to run the rules again, unless the values are unreadable.
+  const { config } = verdict
+  const fixInputs =
+    importResult.ok && config
+      ? { ...checkInputs, importResult, chart, failOn, verdict: { ...verdict, config } }
+      : null
+  return {
     loadedRelease,
-    fixInputs: null,
+    fixInputs,
     mainFileName: getMainFileName(loadedRelease),
     verdict,
     chart,
     headerVersion: loadedRelease.versionFromComment,
     failOn,
     locateValue: importResult.ok ? importResult.locateValue : undefined,
-  }
-  const { config } = verdict
-  if (!importResult.ok || !config) return resultWithoutFixInputs
-  return {
-    ...resultWithoutFixInputs,
-    fixInputs: {
-      ...teamAndFiles,
-      importResult,
-      chart,
-      assumedNames: namesToHide,
-      failOn,
-      verdict: { ...verdict, config },
-    },
   }
 }
 
@@ -196,11 +190,11 @@ function confirmNameIfGiven(
 }
 
 /**
- * Chooses the names that findings replace by a placeholder, or null for none. If the user gives no namespace,
- * we assume the default one. A printed command with that namespace could reach another virtual cluster. The
- * release name is hidden along with the namespace if it is only assumed too.
+ * Chooses the assumed names to hide in findings, or null for none. If the user gives no namespace, we assume
+ * the default one. A printed command with that namespace could reach another virtual cluster, so it shows a
+ * placeholder instead.
  */
-function chooseNamesToHide(
+function chooseAssumedNamesToHide(
   { defaultedFields }: LoadedRelease,
   { hasHostFacts }: { readonly hasHostFacts: boolean },
 ): AssumedReleaseNames {

@@ -101,6 +101,7 @@ function scoreClass(
   replacedClassName: string,
 ): number {
   const { name, isDefault } = storageClass
+  // `disk` is the kind of storage according to the parameters of the class. Without it, we go by the name.
   const storageKind = storageClass.disk ?? classifyStorageClass(name, platform)?.kind ?? null
   if (!storageKindsBestFirst.includes(storageKind)) return 0
   const kindRank = storageKindsBestFirst.length - storageKindsBestFirst.indexOf(storageKind)
@@ -152,10 +153,11 @@ export function hasUsableDefaultClass({ cluster, host }: StatedAndReadHostFacts)
   if (!host?.storageClasses) return cluster.platform !== 'eks' && cluster.platform !== 'gke'
   const defaultClass = findHostStorageClass(unspecifiedClassName, host)
   if (defaultClass === null || !isStorageClassUsable(defaultClass, host)) return false
-  const dependsOnMachineType = isPersistentDiskType(getGoogleDiskType(defaultClass))
-  // The default tables of kubectl do not show machine types.
-  const areMachineTypesKnown = host.nodes?.some(({ machine }) => machine) === true
-  return !dependsOnMachineType || areMachineTypesKnown
+  // Some machine types of Google Cloud cannot attach a Persistent Disk. So a class with such disks is known
+  // to work only if the machine types were read. The default tables of kubectl do not show them.
+  const hasPersistentDisks = isPersistentDiskType(getGoogleDiskType(defaultClass))
+  if (!hasPersistentDisks) return true
+  return host.nodes?.some(({ machine }) => machine) === true
 }
 
 /** Checks whether the host cluster can create the volumes of a class, and attach them to all its nodes. */
@@ -173,7 +175,8 @@ export function findMissingCsiDriver(
 ): string | null {
   const driver = getCsiDriver(storageClass)
   if (!csiDrivers || csiDrivers.includes(driver)) return null
-  // The list only proves that a driver is missing if that driver always registers itself.
+  // A driver can be installed without appearing in the list of CSIDriver objects. The following drivers
+  // always appear there, so only their absence proves anything.
   const selfRegisteringDrivers = [...Object.values(csiDriversByInTreePlugin), cloudDiskDrivers.ebsAutoMode]
   return selfRegisteringDrivers.includes(driver) ? driver : null
 }
@@ -212,11 +215,12 @@ export function detectEbsDriver(
 }
 
 /**
- * Finds the machine types that cannot attach a Google Cloud disk type, among the nodes that may run the
- * control plane of a virtual cluster.
+ * Finds the machine types that cannot attach a Google Cloud disk type, among the nodes that may run the pods
+ * of vCluster.
  */
 export function findIncompatibleMachines(diskType: string, { nodes }: HostFacts): IncompatibleMachines {
-  // A node is left out only if it is known to reject ordinary pods. Null means that its taints are unknown.
+  // `runsControlPlane` is false if a taint keeps the pods of vCluster off the node, and null if that is
+  // unknown.
   const candidateNodes = (nodes ?? []).filter((node) => node.runsControlPlane !== false)
   const machineTypes = [...new Set(candidateNodes.map((node) => node.machine ?? ''))]
   const certainlyCannotAttach = (machineType: string): boolean =>

@@ -29,7 +29,7 @@ const corednsPath = 'controlPlane.coredns'
 const dnsEmbeddedPath = `${corednsPath}.embedded`
 const dnsDeploymentPath = `${corednsPath}.deployment`
 
-const usesFipsImages: ConfigCondition = ({ overrides }) => usesFips(overrides)
+const isFipsSwitchOn: ConfigCondition = ({ overrides }) => usesFips(overrides)
 
 const fipsSwitch = defineSwitch(
   {
@@ -38,14 +38,14 @@ const fipsSwitch = defineSwitch(
     title: 'FIPS images',
     help: 'Needs a paid licence: vCluster Platform, Scale tier.',
   },
-  usesFipsImages,
+  isFipsSwitchOn,
   buildFipsSwitchEdits,
 )
 
 export const fipsImagesRow: FormRow = {
   title: 'FIPS images',
-  when: (config, view) => usesFipsImages(config, view) || canOfferFips(config, view.effectiveValues),
-  summarise: (config, view) => (usesFipsImages(config, view) ? t`on` : t`off`),
+  when: (config, view) => isFipsSwitchOn(config, view) || canOfferFips(config, view.effectiveValues),
+  summarise: (config, view) => (isFipsSwitchOn(config, view) ? t`on` : t`off`),
   entries: [fipsSwitch],
 }
 
@@ -92,15 +92,18 @@ function canValuesSelectImages(config: Config): boolean {
   return resolveDeploymentMode(config) === null && readDistroId(config.overrides) === 'k8s'
 }
 
-/** CoreDNS can be embedded only on shared nodes, and only if it is enabled. */
-function shouldEmbedDns(config: Config): boolean {
+/**
+ * Checks whether FIPS needs to embed CoreDNS. That applies only on shared nodes, and only if CoreDNS is
+ * enabled.
+ */
+function mustEmbedDnsForFips(config: Config): boolean {
   return usesSharedNodes(config) && getDottedValue(config.overrides, `${corednsPath}.enabled`) !== false
 }
 
 function buildFipsSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
   let overrides = withDottedValue(state.config.overrides, repositoryPath, isOn ? fipsRepository : undefined)
   overrides = isOn ? withFipsImages(overrides, state) : withoutFipsImages(overrides, state)
-  if (shouldEmbedDns(state.config))
+  if (mustEmbedDnsForFips(state.config))
     overrides = isOn ? withEmbeddedDns(overrides) : withoutEmbeddedDns(overrides)
   return diffOverridesToEdits(state, overrides)
 }
@@ -121,8 +124,8 @@ function replaceOutdatedFipsImages(before: FormState, after: FormState): JsonObj
 /** Adapts the settings of CoreDNS to a change of the config. */
 function updateDnsSettings(overrides: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
   // For example, turning on private nodes ends the embedding.
-  const shouldEmbed = shouldEmbedDns(newConfig)
-  const hasEmbeddingChanged = shouldEmbed !== shouldEmbedDns(oldConfig)
+  const shouldEmbed = mustEmbedDnsForFips(newConfig)
+  const hasEmbeddingChanged = shouldEmbed !== mustEmbedDnsForFips(oldConfig)
   if (hasEmbeddingChanged) return shouldEmbed ? withEmbeddedDns(overrides) : withoutEmbeddedDns(overrides)
 
   // A starting point writes settings for CoreDNS pods, such as 2 replicas. Embedded CoreDNS has no pods, so

@@ -33,10 +33,8 @@ function renameInSelectors(value: Json, oldName: string, newName: string): Json 
 }
 
 /**
- * Applies a patch. If the patch changes a fact that the preset depends on, this also:
- * 1. generates the preset again,
- * 2. adapts the label selectors to the new name, and the set-ups to the new platform,
- * 3. repeats step 2 for the values that are saved in case the user returns to an earlier answer.
+ * Applies a patch. If the patch changes a fact that the preset (the starting point) depends on, this also
+ * generates the preset again, and adapts the other values to the new name and platform.
  */
 export function applyPatchAndAdapt(
   config: Config,
@@ -54,27 +52,27 @@ export function applyPatchAndAdapt(
 
   const oldName = configWithOldFacts.release.name
   const newName = configWithNewFacts.release.name
-  const oldPlatform = configWithOldFacts.cluster.platform
-  const newPlatform = configWithNewFacts.cluster.platform
+  const adaptToNewPlatform = (values: JsonObject): JsonObject =>
+    adaptSetUpsToPlatform(values, configWithOldFacts.cluster.platform, configWithNewFacts.cluster.platform)
 
-  // An installed release cannot be renamed. There, a new name only corrects the name that we had assumed, so
-  // the values of the preset and the selectors must stay as they are.
+  // An installed release cannot be renamed, so a new name only corrects the name that we had assumed. The
+  // preset and the label selectors then stay as they are.
   const isInstalled = Boolean(configWithOldFacts.cluster.previous)
-  const isNameCorrection = isInstalled && newName !== oldName
-  const configToAdapt = isNameCorrection
-    ? configWithNewFacts
-    : patchAndRegeneratePreset(configWithOldFacts, factsPatch)
+  if (isInstalled && newName !== oldName) return rewriteAllValues(configWithNewFacts, adaptToNewPlatform)
 
-  const adaptValues = (values: JsonObject): JsonObject => {
-    const nameInSelectors = isNameCorrection ? oldName : newName
-    const valuesWithName = renameInSelectors(values, oldName, nameInSelectors) as JsonObject
-    return adaptSetUpsToPlatform(valuesWithName, oldPlatform, newPlatform)
-  }
-  const adaptedConfig = applyPatch(configToAdapt, { overrides: adaptValues(configToAdapt.overrides) })
-  return rewriteSavedValues(adaptedConfig, adaptValues)
+  return rewriteAllValues(patchAndRegeneratePreset(configWithOldFacts, factsPatch), (values) =>
+    adaptToNewPlatform(renameInSelectors(values, oldName, newName) as JsonObject),
+  )
 }
 
-/** Checks whether two configs agree in all facts from which a preset (a starting point) is generated. */
+/**
+ * Rewrites the overrides, and also the values that are saved in case the user returns to an earlier answer.
+ */
+function rewriteAllValues(config: Config, rewrite: (values: JsonObject) => JsonObject): Config {
+  return rewriteSavedValues(applyPatch(config, { overrides: rewrite(config.overrides) }), rewrite)
+}
+
+/** Checks whether two configs agree in all facts from which a preset is generated. */
 function haveSamePresetInput(oldConfig: Config, newConfig: Config): boolean {
   // The copies are for TypeScript, which does not accept an interface as JSON.
   return isSameJson({ ...buildStartingPointInput(oldConfig) }, { ...buildStartingPointInput(newConfig) })
@@ -100,9 +98,11 @@ function adaptSetUpsToPlatform(
 export function buildRenamePatch(config: Config, name: string): ConfigPatch {
   const release = { ...config.release, ...buildReleaseRenamePatch(config.release, name) }
   const { previous } = config.cluster
-  // The wizard treats the name and the namespace as guesses until `name` is confirmed, which covers both. We
-  // confirm them only for a new release. An installed release may run in another namespace than we guessed.
-  if (!previous) return buildConfirmingPatch(config, ['name'], { release })
+  // For a new release, the patch also records that the user has confirmed the name. The wizard then stops
+  // treating the name and the namespace as guesses. An installed release gets no such record, because it may
+  // run in another namespace than we guessed.
+  const isNewRelease = !previous
+  if (isNewRelease) return buildConfirmingPatch(config, ['name'], { release })
 
   // The installer's own object, such as a HelmRelease, is renamed too if it was named after the release.
   const { installer } = previous

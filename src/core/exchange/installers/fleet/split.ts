@@ -76,7 +76,7 @@ function pickSettings(values: JsonObject, wantedGroup: 'with-name' | 'without-na
   for (const [key, value] of Object.entries(values)) {
     const isNameInKey = key.includes(madeUpRelease.name)
     const isNameInValue = JSON.stringify(value).includes(madeUpRelease.name)
-    // Such a map may have entries of both groups.
+    // A map with the name somewhere inside may have entries of both groups, so it is split further.
     if (isObject(value) && isNameInValue && !isNameInKey) {
       const pickedEntries = pickSettings(value, wantedGroup)
       if (Object.keys(pickedEntries).length > 0) entries.push([key, pickedEntries])
