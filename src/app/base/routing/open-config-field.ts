@@ -33,6 +33,7 @@ export function tryOpenInputOutsideValues({ configField }: Finding): boolean {
     setStartStepSectionOpen(true)
     navigate('start')
   } else {
+    // All other fields are facts about the host cluster.
     openDialog({ name: 'host' })
   }
   return true

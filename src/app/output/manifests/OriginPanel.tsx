@@ -43,7 +43,7 @@ interface OriginPanelProps {
   /** The setting whose lines the user asked to see, if any. */
   readonly requestedSettingPath: Path | undefined
   readonly finding: Finding | undefined
-  /** Jumps to one of the runs of consecutive lines that a setting decides. */
+  /** Scrolls to a run, which is a group of consecutive lines that the same setting affects. */
   readonly onGoToLineRun: (settingPath: Path, runIndex: number) => void
 }
 
@@ -57,19 +57,16 @@ export const OriginPanelFrame = ({ children }: React.PropsWithChildren): React.J
 /** Shows one origin of the line at a time, with a button to step to the next one. */
 export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
   const { line, requestedSettingPath, finding } = props
-  const [selection, setSelection] = useState({ line, originIndex: 0 })
   const origins = listOriginsToShow(props)
-  // The button counts the index up, and it wraps around here. On another line, the first origin is shown.
-  const isSelectionForThisLine = selection.line === line
-  const originIndex = isSelectionForThisLine ? selection.originIndex % origins.length : 0
+  const [originIndex, showNextOrigin] = useOriginIndex(line, origins.length)
   const origin = origins[originIndex]
   if (!origin) return <ChartTemplateOrigin line={line} finding={finding} />
 
-  // `listOriginsToShow` puts the requested setting first.
-  const isRequestedOrigin = originIndex === 0 && requestedSettingPath !== undefined
-  // If the user asked for `resources`, the button jumps between all lines of `resources`, even if the origin
-  // is only `resources.limits.cpu`.
-  const settingPathForJumps = isRequestedOrigin ? requestedSettingPath : origin.settingPath
+  // The user may have asked for `resources`, and the first origin is then a setting in it, such as
+  // `resources.limits.cpu`. The button for the next run should still visit all lines of `resources`.
+  const isFirstOrigin = originIndex === 0
+  const settingPathForJumps =
+    isFirstOrigin && requestedSettingPath ? requestedSettingPath : origin.settingPath
   return (
     <>
       <SettingHeadline settingPath={origin.settingPath} />
@@ -82,13 +79,23 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
       <p className={styles['remark']}>
         <span>{finding ? <FindingTitle finding={finding} /> : describeOriginRole(line, origin)}</span>
         {origins.length > 1 && (
-          <Button variant="link" onClick={() => setSelection({ line, originIndex: originIndex + 1 })}>
+          <Button variant="link" onClick={showNextOrigin}>
             {t`${originIndex + 1} of ${origins.length} settings`} ›
           </Button>
         )}
       </p>
     </>
   )
+}
+
+/**
+ * Returns the index of the origin to show, and a function that steps to the next one. After the last origin,
+ * and on another line, it starts with the first origin again.
+ */
+function useOriginIndex(line: ExplainedLine, originCount: number): readonly [number, () => void] {
+  const [selection, setSelection] = useState({ line, index: 0 })
+  const index = selection.line === line && originCount > 0 ? selection.index % originCount : 0
+  return [index, () => setSelection({ line, index: index + 1 })]
 }
 
 /**
@@ -158,7 +165,7 @@ function SettingHeadline({ settingPath }: { readonly settingPath: Path }): React
   )
 }
 
-/** If a setting decides several runs of consecutive lines, this button jumps to the next run. */
+/** If a setting affects several runs of consecutive lines, this button jumps to the next run. */
 function NextLineRunButton({
   explanation,
   line,

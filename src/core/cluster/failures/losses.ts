@@ -152,23 +152,14 @@ export function buildFailureContext(
     .map(({ name }) => name)
     .filter((name) => !isEvictionBlocked(name))
 
-  const hostWithFailedNodes = { nodes, unusableNodeNames: failedNodeNames }
-  const hostWithoutFailedNodes = {
-    nodes: nodes.filter(({ name }) => !failedNodeNames.has(name)),
-    unusableNodeNames: noNodeNames,
-  }
-  // On a failed node, the old pods stay Terminating until someone acts. Their anti-affinity can then block
-  // their own replacements.
-  const findsNodeDespiteOldPods = createLazyNodeSearch(pods, failedPodNames, hostWithFailedNodes, {
-    areOldPodsTerminating: true,
-  })
-  const hasNodeAfterDrain = (podName: string): boolean =>
-    drainResult !== null && drainResult.pods.some((pod) => pod.name === podName && pod.node)
-  const reschedulingChecks: ReschedulingChecks = {
-    byItself: drainResult ? hasNodeAfterDrain : findsNodeDespiteOldPods,
-    afterOutOfService: createLazyNodeSearch(pods, failedPodNames, hostWithFailedNodes),
-    afterDeletion: createLazyNodeSearch(pods, failedPodNames, hostWithoutFailedNodes),
-  }
+  const rescheduling = createReschedulingChecks(pods, failedPodNames, nodes, failedNodeNames)
+  // The simulation of a drain has already moved the pods, so we only look at where they have ended up.
+  const canBeRescheduled: ReschedulingChecks = drainResult
+    ? {
+        ...rescheduling,
+        byItself: (podName) => drainResult.pods.some((pod) => pod.name === podName && pod.node),
+      }
+    : rescheduling
   return {
     installation,
     failure,
@@ -177,7 +168,26 @@ export function buildFailureContext(
     evictions: predictEvictions(nodes, failedNodeNames, installation.kubeMinor),
     failedPodNames,
     blockedEvictions,
-    canBeRescheduled: reschedulingChecks,
+    canBeRescheduled,
+  }
+}
+
+function createReschedulingChecks(
+  pods: readonly Pod[],
+  failedPodNames: readonly string[],
+  nodes: readonly SchedulableNode[],
+  failedNodeNames: ReadonlySet<string>,
+): ReschedulingChecks {
+  const host = { nodes, unusableNodeNames: failedNodeNames }
+  const remainingNodes = nodes.filter(({ name }) => !failedNodeNames.has(name))
+  const hostAfterDeletion = { nodes: remainingNodes, unusableNodeNames: noNodeNames }
+  return {
+    // Until someone acts, the old pods stay Terminating. Their anti-affinity can block their own
+    // replacements.
+    byItself: createLazyNodeSearch(pods, failedPodNames, host, { areOldPodsTerminating: true }),
+    // The old pods are gone, but a spread constraint still counts the failed nodes.
+    afterOutOfService: createLazyNodeSearch(pods, failedPodNames, host),
+    afterDeletion: createLazyNodeSearch(pods, failedPodNames, hostAfterDeletion),
   }
 }
 
@@ -245,26 +255,27 @@ function predictRemovedNodeRecovery(
 }
 
 /** Predicts when a pod runs again whose node has stopped responding. */
-function predictSilentNodeRecovery(
-  { name, workload, node }: Pod & ScheduledPod,
-  { evictions, canBeRescheduled }: FailureContext,
-): Recovery {
-  const { isStateful, tolerationSeconds, startSeconds } = workload
-  // Kubernetes replaces such a pod automatically only if the pod is not part of a StatefulSet.
-  if (!isStateful) {
-    const areEvictionsSuspended = evictions.zonesWithoutEvictions.has(node.zone)
-    const isNeverEvicted = areEvictionsSuspended || !Number.isFinite(tolerationSeconds)
-    if (isNeverEvicted) return { until: 'node' }
-    // The old pod keeps an exclusive volume attached until someone acts.
-    const canReplacementStart = !hasExclusiveVolume(workload) && canBeRescheduled.byItself(name)
-    if (canReplacementStart) {
-      const tolerationDelay: SecondsRange = [tolerationSeconds, tolerationSeconds]
-      return buildRecoveryAfterDelays(evictions.detectionSeconds, tolerationDelay, startSeconds)
-    }
-  }
-  // The pod does not come back by itself, so we look for the smallest manual step that helps.
-  if (canBeRescheduled.afterOutOfService(name)) return { until: 'hand' }
-  return canBeRescheduled.afterDeletion(name) ? { until: 'hand', needsDeletion: true } : { until: 'node' }
+function predictSilentNodeRecovery(pod: Pod & ScheduledPod, context: FailureContext): Recovery {
+  const { name, workload, node } = pod
+  const { evictions, canBeRescheduled } = context
+  // A StatefulSet never replaces a pod that may still run.
+  if (workload.isStateful) return findEasiestManualRecovery(name, canBeRescheduled)
+
+  const { tolerationSeconds, startSeconds } = workload
+  const areEvictionsSuspended = evictions.zonesWithoutEvictions.has(node.zone)
+  const isNeverEvicted = areEvictionsSuspended || !Number.isFinite(tolerationSeconds)
+  if (isNeverEvicted) return { until: 'node' }
+
+  // The old pod keeps an exclusive volume attached until someone acts.
+  const canReplacementStart = !hasExclusiveVolume(workload) && canBeRescheduled.byItself(name)
+  if (!canReplacementStart) return findEasiestManualRecovery(name, canBeRescheduled)
+  const tolerationDelay: SecondsRange = [tolerationSeconds, tolerationSeconds]
+  return buildRecoveryAfterDelays(evictions.detectionSeconds, tolerationDelay, startSeconds)
+}
+
+function findEasiestManualRecovery(podName: string, canBeRescheduled: ReschedulingChecks): Recovery {
+  if (canBeRescheduled.afterOutOfService(podName)) return { until: 'hand' }
+  return canBeRescheduled.afterDeletion(podName) ? { until: 'hand', needsDeletion: true } : { until: 'node' }
 }
 
 /** What a failure does to the pods of one component: the control plane, etcd or CoreDNS. */
@@ -272,6 +283,7 @@ export interface ComponentLosses {
   /** All pods, including those that were already Pending. */
   readonly totalCount: number
   readonly failedCount: number
+  /** The pods that run at the worst moment. In a drain, the failed pods need not all be down at once. */
   readonly runningCount: number
   /** Failed pods, the first to recover first. */
   readonly recoveries: readonly (Recovery & { readonly name: string })[]
@@ -290,7 +302,7 @@ export function countComponentLosses(
   // A disruption budget matters only in a drain. All pods of a component have the same budget.
   const disruptionBudget = 'drain' in context.failure ? scheduledPods[0]?.workload.disruptionBudget : null
   const unavailableCount = disruptionBudget
-    ? countUnavailableInDrain(recoveries, scheduledPods.length - disruptionBudget.minHealthyPods)
+    ? countUnavailableInDrain(recoveries, scheduledPods.length, disruptionBudget.minHealthyPods)
     : failedPods.length
   return {
     totalCount: allPods.length,
@@ -301,23 +313,29 @@ export function countComponentLosses(
 }
 
 /**
- * Counts the evicted pods that are down at the same time. The disruption budget lets only `maxUnavailable`
- * pods move at once, but pods that find no node stay down.
+ * Counts the evicted pods that are down at the same time. `recoveries` has one entry for each evicted pod.
  */
-function countUnavailableInDrain(recoveries: readonly Recovery[], maxUnavailable: number): number {
+function countUnavailableInDrain(
+  recoveries: readonly Recovery[],
+  podCount: number,
+  minHealthyPods: number,
+): number {
+  // The disruption budget limits how many pods move at once.
+  const movingCount = Math.min(recoveries.length, podCount - minHealthyPods)
+  // Pods that find no new node stay down, whatever the budget says.
   const stuckCount = recoveries.filter(({ until }) => until !== 'itself').length
-  return Math.min(recoveries.length, Math.max(stuckCount, maxUnavailable))
+  return Math.max(movingCount, stuckCount)
 }
 
-/**
- * Predicts when `neededPodCount` pods run again; returns null if that many still run. If the failed pods are
- * too few to reach that count, pods that were already Pending must find a node.
- */
+/** Predicts when `neededPodCount` pods run again. Returns null if that many still run. */
 export function predictQuorumRecovery(
   { runningCount, recoveries }: ComponentLosses,
   neededPodCount: number,
 ): Recovery | null {
   if (runningCount >= neededPodCount) return null
   const missingCount = neededPodCount - runningCount
-  return recoveries[missingCount - 1] ?? { until: 'node' }
+  // The recoveries are sorted by time. So if two pods are missing, the second recovery ends the outage.
+  const lastNeededRecovery = recoveries[missingCount - 1]
+  // If the failed pods are too few, pods that were already Pending must find a node.
+  return lastNeededRecovery ?? { until: 'node' }
 }

@@ -100,17 +100,26 @@ export function buildOptionQuestion(questionId: string): Question {
 export function switchDeploymentMode(config: Config, answer: string, environment: ActionEnvironment): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
   if (mode === resolveDeploymentMode(config)) return config
+  const configWithPreset = selectPresetOfMode(config, mode, environment)
   const platform = mode ? platformByDeploymentMode[mode] : config.cluster.platform
-  // The default preset of Docker and of Standalone has the name of its mode as its ID.
-  const defaultPresetId = mode ?? getDefaultPresetId(platform)
+  return changeAnswer(configWithPreset, platformQuestion, platform ?? unknownPlatformAnswer, environment)
+}
+
+function selectPresetOfMode(
+  config: Config,
+  mode: DeploymentMode | null,
+  environment: ActionEnvironment,
+): Config {
+  // The default presets of Docker and Standalone have the IDs `docker` and `standalone`.
+  const defaultPresetId = mode ?? getDefaultPresetId(config.cluster.platform)
   const presetAnswer = findLastPresetAnswer(config, mode) ?? defaultPresetId
-  let newConfig = changeAnswer(config, presetQuestion, presetAnswer, environment)
-  // The stored field `isGiven` is true if the wizard chose the preset, not the user. Changing the preset has
-  // cleared the field. It is set again, because the user has chosen only a mode.
+  const newConfig = changeAnswer(config, presetQuestion, presetAnswer, environment)
+
+  // `changeAnswer` records that the user has chosen the preset, but the user has chosen only a mode. So if
+  // the wizard had chosen the old preset, the same goes for the new one.
   const wasPresetChosenByWizard = config.start.isGiven
-  if (wasPresetChosenByWizard)
-    newConfig = applyPatch(newConfig, { start: { ...newConfig.start, isGiven: true } })
-  return changeAnswer(newConfig, platformQuestion, platform ?? unknownPlatformAnswer, environment)
+  if (!wasPresetChosenByWizard) return newConfig
+  return applyPatch(newConfig, { start: { ...newConfig.start, isGiven: wasPresetChosenByWizard } })
 }
 
 /** Selects a platform. A platform implies a host cluster, so this first switches to a host cluster. */
@@ -119,44 +128,43 @@ export function switchPlatform(config: Config, answer: string, environment: Acti
   return changeAnswer(configOnHost, platformQuestion, answer, environment)
 }
 
-/**
- * Applies a preset. If the preset has only one replica, this also turns off spreading over zones. The form
- * disables that switch for one replica, so the user could no longer turn it off.
- */
-function selectPreset(config: Config, presetId: string, environment: ActionEnvironment): Config {
-  const presetChange = planPresetChange(config, presetId)
-  const oldState = buildFormState(config, environment)
-  const newState = buildFormState(applyPresetChange(config, presetChange, environment), environment)
-  const wasSpreadOverZones = zoneSwitch.read(oldState) === 'on'
-  if (!wasSpreadOverZones) return newState.config
-  const { controlPlaneReplicas } = deriveTopology(newState.view.effectiveValues, config.chart)
-  const hasOnlyOneReplica = controlPlaneReplicas <= 1
-  if (!hasOnlyOneReplica) return newState.config
-
-  // Start over from the old config: turn the switch off first, and then apply the preset again.
-  const configWithoutZoneSpread = applyEditsToConfig(oldState, zoneSwitch.applyAnswer(oldState, 'off'))
-  return applyPresetChange(configWithoutZoneSpread, presetChange, environment)
-}
-
+/** What we must know about a preset before we apply it. */
 interface PresetChange {
   readonly presetId: string
   readonly backingStoreId: ReturnType<typeof readStoreId>
   readonly keepsDeploymentMode: boolean
 }
 
-function planPresetChange(config: Config, presetId: string): PresetChange {
-  return {
+/**
+ * Applies a preset. If the preset has only one replica, this also turns off spreading over zones. The form
+ * disables that switch for one replica, so the user could no longer turn it off.
+ */
+function selectPreset(config: Config, presetId: string, environment: ActionEnvironment): Config {
+  const presetChange: PresetChange = {
     presetId,
     keepsDeploymentMode: getPresetMode(presetId) === resolveDeploymentMode(config),
     backingStoreId: readStoreId(generateStartingPointValues({ presetId, presetOptions: [] }, config)),
   }
+  const oldState = buildFormState(config, environment)
+  // We learn the number of replicas only by applying the preset. Usually, this first attempt is the result.
+  const firstAttempt = buildFormState(applyPresetChange(config, presetChange, environment), environment)
+  const mustStopSpreading =
+    zoneSwitch.read(oldState) === 'on' &&
+    deriveTopology(firstAttempt.view.effectiveValues, config.chart).controlPlaneReplicas <= 1
+  if (!mustStopSpreading) return firstAttempt.config
+
+  // Do it as the user would have to: turn the switch off while it is still enabled, and then apply the
+  // preset.
+  const configWithoutZoneSpread = applyEditsToConfig(oldState, zoneSwitch.applyAnswer(oldState, 'off'))
+  return applyPresetChange(configWithoutZoneSpread, presetChange, environment)
 }
 
 function applyPresetChange(config: Config, change: PresetChange, environment: ActionEnvironment): Config {
   // Node count, zones and installer (`tool`) do not carry over between a host cluster, Standalone and Docker.
   const clusterReset = change.keepsDeploymentMode ? {} : { nodes: null, zones: null, tool: undefined }
   const resetConfig = applyPatch(config, { cluster: clusterReset })
-  // `changeAnswer` saves the settings of the old backing store, for when the user selects it again.
+  // We switch the backing store in a step of its own, because `changeAnswer` saves the settings of the old
+  // store. They come back if the user selects that store again.
   const configWithStore = changeAnswer(resetConfig, backingStoreQuestion, change.backingStoreId, environment)
   return withPreset(configWithStore, change.presetId)
 }

@@ -146,12 +146,11 @@ function checkFields(context: RuleContext, initObject: InitObject, kubeMinor: nu
 /** Checks whether the key or the value of the rejected field is a placeholder that another tool fills in. */
 function isFieldFilledLater(object: JsonObject, { path: fieldPath }: ApiServerRejection): boolean {
   const fieldValue = getAtPath(object, fieldPath) ?? null
-  // The parser of the manifests replaces placeholders such as `${NAME}` with a mask, so that the YAML is
-  // valid. Placeholders that it leaves in the text are recognised in the same way as in the values.
-  const hasMaskedPlaceholder = containsTextFilledLater(fieldValue) || containsTextFilledLater(fieldPath)
-  if (hasMaskedPlaceholder) return true
-  const unmaskedPlaceholderPaths = findPlaceholderPaths(fieldValue, fieldPath)
-  return unmaskedPlaceholderPaths.length > 0
+  // To get valid YAML, the parser has replaced some placeholders, such as `${NAME}`, with a stand-in text.
+  const hasStandInText = containsTextFilledLater(fieldValue) || containsTextFilledLater(fieldPath)
+  if (hasStandInText) return true
+  // Other placeholders are still there as the user wrote them.
+  return findPlaceholderPaths(fieldValue, fieldPath).length > 0
 }
 
 /**
