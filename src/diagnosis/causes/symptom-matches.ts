@@ -13,8 +13,8 @@ import { findCandidatePatterns, type PatternAlternative } from './symptom-lookup
 // Searches pasted output for the patterns of all symptoms (known error messages and states).
 
 /**
- * Only short texts are copied from a terminal or a mail. A text with this many lines is a log file, whose
- * lines are not wrapped.
+ * A terminal or a mail program may wrap long lines. But only short texts are copied from there. A text with
+ * this many lines is a log file, whose lines are not wrapped.
  */
 const minLogFileLines = 1000
 
@@ -49,7 +49,7 @@ function searchSingleLines(
   collector: MatchCollector,
 ): void {
   for (const [lineIndex, line] of lines.entries()) {
-    // A message of the scheduler also lists why irrelevant nodes were rejected, which must not match.
+    // A message of the scheduler gives a reason for each rejected node. Only the decisive reasons may match.
     const searchedText = shortenSchedulerMessage(line)
     for (const { symptom, pattern } of findCandidatePatterns(searchedText)) {
       if (!fitsValues(symptom, values)) continue

@@ -268,7 +268,7 @@ export const buildPluginRbacHelp = (roleKind: string): HelpTable => ({
   },
 })
 
-/** The requests and limits of what a phrase such as "each CoreDNS pod" names. */
+/** Requests and limits. `containerPhrase` says whose they are, such as "each CoreDNS pod". */
 export const buildResourcesHelp = (containerPhrase: string): HelpTable => ({
   '': { title: 'Resources', help: `Resource requests and limits of ${containerPhrase}.` },
   requests: {
@@ -350,7 +350,9 @@ export const buildSyncedKindHelp = ({
   ...buildPatchesHelp(pluralName),
 })
 
-/** The items of a list of volume mounts, in what a phrase such as "the control-plane container" names. */
+/**
+ * The items of a list of volume mounts. `containerPhrase` is a text such as "the control-plane container".
+ */
 export const buildVolumeMountsHelp = (containerPhrase: string): HelpTable => ({
   '[]': { title: 'Mount', help: `One volume and where it is mounted in ${containerPhrase}.` },
   '[].name': { title: 'Volume', help: 'Name of the volume. It must be one of the volumes of the pod.' },

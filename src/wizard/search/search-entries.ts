@@ -68,7 +68,11 @@ export interface SearchEntry {
   readonly guide?: Guide
 }
 
-const defaultsWithoutChartSetting = {
+/**
+ * The properties for a guide, and for a field that edits a part of a setting. Neither is a setting of the
+ * chart.
+ */
+const blankSettingProperties = {
   path: [],
   editedPath: [],
   needsLicence: false,
@@ -84,7 +88,7 @@ const maxUserPathEntries = 500
 
 function buildGuideEntry(guide: Guide): SearchEntry {
   return {
-    ...defaultsWithoutChartSetting,
+    ...blankSettingProperties,
     pathText: guide.id,
     title: guide.title,
     help: guide.help,
@@ -104,7 +108,7 @@ function buildPartialSettingEntries(catalog: Catalog, guides: readonly Guide[]):
     const fieldTitle = translate(field.title)
     if (!setting || guides.some(({ title }) => title === fieldTitle)) continue
     entries.push({
-      ...defaultsWithoutChartSetting,
+      ...blankSettingProperties,
       path: [elementId],
       editedPath: [elementId],
       pathText: elementId,
@@ -121,25 +125,26 @@ function buildPartialSettingEntries(catalog: Catalog, guides: readonly Guide[]):
  * field.
  */
 function findStepTitle(path: Path): string | null {
-  const fieldLocation = findFirstFormLocation(path)
-  if (!fieldLocation) return null
-  if (!isEditedByField(path, fieldLocation)) return null
-  const step = wizardStepOutlines.find(({ id }) => id === fieldLocation.stepId)
+  const location = findFirstFormLocation(path)
+  if (!location) return null
+  // A synced kind, such as `sync.toHost.pods`, is a section, but has a cell of its own in the form.
+  const isSyncedKind = Boolean(parseSyncedKind(path))
+  if (!isSyncedKind && isSectionAroundField(path, location)) return null
+  const step = wizardStepOutlines.find(({ id }) => id === location.stepId)
   return translate(step?.title ?? '')
 }
 
 /**
- * Checks whether the field at `fieldLocation` edits the path. It does not if the path is a section that
- * merely contains the field, although `findFirstFormLocation` returns a location in that case too.
+ * Checks whether a path is only a section around the field that was found for it. For example, the lookup of
+ * the section `controlPlane` finds the first field somewhere inside that section.
+ *
+ * To tell the cases apart, we look up a key that does not exist below the path:
+ * - If a field edits the path, it also edits everything below, so the lookup finds the same field.
+ * - If the path is a section, the lookup does not find that field.
  */
-function isEditedByField(path: Path, fieldLocation: FormLocation): boolean {
-  // A synced kind, such as `sync.toHost.pods`, is always edited by its cell in the table of synced kinds. The
-  // comparison below would fail for it, because each lookup returns a new location object.
-  if (parseSyncedKind(path)) return true
-  // Look up a made-up key below the path. A field edits everything below its own path, so the lookup finds
-  // the same field again. Below a section, the made-up key does not lead to that field.
-  const madeUpChildPath = [...path, '']
-  return findFirstFormLocation(madeUpChildPath) === fieldLocation
+function isSectionAroundField(path: Path, fieldLocation: FormLocation): boolean {
+  const nonExistentKey = ''
+  return findFirstFormLocation([...path, nonExistentKey]) !== fieldLocation
 }
 
 /**
@@ -204,7 +209,7 @@ export function buildCatalogSearchEntries(
     buildSettingEntry(catalog, path),
   )
   const indexedPaths = new Set(schemaEntries.map(({ pathText }) => pathText))
-  // Entries that the chart defaults add to free-form maps: limits, requests, annotations.
+  // The chart defaults have keys that the schema does not list, such as `cpu` in a free-form map of limits.
   const freeFormEntries = [...walkValuePaths(catalog.defaults, [])]
     .filter((path) => !indexedPaths.has(formatFullPath(path)))
     .map((path) => buildSettingEntry(catalog, path))

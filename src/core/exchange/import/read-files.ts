@@ -106,8 +106,8 @@ function findLastReleaseWithPath(
 }
 
 /**
- * Later files win. But a values file only has a name and namespace in its header comment, so an installer's
- * file, such as a HelmRelease, always wins over it.
+ * Later files win, except that an installer's file, such as a HelmRelease, always wins over a values file.
+ * The reason is that a values file states the name and namespace only in its header comment.
  */
 function mergeNameAndNamespace(fileReleases: readonly ImportedRelease[]): ReleaseNameAndNamespace {
   const valuesFiles = fileReleases.filter(({ isValuesFile }) => isValuesFile)

@@ -137,8 +137,8 @@ function buildSnapshotQuestionRow(section: SnapshotSection): FormRow {
     title: 'Scheduled snapshots',
     when: section.appliesToChart,
     entries: [buildSnapshotQuestion(section)],
-    // A switch gets a note about the required tier of vCluster Platform automatically. A question does not,
-    // so the note is added here.
+    // A field for an `enabled` setting names its tier of vCluster Platform automatically. A question does
+    // not, so the note is added here.
     note: () => (section.hasTierNote ? t`Platform tier: ${tierNames.prod} or higher.` : null),
   }
 }

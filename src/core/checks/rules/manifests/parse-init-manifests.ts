@@ -30,7 +30,9 @@ export const buildInitManifestExample = (
 const placeholderPattern =
   /\$?\{\{[^{}\n]*\}\}|[$%]\{[^{}\n]*\}|\{%[^{}\n]*%\}|<%[^<>\n]*%>|\$[A-Z][A-Z0-9_]+/g
 const placeholderMask = 'FILLED_LATER'
-/** Matches a line that starts with a placeholder, which may stand for any number of lines. */
+/**
+ * Matches a "masked line": a line that starts with a placeholder, which may stand for any number of lines.
+ */
 const maskedLinePattern = new RegExp(`^[ \\t]*${placeholderMask}.*$`, 'gm')
 
 /** Matches a YAML alias such as ` *name`. It does not match the stars of a cron schedule. */
@@ -188,6 +190,7 @@ function describeInvalidManifest(document: string, value: Json, line: number): s
   if (value === null) return null
   if (!isObject(value)) return t`The manifest at line ${line} of this text is not a map.`
   const isEmpty = Object.keys(value).length === 0
+  // A masked line may still supply a missing key, or the `---` between two objects.
   if (isEmpty || hasMaskedLines(maskPlaceholders(document))) return null
   const missingKey = ['kind', 'apiVersion'].find((key) => read.string(value, [key]) === '')
   if (missingKey) return t`The manifest at line ${line} of this text has no ${missingKey}.`
