@@ -32,8 +32,7 @@ import { useValuesFileScrollRequest } from '../base/routing/reveal-in-output.ts'
 // Makes the values editor follow the form. The editor highlights whatever happened last: the user opened a
 // step, focused a field, changed the config, or followed a link to a line.
 //
-// A highlight also has a `lineRequest`, which tells the editor to scroll to a line. The editor acts on each
-// new request object. It also takes the keyboard focus, unless the request has a `scrollOnlyAlignment`.
+// A highlight may also have a `lineRequest`, which asks the editor to scroll to a line.
 
 /** This state is outside React, because it must last while another output tab is selected. */
 interface FollowerState {
@@ -136,16 +135,17 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
   const wasConfigReplaced = newState.undoStack.length === 0 && newState.redoStack.length === 0
   if (wasConfigReplaced) return emptyEditorHighlight
 
-  const wasRenamed = isReleaseRenamed(oldState.config, newState.config)
-  const hasTextChanged = selectValuesText(newState) !== selectValuesText(oldState)
-  if (!wasRenamed && !hasTextChanged) return findFocusedFieldHighlight() ?? emptyEditorHighlight
-
   const oldText = selectNormalisedValuesText(oldState)
   const newText = selectNormalisedValuesText(newState)
-  // The release name and namespace are in the comments at the top of the file, so there are no settings to
-  // rank.
-  if (wasRenamed) return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))
-  const difference = compareValuesTexts(oldText, newText, listPriorityPredicates())
+  if (isReleaseRenamed(oldState.config, newState.config)) {
+    // The release name and namespace are in the comments at the top of the file, so no setting is preferred.
+    return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))
+  }
+
+  const isFileUnchanged = selectValuesText(newState) === selectValuesText(oldState)
+  if (isFileUnchanged) return findFocusedFieldHighlight() ?? emptyEditorHighlight
+
+  const difference = compareValuesTexts(oldText, newText, listScrollPreferences())
   return buildChangeHighlight(difference, newText, useHighlightStore.getState())
 }
 
@@ -153,7 +153,7 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
  * A change can affect several settings, but the editor scrolls to only one. Lists the tests that choose it: a
  * setting of the focused field comes first, then a setting of the current step.
  */
-function listPriorityPredicates(): readonly PathPredicate[] {
+function listScrollPreferences(): readonly PathPredicate[] {
   const fieldPath = findFocusedFieldPath()
   const viewId = readValidView(stepIds)
   const belongsToFocusedField: PathPredicate = (path) =>
@@ -195,8 +195,8 @@ function setHighlight(highlight: EditorHighlight): void {
 }
 
 /**
- * Makes the editor scroll by giving it a new copy of the line request. The editor could not follow the
- * original request if it was hidden behind another tab, or behind the form on a phone.
+ * Makes the editor scroll to the highlight, which it could not do while it was hidden behind another tab, or
+ * behind the form on a phone. The editor scrolls whenever `lineRequest` is a new object, so a copy is enough.
  */
 function scrollToHighlightAgain(): void {
   const { lineRequest } = useHighlightStore.getState()
@@ -204,8 +204,8 @@ function scrollToHighlightAgain(): void {
 }
 
 /**
- * Gives the line request a `scrollOnlyAlignment`. The editor repeats the request when it is mounted again,
- * and must then only scroll.
+ * Keeps the editor from taking the keyboard focus when it is mounted again and repeats the last line request.
+ * A request moves the focus only if it has no `scrollOnlyAlignment`, so this function adds one.
  */
 function preventFocusOnNextMount(): void {
   const { lineRequest } = useHighlightStore.getState()

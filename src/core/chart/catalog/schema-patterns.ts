@@ -14,15 +14,6 @@ const workLimits = { ...defaultRenderLimits, steps: 5_000_000 }
  */
 let workBudget = new WorkBudget(workLimits)
 
-const maxSimplePatternLength = 99
-
-/** The syntax for one character in a pattern: a literal, an escaped dot, or a class such as `[a-z]`. */
-const characterSyntax = String.raw`(?:[^\\*+?{}()|[\]]|\\\.|\[\^?[\w.-]+\])`
-/** The syntax for a repetition: `*` or `+`, but not after the anchors `^` and `$`. */
-const repetitionSyntax = '(?<![$^])[*+]'
-/** Matches a pattern of single characters with at most one repetition: `.*`, `^x-`, `^[a-z]+$`. */
-const simplePatternSyntax = new RegExp(`^${characterSyntax}*(?:${repetitionSyntax})?${characterSyntax}*$`)
-
 /**
  * Checks a single text against the pattern of a setting. If the pattern is invalid or takes too much work,
  * the text is accepted here, and the validation of the whole values file reports the problem.
@@ -46,6 +37,15 @@ export function resetPatternWorkBudget(): void {
 export function matchesGoPattern(pattern: string, text: string): boolean {
   return new GoRegex(pattern, (steps) => workBudget.chargeSteps(steps)).matches(text)
 }
+
+const maxSimplePatternLength = 99
+
+/** The syntax for one character in a pattern: a literal, an escaped dot, or a class such as `[a-z]`. */
+const characterSyntax = String.raw`(?:[^\\*+?{}()|[\]]|\\\.|\[\^?[\w.-]+\])`
+/** The syntax for a repetition: `*` or `+`, but not after the anchors `^` and `$`. */
+const repetitionSyntax = '(?<![$^])[*+]'
+/** Matches a pattern of single characters with at most one repetition: `.*`, `^x-`, `^[a-z]+$`. */
+const simplePatternSyntax = new RegExp(`^${characterSyntax}*(?:${repetitionSyntax})?${characterSyntax}*$`)
 
 /** Checks whether a pattern is so simple that JavaScript matches it quickly, and just as Go does. */
 export function isPatternSafeInJavaScript(pattern: string): boolean {

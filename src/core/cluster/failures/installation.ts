@@ -150,10 +150,11 @@ function modelWorkload(
   const { hostKnowledge, hostModel, manifests, store, taintedNodeCount } = context
   // The tainted nodes are assumed to be the control-plane nodes of the host cluster. If the node affinity of
   // the pods excludes those nodes, their taints make no difference.
-  const mayBeAffectedByTaintedNodes = taintedNodeCount !== 0 && !avoidsHostControlPlaneNodes(workload)
-  // We simulate the effect of tainted nodes only if we know that there are some. Null means that we do not
-  // know.
-  const shouldSimulateTaints = mayBeAffectedByTaintedNodes && taintedNodeCount !== null
+  const mayHaveTaintedNodes = taintedNodeCount !== 0
+  const mayBeAffectedByTaintedNodes = mayHaveTaintedNodes && !avoidsHostControlPlaneNodes(workload)
+  // We simulate the effect of tainted nodes only if we know that there are some.
+  const isTaintedNodeCountKnown = taintedNodeCount !== null
+  const shouldSimulateTaints = mayBeAffectedByTaintedNodes && isTaintedNodeCountKnown
   const placementRules = readPlacementRules(workload)
   const simulatedWorkload: SimulatedWorkload = {
     component,

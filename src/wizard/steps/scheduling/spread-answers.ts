@@ -16,8 +16,8 @@ export type SpreadStrength = typeof spreadRequired | typeof spreadPreferred
 export const nodeTopologyKey = 'kubernetes.io/hostname'
 
 /**
- * The summary lists the anti-affinity of all components together, because a single row would seem to apply to
- * all of them.
+ * If the summary lists the anti-affinity of one component, it lists that of all. A row for only one component
+ * could be misread as applying to all.
  */
 export const antiAffinitySummaryOptions = { listedWithGroup: 'anti-affinity' }
 
