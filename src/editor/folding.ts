@@ -30,7 +30,7 @@ export function setFolds(editor: Editor, folds: readonly FoldRange[]): void {
   editor.updateOptions({ folding: false })
   editor.updateOptions({ folding: true })
   const cursorLine = editor.getPosition()?.lineNumber ?? 1
-  // Monaco opens a block that has the cursor in it.
+  // Monaco would open a folded block that hides the cursor, so the cursor moves to the block's first line.
   const foldAtCursor = folds.find((fold) => isFoldHidingLine(fold, cursorLine))
   if (foldAtCursor) editor.setPosition({ lineNumber: foldAtCursor.firstLine, column: 1 })
   const state: FoldingState = {

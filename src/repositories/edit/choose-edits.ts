@@ -31,8 +31,10 @@ import {
 import { restoreVariablesInBackupJob } from './substituted-job.ts'
 
 // Decides in which of the user's files a changed setting is written. A "place" is a block of YAML from which
-// a virtual cluster takes values. Several virtual clusters can read the same place, such as a Kustomize base,
-// so an edit for one of them must not change the others.
+// a virtual cluster takes values.
+//
+// Several virtual clusters can read the same place, such as a Kustomize base. The user may want a change for
+// some of these clusters, the "intended" ones. The edit must not change the rest.
 
 /**
  * The reason why a change must be made by hand.
@@ -52,8 +54,8 @@ interface EditRequest {
   /** Tells which other virtual clusters read a place. */
   readonly sharing: FileSharing
   /**
-   * How often the caller has already applied the chosen edits for this cluster, and found that the edited
-   * files gave wrong values.
+   * The number of earlier attempts to edit this cluster. After each attempt, the caller evaluates the edited
+   * files. The attempt has failed if any setting has a wrong value.
    */
   readonly failedAttemptCount: number
 }
@@ -96,49 +98,62 @@ export function chooseEditInTracedFiles(request: EditRequest): FileEdit | EditOb
  * @param currentPlace the place that has the setting now; null if no place has it
  */
 function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): FileEdit | EditObstacle {
-  const { cluster, change, chartDefaults, sharing, failedAttemptCount } = request
-  const { path, after } = change
+  const { cluster, change, sharing, failedAttemptCount } = request
   const candidatePlaces = listCandidatePlaces(cluster, change)
   const safePlaces = rankPlaces(listSafePlaces(candidatePlaces, change, sharing), request)
-  const isFirstAttempt = failedAttemptCount === 0
+  const edit =
+    failedAttemptCount === 0
+      ? chooseFirstAttemptEdit(request, safePlaces, currentPlace)
+      : chooseRetryEdit(request, safePlaces)
+  if (edit) return edit
+  const hasUnsafeCandidate = candidatePlaces.length > safePlaces.length
+  return hasUnsafeCandidate ? 'shared' : 'indirect'
+}
 
-  // Prefer to change the setting where it is.
-  if (isFirstAttempt && currentPlace) {
-    const samePlace = safePlaces.find((place) => formatPlaceKey(place) === formatPlaceKey(currentPlace))
-    if (samePlace) return { ...samePlace, path, value: after }
+/** Changes the setting where it is, if that is safe. `safePlaces` is sorted with the best place first. */
+function chooseFirstAttemptEdit(
+  request: EditRequest,
+  safePlaces: readonly ValuesPlace[],
+  currentPlace: ValuesPlace | null,
+): FileEdit | null {
+  const { change, sharing } = request
+  if (!currentPlace) {
+    const [bestPlace] = safePlaces
+    return bestPlace ? createOverrideEdit(request, bestPlace) : null
   }
 
-  // Otherwise add the setting to another place, or override it there.
-  const newPlace = pickNewPlace(safePlaces, currentPlace, request)
-  if (!newPlace) {
-    const hasUnsafeCandidate = candidatePlaces.length > safePlaces.length
-    return hasUnsafeCandidate ? 'shared' : 'indirect'
-  }
-  // A key cannot be removed through another place, because the old value stays in `currentPlace`. So a
-  // removal is written as an override with the chart default.
-  const isRemoval = after === undefined
-  const value = isRemoval ? (getAtPath(chartDefaults, path) ?? null) : after
-  return { ...newPlace, path, value }
+  const safeCurrentPlace = safePlaces.find((place) => formatPlaceKey(place) === formatPlaceKey(currentPlace))
+  if (safeCurrentPlace) return { ...safeCurrentPlace, path: change.path, value: change.after }
+
+  // The current place must stay as it is, so the setting is overridden for this cluster alone.
+  const bestUnsharedPlace = safePlaces.find((place) => isReadByOneCluster(place, sharing))
+  return bestUnsharedPlace ? createOverrideEdit(request, bestUnsharedPlace) : null
 }
 
 /**
- * Picks one of the places, which are sorted from best to worst. A place is "unshared" if only this cluster
- * reads it.
- * - The first attempt takes the best place. To override `currentPlace`, it takes the best unshared place.
- * - Retries take the unshared places one after the other, starting with the best.
+ * Tries the places that only this cluster reads: the best place on the first retry, the second best on the
+ * second retry, and so on. The first retry may choose the same place as the first attempt.
  */
-function pickNewPlace(
-  rankedPlaces: readonly ValuesPlace[],
-  currentPlace: ValuesPlace | null,
-  { sharing, failedAttemptCount }: EditRequest,
-): ValuesPlace | undefined {
-  const unsharedPlaces = rankedPlaces.filter((place) => sharing.listClustersUsingPlace(place).length === 1)
-  const isRetry = failedAttemptCount > 0
-  if (isRetry) {
-    const earlierRetryCount = failedAttemptCount - 1
-    return unsharedPlaces[earlierRetryCount]
-  }
-  return currentPlace ? unsharedPlaces[0] : rankedPlaces[0]
+function chooseRetryEdit(request: EditRequest, safePlaces: readonly ValuesPlace[]): FileEdit | null {
+  const unsharedPlaces = safePlaces.filter((place) => isReadByOneCluster(place, request.sharing))
+  const retryIndex = request.failedAttemptCount - 1
+  const place = unsharedPlaces[retryIndex]
+  return place ? createOverrideEdit(request, place) : null
+}
+
+function isReadByOneCluster(place: ValuesPlace, sharing: FileSharing): boolean {
+  return sharing.listClustersUsingPlace(place).length === 1
+}
+
+/**
+ * Writes the setting to `place`, while its old value may stay in another place. Leaving the key out would not
+ * undo that old value, so a removal is written as the chart default.
+ */
+function createOverrideEdit({ change, chartDefaults }: EditRequest, place: ValuesPlace): FileEdit {
+  const { path, after } = change
+  const isRemoval = after === undefined
+  const value = isRemoval ? (getAtPath(chartDefaults, path) ?? null) : after
+  return { ...place, path, value }
 }
 
 const readWrittenValue = ({ block, keysAboveValues }: ValuesPlace, path: Path): Json | undefined =>
@@ -146,8 +161,8 @@ const readWrittenValue = ({ block, keysAboveValues }: ValuesPlace, path: Path): 
 
 /**
  * Edits a value that the installer transforms, so that Helm gets something other than what the file says.
- * Returns null except in the two cases below, because the file then has a variable that an edit would
- * overwrite.
+ * Usually the file has a variable that the installer fills in. An edit would overwrite that variable, so the
+ * result is null. There are two exceptions.
  */
 function editTransformedValue(
   cluster: TracedClusterWithFiles,
@@ -155,13 +170,14 @@ function editTransformedValue(
   change: PathChange,
 ): FileEdit | null {
   const valueInFile = readWrittenValue(place, change.path)
-  // Case 1: the file has a word such as `yes`. Our YAML parser reads that as a boolean, but Kustomize passes
-  // it to Helm as a string.
+  // Exception 1: the file has a word such as `yes`. Our YAML parser reads that as a boolean, but Kustomize
+  // passes it to Helm as a string.
   const isBooleanWord = typeof valueInFile === 'boolean' && typeof change.before === 'string'
   if (isBooleanWord) return createTextToBooleanEdit(cluster, change)
 
-  // Case 2: the value is the shell script of an S3 backup job, in which Flux has substituted variables. The
-  // new script is written with the user's variables put back. For any other value, the call returns null.
+  // Exception 2: the change repairs the shell script of a job that backs up to S3. Flux has filled in
+  // variables such as `${TEAM}` in that script, and we can put them back. The call returns null for any other
+  // value.
   const scriptWithVariables = restoreVariablesInBackupJob(valueInFile, change)
   if (scriptWithVariables === null || !isWritableFile(place.file)) return null
   return { ...place, path: change.path, value: scriptWithVariables }
@@ -204,7 +220,7 @@ function listSafePlaces(
     if (effect.sideEffect === 'none') return true
     if (effect.sideEffect === 'forbidden') return false
     // The side effect is `tolerable`: the unintended clusters have no installer, so they probably do not run.
-    // We accept that if the edit saves separate edits for several clusters, or if there is no better place.
+    // We accept that if this one edit serves several intended clusters, or if every place has a side effect.
     const isIntendedForSeveralClusters = effect.intendedClusterCount > 1
     return isIntendedForSeveralClusters || !canAvoidSideEffects
   })

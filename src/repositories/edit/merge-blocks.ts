@@ -49,20 +49,22 @@ interface CommonBlocks {
 }
 
 /**
- * Returns the blocks of a step for all virtual clusters. One commit serves all clusters, so the blocks up to
- * the last Git command are taken from the first cluster only.
+ * Returns the blocks of a step for all virtual clusters.
+ *
+ * The blocks of each cluster may start with a Git part, which ends with the last Git command. One commit
+ * serves all clusters, so only the Git part of the first cluster is shown. The remaining blocks are merged.
  */
 export function mergeStepBlocks(
   step: PlanStep,
   clusters: readonly ClusterBlocks[],
   scope: MergeScope,
 ): readonly RunbookBlock[] {
-  const { blocksThroughGit } = splitAfterLastGitCommand(clusters[0]?.blocks ?? [])
-  const clustersWithLaterBlocks = clusters
-    .map((cluster) => ({ ...cluster, blocks: splitAfterLastGitCommand(cluster.blocks).laterBlocks }))
+  const { gitBlocks } = splitAfterLastGitCommand(clusters[0]?.blocks ?? [])
+  const clustersWithRemainingBlocks = clusters
+    .map((cluster) => ({ ...cluster, blocks: splitAfterLastGitCommand(cluster.blocks).remainingBlocks }))
     .filter(({ blocks }) => blocks.length > 0)
-  const groups = groupSimilarClusters(clustersWithLaterBlocks)
-  return [...blocksThroughGit, ...groups.flatMap((group) => buildGroupBlocks(step, group, scope))]
+  const groups = groupSimilarClusters(clustersWithRemainingBlocks)
+  return [...gitBlocks, ...groups.flatMap((group) => buildGroupBlocks(step, group, scope))]
 }
 
 export function formatClusterLabels(clusters: readonly { readonly label: string }[]): string {
@@ -71,7 +73,7 @@ export function formatClusterLabels(clusters: readonly { readonly label: string 
 
 function splitAfterLastGitCommand(blocks: readonly RunbookBlock[]) {
   const splitIndex = blocks.findLastIndex(usesGit) + 1
-  return { blocksThroughGit: blocks.slice(0, splitIndex), laterBlocks: blocks.slice(splitIndex) }
+  return { gitBlocks: blocks.slice(0, splitIndex), remainingBlocks: blocks.slice(splitIndex) }
 }
 
 function usesGit(block: RunbookBlock): boolean {
@@ -148,9 +150,11 @@ function buildGroupBlocks(
 function findCommonBlocks(step: PlanStep, group: readonly ClusterBlocks[]): CommonBlocks | null {
   const blocks = group.length > 1 ? replaceNamesByVariables(group) : null
   if (!blocks) return null
-  // A command whose text differs from the original has had names replaced by variables.
-  const originalTexts = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
-  const commandsWithVariables = blocks.filter(isCommandBlock).filter(({ text }) => !originalTexts.has(text))
+  // The first cluster still has its real names, as in `helm status red`. If the common command has the same
+  // text, no name was replaced. Otherwise it has variables, as in `helm status "$name"`.
+  const textsWithRealNames = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
+  const hasVariables = ({ text }: RunbookCommandBlock): boolean => !textsWithRealNames.has(text)
+  const commandsWithVariables = blocks.filter(isCommandBlock).filter(hasVariables)
   return { step, clusterNames: listKnownNames(group), blocks, commandsWithVariables }
 }
 
@@ -197,12 +201,12 @@ function mayHavePlaceholders(command: RunbookCommandBlock): boolean {
 }
 
 /**
- * Wraps each command with variables in a loop over all clusters. At most one of these commands changes a
- * cluster, and the others are checks.
+ * Replaces each command that has variables by a loop over all clusters.
  *
- * The loop of the change also runs the checks that follow, so that a failed upgrade does not spread to the
- * next cluster. Each check still gets a loop of its own. For example, the commands `upgrade` and `check`
- * become `for each cluster: upgrade, check` and `for each cluster: check`.
+ * If the command changes a cluster, its loop also runs the commands with variables that follow. These check
+ * the result, so that a failed upgrade stops the loop before it reaches the next cluster. For example:
+ * - `upgrade` becomes `for each cluster: upgrade, check`.
+ * - `check` stays a block of its own, and becomes `for each cluster: check`.
  */
 function wrapCommandsInLoops({
   step,
@@ -213,8 +217,8 @@ function wrapCommandsInLoops({
   return blocks.map((block) => {
     if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
     const isChange = changesCluster(block)
-    const laterChecks = commandsWithVariables.slice(commandsWithVariables.indexOf(block) + 1)
-    const loopBody = isChange ? [block, ...laterChecks] : [block]
+    const laterCommands = commandsWithVariables.slice(commandsWithVariables.indexOf(block) + 1)
+    const loopBody = isChange ? [block, ...laterCommands] : [block]
     // Before it changes the first cluster, the script makes sure that the releases of all clusters exist.
     const loop = buildLoopOverClusters(clusterNames, loopBody, { shouldCheckReleasesFirst: isChange })
     const title = t`${block.title ?? step.title} (${clusterNames.length} virtual clusters)`

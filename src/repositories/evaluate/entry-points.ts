@@ -12,7 +12,7 @@ import {
   listRootKustomizationFiles,
 } from './kustomization-includes.ts'
 import { isKind, isTemplateFile, metadataNamePath, readFileObjects, type Repository } from './repository.ts'
-import { parseEmbeddedYaml, type YamlDialect } from './read-traced.ts'
+import { parseEmbeddedYaml } from './read-traced.ts'
 import {
   getTracedValue,
   isTracedMap,
@@ -57,9 +57,6 @@ const manifestExtensionPattern = /\.(?:ya?ml|json)$/
 /** Matches the names that the bootstrap Kustomization of Flux has. */
 const fluxBootstrapNamePattern = /^flux(?:-system)?$/
 
-/** With the YAML rules of Kustomize, a word such as `yes` stays a text. */
-const kustomizeDialect: YamlDialect = 'kustomize'
-
 /** Lists all possible entry points of a repository, starting with those that usually install the others. */
 export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
   const filePaths = [...repository.files.keys()].filter((file) => !isTemplateFile(repository, file))
@@ -99,7 +96,8 @@ function addOutsideObjectFinder(
 
 /**
  * Reads the objects as they are written, without building anything, from the files that may have a relevant
- * kind.
+ * kind. We do not know yet which tool applies a file, so this uses the YAML rules of Kustomize, which leave a
+ * word such as `yes` as text.
  */
 function readRelevantObjects(repository: Repository, filePaths: readonly string[]): readonly TracedMap[] {
   const relevantFiles = filePaths.filter(
@@ -108,7 +106,7 @@ function readRelevantObjects(repository: Repository, filePaths: readonly string[
       relevantKindPattern.test(repository.files.get(file) ?? '') &&
       repository.isValidYaml(file),
   )
-  return relevantFiles.flatMap((file) => readFileObjects(repository, file, kustomizeDialect))
+  return relevantFiles.flatMap((file) => readFileObjects(repository, file, 'kustomize'))
 }
 
 function isFluxSource(object: TracedMap): boolean {
@@ -130,6 +128,7 @@ function listSelfApplyingKustomizations(
     return isRepositoryRoot || object.location.file.startsWith(`${folder}/`)
   }
   const kustomizations = objects.filter(isFluxKustomization).filter(appliesOwnFolder)
+  // The path of a folder is shorter than the paths of the folders in it.
   const outermostFirst = kustomizations.toSorted(
     (a, b) => getKustomizationPath(a).length - getKustomizationPath(b).length,
   )
@@ -169,7 +168,7 @@ function listFileEntryPoints(
   return groupInstallerFiles(installers).map((files) => ({
     kind: 'plain-objects',
     sourceIds: files,
-    // The files are read again with the default YAML rules, because kubectl reads `yes` as true.
+    // kubectl reads `yes` as true, unlike Kustomize. So the file is read again, with the default YAML rules.
     readObjects: (file) => readFileObjects(repository, file),
   }))
 }
@@ -206,8 +205,7 @@ function listClusterApiEntryPoints(objects: readonly TracedMap[]): readonly Entr
   )
 
   const entryPoints: EntryPoint[] = []
-  const distinctConfigMaps = new Set(appliedConfigMaps)
-  for (const configMap of distinctConfigMaps) {
+  for (const configMap of appliedConfigMaps) {
     const argoObjects = readEmbeddedArgoObjects(configMap)
     if (argoObjects.length === 0) continue
     entryPoints.push({
@@ -230,8 +228,9 @@ function readEmbeddedArgoObjects(configMap: TracedMap): readonly TracedMap[] {
 }
 
 /**
- * Returns the key by which a Flux Kustomization is recognised among the objects of a built folder: its line
- * and its `spec.path`. If an overlay changes that path, the result is a different Kustomization.
+ * Returns a key that recognises a Flux Kustomization after Kustomize has built its folder. The built object
+ * keeps its file and line. That alone is not enough, because an overlay may change its `spec.path`. The
+ * object then applies another folder, and counts as a different Kustomization.
  */
 function formatLineAndPathKey(object: TracedMap): string {
   return `${formatFileLine(object.location)} ${getKustomizationPath(object)}`

@@ -227,7 +227,7 @@ export async function assessCluster(
 
 /** An imported cluster whose name and current chart version have been determined. */
 interface ResolvedCluster extends ImportedCluster, Pick<AssessedCluster, 'name' | 'namespace' | 'version'> {
-  /** Null if the version is missing, or is an exact version that this program does not know. */
+  /** The minor version, such as `0.35`, by which we look up the end of support and plan the upgrade. */
   readonly chartMinor: string | null
 }
 
@@ -238,9 +238,10 @@ function resolveNameAndVersion(
   const { release, installer } = cluster.importedRelease
   const name = release.name ?? installer?.name ?? guessClusterName(cluster.file.name)
   const namespace = release.namespace ?? null
-  const runningVersion = findRunningCluster(runningClusters, { name, namespace })?.chart
-  const versionOutsideFiles = runningVersion ?? fallbackChartVersion
-  // Such a version replaces one that only the comment at the top of the values file gives.
+  const runningChartVersion = findRunningCluster(runningClusters, { name, namespace })?.chart
+  const versionOutsideFiles = runningChartVersion ?? fallbackChartVersion
+  // A comment at the top of a values file (its header) may name a chart version. That comment may be
+  // outdated, so it counts only if no version is known from outside the files.
   const importedRelease =
     versionOutsideFiles === undefined ? cluster.importedRelease : dropHeaderVersion(cluster.importedRelease)
   return {
@@ -253,21 +254,22 @@ function resolveNameAndVersion(
 }
 
 /**
- * Returns the chart version as exactly as we know it, and its minor version. The files take precedence over
- * `versionOutsideFiles`.
+ * Returns the chart version as exactly as we know it, and its minor version. `versionOutsideFiles` is used
+ * only if the release has no version.
  */
 function decideVersion(
   { declaredChart, unsupportedMinor, exactChartVersion }: ImportedRelease,
   versionOutsideFiles: string | undefined,
 ): Pick<ResolvedCluster, 'version' | 'chartMinor'> {
-  // The files have a version that this program knows, or a range that it does not know, such as `0.19.*`.
-  const minorInFiles = declaredChart?.minor ?? unsupportedMinor
-  if (minorInFiles !== undefined) {
-    return { version: exactChartVersion ?? minorInFiles, chartMinor: toMinorVersion(minorInFiles) }
+  // The import has found a minor version in one of two cases:
+  // - `declaredChart`: this program has the chart, as for `0.35.3` or `0.35.*`.
+  // - `unsupportedMinor`: the release has a range for which this program has no chart, such as `0.19.*`.
+  const importedMinor = declaredChart?.minor ?? unsupportedMinor
+  if (importedMinor !== undefined) {
+    return { version: exactChartVersion ?? importedMinor, chartMinor: toMinorVersion(importedMinor) }
   }
-  // The files have an exact version that this program does not know, such as `0.19.3`.
+  // Any other exact version gets no minor version. It may be that of a wrapper chart instead of vCluster.
   if (exactChartVersion !== null) return { version: exactChartVersion, chartMinor: null }
-  // The files have no version.
   if (versionOutsideFiles === undefined) return { version: null, chartMinor: null }
   return { version: versionOutsideFiles, chartMinor: toMinorVersion(versionOutsideFiles) }
 }
@@ -294,10 +296,9 @@ async function assessUpgrade(
   options: AssessmentOptions,
   versionScript: NamedFile | undefined,
 ): Promise<UpgradeOutlook> {
-  // A range such as `0.19.*` has a `chartMinor`, although we have no chart for it.
-  const hasChartForVersion = chartMinor !== null && importedRelease.unsupportedMinor === undefined
+  const isRangeWithoutChart = importedRelease.unsupportedMinor !== undefined
   const hasLegacyValues = importedRelease.convertedFromDistro !== null
-  if (!hasChartForVersion || hasLegacyValues) {
+  if (chartMinor === null || isRangeWithoutChart || hasLegacyValues) {
     return {
       blockers: [createNoUpgradePlanBlocker(importedRelease, versionScript, tracedCluster)],
       nextUpgrade: null,
@@ -349,15 +350,18 @@ function createNoUpgradePlanBlocker(
   versionScript: NamedFile | undefined,
   tracedCluster: TracedClusterWithFiles | null,
 ): Blocker {
-  const version = importedRelease.exactChartVersion ?? importedRelease.unsupportedMinor ?? null
-  if (importedRelease.convertedFromDistro !== null)
+  const hasLegacyValues = importedRelease.convertedFromDistro !== null
+  if (hasLegacyValues)
     return {
       title: t`Values before 0.20`,
       text: t`These values have the format before 0.20. Open the file to convert them.`,
       needsDecision: true,
     }
+  // The files have a version, but this program has no chart for it.
+  const version = importedRelease.exactChartVersion ?? importedRelease.unsupportedMinor ?? null
   if (version !== null)
     return { title: t`Unknown version`, text: t`Chart ${version} is not known here.`, needsDecision: true }
+  // The files have no version.
   return {
     title: t`Version unknown`,
     text: explainMissingVersion(versionScript, tracedCluster),

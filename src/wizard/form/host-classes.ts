@@ -35,6 +35,7 @@ const sortPositions = { best: 0, default: 1, ordinary: 2, discouraged: 3 }
  * Suggests the storage classes of the host cluster: the best one first, then the default, and last those that
  * are too slow or do not work.
  * @param canProvision whether the cluster has the driver of a class, and nodes that can attach its disks
+ * @param bestClassName the class that the wizard would choose for a starting point, if any
  */
 export function rankHostStorageClasses(
   classes: readonly HostStorageClass[],

@@ -10,8 +10,9 @@ interface LazyPartProps {
    */
   readonly shouldHideInlineError?: boolean
   /**
-   * Shown while a child suspends. React hydrates a part with this fallback later than the rest of the page,
-   * so the children of such a part must not contain prerendered inputs.
+   * Shown while a child suspends. Do not set it if the children contain prerendered inputs. React hydrates a
+   * part with a fallback later than the rest of the page, and would overwrite what the user has entered in
+   * between.
    */
   readonly loadingFallback?: React.ReactNode
   /** Replaces the children after a failure. It is used only with `shouldHideInlineError`. */

@@ -60,6 +60,7 @@ export function findCursorContext(text: string, offset: number): CursorContext |
   const lineIndex = findLineIndex(tree.lineStarts, offset)
   const line = tree.lines[lineIndex]
   if (!line || offset > line.end) return null
+  // `commentStart` is the end of the line if the line has no comment.
   const isInComment = offset > line.commentStart
   if (isInComment) return null
 
@@ -100,8 +101,9 @@ function findNewKeyOrItemContext(
   // would separate that value from its key.
   const isAboveScalar = nextLine?.kind === 'without-colon'
   if (isAboveScalar) return null
-  // On an empty line, deeper keys below belong to the key above. For example, the cursor is in column 0
-  // between `sync:` and an indented `toHost:`. A new key would take `toHost` away from `sync`.
+  // The next line may have a key that is indented deeper. For example, the cursor is in column 0 between
+  // `sync:` and an indented `toHost:`. A new key would become the parent of `toHost`. We allow that only if
+  // the user has started to type the new key.
   const isAboveDeeperKeys = nextLine?.kind === 'entries' && nextLine.indent > word.column
   const isNothingTyped = word.start === word.end
   if (isAboveDeeperKeys && isNothingTyped) return null
@@ -110,7 +112,7 @@ function findNewKeyOrItemContext(
   if (!parent) return null
   const siblings = parent.children.filter((child) => child.column === word.column)
   const siblingKeys = listKeys(siblings)
-  const isEmptyRoot = parent.parent === null && siblings.length === 0
+  const isEmptyRoot = isRoot(parent) && siblings.length === 0
   const isInMap = siblingKeys.length > 0 || isEmptyRoot
   return {
     kind: isInMap ? 'key' : 'undecided',
@@ -122,6 +124,10 @@ function findNewKeyOrItemContext(
   }
 }
 
+function isRoot(node: TolerantNode): boolean {
+  return node.parent === null
+}
+
 /**
  * Finds the node that would contain a key or dash at a column of the cursor's line. Returns null if the
  * column matches nothing.
@@ -129,23 +135,23 @@ function findNewKeyOrItemContext(
 function findParentNode({ tree, lineIndex }: Cursor, column: number): TolerantNode | null {
   const earlierLines = tree.lines.slice(0, lineIndex)
   const previousLine = earlierLines.findLast(({ kind, nodes }) => kind === 'entries' && nodes.length > 0)
-  let parent: TolerantNode = previousLine?.nodes.at(-1) ?? tree.root
+  let node: TolerantNode = previousLine?.nodes.at(-1) ?? tree.root
   // Go up until the node starts to the left of the column, or is the root.
-  while (parent.parent && parent.column >= column) parent = parent.parent
+  while (node.parent && node.column >= column) node = node.parent
 
-  const hasSiblingInColumn = parent.children.some((child) => child.column === column)
-  if (hasSiblingInColumn) return parent
+  const hasChildInColumn = node.children.some((child) => child.column === column)
+  if (hasChildInColumn) return node
 
-  // Without a sibling, the new key or dash must be the first child. A parent such as `replicas: 3` already
-  // has a value, and cannot have children.
-  const hasValueOnItsLine = parent.valueKind !== 'none'
+  // The new key or dash would be the first child in this column. A node such as `replicas: 3` already has a
+  // value, and cannot have children.
+  const hasValueOnItsLine = node.valueKind !== 'none'
   if (hasValueOnItsLine) return null
-  // Children that are below the cursor and indented deeper are no obstacle, because they will move under the
-  // new key.
-  const willAllChildrenMove = parent.children.every(
+  // All children of a node must be in the same column. So any existing children must become children of the
+  // new key, which happens if they are below the cursor and indented deeper.
+  const willAllChildrenMove = node.children.every(
     (child) => child.lineIndex > lineIndex && child.column > column,
   )
-  return willAllChildrenMove ? parent : null
+  return willAllChildrenMove ? node : null
 }
 
 /** Handles a line with dashes or a key, such as `- name: demo`. */

@@ -17,6 +17,7 @@ const firstChartMinorWithSnapshots = 24
 /**
  * Chooses the method for a backing store. vCluster's snapshots exist since 0.24, do not support deployed
  * etcd, and cannot be restored with k0s. Source: vcluster-docs manage/backup-restore.
+ * @param chartMinor the second number of the chart version: 36 for `0.36`
  */
 export function chooseBackupMethod(store: Store, values: JsonObject, chartMinor: number): BackupMethod {
   if (store === 'deployed-etcd') return 'etcdctl'

@@ -22,7 +22,7 @@ export const clusterApiInstaller: InstallerSupport = {
   },
   commitEffect: null, // The file is not meant for Git.
   adaptSecretsInstruction: null, // The usual instruction for secrets applies.
-  licenceDelivery: 'secret',
+  licenceDelivery: 'secret', // The user creates a Secret with the access key of vCluster Platform.
   // Cluster API installs only one virtual cluster at a time.
   fleetSupport: null,
   operations: clusterApiOperations,
