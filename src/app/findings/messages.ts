@@ -42,6 +42,7 @@ export const acceptMessages = {
   listHeading: () => t`Accepted`,
   untilDate: (date: string) => t`until ${date}`,
   acceptedByTeam: () => t`Accepted by your team`,
+  /** The list also shows the user's decision to start with fewer nodes than all pods need. */
   initialNodeCount: (nodeCount: number) =>
     nodeCount === 1 ? t`You start with 1 node.` : t`You start with ${nodeCount} nodes.`,
   noCurrentFindings: () => t`No findings at the moment.`,

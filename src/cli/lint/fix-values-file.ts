@@ -72,14 +72,14 @@ export async function fixValuesFile(request: FixRequest, io: Io): Promise<ExitCo
   const filePathToOverwrite = request.filePathToOverwrite
   // The import converts values from before chart 0.20, and then records their distribution, such as k3s.
   const isLegacyFormat = request.importResult.convertedFromDistro !== null
-  // A file in the legacy format is never overwritten, but its fixed values can still be printed.
   if (isLegacyFormat) {
     io.err(
       `${request.originalFile.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
     )
-    if (filePathToOverwrite !== null) return reportWithoutFixing(request, io)
   }
   if (filePathToOverwrite === null) return printFixedFile(request, fixedFile, io)
+  // A file in the legacy format is never overwritten.
+  if (isLegacyFormat) return reportWithoutFixing(request, io)
   return overwriteFile(request, fixedFile, filePathToOverwrite, io)
 }
 
@@ -89,8 +89,10 @@ async function fixInMemory(request: FixRequest): Promise<FixedFile | null> {
   const originalConfig = request.verdict.config
   const fixResult = computeSafeFixes(request, request.options)
   const fixedValues = fixResult.config.overrides
+  // If no fix changes a value, `fixedValues` is still the original object.
+  const hasNewValues = fixedValues !== originalConfig.overrides
   // Rewriting the file also repairs text that Helm cannot read, even if no value changes.
-  const hasChanges = importResult.syntaxDefects.length > 0 || fixedValues !== originalConfig.overrides
+  const hasChanges = hasNewValues || importResult.syntaxDefects.length > 0
   const newFile: TextWithNewValues | null = hasChanges
     ? await request.rewriteValuesInFile(importResult, fixedValues)
     : { text: request.originalFile.text, isWholeFile: true }

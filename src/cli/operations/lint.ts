@@ -63,7 +63,7 @@ async function lintReleases(input: LintInput, callerIo: ReadingIo): Promise<Lint
 /**
  * Returns the request for the checks: the input, and a function that loads the host facts of `--cluster`.
  * That function caches the facts. It is called once here, so that errors in the files of `--cluster` are
- * reported first.
+ * reported before any release is read.
  * @throws UsageError
  */
 export async function prepareLint(input: LintInput, io: ReadingIo): Promise<LintRequest> {

@@ -63,9 +63,9 @@ export interface LoadedChange {
   readonly runningSide: PlanSide
   /** The running values have the format before 0.20. */
   readonly hasLegacyRunningValues: boolean
-  /** The new side exactly as its files have it. */
+  /** The new side exactly as its files have it. `sources` has the names and texts of those files. */
   readonly newSideAsWritten: PlanSide
-  /** The new side with `--set` applied. */
+  /** The new side with `--set` applied to its values. It has no `sources`. */
   readonly newSideWithSetFlags: ImportedRelease
   readonly charts: ChangeCharts
   /** The release name and the host cluster, in the form that the core takes. */
@@ -103,46 +103,56 @@ type ReleaseEnvironment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
  * @throws UsageError
  */
 export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promise<LoadedChange | null> {
-  const userOptions = await normaliseChartOptions(io, input)
-  const firstNewFilePath = userOptions.to?.[0]
-  const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
-  const team = teamFile?.team ?? null
-  const optionsWithDefaults = addTeamDefaults(userOptions, 'plan', teamFile)
-
-  const sides = await readSides(io, optionsWithDefaults)
+  const { options, team, explicitChart } = await completeOptions(io, input)
+  const sides = await readSides(io, options)
   if (!sides) return null
 
-  const optionsWithVersions = addChartVersions(optionsWithDefaults, userOptions.chart, sides)
+  const chartVersions = decideChartVersions(sides, { explicitChart, defaultChart: options.chart })
   const { runningChart, newChart } = await loadSideCharts(
-    optionsWithVersions,
+    { ...options, ...chartVersions },
     sides.runningSide,
     sides.newSideWithSetFlags,
   )
   const charts: ChangeCharts = { runningChart, newChart }
 
-  const environment = await loadReleaseEnvironment(io, optionsWithDefaults, { sides, charts, team })
+  const environment = await loadReleaseEnvironment(io, options, { sides, charts, team })
 
-  const renderedRunningSide = {
+  const runningRelease = {
     ...environment.render(runningChart, sides.runningSide.values),
     // `--created` is the chart version with which the release was first installed.
-    firstInstalledMinor: optionsWithDefaults.created ?? null,
+    firstInstalledMinor: options.created ?? null,
   }
-  if (renderedRunningSide.helmRejections.length > 0) {
-    const fileNames = (optionsWithDefaults.from ?? []).map(getInputName).join(', ')
-    io.err(explainRejectedRunningFile(fileNames, renderedRunningSide))
+  if (runningRelease.helmRejections.length > 0) {
+    const fileNames = (options.from ?? []).map(getInputName).join(', ')
+    io.err(explainRejectedRunningFile(fileNames, runningRelease))
     for (const note of describeVersionsFromComments(sides.versionsFromComments)) io.err(`${note}\n`)
     return null
   }
   return {
-    options: optionsWithDefaults,
+    options,
     team,
     ...sides,
     charts,
     ...environment,
-    runningRelease: renderedRunningSide,
+    runningRelease,
     unreadableValuesNotes: listMissingValuesNotes(sides),
     newChartSupport: getChartSupport(newChart, sides.newSideWithSetFlags),
-    assumed: listAssumedFacts(optionsWithVersions, sides.runningSide, sides.newSideWithSetFlags),
+    assumed: listAssumedFacts({ ...options, ...chartVersions }, sides.runningSide, sides.newSideWithSetFlags),
+  }
+}
+
+/**
+ * Adds the defaults in the team's file to the options. `explicitChart` is the user's own `--chart`, without
+ * such a default.
+ */
+async function completeOptions(io: ReadingIo, input: PlanChangeOptions) {
+  const userOptions = await normaliseChartOptions(io, input)
+  const firstNewFilePath = userOptions.to?.[0]
+  const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
+  return {
+    options: addTeamDefaults(userOptions, 'plan', teamFile),
+    team: teamFile?.team ?? null,
+    explicitChart: userOptions.chart,
   }
 }
 
@@ -175,21 +185,19 @@ async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<Cha
 }
 
 /**
- * Returns the options with the chart version of the new side (`chart`) and, for legacy values, that of the
- * running side (`fromChart`).
- * @param explicitChart the user's own `--chart`; `options.chart` may instead be the team's default
+ * Returns the chart version of the new side (`chart`) and, for legacy values, that of the running side
+ * (`fromChart`). The keys are those of the options that they replace.
  */
-function addChartVersions(
-  options: PlanChangeOptions,
-  explicitChart: string | undefined,
+function decideChartVersions(
   sides: ChangeSides,
-): PlanChangeOptions {
-  // A version in the file is more specific than that of the team.
-  const chart = explicitChart ?? getSupportedVersion(sides.newSideWithSetFlags) ?? options.chart
+  { explicitChart, defaultChart }: Readonly<Record<'explicitChart' | 'defaultChart', string | undefined>>,
+): Pick<PlanChangeOptions, 'chart' | 'fromChart'> {
+  // A version in the new files is more specific than the team's default.
+  const chart = explicitChart ?? getSupportedVersion(sides.newSideWithSetFlags) ?? defaultChart
   // Legacy values have the format before 0.20. They are converted for the oldest chart with the current
   // format.
-  if (sides.hasLegacyRunningValues) return { ...options, fromChart: oldestNonLegacyMinor, chart }
-  return { ...options, chart }
+  if (sides.hasLegacyRunningValues) return { fromChart: oldestNonLegacyMinor, chart }
+  return { chart }
 }
 
 /** Decides the release name, the host cluster and the installer, which both sides share. */
@@ -227,17 +235,18 @@ async function loadReleaseEnvironment(
     team?.cluster?.installer,
   )
 
-  // The installer and the deployment mode (Standalone or Docker) hold for both sides, even if only one file
+  // The installer and the deployment mode (Standalone or Docker) hold for both sides, even if only one side
   // shows them. So they are decided from the running release (`previous`) and the new values together.
-  const bothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
-  const deploymentMode = resolveDeploymentMode(bothSides) ?? undefined
+  const factsOfBothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
+  const deploymentMode = resolveDeploymentMode(factsOfBothSides) ?? undefined
 
+  // This config has no values and no `previous` release, so that it can render either side.
   const config = { ...defaultConfig, cluster, host, release }
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
     ...renderReleaseWithGivenPatchVersion(config, chart, overrides, nodeJsEncodings),
     deploymentMode,
   })
-  return { config, installer: resolveInstaller(bothSides), render }
+  return { config, installer: resolveInstaller(factsOfBothSides), render }
 }
 
 function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportStatus | null {
@@ -248,8 +257,7 @@ function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportS
 }
 
 function listMissingValuesNotes(sides: ChangeSides): readonly string[] {
-  // This has the files of the new side, and its values after `--set`.
-  const newSide = { ...sides.newSideAsWritten, ...sides.newSideWithSetFlags }
+  const newSide = { ...sides.newSideWithSetFlags, sources: sides.newSideAsWritten.sources }
   return [
     ...listMissingValuesNotesOfSide('--from', sides.runningSide),
     ...listMissingValuesNotesOfSide('--to', newSide),
@@ -279,9 +287,10 @@ function listMissingValuesNotesOfSide(
 
 /** Says that the running chart would reject the file, so a comparison with it would be wrong. */
 function explainRejectedRunningFile(file: string, { catalog, helmRejections }: RenderedRelease): string {
-  // A reason starts with its path, unless there is no path or the message already names it.
-  const reasons = helmRejections.map(({ path = [], message }) =>
-    message.includes(formatPath(path)) ? `  ${message}` : `  ${formatPath(path)}: ${message}`,
-  )
+  const reasons = helmRejections.map(({ path = [], message }) => {
+    const pathText = formatPath(path)
+    const needsPathPrefix = pathText !== '' && !message.includes(pathText)
+    return needsPathPrefix ? `  ${pathText}: ${message}` : `  ${message}`
+  })
   return `${file} is not what runs: chart ${catalog.chartVersion} rejects it.\n${reasons.join('\n')}\nUse the output of "helm get values" for --from, or set its version with --from-chart.\n`
 }

@@ -22,7 +22,7 @@ export interface QuestionDisplay extends Pick<
 > {
   /** The ID of the wizard step that asks the question. */
   readonly step: string
-  /** The title in English. Pass it to `translate`. */
+  /** The title in English. It is translated when it is shown. */
   readonly title: string
   readonly help?: string
   /** Lists the answers to offer. */
@@ -107,8 +107,9 @@ interface DelegatingQuestionDeclaration {
 }
 
 /**
- * Builds a question that lets another question write its answers. For example, the question about the
- * distribution passes `k3s` on to the question about the version, as `k3s@0.32`.
+ * Builds a question that lets another question write its answers. For example, one question writes the
+ * distribution and the chart version together. With chart 0.32, the question about the distribution passes
+ * `k3s` on to that question as `k3s@0.32`.
  */
 export function buildDelegatingQuestion({
   id,

@@ -20,6 +20,7 @@ export interface RowChange {
 export function compareSummaries(before: ConfigSummary, after: ConfigSummary): readonly RowChange[] {
   const answerChanges = pairRows(before.answers, after.answers).filter(isVisibleChange)
   const settingChanges = listSettingChanges(before, after)
+  // If no answer has changed, no answer can stand for a changed setting.
   const needsAllSettingRows =
     answerChanges.length === 0 || areAnswersMisleading(before, after, settingChanges)
   if (needsAllSettingRows) return [...answerChanges, ...settingChanges]
@@ -75,6 +76,7 @@ function pairRows(rowsBefore: readonly SummaryRow[], rowsAfter: readonly Summary
   return pairs
 }
 
+/** Returns the row for a side that lacks it. It counts as "implied", which means that a summary hides it. */
 function toUnsetRow(row: SummaryRow): SummaryRow {
   return { ...row, valueText: t`Not set`, secondaryText: '', isCode: false, isImplied: true }
 }

@@ -24,9 +24,9 @@ export const remedyStepIds = [
   'move-data-first',
   'retain-claims',
   'expand-claims',
-  'orphan-statefulset',
-  'orphan-service',
-  'stop-first',
+  'orphan-statefulset', // Delete the StatefulSet, but not its pods.
+  'orphan-service', // Delete the Service, but not what it owns.
+  'stop-first', // Stop the control plane, which frees its volume.
 
   // Upgrade, and recover if that fails.
   'upgrade',
@@ -39,7 +39,7 @@ export const remedyStepIds = [
   'drop-flag', // Remove `migrateFromDeployedEtcd` after that copy.
   'delete-old-claims',
   'recreate-tenant-pods',
-  'delete-copies',
+  'delete-copies', // Delete the objects that were synced to the host cluster, after their sync is off.
 ] as const
 
 export type RemedyStepId = (typeof remedyStepIds)[number]

@@ -19,8 +19,8 @@ export function buildOnePodPerNodeTerm(matchLabels: JsonObject, weight: number |
 }
 
 /**
- * The `minDomains` of a zone spread constraint with `DoNotSchedule`, if the host cluster has that many zones.
- * Without `minDomains`, the scheduler ignores a zone while the zone has no nodes. Two of three pods then land
- * in the same zone, and stay there (measured with Kubernetes 1.36.2).
+ * The `minDomains` of a zone spread constraint with `DoNotSchedule`. It is used if the host cluster has at
+ * least three zones. Without `minDomains`, the scheduler ignores a zone while the zone has no nodes. Two of
+ * three pods then land in the same zone, and stay there (measured with Kubernetes 1.36.2).
  */
 export const requiredZoneCount = 3

@@ -136,8 +136,9 @@ export function findReleasesThatScriptInstalls(text: string, isYaml: boolean): r
     if (!isReallyInstalling(command, lines)) continue
     const releaseKey = formatReleaseKey(command)
     const previousRelease = latestReleasesByKey.get(releaseKey)
+    const reusesValues = command.operation === 'reuse'
     let newRelease: FoundRelease = release
-    if (previousRelease && command.operation === 'reuse') {
+    if (previousRelease && reusesValues) {
       // The combined release takes the place of the previous one in the result.
       newRelease = combineReleases(previousRelease, release)
       releases.delete(previousRelease)
@@ -171,7 +172,7 @@ function isReallyInstalling(command: FoundCommand, lines: readonly string[]): bo
  * `previousRelease` are in `release.values` already.
  */
 function combineReleases(previousRelease: FoundRelease, release: FoundRelease): FoundRelease {
-  // Every release of a command has `unmergedInputs`, although the type makes them optional.
+  // `unmergedInputs` lists the values files and `--set` options. It is always set for a release of a command.
   if (!previousRelease.unmergedInputs || !release.unmergedInputs) return release
   // Each layer is one source of values: either inline values, or the name of an external `file`.
   const externalFileLayers = previousRelease.unmergedInputs.layers.filter((layer) => 'file' in layer)
