@@ -25,7 +25,7 @@ import { helmfileFieldRoles } from './tables/helmfile.ts'
 // its `pairingKey` finds its counterpart after the change, and its `fieldRoles` say what a change of each
 // field means.
 
-/** Reports name the file itself for the sections that have no name of their own. */
+/** For a section without a name of its own, such as `helmDefaults`, reports just say "Helmfile". */
 const unnamedSection = { kind: 'Helmfile', name: '' }
 
 /**

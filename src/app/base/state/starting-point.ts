@@ -30,6 +30,7 @@ export function applyTeamStartingPoint({ title, values }: TeamStartingPoint): vo
 export function startOver(): void {
   setRestoredConfigInfo(null)
   discardFormInputs()
+  // This type of action applies the patch exactly as given, without adapting related settings.
   dispatch(
     { type: 'edit-without-follow-ups', patch: buildResetPatch },
     { onDone: removeUndoStepsFromStorage },

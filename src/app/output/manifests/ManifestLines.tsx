@@ -33,7 +33,13 @@ interface ManifestLinesProps {
   readonly findings: readonly FindingAtLine[]
   /** Whether lines that come only from the chart are folded. */
   readonly shouldFold: boolean
-  /** What the user is looking at: a change, a setting, a line to scroll to, or the line with the cursor. */
+  /**
+   * What the user is looking at. Its `kind` is one of these:
+   * - `change`: lines that the last edit has changed.
+   * - `setting`: the lines that come from one setting.
+   * - `line`: a line to scroll to.
+   * - `cursor`: the line on which the user has put the cursor.
+   */
   readonly position: ManifestPosition
   /** The numbers of the lines that belong to `position`. */
   readonly positionLines: PositionLines
@@ -42,22 +48,20 @@ interface ManifestLinesProps {
 
 export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
   const { objects, findings, shouldFold, position, positionLines, onPositionChange } = props
-  // Normally these two are the same object. After an edit, until the new text is explained,
-  // `currentExplanation` is null and `lastExplanation` still describes the old text.
+  // After an edit, `currentExplanation` is null until the new text is explained. Folding needs an
+  // explanation, so during that time, folded rows still show the old text with `lastExplanation`.
   const { currentExplanation, lastExplanation } = props.explanationState
-  const isExplanationOutdated = lastExplanation !== currentExplanation
-  // Folding needs an explanation, so with folding on, the rows show the old text during that time.
-  const areRowsOutdated = shouldFold && isExplanationOutdated
+  const areRowsOutdated = shouldFold && lastExplanation !== currentExplanation
 
-  // The lines of the position are revealed: they are kept out of folds for as long as the position lasts.
-  // Merely moving the cursor reveals nothing.
-  const shouldRevealPosition = position.kind !== 'cursor' && currentExplanation !== null
-  const revealedLines = shouldRevealPosition ? positionLines.highlightedLines : noLines
+  // The highlighted lines may be inside a fold, so they are unfolded until the position changes. That is not
+  // needed for the cursor, because the user has put it on a visible row.
+  const shouldUnfoldPosition = position.kind !== 'cursor' && currentExplanation !== null
+  const temporarilyUnfoldedLines = shouldUnfoldPosition ? positionLines.highlightedLines : noLines
   const { rows, unfoldLines } = useEditorRows({
     objects,
     lastExplanation,
     shouldFold,
-    revealedLines,
+    revealedLines: temporarilyUnfoldedLines,
     findings,
   })
   const editorContent = useMemo(
@@ -71,9 +75,9 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
     if (!row || areRowsOutdated) return
     if (shouldFold) {
       const clickedFoldLines = isClick ? listLinesInFold(row) : []
-      // The cursor becomes the new position, which would hide the revealed lines again. Unfolding them keeps
-      // them visible.
-      unfoldLines([...revealedLines, ...clickedFoldLines])
+      // The position is about to change. The temporarily unfolded lines would then be folded again under the
+      // cursor, so they are now unfolded to stay.
+      unfoldLines([...temporarilyUnfoldedLines, ...clickedFoldLines])
     }
     onPositionChange({ kind: 'cursor', lineNumber: row.firstLineNumber })
   }

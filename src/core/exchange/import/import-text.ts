@@ -86,7 +86,8 @@ function repairAndRecogniseText(
     knownSettings,
     options,
   )
-  if (helmOutputResult === null) return recogniseFile(cleanedPaste, knownSettings, options)
+  const isHelmOutput = helmOutputResult !== null
+  if (!isHelmOutput) return recogniseFile(cleanedPaste, knownSettings, options)
   if (!helmOutputResult.ok) return helmOutputResult
   return { ok: true, input: toTerminalInput(cleanedPaste, helmOutputResult), release: helmOutputResult }
 }
@@ -177,8 +178,8 @@ function narrowToSubchart(wrapperRelease: FoundRelease, subchart: SubchartValues
       ...valuesOrigin,
       valuesPath: [...valuesOrigin.valuesPath, ...subchartPath],
     },
-    // Finds a value that is written in another language, such as Terraform's. `foundKeyCount` is the number
-    // of keys of the path that exist in the text, so the keys of the wrapper are subtracted.
+    // Finds a value that is written in another language, such as Terraform's. `foundKeyCount` says how many
+    // keys of the path exist in the text. The keys that lead to the subchart must not count.
     locateNonYamlValue(path) {
       const span = locateNonYamlValue?.([...subchartPath, ...path])
       if (!span) return null

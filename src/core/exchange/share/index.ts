@@ -1,5 +1,12 @@
-// Entry point for sharing configurations in links: it encodes a config as a URL fragment, without its
-// secrets. A link stores only what differs from a base config, under one-letter keys (see `toSparseConfig`).
+// Entry point for sharing a config. It encodes the config as a URL fragment, without its secrets. There are
+// two kinds of URL:
+// - A link, which the user asks for, has all settings.
+// - The URL in the address bar has only allow-listed settings and no free text. It lists what it leaves out.
+//
+// Both store only what differs from a base config, under one-letter keys (see `toSparseConfig`).
+//
+// The user can mark a value, or a substring of it, as "Not a secret". Such a "mark" exempts the text from
+// redaction. It holds the path and a copy of the value, and is valid until the value changes.
 import { t } from '../../../i18n/index.ts'
 import { type Config, type RunningReleaseState } from '../../config.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
@@ -81,8 +88,8 @@ export function encodeLink(
   if (note !== '') senderTexts['note'] = note
   if (fileText !== null) senderTexts['file'] = fileText
   const sparseConfig = toSparseConfig(safeConfig, base, place, senderTexts)
-  // The user may have opened this config from an address-bar URL, which leaves some settings out. Those that
-  // the user has not filled in since are missing from this link too.
+  // The user may have opened this config from an address-bar URL. The settings that this URL left out are
+  // missing from the link too, unless the user has filled them in since.
   const linkContent = addOmittedContent(sparseConfig, findStillOmittedContent(config))
   const fragment = writeFragment(linkContent)
   return {
@@ -93,15 +100,12 @@ export function encodeLink(
   }
 }
 
-/**
- * Returns the fragment for the address bar. Unlike a link, it has only allow-listed settings and no free
- * text, and lists what is left out. Returns null if the fragment exceeds the limits of a link.
- */
+/** Returns the fragment for the address bar, or null if it exceeds the limits of a link. */
 export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
-  const withoutFreeText = omitFreeTextForUrl(config)
-  const withoutSecrets = redactConfigForLink(withoutFreeText.safeConfig)
-  const sparseConfig = toSparseConfig(withoutSecrets.safeConfig, base, {})
-  const linkContent = addOmittedContent(sparseConfig, withoutFreeText.omittedContent)
+  const { safeConfig: configWithoutFreeText, omittedContent } = omitFreeTextForUrl(config)
+  const { safeConfig } = redactConfigForLink(configWithoutFreeText)
+  const sparseConfig = toSparseConfig(safeConfig, base, {})
+  const linkContent = addOmittedContent(sparseConfig, omittedContent)
   const fragment = writeFragment(linkContent)
   return describeExceededLimit(linkContent, fragment) === null ? fragment : null
 }
@@ -125,8 +129,8 @@ export function toSparseConfig(
   place: LinkPlace,
   senderTexts: JsonObject = {},
 ): LinkContent {
-  // The user can mark a value as "Not a secret". The link stores only the path of each mark. A value with two
-  // marked parts is listed twice, because the receiver rebuilds one mark from each path.
+  // The link stores only the path of each mark. If two substrings of a value are marked, its path is listed
+  // twice.
   const notSecretPaths = listValidNotSecretMarks(config).map(({ path }) => path)
   const hasValuesFile = Object.hasOwn(senderTexts, 'file')
   const parts = {
@@ -164,8 +168,7 @@ function redactConfigForLink(config: Config): RedactedLinkConfig {
     ruleId,
     ...redactUserText(reason, ['mutes', ruleId], config),
   }))
-  // A "Not a secret" mark holds a copy of its value. If the override has changed since, the mark is no longer
-  // valid, and that earlier value must not get into the link.
+  // An invalid mark still holds an earlier value, which must not get into the link.
   const validMarks = listValidNotSecretMarks(config)
   const redactedRunning = redactRunningRelease(config.cluster.previous, validMarks)
 
@@ -185,8 +188,9 @@ function redactConfigForLink(config: Config): RedactedLinkConfig {
 }
 
 /**
- * Returns the running release without its secrets. It also drops the label, and the user's own file, which is
- * long and may contain anything.
+ * Returns the running release without its secrets. It also drops `file`, the text of the user's own file,
+ * which is long and may contain anything. And it drops `label`, which identifies the release among the user's
+ * files.
  */
 function redactRunningRelease(
   runningRelease: RunningReleaseState | null,
@@ -211,20 +215,22 @@ function redactUserText(originalText: string, path: Path, { overrides, cluster }
   if (text === originalText) return { text, replacedSecrets: [] }
   // `redactTextAndCopies` does not say why it hid something. To get a reason, redact the text as a value too.
   const [firstSecret] = redact({ note: originalText }).redactedSecrets
-  // A bare copy, such as `hunter2x`, does not look like a secret on its own, and so gets a general reason.
+  // A bare copy, such as `hunter2x`, does not look like a secret on its own, so it gets a fallback reason.
   const reason = firstSecret?.reason ?? 'name says secret'
   return { text, replacedSecrets: [{ path, reason }] }
 }
 
 /**
- * Returns the values file with its comments and without secrets; null if it is too long or would restore
- * other values.
+ * Returns the values file with its comments and without secrets. Returns null if the file is empty or too
+ * long, or if reading it would not give `redactedOverrides`.
  */
-function buildSharedFile(config: Config, overrides: JsonObject): string | null {
-  const text = writeOverridesIntoText(redactConfig(config).config.text, overrides)
+function buildSharedFile(config: Config, redactedOverrides: JsonObject): string | null {
+  // This call also hides the secrets in the text of the values file, including its comments.
+  const redactedText = redactConfig(config).config.text
+  const text = writeOverridesIntoText(redactedText, redactedOverrides)
   if (text.trim() === '' || text.length > senderTextLimits.file) return null
   const parsed = readValues(text)
-  return parsed.ok && isSameJson(parsed.values, overrides) ? text : null
+  return parsed.ok && isSameJson(parsed.values, redactedOverrides) ? text : null
 }
 
 function describeExceededLimit(linkContent: LinkContent, fragment: string): string | null {

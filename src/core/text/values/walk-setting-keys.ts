@@ -2,10 +2,10 @@ import type { Json, Path } from '../json.ts'
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { findChildForSegment } from './pattern-tree.ts'
 
+// Walks a user's values and the tree of all chart settings side by side.
+
 /** In the tree of settings, this segment stands for any item of a list. */
 const listItemSegment = '[]'
-
-// Walks a user's values and the tree of all chart settings side by side.
 
 /** A key or list item of the values. */
 export interface SettingKey {

@@ -40,7 +40,10 @@ export function findOlderChartObstacleId(chartMinor: string, config: Config): Ol
   return config.release.isUpgrade ? 'downgrade' : null
 }
 
-/** Returns a text such as `k8s 1.36`. The version is left out if the host cluster decides it. */
+/**
+ * Returns a text such as `k8s 1.36`. Without an image tag, the host cluster decides the version, and the text
+ * is only `k8s`.
+ */
 export function describeDistroAndVersion({ view }: ConfigWithView): string {
   const distro = readDistroId(view.effectiveValues)
   const kubeMinor = kubeMinorPattern.exec(readDistroImageTag(view.effectiveValues, distro))?.[0]

@@ -7,6 +7,9 @@ import type { ImportReader } from './reader.ts'
 
 // Two import readers for texts without values. Each returns a release, a failure, or null to pass the text on
 // to the next reader.
+//
+// A reader gets the input as `wholeText` and as `text`. These differ only for the output of
+// `helm install --dry-run`, where `text` has only the manifests.
 
 /** Matches a text whose lines are all blank, comments or `---`. */
 const onlyCommentsPattern = /^(?:[ \t]*(?:#.*|---)?(?:\r?\n|$))+$/
