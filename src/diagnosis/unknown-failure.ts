@@ -1,7 +1,5 @@
 import { t } from '../i18n/index.ts'
-import type { OutputWithClusters } from './causes/problems.ts'
 import type { ParsedOutput } from './evidence/evidence.ts'
-import type { DiagnosisInput } from './input.ts'
 import type { LogSource } from './symptoms/symptom.ts'
 import type { ParsedDiagnosisInput } from './case.ts'
 import { findChoicesMatchingDescription, type SymptomChoice } from './choices.ts'
@@ -16,13 +14,23 @@ import { findSettingSharingName } from './mentioned-setting.ts'
 import { buildSettingAtFault, type SettingAtFault, findSettingInMessage } from './setting.ts'
 import { identifyLogSource } from './evidence/log-sources.ts'
 import { findObjectOfLine } from './evidence/subject.ts'
+import { hasOnlySentences, isWrittenByPerson } from './prose.ts'
 
 // Builds the diagnosis for pasted text in which no known symptom explains the failure, or which shows no
-// failure at all. It still tells the user which program wrote the error, which setting may be involved, and
-// which command to run next. The `evidence` is the pasted text, parsed into lines and Kubernetes objects.
+// failure at all. The diagnosis still tells the user which program wrote the error, which setting may be
+// involved, and which command to run next.
+//
+// A `ParsedDiagnosisInput` has three parts:
+// - `input` is what the user gave us. This file needs the values and the release from it.
+// - `outputWithClusters` has the `evidence`: the pasted text, parsed into lines and Kubernetes objects.
+// - `referenceData` is what we know about vCluster, such as its messages and settings.
+//
+// `evidence.faultCandidateLines` has an entry for every line. A line that cannot report a fault is empty
+// there.
 
 /** A line that reports a fault, but matches no known symptom. */
 export interface UnknownFailure {
+  /** An index into `evidence.faultCandidateLines`. */
   readonly lineIndex: number
   readonly message: string
   /** The matching message in vCluster's source code; null if another program wrote the line. */
@@ -59,6 +67,37 @@ function readFirstUnreadyObject({ objects, faultCandidateLines }: ParsedOutput):
   return { lineIndex, message: (faultCandidateLines[lineIndex] ?? '').trim(), vclusterMessage: null }
 }
 
+/** Builds the diagnosis for a text that has no failure to report, such as a question. */
+export function buildInconclusiveDiagnosis(parsedInput: ParsedDiagnosisInput): InconclusiveDiagnosis {
+  const { outputWithClusters } = parsedInput
+  return {
+    kind: 'unknown',
+    recognizedMessage: null,
+    message: null,
+    setting: null,
+    reason: isWrittenByPerson(outputWithClusters.evidence)
+      ? t`This text describes or asks. It contains no output that could prove a cause.`
+      : t`This text shows neither a failure nor a healthy state.`,
+    next: suggestNextCommand(outputWithClusters),
+    choices: suggestSymptomChoices(parsedInput),
+    state: [],
+    also: [],
+    conflict: null,
+  }
+}
+
+/**
+ * Returns the known symptoms that fit a description in words. For the output of a program, the list is empty.
+ */
+function suggestSymptomChoices({
+  input,
+  outputWithClusters,
+}: ParsedDiagnosisInput): readonly SymptomChoice[] {
+  const { evidence, deploymentMode } = outputWithClusters
+  if (!hasOnlySentences(evidence)) return []
+  return findChoicesMatchingDescription(evidence.faultCandidateLines.join(' '), input.release, deploymentMode)
+}
+
 /**
  * Builds the diagnosis for a failure that matches no known symptom. `otherSymptoms` are known symptoms in the
  * same text that do not explain the failure.
@@ -70,8 +109,10 @@ export function describeUnknownFailure(
 ): InconclusiveDiagnosis {
   const { input, outputWithClusters } = parsedInput
   const { evidence, knownClusters } = outputWithClusters
+  // A sentence such as "Why does my upgrade fail?" only looks like an error line.
   const isUsersOwnDescription = !failure.vclusterMessage && isWrittenByPerson(evidence)
   if (isUsersOwnDescription) return buildInconclusiveDiagnosis(parsedInput)
+
   const faultyObject = findObjectOfLine(failure.lineIndex, evidence, knownClusters)
   const faultyClusterName = faultyObject.cluster?.name
   const requestedClusterName = input.release?.name
@@ -81,42 +122,27 @@ export function describeUnknownFailure(
     requestedClusterName !== faultyClusterName
   return {
     kind: 'unknown',
+    // `recognizedMessage` is for the message of a known symptom, and `message` is for any other error.
     recognizedMessage: null,
     message: quoteFailure(failure, evidence),
     setting: findRelatedSetting(failure, parsedInput, { isOtherCluster }),
     reason: null,
     next: suggestNextCommand(outputWithClusters, faultyObject, failure.lineIndex),
-    choices: suggestSymptomChoices(input, outputWithClusters),
+    choices: suggestSymptomChoices(parsedInput),
     state: summariseClusterState(outputWithClusters),
     also: otherSymptoms,
     conflict: isOtherCluster ? formatOtherClusterWarning(faultyClusterName, input) : null,
   }
 }
 
-/** Returns the diagnosis of a text that has no failure to report, such as a question. */
-export function buildInconclusiveDiagnosis({
-  input,
-  outputWithClusters,
-}: ParsedDiagnosisInput): InconclusiveDiagnosis {
-  return {
-    kind: 'unknown',
-    recognizedMessage: null,
-    message: null,
-    setting: null,
-    reason: isWrittenByPerson(outputWithClusters.evidence)
-      ? t`This text describes or asks. It contains no output that could prove a cause.`
-      : t`This text shows neither a failure nor a healthy state.`,
-    next: suggestNextCommand(outputWithClusters),
-    choices: suggestSymptomChoices(input, outputWithClusters),
-    state: [],
-    also: [],
-    conflict: null,
-  }
-}
-
 function quoteFailure(failure: UnknownFailure, evidence: ParsedOutput): UnknownMessage {
-  const lineNumber = (evidence.originalLineIndexes[failure.lineIndex] ?? 0) + 1
-  return { text: maskSecrets(failure.message), line: lineNumber, from: findProgramName(failure, evidence) }
+  // Parsing reformats the text, so a line may have had another position in what the user pasted.
+  const pastedLineIndex = evidence.originalLineIndexes[failure.lineIndex] ?? 0
+  return {
+    text: maskSecrets(failure.message),
+    line: pastedLineIndex + 1,
+    from: findProgramName(failure, evidence),
+  }
 }
 
 const programNamesByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
@@ -167,44 +193,4 @@ function findRelatedSetting(
   // 4. The message comes from a part of vCluster that has a setting.
   const pathOfPart = failure.vclusterMessage?.settingPath?.split('.')
   return pathOfPart ? buildSettingAtFault(pathOfPart, values, findSettingVersions) : null
-}
-
-/**
- * Returns the known symptoms that fit a description in words. For the output of a program, the list is empty.
- */
-function suggestSymptomChoices(
-  { release }: DiagnosisInput,
-  { evidence, deploymentMode }: OutputWithClusters,
-): readonly SymptomChoice[] {
-  if (!hasOnlySentences(evidence)) return []
-  return findChoicesMatchingDescription(evidence.faultCandidateLines.join(' '), release, deploymentMode)
-}
-
-/**
- * Matches a question mark at the end of a line, or a personal pronoun or question word in English or German.
- */
-const personalWordingPattern =
-  /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i
-
-/** Checks whether somebody describes a problem or asks a question. */
-function isWrittenByPerson(evidence: ParsedOutput): boolean {
-  return (
-    hasOnlySentences(evidence) &&
-    evidence.faultCandidateLines.some((line) => personalWordingPattern.test(line))
-  )
-}
-
-/** Checks that the text has no table, no Kubernetes object, and no other sign of a program's output. */
-function hasOnlySentences({ faultCandidateLines, rowObjectsByLine, objects }: ParsedOutput): boolean {
-  if (rowObjectsByLine.size > 0 || objects.length > 0) return false
-  return faultCandidateLines.every((line) => line.trim() === '' || isSentence(line))
-}
-
-/** Matches a line that starts with a letter, and has no characters of code, tables or JSON. */
-const sentencePattern = /^["'(]?\p{L}[^=|{}<>\t"]*$/u
-/** Matches a chain of errors (`a: b: c`), a file path, or a Go file. */
-const programOutputPattern = /: .*: |\S\/\S+\/|\.go\b/
-
-function isSentence(line: string): boolean {
-  return sentencePattern.test(line) && !programOutputPattern.test(line)
 }

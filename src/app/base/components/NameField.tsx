@@ -7,10 +7,7 @@ import { LazyPart } from './LazyPart.tsx'
 import { createComponentLoadedAfterPaint } from '../loading/lazy-component.tsx'
 
 // The input for the name or namespace of the Helm release. The input is on screen before the form library has
-// loaded, so it works in two phases:
-// 1. Before the library has loaded, the input keeps the typed text in its own state.
-// 2. Afterwards, the invisible `TextFieldBridge` supplies the text, the error and the event handlers of the
-//    form.
+// loaded, and the user can already type in it.
 
 const fieldTexts = {
   name: () => ({ title: t`Name`, help: t`Cannot be changed later.` }),
@@ -26,50 +23,51 @@ interface ReleaseTextFieldProps {
   readonly field: ReleaseField
 }
 
-const importFormBridge = () => import('../form/connect.ts')
-/** The default export of `connect.ts`. */
-const TextFieldBridge = createComponentLoadedAfterPaint(importFormBridge)
+const importFormConnection = () => import('../form/connect.ts')
 
-export function ReleaseTextField({ field }: ReleaseTextFieldProps): React.JSX.Element {
-  const fieldName = `release-${field}` as const
-  const storedText = useWizard(({ config }) => config.release[field])
-  // The state is undefined until the user types, or until `TextFieldBridge` sets it.
-  const [inputState, setInputState] = useState<TextInputState>()
-
-  function handleChangeBeforeFormLoads(text: string): void {
-    setInputState({
-      content: text,
-      error: null,
-      onChange: handleChangeBeforeFormLoads,
-      // `writeReleaseField` also validates the text, but shows an error only after the user has left the
-      // input.
-      onBlur: () => writeReleaseField(field, text),
-    })
-    writeReleaseField(field, text)
-  }
-
-  const initialInputState: TextInputState = {
-    content: storedText,
-    error: null,
-    onChange: handleChangeBeforeFormLoads,
-  }
-  return (
-    <>
-      <LabelledTextInput id={fieldName} {...fieldTexts[field]()} input={inputState ?? initialInputState} />
-      <LazyPart shouldHideInlineError>
-        <TextFieldBridge name={fieldName} onStateChange={setInputState} />
-      </LazyPart>
-    </>
+/**
+ * Hands a text to the form library, as soon as the library has loaded. The library validates the text, and
+ * writes a valid text to the config. For an invalid text, the library shows an error, but not while the input
+ * has the focus.
+ */
+export function writeReleaseField(field: ReleaseField, text: string): void {
+  void importFormConnection().then(
+    ({ enterTextTypedBeforeLoad }) => enterTextTypedBeforeLoad(`release-${field}`, text),
+    reportLoadFailure,
   )
 }
 
 /**
- * Loads the form library, validates the name or namespace, and writes it to the config if it is valid. An
- * error is shown only if the input does not have the focus, so that it does not interrupt typing.
+ * An invisible component that loads with the form library. It calls `onStateChange` with the text, the error
+ * and the event handlers that the library has for an input.
  */
-export function writeReleaseField(field: ReleaseField, text: string): void {
-  void importFormBridge().then(
-    ({ enterTextTypedBeforeLoad }) => enterTextTypedBeforeLoad(`release-${field}`, text),
-    reportLoadFailure,
+const TextFieldBridge = createComponentLoadedAfterPaint(importFormConnection)
+
+export function ReleaseTextField({ field }: ReleaseTextFieldProps): React.JSX.Element {
+  const fieldName = `release-${field}` as const
+  const storedText = useWizard(({ config }) => config.release[field])
+  // Undefined until the form library has loaded.
+  const [stateFromLibrary, setStateFromLibrary] = useState<TextInputState>()
+  // The text that the user has typed before the library loaded, if any.
+  const [earlyText, setEarlyText] = useState<string>()
+
+  const stateWithoutLibrary: TextInputState = {
+    content: earlyText ?? storedText,
+    error: null,
+    onChange: (text) => {
+      setEarlyText(text)
+      writeReleaseField(field, text)
+    },
+    // The text is handed over once more when the input loses the focus, because an error can now be shown.
+    ...(earlyText !== undefined && { onBlur: () => writeReleaseField(field, earlyText) }),
+  }
+  const inputState = stateFromLibrary ?? stateWithoutLibrary
+  return (
+    <>
+      <LabelledTextInput id={fieldName} {...fieldTexts[field]()} input={inputState} />
+      <LazyPart shouldHideInlineError>
+        <TextFieldBridge name={fieldName} onStateChange={setStateFromLibrary} />
+      </LazyPart>
+    </>
   )
 }

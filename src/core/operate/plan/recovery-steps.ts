@@ -24,8 +24,11 @@ import {
 } from './previous-release.ts'
 import { buildRestoreSteps } from './restore-step.ts'
 
-// The steps of an upgrade plan for the case that an upgrade fails: first a rollback, which this file writes,
-// and then a restore of the backup. An upgrade that cannot be rolled back is a "point of no return".
+// The steps of an upgrade plan for the case that an upgrade fails. There are three kinds:
+// - `roll-back` returns to the previous release. This file writes that step.
+// - `restore` restores the backup. It is for a "point of no return": an upgrade that cannot be rolled back.
+// - `finish-or-roll-back` ("If it fails halfway") directly follows an upgrade that Helm may apply only in
+//   part, for example because Kubernetes refuses one of the changes.
 
 /** Returns the rollback and restore steps for failed upgrades, as far as they apply. */
 export function buildRecoverySteps(
@@ -37,7 +40,7 @@ export function buildRecoverySteps(
 
 /** Checks whether a step is only for the case that the change fails. */
 export function isRecoveryStep({ id }: PlanStep): boolean {
-  // Each upgrade can have its own step `finish-or-roll-back`, with a suffix: `finish-or-roll-back-0.31`.
+  // The ID `finish-or-roll-back` may have a suffix that names the upgrade: `finish-or-roll-back-0.31`.
   return id === 'roll-back' || id === 'restore' || id.startsWith('finish-or-roll-back')
 }
 
@@ -54,7 +57,7 @@ export function buildPointOfNoReturnWarning({
 }
 
 function buildRollbackSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {
-  // Upgrades with the step `finish-or-roll-back` have their rollback in that step.
+  // An upgrade that may fail halfway is left out. Its step `finish-or-roll-back` already has the rollback.
   const upgradesToRollBack = upgrades.filter(
     (upgrade) =>
       upgrade.undoMethod.kind === 'roll-back' && !listRequiredStepIds(upgrade).has('finish-or-roll-back'),
@@ -85,7 +88,7 @@ export function buildRollbackBlocks(
   // Standalone and Docker have no runbook context, and no Helm release to roll back.
   if (runbookContext && canUseHelmRollback(input)) {
     blocks.push(
-      ...buildFileUndoBlocks(input, fileUndo),
+      ...(doesPlanEditFiles(input) ? buildFileUndoBlocks(fileUndo) : []),
       ...buildHelmRollbackCommands(runbookContext),
       ...buildVersionChoiceBlocks(upgrades),
     )
@@ -116,6 +119,10 @@ function buildRollbackCautions(
   return blocks
 }
 
+/**
+ * Tells the user how to change their files back, in two forms: as a sentence, and as commands that reverse
+ * the plan's Git patches. The commands are null unless patches made all of the changes.
+ */
 function describeFileUndo(input: PlanInput, upgrades: readonly PlannedUpgrade[]): FileUndoInstructions {
   const undoSentence = isGitOps(input.installer)
     ? t`Revert the commit of the upgrade, in Git and in your copy. A manual rollback would be undone.`
@@ -140,20 +147,20 @@ function canUseHelmRollback({ installer }: PlanInput): boolean {
 }
 
 /**
- * `helm rollback` reads no files. They must be changed back only if the upgrade has edited them: by a Git
- * patch, or to change the version in a chart that wraps vCluster.
+ * Checks whether an upgrade with Helm edits the user's files: by Git patches, or to change the version in a
+ * chart that wraps vCluster. `helm rollback` does not undo such edits.
  */
-function buildFileUndoBlocks(
-  input: PlanInput,
-  { undoSentence, reversePatchBlocks }: FileUndoInstructions,
-): readonly RunbookBlock[] {
-  // `reversePatchBlocks` is null if there are no Git patches, or if the user had to make one of the changes
-  // by hand. If files were edited, a sentence then asks the user to undo the edits.
-  if (reversePatchBlocks) return reversePatchBlocks
-  const hasWrapperChart = input.installer.wrapper !== undefined
-  const hasGitPatches = input.patchesByUpgradeId !== undefined
-  const hasEditedFiles = hasWrapperChart || hasGitPatches
-  return hasEditedFiles ? [runbookBlock.text(undoSentence)] : []
+function doesPlanEditFiles({ installer, patchesByUpgradeId }: PlanInput): boolean {
+  const hasGitPatches = patchesByUpgradeId !== undefined
+  const hasWrapperChart = installer.wrapper !== undefined
+  return hasGitPatches || hasWrapperChart
+}
+
+function buildFileUndoBlocks({
+  undoSentence,
+  reversePatchBlocks,
+}: FileUndoInstructions): readonly RunbookBlock[] {
+  return reversePatchBlocks ?? [runbookBlock.text(undoSentence)]
 }
 
 /**

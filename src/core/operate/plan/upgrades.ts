@@ -26,23 +26,6 @@ import {
 // leads from one release (a chart version with its values) to the next.
 
 /**
- * These effects need no note. They either occur at every upgrade, such as a short outage of the API
- * (`api-away`), or have a step of their own.
- */
-const routineEffects: ReadonlySet<EffectId> = new Set([
-  'api-away',
-  'etcd-away',
-  'etcd-perhaps-away',
-  'setting-dropped',
-])
-
-/**
- * These effects get a note although their severity is only `info`. They explain why etcd is upgraded twice:
- * first to a recent 3.5.x, and only then to 3.6.
- */
-const etcdVersionEffects: ReadonlySet<EffectId> = new Set(['patch-first', 'etcd-minor'])
-
-/**
  * Lists the upgrades to the intermediate chart versions, followed by `lastUpgrade`, which leads to the
  * configuration that the user wants. `lastUpgrade` is null if nothing is left to change.
  */
@@ -58,19 +41,18 @@ export function planChartUpgrades(
   // A single upgrade needs no notes or list of changes, because the plan's table of changes describes it.
   const hasSeveralUpgrades = upgrades.length > 1
   return upgrades.map((upgrade, index) => {
+    // `file` is the file that the commands apply. `addedFileName` is a new file with the values of this
+    // upgrade, if the plan creates one. With `helm upgrade`, both are the same file. With a HelmRelease, the
+    // user copies the values from the added file into `file`.
     const upgradeFiles = files.perUpgrade[index]
-    // The file that the commands of this upgrade apply. By default, it is the file with the user's new
-    // values.
     const file = upgradeFiles?.file ?? getNewStateFile(input)
-    // This is set if the plan creates a file for the values of this upgrade.
     const addedFileName = upgradeFiles?.addedFileName
     const laterReleases = upgrades.slice(index + 1).map((laterUpgrade) => laterUpgrade.to)
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
     const notes: string[] = []
     if (convertsLegacyFormat) {
-      notes.push(
-        t`The running values have the format before 0.20, and ${addedFileName ?? file} has them converted.`,
-      )
+      const fileWithValues = addedFileName ?? file
+      notes.push(t`The running values have the format before 0.20, and ${fileWithValues} has them converted.`)
     }
     if (hasSeveralUpgrades) notes.push(...listEffectNotes(upgrade))
     return {
@@ -129,13 +111,18 @@ function listEffectNotes({ effects }: Upgrade): readonly string[] {
   return effects.filter(needsNote).map(({ name }) => summariseEffect(name))
 }
 
-/**
- * Effects above the severity `info` get a note, unless they are routine or say that the upgrade is refused.
- */
+/** A short outage of the API or of etcd is usual in an upgrade. */
+const shortOutageEffects: ReadonlySet<EffectId> = new Set(['api-away', 'etcd-away', 'etcd-perhaps-away'])
+
 function needsNote({ name, severity }: ChangeEffect): boolean {
-  const isRefusal = getEffectGroup(name) === 'refused'
-  if (routineEffects.has(name) || isRefusal) return false
-  return severity !== 'info' || etcdVersionEffects.has(name)
+  if (shortOutageEffects.has(name)) return false
+  // The upgrade's list of changes already names each dropped setting.
+  if (name === 'setting-dropped') return false
+  // A note describes what happens during an upgrade, and a refused change does not happen.
+  if (getEffectGroup(name) === 'refused') return false
+  // etcd is upgraded twice: first to a recent patch release of 3.5, and only then to the minor version 3.6.
+  const explainsEtcdUpgrades = name === 'patch-first' || name === 'etcd-minor'
+  return explainsEtcdUpgrades || severity !== 'info'
 }
 
 /**
@@ -191,17 +178,19 @@ export function formatPlanEdit({ installer }: PlanInput, edit: Edit): string {
 }
 
 /**
- * Chooses the evidence by which the user verifies that `to` has replaced `from`. The result has one field:
- * - `isPatchUpgrade` if the chart version changes; it is true if the minor version stays.
- * - `kubernetesTag`, the new image tag, if only the Kubernetes version changes.
- * - `shouldCheckPodAge` otherwise; it is true if the pods are replaced, so that their age is the evidence.
+ * Chooses how the user verifies that `to` has replaced `from`: by the chart version, by the tag of the
+ * Kubernetes image, or by the age of the pods. Returns the options for the commands that verify it.
  */
 export function chooseDeploymentEvidence(
   from: RenderedRelease,
   to: RenderedRelease,
 ): Pick<ChangeToApply, 'isPatchUpgrade' | 'kubernetesTag' | 'shouldCheckPodAge'> {
   const changesChart = from.catalog.chartVersion !== to.catalog.chartVersion
-  if (changesChart) return { isPatchUpgrade: from.catalog.minor === to.catalog.minor }
+  if (changesChart) {
+    // The commands always check the chart version. The option only says how exact that check must be: after
+    // an upgrade from 0.36.0 to 0.36.1, seeing just any 0.36 would prove nothing.
+    return { isPatchUpgrade: from.catalog.minor === to.catalog.minor }
+  }
 
   const newTag = readKubernetesTag(to)
   const changesKubernetes = newTag !== '' && newTag !== readKubernetesTag(from)
@@ -209,6 +198,7 @@ export function chooseDeploymentEvidence(
   // version. The tags may then differ only because of our guess.
   if (changesKubernetes && !switchesToOrFromGuessedHostVersion(from, to)) return { kubernetesTag: newTag }
 
+  // Only values change. If that replaces the pods, then young pods prove the change.
   const replacesPods = hasPodTemplateChanged(
     findReleaseObjects(from).controlPlane,
     findReleaseObjects(to).controlPlane,

@@ -19,12 +19,14 @@ import type { FormState, ConfigCondition, FormRow } from '../../form/step.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 
-// The switch "FIPS images". It selects the FIPS-compliant builds of vCluster and its components, and keeps
-// them correct when the chart version or the starting point changes.
+// The switch "FIPS images". Turning it on changes three things in the overrides:
+// 1. The vCluster image comes from the repository of the FIPS-compliant build.
+// 2. The Kubernetes images are replaced by their FIPS-compliant builds.
+// 3. CoreDNS is embedded in the control plane, because CoreDNS has no FIPS image.
 //
-// CoreDNS has no FIPS image, so the switch also embeds CoreDNS in the control plane.
+// While the switch is on, `fipsSetUp` keeps 2 and 3 correct, for example when the chart version changes.
 
-const repositoryPath = controlPlaneImageRepositoryPath.join('.')
+const vclusterRepositoryPath = controlPlaneImageRepositoryPath.join('.')
 const corednsPath = 'controlPlane.coredns'
 const dnsEmbeddedPath = `${corednsPath}.embedded`
 const dnsDeploymentPath = `${corednsPath}.deployment`
@@ -34,7 +36,7 @@ const isFipsSwitchOn: ConfigCondition = ({ overrides }) => usesFips(overrides)
 const fipsSwitch = defineSwitch(
   {
     questionId: 'fips',
-    paths: [repositoryPath],
+    paths: [vclusterRepositoryPath],
     title: 'FIPS images',
     help: 'Needs a paid licence: vCluster Platform, Scale tier.',
   },
@@ -51,26 +53,21 @@ export const fipsImagesRow: FormRow = {
 
 export const fipsSetUp: SetUp = {
   question: fipsSwitch,
-  ownedPaths: [repositoryPath],
+  ownedPaths: [vclusterRepositoryPath],
   updateAfterChange: (before, after) => {
     const isFipsStillOn = usesFips(before.config.overrides) && usesFips(after.config.overrides)
     if (!isFipsStillOn) return after.config.overrides
-    const overridesWithNewImages = replaceOutdatedFipsImages(before, after)
+    const overridesWithNewImages = updateKubernetesImages(before, after)
     return updateDnsSettings(overridesWithNewImages, before.config, after.config)
   },
 }
 
-/** Checks whether the image tag of Kubernetes must end in `-fips`. */
-export const needsFipsTag = (config: Config): boolean =>
-  usesFips(config.overrides) && canValuesSelectImages(config) && doesChartUseFipsTags(config)
-
-/**
- * FIPS is offered for the k8s distribution, except with the Docker driver. Private nodes and Standalone also
- * need a chart that is new enough to have `-fips` tags.
- */
+/** FIPS is offered for the k8s distribution, except with the Docker driver. */
 function canOfferFips(config: Config, effectiveValues: JsonObject): boolean {
   if (readDistroId(effectiveValues) !== 'k8s' || resolveDeploymentMode(config) === 'docker') return false
-  return usesSharedNodes(config) || doesChartUseFipsTags(config)
+  if (usesSharedNodes(config)) return true
+  // Private nodes and Standalone support FIPS only with the newer charts.
+  return doesChartUseFipsTags(config)
 }
 
 function usesSharedNodes(config: Config): boolean {
@@ -78,81 +75,57 @@ function usesSharedNodes(config: Config): boolean {
   return hasHostCluster && getDottedValue(config.overrides, 'privateNodes.enabled') !== true
 }
 
-/** A chart whose version cannot be parsed counts as new enough. */
+/**
+ * Newer charts select a FIPS build of Kubernetes by a tag with `-fips`. Older charts select it by a separate
+ * repository. A chart whose version cannot be parsed counts as newer.
+ */
 function doesChartUseFipsTags({ chart }: Config): boolean {
   const chartMinor = parseMinorNumber(chart)
   return chartMinor === null || chartMinor >= firstChartMinorWithFipsTags
 }
 
-/**
- * The values can select the FIPS images of Kubernetes only for k8s on a host cluster. With Standalone, the
- * install script selects the FIPS builds.
- */
-function canValuesSelectImages(config: Config): boolean {
-  return resolveDeploymentMode(config) === null && readDistroId(config.overrides) === 'k8s'
-}
-
-/**
- * Checks whether FIPS needs to embed CoreDNS. That applies only on shared nodes, and only if CoreDNS is
- * enabled.
- */
-function mustEmbedDnsForFips(config: Config): boolean {
-  return usesSharedNodes(config) && getDottedValue(config.overrides, `${corednsPath}.enabled`) !== false
-}
-
 function buildFipsSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  let overrides = withDottedValue(state.config.overrides, repositoryPath, isOn ? fipsRepository : undefined)
-  overrides = isOn ? withFipsImages(overrides, state) : withoutFipsImages(overrides, state)
-  if (mustEmbedDnsForFips(state.config))
-    overrides = isOn ? withEmbeddedDns(overrides) : withoutEmbeddedDns(overrides)
+  const overrides = isOn ? withFipsOn(state) : withFipsOff(state)
   return diffOverridesToEdits(state, overrides)
 }
 
+function withFipsOn(state: FormState): JsonObject {
+  let overrides = withDottedValue(state.config.overrides, vclusterRepositoryPath, fipsRepository)
+  overrides = withFipsKubernetesImages(overrides, state)
+  return mustEmbedDnsForFips(state.config) ? withEmbeddedDns(overrides) : overrides
+}
+
+function withFipsOff(state: FormState): JsonObject {
+  let overrides = withDottedValue(state.config.overrides, vclusterRepositoryPath, undefined)
+  overrides = withUsualKubernetesImages(overrides, state)
+  return mustEmbedDnsForFips(state.config) ? withoutEmbeddedDns(overrides) : overrides
+}
+
+// The Kubernetes images.
+
 /**
- * Replaces the FIPS images of the old config with those of the new config. Each chart has its own version of
- * Kubernetes, and older charts name the FIPS image differently.
+ * Checks whether the values decide which Kubernetes images run. They do so only for k8s on a host cluster.
+ * With Standalone, for example, the install script selects the FIPS builds instead.
  */
-function replaceOutdatedFipsImages(before: FormState, after: FormState): JsonObject {
-  const areImagesOutdated =
-    before.config.chart !== after.config.chart ||
-    canValuesSelectImages(before.config) !== canValuesSelectImages(after.config)
-  if (!areImagesOutdated) return after.config.overrides
-  const overridesWithoutOldImages = withoutFipsImages(after.config.overrides, before)
-  return withFipsImages(overridesWithoutOldImages, after)
+function doValuesSelectKubernetesImages(config: Config): boolean {
+  const hasHostCluster = resolveDeploymentMode(config) === null
+  return hasHostCluster && readDistroId(config.overrides) === 'k8s'
 }
 
-/** Adapts the settings of CoreDNS to a change of the config. */
-function updateDnsSettings(overrides: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
-  // For example, turning on private nodes ends the embedding.
-  const shouldEmbed = mustEmbedDnsForFips(newConfig)
-  const hasEmbeddingChanged = shouldEmbed !== mustEmbedDnsForFips(oldConfig)
-  if (hasEmbeddingChanged) return shouldEmbed ? withEmbeddedDns(overrides) : withoutEmbeddedDns(overrides)
-
-  // A starting point writes settings for CoreDNS pods, such as 2 replicas. Embedded CoreDNS has no pods, so
-  // the earlier settings are restored.
-  const isDnsEmbedded = getDottedValue(overrides, dnsEmbeddedPath) === true
-  if (!isDnsEmbedded || !hasNewStartingPoint(oldConfig, newConfig)) return overrides
-  return withDottedValue(overrides, dnsDeploymentPath, getDottedValue(oldConfig.overrides, dnsDeploymentPath))
+/** Checks whether the tag of the Kubernetes image must have `-fips`. */
+export function needsFipsTag(config: Config): boolean {
+  const needsFipsKubernetesImages = usesFips(config.overrides) && doValuesSelectKubernetesImages(config)
+  return needsFipsKubernetesImages && doesChartUseFipsTags(config)
 }
 
-/** Checks whether the change has applied a starting point. Opening a values file does not count. */
-function hasNewStartingPoint(oldConfig: Config, newConfig: Config): boolean {
-  // Configs are immutable, so a changed `start` is another object.
-  const hasStartChanged = newConfig.start !== oldConfig.start
-  const isFromFile = newConfig.start.presetId === null
-  return hasStartChanged && !isFromFile
-}
-
-function withFipsImages(overrides: JsonObject, { config, catalog }: FormState): JsonObject {
-  if (!canValuesSelectImages(config)) return overrides
+function withFipsKubernetesImages(overrides: JsonObject, { config, catalog }: FormState): JsonObject {
+  if (!doValuesSelectKubernetesImages(config)) return overrides
   const chartMinor = parseMinorNumber(catalog.minor) ?? 0
-  const editsToFips = listEditsToUseFipsImages(overrides, catalog.defaults, chartMinor)
-  return applyImageEdits(overrides, editsToFips)
+  return applyImageEdits(overrides, listEditsToUseFipsImages(overrides, catalog.defaults, chartMinor))
 }
 
-function withoutFipsImages(overrides: JsonObject, { catalog }: FormState): JsonObject {
-  const editsThatUndoFips = listEditsToLeaveFipsImages(overrides, catalog.defaults)
-  return applyImageEdits(overrides, editsThatUndoFips)
+function withUsualKubernetesImages(overrides: JsonObject, { catalog }: FormState): JsonObject {
+  return applyImageEdits(overrides, listEditsToLeaveFipsImages(overrides, catalog.defaults))
 }
 
 function applyImageEdits(
@@ -163,7 +136,29 @@ function applyImageEdits(
   return edits.reduce(applyEditToValues, overrides)
 }
 
-/** Embeds CoreDNS in the control plane, and removes the settings for its pods. */
+/**
+ * Adapts the Kubernetes images to a change of the config. For example, each chart has its own version of
+ * Kubernetes, so another chart needs other FIPS images.
+ */
+function updateKubernetesImages(before: FormState, after: FormState): JsonObject {
+  const areImagesOutdated =
+    before.config.chart !== after.config.chart ||
+    doValuesSelectKubernetesImages(before.config) !== doValuesSelectKubernetesImages(after.config)
+  if (!areImagesOutdated) return after.config.overrides
+  const overridesWithUsualImages = withUsualKubernetesImages(after.config.overrides, before)
+  return withFipsKubernetesImages(overridesWithUsualImages, after)
+}
+
+// CoreDNS.
+
+/** FIPS needs to embed CoreDNS only on shared nodes, and only if CoreDNS is enabled. */
+function mustEmbedDnsForFips(config: Config): boolean {
+  return usesSharedNodes(config) && getDottedValue(config.overrides, `${corednsPath}.enabled`) !== false
+}
+
+/**
+ * Embeds CoreDNS in the control plane. CoreDNS then has no Deployment, so the settings for that are removed.
+ */
 function withEmbeddedDns(overrides: JsonObject): JsonObject {
   const newOverrides = withDottedValue(overrides, dnsEmbeddedPath, true)
   return withDottedValue(newOverrides, dnsDeploymentPath, undefined)
@@ -171,4 +166,29 @@ function withEmbeddedDns(overrides: JsonObject): JsonObject {
 
 function withoutEmbeddedDns(overrides: JsonObject): JsonObject {
   return withDottedValue(overrides, dnsEmbeddedPath, undefined)
+}
+
+/** Adapts the settings of CoreDNS to a change of the config. */
+function updateDnsSettings(overrides: JsonObject, oldConfig: Config, newConfig: Config): JsonObject {
+  // For example, turning on private nodes ends the embedding.
+  const shouldEmbed = mustEmbedDnsForFips(newConfig)
+  const hasEmbeddingChanged = shouldEmbed !== mustEmbedDnsForFips(oldConfig)
+  if (hasEmbeddingChanged) return shouldEmbed ? withEmbeddedDns(overrides) : withoutEmbeddedDns(overrides)
+
+  const isDnsEmbedded = getDottedValue(overrides, dnsEmbeddedPath) === true
+  if (isDnsEmbedded && hasNewStartingPoint(oldConfig, newConfig)) {
+    // The starting point may have added settings for the Deployment of CoreDNS, such as 2 replicas. They are
+    // useless here, so we undo that addition. Usually there were no such settings before, and none remain.
+    const oldDeploymentSettings = getDottedValue(oldConfig.overrides, dnsDeploymentPath)
+    return withDottedValue(overrides, dnsDeploymentPath, oldDeploymentSettings)
+  }
+  return overrides
+}
+
+/** Checks whether the change has applied a starting point. Opening a values file does not count. */
+function hasNewStartingPoint(oldConfig: Config, newConfig: Config): boolean {
+  // Configs are immutable, so a changed `start` is another object.
+  const hasStartChanged = newConfig.start !== oldConfig.start
+  const isFromFile = newConfig.start.presetId === null
+  return hasStartChanged && !isFromFile
 }

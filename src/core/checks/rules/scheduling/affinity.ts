@@ -1,5 +1,4 @@
 import { t } from '../../../../i18n/index.ts'
-import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
 import { findPinnedNodeName } from '../../../cluster/topology/placement.ts'
 import {
   type AffinityTerm,
@@ -7,8 +6,6 @@ import {
   type WorkloadWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
 import { hasAutomaticNodeProvisioning } from '../../../cluster/host/host-cluster.ts'
-import type { Edit } from '../../../config.ts'
-import { read } from '../../../text/values/tree.ts'
 import {
   formatNodeNames,
   computeHostNodeFit,
@@ -16,9 +13,8 @@ import {
   describeUnfitNodes,
   listFittingZones,
 } from '../host-cluster/host-nodes.ts'
-import type { Rule, RuleContext, Fix, RawFinding, RuleExample } from '../../engine/rule.ts'
-import { editList, fix, editValue } from '../../engine/fixes.ts'
-import { buildKeepApartFix } from './keep-apart.ts'
+import type { Rule, RuleContext, RawFinding, RuleExample } from '../../engine/rule.ts'
+import { buildMakePreferredFix, tryBuildSpreadOrMoreNodesFix } from './node-shortage-fixes.ts'
 import { countFittingNodes, getPendingPodsSeverity, countFittingZones } from './worst-placement.ts'
 import {
   buildPreferredAntiAffinity,
@@ -41,7 +37,6 @@ import { isSelectingOwnPods } from './affinity-selector.ts'
 const hostnameKey = 'kubernetes.io/hostname'
 const zoneKey = 'topology.kubernetes.io/zone'
 const schedulingDocs = 'https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'
-const maxPreferenceWeight = 100
 
 export const antiAffinityNodeCountRules: readonly Rule[] = [
   {
@@ -136,27 +131,28 @@ function listRequiredAntiAffinity(context: RuleContext, topologyKey: string): re
 
 function checkNodeCount(context: RuleContext, term: AffinityTerm): readonly RawFinding[] {
   const { workload } = term
-  const nodeCount = countFittingNodes(context, workload)
-  const isCountUnknown = nodeCount === null
+  // Pods that are pinned to one node can use only that node, so the count is then at most 1.
+  const usableNodeCount = countFittingNodes(context, workload)
+  const isCountUnknown = usableNodeCount === null
   if (isCountUnknown && hasAutomaticNodeProvisioning(context.host)) return []
   // If no node fits at all, another rule reports that.
-  if (nodeCount === 0) return []
+  if (usableNodeCount === 0) return []
   // Every host cluster has at least one node.
-  const certainNodeCount = isCountUnknown ? 1 : nodeCount
+  const certainNodeCount = isCountUnknown ? 1 : usableNodeCount
   if (workload.replicas <= certainNodeCount) return []
 
   const finding = {
     paths: [term.path, workload.replicasPath],
-    message: describeNodeShortage(context, workload, nodeCount),
+    message: describeNodeShortage(context, workload, usableNodeCount),
   }
   // With `missingFact`, the user is asked for the number of nodes before the finding is shown.
   if (isCountUnknown) return [{ ...finding, missingFact: 'nodes' }]
 
   const makePreferredFix = buildMakePreferredFix(context, term)
-  // Another rule warns about preferred anti-affinity. So if there is a better fix, that comes first.
-  const betterFix = findFixThatKeepsPodsApart(context, term, nodeCount)
-  if (!betterFix) return [{ ...finding, fix: makePreferredFix }]
-  return [{ ...finding, fix: betterFix, alternatives: [makePreferredFix] }]
+  const spreadOrMoreNodesFix = tryBuildSpreadOrMoreNodesFix(context, term, usableNodeCount)
+  if (!spreadOrMoreNodesFix) return [{ ...finding, fix: makePreferredFix }]
+  // Preferred anti-affinity is only the second choice, because another rule warns about it.
+  return [{ ...finding, fix: spreadOrMoreNodesFix, alternatives: [makePreferredFix] }]
 }
 
 function describeNodeShortage(
@@ -174,37 +170,6 @@ function describeNodeShortage(
   if (nodeCount === null)
     return t`${replicas} ${podsDisplayName} need ${replicas} nodes: with fewer, some stay Pending.`
   return t`${replicas} ${podsDisplayName} need a node each, but the host cluster has only ${nodeCount}.`
-}
-
-/**
- * Returns a fix for too few nodes that still guarantees that the pods are distributed, or null if there is
- * none. For example, with 3 replicas and 2 nodes, there are two ways:
- * - Replace the anti-affinity with an even spread, which lets two pods share a node.
- * - Keep the anti-affinity, and plan for 3 nodes.
- */
-function findFixThatKeepsPodsApart(
-  context: RuleContext,
-  term: AffinityTerm,
-  fittingNodeCount: number,
-): Fix | null {
-  // Both ways are computed from the stated number of nodes. They would be wrong if another number of nodes
-  // fits.
-  if (fittingNodeCount !== context.cluster.nodes) return null
-
-  // This general fix chooses the way. It is made for a workload without anti-affinity, so it is adapted
-  // below. `patch.edits` changes the values, and `patch.cluster` changes the stated number of nodes.
-  const { title, patch } = buildKeepApartFix(context, term.workload)
-
-  if (patch.cluster) {
-    // The way is more nodes. Stating more nodes does not help if the real nodes are known.
-    if (context.host?.nodes) return null
-    // The workload has its anti-affinity already, so the values need no edits.
-    return { kind: 'confirm', title, patch: { cluster: patch.cluster } }
-  }
-
-  // The way is an even spread. The edits add the spread, and the anti-affinity term must be removed too.
-  const edits = [buildRemoveTermEdit(context, term), ...(patch.edits ?? [])]
-  return { kind: 'confirm', title, patch: { edits } }
 }
 
 function checkZoneCount(context: RuleContext, { workload, path }: AffinityTerm): readonly RawFinding[] {
@@ -250,34 +215,10 @@ function checkSpareNodes(context: RuleContext): readonly RawFinding[] {
 
 function hasExactlyOneNodePerReplica(context: RuleContext, workload: WorkloadWithPaths): boolean {
   if (workload.replicas <= 1) return false
-  // This counts all fitting nodes, even if the pods are pinned to one of them.
-  const nodeCount = computeHostNodeFit(context, workload)?.fitting.length ?? context.cluster.nodes
+  // Unlike `checkNodeCount`, this check ignores whether the pods are pinned to one node.
+  const fittingRealNodes = computeHostNodeFit(context, workload)?.fitting
+  const nodeCount = fittingRealNodes?.length ?? context.cluster.nodes
   return workload.replicas === nodeCount
-}
-
-/** Builds a fix that moves a required term to the preferred ones. */
-function buildMakePreferredFix(context: RuleContext, term: AffinityTerm): Fix {
-  // The path of a term ends in the key of its list and an index.
-  const antiAffinityPath = term.path.slice(0, -2)
-  const preferredPath = [...antiAffinityPath, affinityListKeys.preferred]
-  const newEntry = { weight: maxPreferenceWeight, podAffinityTerm: term.listEntry }
-  return fix.toConfirm(
-    getMakePreferredFixTitle(term.workload),
-    buildRemoveTermEdit(context, term),
-    editValue.set(preferredPath, [...read.list(context.values, preferredPath), newEntry]),
-  )
-}
-
-function getMakePreferredFixTitle({ name }: WorkloadWithPaths): string {
-  if (name === 'etcd') return t`Prefer different nodes for etcd`
-  if (name === 'CoreDNS') return t`Prefer different nodes for CoreDNS`
-  return t`Prefer different nodes for the control plane`
-}
-
-function buildRemoveTermEdit(context: RuleContext, { path }: AffinityTerm): Edit {
-  const listPath = path.slice(0, -1)
-  const hasOtherTerms = read.list(context.values, listPath).length > 1
-  return hasOtherTerms ? editList.remove(context, path) : editValue.unset(listPath)
 }
 
 // Builders for the examples of the rules.

@@ -1,0 +1,70 @@
+import { t } from '../../../../i18n/index.ts'
+import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
+import type { AffinityTerm, WorkloadWithPaths } from '../../../cluster/topology/scheduling.ts'
+import type { Edit } from '../../../config.ts'
+import { read } from '../../../text/values/tree.ts'
+import { editList, editValue, fix } from '../../engine/fixes.ts'
+import type { Fix, RuleContext } from '../../engine/rule.ts'
+import { buildKeepApartFix } from './keep-apart.ts'
+
+// The fixes for a required anti-affinity term that needs more nodes than the host cluster has. For example,
+// with 3 replicas and 2 nodes, the user can do one of three things:
+// - Make the term preferred instead of required. All pods may then end up on one node.
+// - Replace the term with an even spread, which lets two of the pods share a node.
+// - Keep the term, and plan for 3 nodes.
+
+const maxPreferenceWeight = 100
+
+/** Builds the fix that moves a required term to the list of preferred terms. */
+export function buildMakePreferredFix(context: RuleContext, term: AffinityTerm): Fix {
+  // The path of a term ends in the key of its list and an index.
+  const antiAffinityPath = term.path.slice(0, -2)
+  const preferredPath = [...antiAffinityPath, affinityListKeys.preferred]
+  const newEntry = { weight: maxPreferenceWeight, podAffinityTerm: term.listEntry }
+  return fix.toConfirm(
+    getMakePreferredFixTitle(term.workload),
+    buildRemoveTermEdit(context, term),
+    editValue.set(preferredPath, [...read.list(context.values, preferredPath), newEntry]),
+  )
+}
+
+function getMakePreferredFixTitle({ name }: WorkloadWithPaths): string {
+  if (name === 'etcd') return t`Prefer different nodes for etcd`
+  if (name === 'CoreDNS') return t`Prefer different nodes for CoreDNS`
+  return t`Prefer different nodes for the control plane`
+}
+
+/**
+ * Builds the fix "Require an even spread" or the fix "Plan for N nodes". Returns null if neither fix applies.
+ * @param usableNodeCount the number of nodes that can run the workload; it must be less than the replicas
+ */
+export function tryBuildSpreadOrMoreNodesFix(
+  context: RuleContext,
+  term: AffinityTerm,
+  usableNodeCount: number,
+): Fix | null {
+  // Both fixes assume that the workload can use exactly as many nodes as the user has stated.
+  const statedNodeCount = context.cluster.nodes
+  if (usableNodeCount !== statedNodeCount) return null
+
+  // `buildKeepApartFix` proposes an even spread if the workload then survives a failed node. Otherwise, it
+  // proposes more nodes.
+  const proposal = buildKeepApartFix(context, term.workload)
+  const raisedNodeCount = proposal.patch.cluster
+  if (!raisedNodeCount) {
+    const addSpreadEdits = proposal.patch.edits ?? []
+    const edits = [buildRemoveTermEdit(context, term), ...addSpreadEdits]
+    return { kind: 'confirm', title: proposal.title, patch: { edits } }
+  }
+
+  // Raising the stated number has no effect if the real nodes were read with kubectl.
+  if (context.host?.nodes) return null
+  // The term stays, so the values need no edits.
+  return { kind: 'confirm', title: proposal.title, patch: { cluster: raisedNodeCount } }
+}
+
+function buildRemoveTermEdit(context: RuleContext, { path }: AffinityTerm): Edit {
+  const listPath = path.slice(0, -1)
+  const hasOtherTerms = read.list(context.values, listPath).length > 1
+  return hasOtherTerms ? editList.remove(context, path) : editValue.unset(listPath)
+}
