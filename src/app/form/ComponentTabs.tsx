@@ -42,21 +42,28 @@ interface TabOption {
 
 /** Renders the collapsible section. It opens by itself when one of its fields gets a finding. */
 export function ComponentTabs({ group, tabs }: ComponentTabsProps): React.JSX.Element {
-  const tabIds = tabs.map((tab) => buildTabId(group, tab))
-  const [firstTabId = ''] = tabIds
   const entries = useMemo(() => tabs.flatMap((tab) => tab.entries), [tabs])
   const entryIds = useMemo(() => entries.map(getEntryElementId), [entries])
   const changedCount = useWizard((state) => countChangedSettings(entries, state))
-  // A link to a field adds the ID of the field's tab to `openSectionIds`, and that must open this section. So
-  // the section has no ID of its own: it is open while `openSectionIds` contains the ID of any of its tabs.
-  const isOpen = useOpenTabAndSections(({ openSectionIds }) => tabIds.some((id) => openSectionIds.has(id)))
-  const hasFindings = useFieldFindings(entryIds).length > 0
-  useEffect(() => {
-    if (hasFindings) setFormSectionOpen(firstTabId, true)
-  }, [hasFindings, firstTabId])
+
+  // The page stores the IDs of the open sections. This section has several IDs, one for each tab, and is open
+  // while any of them is stored. The reason is links: a link to a field of etcd knows only the ID of the tab
+  // for etcd, and opens the section by that ID.
+  const sectionIds = tabs.map((tab) => buildTabId(group, tab))
+  const isOpen = useOpenTabAndSections(({ openSectionIds }) =>
+    sectionIds.some((id) => openSectionIds.has(id)),
+  )
   const toggleSection = (): void => {
-    for (const tabId of tabIds) setFormSectionOpen(tabId, !isOpen)
+    for (const sectionId of sectionIds) setFormSectionOpen(sectionId, !isOpen)
   }
+
+  const hasFindings = useFieldFindings(entryIds).length > 0
+  // One ID is enough to open the section.
+  const [firstSectionId = ''] = sectionIds
+  useEffect(() => {
+    if (hasFindings) setFormSectionOpen(firstSectionId, true)
+  }, [hasFindings, firstSectionId])
+
   return (
     <Fold
       title={messages.sectionTitle()}
@@ -173,24 +180,23 @@ interface TabSelectionInput {
   readonly areComponentsEqual: boolean
 }
 
-/** Returns the ID of the tab that the user has selected, or of the default tab if that one is not offered. */
-function useSelectedTabId(selectionInput: TabSelectionInput): string {
-  const { tabOptions, areComponentsEqual } = selectionInput
-  const requestedTabId = useOpenTabAndSections((state) => state.selectedTabId)
-  const requestedOption = tabOptions.find(({ value }) => value === requestedTabId)
-  const selectedTabId = requestedOption?.value ?? chooseDefaultTabId(selectionInput)
-  // While the components differ, store the shown tab as the user's selection. Otherwise, the default tab
-  // would become "All" as soon as a typed value makes the components equal.
+/** Returns the ID of the tab to show. That is the tab which the user has chosen, or else a default tab. */
+function useSelectedTabId({ tabOptions, areComponentsEqual }: TabSelectionInput): string {
+  const offeredTabIds = tabOptions.map(({ value }) => value)
+
+  // The default tab is "All" while the components have the same values. Otherwise, it is the first component.
+  const firstComponentTabId = offeredTabIds.find((id) => id !== allTabId) ?? allTabId
+  const isAllTabDefault = areComponentsEqual && offeredTabIds.includes(allTabId)
+  const defaultTabId = isAllTabDefault ? allTabId : firstComponentTabId
+
+  const chosenTabId = useOpenTabAndSections((state) => state.selectedTabId)
+  const selectedTabId = offeredTabIds.find((id) => id === chosenTabId) ?? defaultTabId
+
+  // The user may type a value that makes the components equal. The default tab then changes to "All", but the
+  // shown tab must not change in the middle of typing. So while the components differ, the shown tab is
+  // stored as if the user had chosen it.
   useEffect(() => {
     if (!areComponentsEqual) selectFormTab(selectedTabId)
   }, [areComponentsEqual, selectedTabId])
   return selectedTabId
-}
-
-/** Starts with "All" if the components have the same values, or else with the first component. */
-function chooseDefaultTabId({ tabOptions, areComponentsEqual }: TabSelectionInput): string {
-  const hasAllTab = tabOptions.some(({ value }) => value === allTabId)
-  if (hasAllTab && areComponentsEqual) return allTabId
-  const firstComponentOption = tabOptions.find(({ value }) => value !== allTabId)
-  return firstComponentOption?.value ?? allTabId
 }

@@ -5,9 +5,15 @@ import type { Finding } from './engine/rule.ts'
 import { PathSet } from '../text/values/path-set.ts'
 import { isSameJson } from '../text/values/tree.ts'
 
-// Applies the safe fixes of all findings, as `lint --fix` does. It works in steps, and checks the config
-// again after each, because a fix may resolve other findings or cause new ones. A step is one fix, or several
-// of the same rule.
+// Applies the safe fixes of all findings, as `lint --fix` does. It works in steps. The config is checked
+// again after each step, because a fix may resolve other findings or cause new ones.
+//
+// A step is either a single fix, or a batch of fixes of the same rule. Batches exist because a generated file
+// can repeat a mistake hundreds of times.
+// - The first fix of a rule is tried as a single fix.
+// - If that fix works, the next step tries the remaining fixes of the rule as a batch.
+// - If a batch fails, we do not know which fix is to blame. So the next step is a single fix again.
+// - If a single fix fails, its finding is left to the user.
 
 type DeriveFindings = (config: Config) => Pick<DerivedView, 'findings'>
 type ApplyFix = (config: Config, patch: ConfigPatch) => Config
@@ -39,8 +45,6 @@ interface FixStep {
 /** This is far more than any file needs. It also stops two fixes that undo each other. */
 const maxStepCount = 50
 
-const listIndexPattern = /^\d+$/
-
 /**
  * Applies all safe fixes. A fix is left to the user if it has no effect, causes a new error, or causes a
  * warning at its own setting.
@@ -53,27 +57,27 @@ export function applyAllSafeFixes(
 ): FixAllResult {
   let current: CheckedConfig = { config: initialConfig, findings: deriveFindings(initialConfig).findings }
   const fixedFindings: Finding[] = []
-  const abandonedFindingKeys = new Set<string>()
+  const failedFindingKeys = new Set<string>()
   const isStillFixable = (finding: Finding): boolean =>
-    finding.fix?.kind === 'safe' && !abandonedFindingKeys.has(formatFindingKey(finding))
-  // Once a fix of a rule has worked, the next step may apply the remaining fixes of that rule together.
-  let batchableRuleId: string | null = null
+    finding.fix?.kind === 'safe' && !failedFindingKeys.has(formatFindingKey(finding))
+  /** The rule whose findings the previous step has fixed. Null at the start, and after a failed step. */
+  let justFixedRuleId: string | null = null
 
   for (let stepCount = 0; stepCount < maxStepCount; stepCount++) {
     const fixableFindings = current.findings.filter(shouldFix).filter(isStillFixable)
-    const step = planNextStep(current.config, fixableFindings, batchableRuleId)
-    if (!step) break
-    const [firstFinding] = step.findings
+    const singleFix = planSingleFix(current.config, fixableFindings)
+    if (!singleFix) break
+    const [finding] = singleFix.findings
+    const canBatch: boolean = finding.rule === justFixedRuleId && isBatchablePatch(singleFix.patch)
+    const step = canBatch ? planBatch(finding, fixableFindings) : singleFix
+
     const stepResult = tryStep(step, current, { deriveFindings, applyFix })
+    justFixedRuleId = stepResult ? finding.rule : null
     if (stepResult) {
       current = stepResult
       fixedFindings.push(...step.findings)
-      batchableRuleId = firstFinding.rule
-    } else {
-      // A single fix is never tried again. In a batch, we do not know which fix is to blame, so the next step
-      // tries the first one alone.
-      if (step.findings.length === 1) abandonedFindingKeys.add(formatFindingKey(firstFinding))
-      batchableRuleId = null
+    } else if (step.findings.length === 1) {
+      failedFindingKeys.add(formatFindingKey(finding))
     }
   }
   return { config: current.config, applied: fixedFindings, findings: current.findings }
@@ -83,23 +87,16 @@ function formatFindingKey({ rule, paths }: Finding): string {
   return JSON.stringify([rule, paths])
 }
 
-/**
- * Chooses the next fix. If it belongs to the batchable rule, more fixes of that rule are added, because a
- * generated file can repeat a mistake hundreds of times.
- */
-function planNextStep(
-  config: Config,
-  fixableFindings: readonly Finding[],
-  batchableRuleId: string | null,
-): FixStep | null {
-  // `applyPatch` returns the same object if a patch changes nothing.
-  const changesConfig = ({ fix }: Finding): boolean =>
-    fix !== undefined && applyPatch(config, fix.patch) !== config
-  const nextFinding = fixableFindings.find(changesConfig)
-  if (!nextFinding?.fix) return null
-  const { patch } = nextFinding.fix
-  const canBatch = nextFinding.rule === batchableRuleId && isBatchablePatch(patch)
-  return canBatch ? planBatch(nextFinding, fixableFindings) : { findings: [nextFinding], patch }
+/** Returns a step with the first fix that changes the config, or null if there is no such fix. */
+function planSingleFix(config: Config, fixableFindings: readonly Finding[]): FixStep | null {
+  for (const finding of fixableFindings) {
+    if (!finding.fix) continue
+    const { patch } = finding.fix
+    // `applyPatch` returns the same object if a patch changes nothing.
+    const changesConfig = applyPatch(config, patch) !== config
+    if (changesConfig) return { findings: [finding], patch }
+  }
+  return null
 }
 
 /** Combines the fix of the first finding with those fixes of the same rule that edit other settings. */
@@ -123,8 +120,8 @@ function planBatch(firstFinding: Finding, fixableFindings: readonly Finding[]): 
 }
 
 /**
- * A patch can be combined with others if it only edits values and removes no list item, which would shift the
- * later ones.
+ * A patch can be combined with others if it only edits values and removes no list item. Removing an item
+ * would shift the later items, to which the other patches may refer.
  */
 function isBatchablePatch(patch: ConfigPatch): boolean {
   const edits = patch.edits ?? []
@@ -134,6 +131,8 @@ function isBatchablePatch(patch: ConfigPatch): boolean {
 function editsOnlyValues(patch: ConfigPatch): boolean {
   return Object.keys(patch).every((key) => key === 'edits')
 }
+
+const listIndexPattern = /^\d+$/
 
 function removesListItem({ op, path }: Edit): boolean {
   return op === 'unset' && listIndexPattern.test(path.at(-1) ?? '')
@@ -152,7 +151,11 @@ function tryStep(
   if (hasNoEffect) return null
   const findingsAfter = deriveFindings(configAfter).findings
   if (hasNewError(before.findings, findingsAfter)) return null
-  if (hasNewWarningAtFixedSetting(step, before.findings, findingsAfter)) return null
+  // An error hides the warnings at its setting. So a warning that appears once the error is fixed is not the
+  // fault of the fix. Only the fix of a warning or note can be blamed for a new warning.
+  const fixedWarningsAndNotes = step.findings.filter(({ severity }) => severity !== 'error')
+  const newWarnings = listNewWarnings(before.findings, findingsAfter)
+  if (hasWarningAtFixedSetting(newWarnings, fixedWarningsAndNotes)) return null
   return { config: configAfter, findings: findingsAfter }
 }
 
@@ -176,26 +179,22 @@ function countErrorsByRule(findings: readonly Finding[]): ReadonlyMap<string, nu
   return countsByRule
 }
 
-/**
- * Checks whether the step has caused a warning at a setting that it fixed, or at a setting below that one.
- * Only rules that had no finding at all before the step count.
- *
- * A setting whose error was fixed is skipped. The error has hidden the warnings at that setting, so they only
- * look new.
- */
-function hasNewWarningAtFixedSetting(
-  step: FixStep,
+/** Lists the warnings of the rules that had no finding at all before. */
+function listNewWarnings(
   findingsBefore: readonly Finding[],
   findingsAfter: readonly Finding[],
-): boolean {
-  const fixedPaths = new PathSet()
-  for (const { severity, paths } of step.findings) {
-    const [mainPath] = paths
-    if (mainPath && severity !== 'error') fixedPaths.add(mainPath)
-  }
+): readonly Finding[] {
   const ruleIdsBefore = new Set(findingsBefore.map(({ rule }) => rule))
-  const newWarnings = findingsAfter.filter(
-    ({ rule, severity }) => severity === 'warning' && !ruleIdsBefore.has(rule),
-  )
-  return newWarnings.some(({ paths }) => paths.some((path) => fixedPaths.hasPathOrAncestor(path)))
+  return findingsAfter.filter(({ rule, severity }) => severity === 'warning' && !ruleIdsBefore.has(rule))
+}
+
+/** Checks whether any warning is at the setting of a fixed finding, or below that setting. */
+function hasWarningAtFixedSetting(warnings: readonly Finding[], fixedFindings: readonly Finding[]): boolean {
+  const fixedPaths = new PathSet()
+  for (const { paths } of fixedFindings) {
+    // The first path of a finding is the setting that the finding is about.
+    const [mainPath] = paths
+    if (mainPath) fixedPaths.add(mainPath)
+  }
+  return warnings.some(({ paths }) => paths.some((path) => fixedPaths.hasPathOrAncestor(path)))
 }

@@ -11,8 +11,10 @@ import {
 import type { ParsedOutput } from './evidence.ts'
 
 // Works out to which virtual cluster an object in pasted output belongs, and in which role, such as control
-// plane, etcd or workload. vCluster names its copy of a tenant's object NAME-x-NAMESPACE-x-VCLUSTER (a
-// "synced name"). If that is longer than 63 characters, vCluster shortens it and appends a hash.
+// plane, etcd or workload. In this file, "cluster" always means a virtual cluster.
+//
+// vCluster names its copy of a tenant's object NAME-x-NAMESPACE-x-VCLUSTER (a "synced name"). If a synced
+// name is longer than 63 characters, vCluster shortens the name and appends a hash.
 
 export interface ClusterMembership {
   /** `other` if the object does not belong to vCluster, and `unknown` if no role is evident. */
@@ -23,50 +25,69 @@ export interface ClusterMembership {
 /** Matches the `data-` of a volume claim such as `data-web-0`. */
 const claimPrefixPattern = /^data-(?=.*-\d+$)/
 
-/** Finds the virtual cluster and the role of an object, from its name, labels and images. */
+/**
+ * Finds the cluster and the role of an object. It tries five kinds of evidence, and the first that fits
+ * decides.
+ */
 export function findClusterMembership(
   objectName: string,
   namespace: string | undefined,
   output: Pick<ParsedOutput, 'findObjectsByName'>,
-  clusters: VirtualClusters,
+  knownClusters: VirtualClusters,
 ): ClusterMembership {
   // A volume claim (`data-web-0`) belongs to its pod (`web-0`).
   const name = objectName.replace(claimPrefixPattern, '')
-  const syncedMembership = matchSyncedName(name, namespace, clusters)
-  if (syncedMembership) return syncedMembership
 
+  // 1. The object has a synced name.
+  const membershipBySyncedName = matchSyncedName(name, namespace, knownClusters)
+  if (membershipBySyncedName) return membershipBySyncedName
+
+  // 2. The object has the labels of the vCluster chart. The output may show the object several times.
   const sameNameObjects = output
     .findObjectsByName(name)
     .filter((object) => mayBeInNamespace(object, namespace))
-  const images = sameNameObjects.flatMap((object) => object.images)
   const labelsText = sameNameObjects.map((object) => object.labelsText).join(' ')
-  const membership =
-    matchChartLabels(labelsText, clusters) ??
-    matchBackupName(name, namespace, clusters) ??
-    matchCoreDnsOrOtherSoftware(images, labelsText) ??
-    matchControlPlaneName(name, namespace, clusters)
-  if (membership) return membership
+  const membershipByLabels = matchChartLabels(labelsText, knownClusters)
+  if (membershipByLabels) return membershipByLabels
+
+  // 3. The object is named like a pod of the backup job. Such a pod has a cluster, but none of the roles.
+  const backedUpCluster = findClusterOfBackupPod(name, namespace, knownClusters)
+  if (backedUpCluster) return { role: 'unknown', cluster: backedUpCluster }
+
+  // 4. The images or labels show that the object is neither a control plane nor its etcd.
+  const images = sameNameObjects.flatMap((object) => object.images)
+  if (images.length > 0 && !hasSignOfControlPlaneOrEtcd(images, labelsText)) {
+    const hasCoreDnsImage = /\bcoredns\b/.test(images.join(' '))
+    return { role: hasCoreDnsImage ? 'coredns' : 'other' }
+  }
+  if (hasLabelOfOtherChart(labelsText)) return { role: 'other' }
+
+  // 5. Only the name is left as evidence, as in a row of `kubectl get pods`.
+  const membershipByName = matchControlPlaneOrEtcdName(name, namespace, knownClusters)
+  if (membershipByName) return membershipByName
   if (name.startsWith('coredns-')) return { role: 'coredns' }
 
-  // A pod that fits none of the known virtual clusters is other software. If no virtual cluster is known,
-  // however, a pod such as `dev-0` may still be a control plane.
-  const isPodOfNoKnownCluster = clusters.size > 0 && sameNameObjects.some(({ kind }) => kind === 'pod')
-  return { role: isPodOfNoKnownCluster ? 'other' : 'unknown' }
+  // Nothing fits. If we know no cluster at all, a pod such as `dev-0` may still be a control plane.
+  if (knownClusters.size === 0) return { role: 'unknown' }
+  // Otherwise, a pod that fits none of the known clusters is other software.
+  const isPod = sameNameObjects.some(({ kind }) => kind === 'pod')
+  return { role: isPod ? 'other' : 'unknown' }
 }
 
+/** Reads the cluster and the role from a synced name. Returns null for any other name. */
 function matchSyncedName(
   name: string,
   namespace: string | undefined,
-  clusters: VirtualClusters,
+  knownClusters: VirtualClusters,
 ): ClusterMembership | null {
   // `isShortenedSyncedName` looks only at the length and the hash, so the separator is checked as well.
   const isShortened = isShortenedSyncedName(name) && name.includes('-x-')
-  if (isShortened) return matchShortenedName(name, namespace, clusters)
+  if (isShortened) return matchShortenedName(name, namespace, knownClusters)
   const { namespace: tenantNamespace, cluster: clusterName } = syncedNamePattern.exec(name)?.groups ?? {}
   if (clusterName === undefined) return null
   return {
     role: getSyncedObjectRole(name, tenantNamespace),
-    cluster: clusters.get(clusterName) ?? { name: clusterName, namespace: undefined },
+    cluster: knownClusters.get(clusterName) ?? { name: clusterName, namespace: undefined },
   }
 }
 
@@ -74,81 +95,44 @@ function getSyncedObjectRole(name: string, tenantNamespace: string | undefined):
   return tenantNamespace === 'kube-system' && name.startsWith('coredns') ? 'coredns' : 'workload'
 }
 
-/** Matches the label `app=vcluster` or `app=vcluster-etcd`. */
-const chartAppLabelPattern = /(?<![\w./-])app=(?<appName>vcluster(?:-etcd)?)(?![\w-])/
-
-/** Recognises a control plane or its etcd by the chart's labels, such as `app=vcluster,release=dev`. */
-function matchChartLabels(labelsText: string, clusters: VirtualClusters): ClusterMembership | null {
-  const appLabel = chartAppLabelPattern.exec(labelsText)?.groups?.['appName']
-  if (appLabel === undefined) return null
-  const cluster = clusters.get(readReleaseLabel(labelsText) ?? '')
-  if (!cluster) return null
-  return { role: appLabel === 'vcluster' ? 'control-plane' : 'etcd', cluster }
-}
-
-/** Matches the start of a name such as `dev-backup-123`. */
-const backupNamePattern = /^(?<clusterName>.+)-backup-/
-
-/** A pod of the backup job, such as `dev-backup-123`, belongs to its cluster, but has none of the roles. */
-function matchBackupName(
-  name: string,
-  namespace: string | undefined,
-  clusters: VirtualClusters,
-): ClusterMembership | null {
-  const clusterName = backupNamePattern.exec(name)?.groups?.['clusterName'] ?? ''
-  const cluster = clusters.get(clusterName)
-  if (!cluster || !mayBeInNamespace(cluster, namespace)) return null
-  // A virtual cluster can itself be called `dev-backup`.
-  if (matchControlPlaneName(name, namespace, clusters)) return null
-  return { role: 'unknown', cluster }
-}
-
-/** Matches the label of a chart other than vCluster, such as `helm.sh/chart=redis-1.0.0`. */
-const otherChartLabelPattern = /helm\.sh\/chart=(?!vcluster)/
-
-/** Recognises an object that has only images of CoreDNS or other software, or the label of another chart. */
-function matchCoreDnsOrOtherSoftware(
-  images: readonly string[],
-  labelsText: string,
-): ClusterMembership | null {
-  const hasVclusterOrEtcdImage = images.some(
-    (image) => vclusterImagePattern.test(image) || /\/etcd:/.test(image),
-  )
-  const hasSignOfVcluster = hasVclusterOrEtcdImage || /\bapp=vcluster/.test(labelsText)
-  if (images.length > 0 && !hasSignOfVcluster) {
-    const isCoreDns = /\bcoredns\b/.test(images.join(' '))
-    return { role: isCoreDns ? 'coredns' : 'other' }
-  }
-  const isFromOtherChart = otherChartLabelPattern.test(labelsText)
-  return isFromOtherChart ? { role: 'other' } : null
-}
-
 /** Matches the hash with which a shortened name ends, such as `-1a2b3c4d5e`. */
 const trailingHashPattern = /-[0-9a-f]{10}$/
 
-/** With more clusters, a shortened name is assigned to none, because comparing it with each would be slow. */
+/** Comparing a shortened name with more clusters than this would be slow. The name then gets no cluster. */
 const maxComparedClusters = 200
 
 /**
- * A synced name that vCluster has shortened belongs to the only cluster that fits the namespace and what
- * remains of the name.
+ * Reads the cluster and the role from a shortened synced name. At most the start of the cluster's name is
+ * left in such a name. So the result has a cluster only if exactly one known cluster fits.
  */
 function matchShortenedName(
   name: string,
   namespace: string | undefined,
-  clusters: VirtualClusters,
+  knownClusters: VirtualClusters,
 ): ClusterMembership {
   const nameWithoutHash = name.replace(trailingHashPattern, '')
-  const [, tenantNamespace, clusterPrefix = ''] = nameWithoutHash.split('-x-')
+  const [, tenantNamespace, clusterNameStart = ''] = nameWithoutHash.split('-x-')
   const role = getSyncedObjectRole(name, tenantNamespace)
-  if (clusters.size > maxComparedClusters) return { role, cluster: undefined }
-  const fittingClusters = [...clusters.values()].filter(
-    (candidate) => candidate.name.startsWith(clusterPrefix) && mayBeInNamespace(candidate, namespace),
+  if (knownClusters.size > maxComparedClusters) return { role, cluster: undefined }
+  const fittingClusters = [...knownClusters.values()].filter(
+    (cluster) => cluster.name.startsWith(clusterNameStart) && mayBeInNamespace(cluster, namespace),
   )
   return { role, cluster: fittingClusters.length === 1 ? fittingClusters[0] : undefined }
 }
 
-/** The suffixes that follow the name of a cluster, here `dev`, in the names of its parts. */
+/** Matches the label `app=vcluster` or `app=vcluster-etcd`. */
+const chartAppLabelPattern = /(?<![\w./-])app=(?<appName>vcluster(?:-etcd)?)(?![\w-])/
+
+/** Recognises a control plane or its etcd by the chart's labels, such as `app=vcluster,release=dev`. */
+function matchChartLabels(labelsText: string, knownClusters: VirtualClusters): ClusterMembership | null {
+  const appLabel = chartAppLabelPattern.exec(labelsText)?.groups?.['appName']
+  if (appLabel === undefined) return null
+  const cluster = knownClusters.get(readReleaseLabel(labelsText) ?? '')
+  if (!cluster) return null
+  return { role: appLabel === 'vcluster' ? 'control-plane' : 'etcd', cluster }
+}
+
+/** The suffixes that follow the name of a cluster, here `dev`, in the names of its control plane and etcd. */
 const nameSuffixes = [
   { role: 'control-plane', suffix: /$/ }, // dev, without a suffix
   { role: 'etcd', suffix: /-etcd(?:-\d+|-headless)?$/ }, // dev-etcd-0
@@ -158,47 +142,80 @@ const nameSuffixes = [
 ] as const
 
 /** Recognises the name of a pod, workload or Service of a known control plane, or of its etcd. */
-function matchControlPlaneName(
+function matchControlPlaneOrEtcdName(
   name: string,
   namespace: string | undefined,
-  clusters: VirtualClusters,
+  knownClusters: VirtualClusters,
 ): ClusterMembership | null {
   for (const { role, suffix } of nameSuffixes) {
-    const cluster = suffix.test(name) ? clusters.get(name.replace(suffix, '')) : undefined
+    const cluster = suffix.test(name) ? knownClusters.get(name.replace(suffix, '')) : undefined
     if (cluster && mayBeInNamespace(cluster, namespace)) return { role, cluster }
   }
   return null
 }
 
-/**
- * Adds the cluster that the user's file and options name to the clusters of the pasted text, unless the text
- * is only about other clusters. The added cluster replaces one of the same name.
- */
-export function addRequestedCluster(
-  clustersInText: VirtualClusters,
-  requestedCluster: VirtualCluster,
-  output: ParsedOutput,
-): VirtualClusters {
-  if (!shouldAddRequestedCluster(clustersInText, requestedCluster, output)) return clustersInText
-  return new Map([...clustersInText, [requestedCluster.name, requestedCluster]])
+/** Matches the start of a name such as `dev-backup-123`. */
+const backupNamePattern = /^(?<clusterName>.+)-backup-/
+
+/** Returns the known cluster `dev` for a name such as `dev-backup-123`, and null for other names. */
+function findClusterOfBackupPod(
+  name: string,
+  namespace: string | undefined,
+  knownClusters: VirtualClusters,
+): VirtualCluster | null {
+  const clusterName = backupNamePattern.exec(name)?.groups?.['clusterName'] ?? ''
+  const cluster = knownClusters.get(clusterName)
+  if (!cluster || !mayBeInNamespace(cluster, namespace)) return null
+  // If a second cluster is called `dev-backup`, then `dev-backup-0` is its control plane, and not a backup.
+  const belongsToSecondCluster = matchControlPlaneOrEtcdName(name, namespace, knownClusters) !== null
+  return belongsToSecondCluster ? null : cluster
 }
 
-function shouldAddRequestedCluster(
-  clustersInText: VirtualClusters,
+function hasSignOfControlPlaneOrEtcd(images: readonly string[], labelsText: string): boolean {
+  const hasVclusterOrEtcdImage = images.some(
+    (image) => vclusterImagePattern.test(image) || /\/etcd:/.test(image),
+  )
+  return hasVclusterOrEtcdImage || /\bapp=vcluster/.test(labelsText)
+}
+
+/** Checks for the label of a chart other than vCluster, such as `helm.sh/chart=redis-1.0.0`. */
+function hasLabelOfOtherChart(labelsText: string): boolean {
+  return /helm\.sh\/chart=(?!vcluster)/.test(labelsText)
+}
+
+/**
+ * Returns the clusters of the pasted output, with the requested cluster added where that is justified.
+ * @param requestedCluster the cluster that the user's file or a command-line option names
+ */
+export function addRequestedCluster(
+  clustersInOutput: VirtualClusters,
   requestedCluster: VirtualCluster,
   { objects }: ParsedOutput,
-): boolean {
-  if (clustersInText.size === 0) return true
-  const sameNameCluster = clustersInText.get(requestedCluster.name)
+): VirtualClusters {
+  const onlyRequestedCluster = new Map([[requestedCluster.name, requestedCluster]])
+  if (clustersInOutput.size === 0) return onlyRequestedCluster
+
+  const sameNameCluster = clustersInOutput.get(requestedCluster.name)
   if (!sameNameCluster) {
-    // The text may still show a part of the requested cluster `dev`, such as the pod `dev-0`.
-    const onlyRequestedCluster = new Map([[requestedCluster.name, requestedCluster]])
-    return objects.some(({ name, namespace }) => matchControlPlaneName(name, namespace, onlyRequestedCluster))
+    // The output is about other clusters. The requested cluster `dev` is added only if the output also shows
+    // a part of it, such as the pod `dev-0`.
+    const showsRequestedCluster = objects.some(({ name, namespace }) =>
+      matchControlPlaneOrEtcdName(name, namespace, onlyRequestedCluster),
+    )
+    return showsRequestedCluster ? new Map([...clustersInOutput, ...onlyRequestedCluster]) : clustersInOutput
   }
-  // The two clusters have the same name. They count as one, unless their namespaces are known to differ.
-  const isAlreadyListed = mayBeInNamespace(requestedCluster, sameNameCluster.namespace)
-  if (isAlreadyListed) return false
-  // The user asks about `dev` in `team-a`, but the text has `dev` in `team-b`. The requested cluster wins
-  // only if the text also shows objects in `team-a`.
-  return objects.some(({ namespace }) => namespace === requestedCluster.namespace)
+
+  // The output has a cluster with the requested name. Usually that is the requested cluster, and there is
+  // nothing to add.
+  const areBothNamespacesKnown =
+    requestedCluster.namespace !== undefined && sameNameCluster.namespace !== undefined
+  const isDifferentCluster =
+    areBothNamespacesKnown && requestedCluster.namespace !== sameNameCluster.namespace
+  if (!isDifferentCluster) return clustersInOutput
+
+  // For example, the user asks about `dev` in `team-a`, but the output has `dev` in `team-b`. The map can
+  // hold only one `dev`. The requested cluster replaces the other `dev` if the output also shows objects in
+  // `team-a`.
+  const showsRequestedNamespace = objects.some(({ namespace }) => namespace === requestedCluster.namespace)
+  return showsRequestedNamespace ? new Map([...clustersInOutput, ...onlyRequestedCluster]) : clustersInOutput
 }

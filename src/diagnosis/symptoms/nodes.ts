@@ -6,13 +6,20 @@ import type { Symptom } from './symptom.ts'
 // possible causes and their repair. `$NS` is replaced by the namespace of the virtual cluster, and `$POD` and
 // `$NODE` by the affected pod and its node.
 //
-// Some fields need an explanation:
-// - `rankedAs` gives a symptom the rank of a typical fault, which need not describe the symptom. If a log
-//   shows several symptoms, the one that ranks first is taken as the cause of the others.
-// - `appliesToComponents` is unset for a cause that applies to every object of a virtual cluster, but to none
-//   outside it.
-// - `proofPatternForRepairCommands` is a pattern. Commands that change something stay hidden until the user
-//   pastes output that matches it.
+// If a log shows several symptoms, the symptom with the earliest rank (`rankedAs`) is taken as the cause of
+// the others. This file uses these ranks, from early to late:
+// 1. `node-failure`
+// 2. `pod-without-node-or-volume`
+// 3. `unprepared-machine`
+// 4. `container-cannot-start`
+// 5. `effect-of-another-fault`
+//
+// A rank is only a position in this order, and is named after a typical fault. For example, an eviction has
+// the fourth rank, although the evicted container did start.
+//
+// `appliesToComponents` lists the objects for which a cause is possible. A virtual cluster has the components
+// `control-plane`, `etcd`, `coredns` and `workload` (a tenant's pod), and these four are the default.
+// `componentOutsideVcluster` stands for any other software on the host cluster.
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 300
@@ -170,6 +177,8 @@ export const nodeSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Many containers share one machine',
+        // The command in `steps` changes the node. It stays hidden until the user pastes output that matches
+        // this pattern.
         proofPatternForRepairCommands: inotifyLimitOutputPattern.source,
         checkCommand: 'cat /proc/sys/fs/inotify/max_user_instances',
         outputIfConfirmed: 'On the node, the answer is 128.',
@@ -260,6 +269,7 @@ export const nodeSymptoms: readonly Symptom[] = [
   {
     id: 'selinux',
     rankedAs: 'container-cannot-start',
+    // The symptom counts only in lines that the node's operating system wrote, or whose program is unknown.
     onlyFromSources: ['node', 'unknown'],
     patterns: [/avc:\s+denied.*(?:vcluster|container_runtime_exec_t)/, /failed to install vcluster-selinux/],
     meaning: 'SELinux on the node blocks vCluster.',

@@ -61,12 +61,16 @@ export function formatNextStep({ nextUpgrade, upgradeState }: AssessedCluster): 
 
 /**
  * Says how many files about vCluster were checked or not checked, and for how many we did not find what
- * installs them. Returns null if there are no such files.
+ * installs them. Returns null if there are no files about vCluster.
  */
 export function formatFileCounts({ fileOutcomes }: Pick<ClustersAssessment, 'fileOutcomes'>): string | null {
   if (fileOutcomes.length === 0) return null
+  // Each file is in exactly one of these counts:
+  // - `cluster`: checked together with the other files of its virtual cluster.
+  // - `alone`: checked without any other file.
+  // - `withoutInstaller`: checked in either way, but we did not find what installs the file.
+  // - `unchecked`: not checked.
   const counts = countFileOutcomes(fileOutcomes)
-  // A file is checked as a part of a cluster, alone, or as a part of a cluster whose installer was not found.
   const checkedCount = counts.cluster + counts.alone + counts.withoutInstaller
   const sentences = [t`Files about vCluster: ${checkedCount} checked, ${counts.unchecked} not checked.`]
   if (counts.withoutInstaller > 0)
@@ -76,57 +80,68 @@ export function formatFileCounts({ fileOutcomes }: Pick<ClustersAssessment, 'fil
 }
 
 /**
- * Warns that a virtual cluster may not run, or not under this name. Returns null if the repository installs
- * it as it is listed.
+ * Warns that a virtual cluster may not run, or may run under another name than the table shows. Returns null
+ * if there is no such doubt.
+ *
+ * A virtual cluster is read in one of two ways: from a single file, or by evaluating a whole repository. Both
+ * ways give an `importedRelease`, with the name, version and values. Only a repository also gives a
+ * `tracedCluster`, which knows the file that set each value.
  */
-export function describeUncertainInstallation({
-  isInstallerFound,
-  tracedCluster,
-  importedRelease,
-  file,
-}: AssessedCluster): string | null {
-  const isInstallerAbsent = isInstallerFound === false
-  if (isInstallerAbsent) {
-    // This note says that Terraform's `count` is 0 or its `for_each` is empty.
-    const emptyLoopNote = importedRelease.notes.find(isEmptyLoopNote)
-    return emptyLoopNote?.message ?? t`We did not find what installs it.`
-  }
-  // A cluster is "traced" if it comes from evaluating a whole repository, and not from importing a single
-  // file. The generators of an ApplicationSet are evaluated only in a repository.
-  const isFromSingleFile = tracedCluster === null
-  const isApplicationSet =
-    importedRelease.kind === 'argo-cd' && importedRelease.title.includes('ApplicationSet')
-  if (isFromSingleFile && isApplicationSet)
+export function describeUncertainInstallation(cluster: AssessedCluster): string | null {
+  // `isInstallerFound` is true, false, or null for "unknown". It is unknown if the installer may be in a part
+  // of the repository that we cannot evaluate.
+  const isInstallerAbsent = cluster.isInstallerFound === false
+  const isInstallerUnknown = cluster.isInstallerFound === null
+
+  if (isInstallerAbsent) return describeAbsentInstaller(cluster)
+  if (isUnevaluatedApplicationSet(cluster))
     return t`It is the template of an ApplicationSet, and may stand for several virtual clusters.`
-  // The installer is unknown if a part of the repository that may install the cluster cannot be evaluated.
-  const isInstallerUnknown = isInstallerFound === null
   if (isInstallerUnknown) return t`It is unknown whether the repository installs it, and with which changes.`
-  return tracedCluster
-    ? describeUncertainTracedName(tracedCluster)
-    : describeUncertainImportedName(importedRelease, file)
+
+  // The virtual cluster is installed, so only its name can be in doubt.
+  if (cluster.tracedCluster) return describeUncertainNameInRepository(cluster.tracedCluster)
+  return describeUncertainNameInSingleFile(cluster)
 }
+
+function describeAbsentInstaller({ importedRelease }: AssessedCluster): string {
+  // Terraform installs nothing if `count` is 0 or `for_each` is empty. The import has then left a note that
+  // says so.
+  const emptyLoopNote = importedRelease.notes.find(isEmptyLoopNote)
+  return emptyLoopNote?.message ?? t`We did not find what installs it.`
+}
+
+/**
+ * Checks for an ApplicationSet of Argo CD that was read from a single file. We evaluate the generators of an
+ * ApplicationSet only in a whole repository.
+ */
+function isUnevaluatedApplicationSet({ tracedCluster, importedRelease }: AssessedCluster): boolean {
+  const isFromSingleFile = tracedCluster === null
+  return (
+    isFromSingleFile && importedRelease.kind === 'argo-cd' && importedRelease.title.includes('ApplicationSet')
+  )
+}
+
+const describeComputedName = (file: NamedFile): string =>
+  t`Its name is computed in ${file.name}, which is not evaluated. It may stand for several virtual clusters.`
 
 const chartYamlPathPattern = /(?:^|\/)Chart\.yaml$/
 
-function describeUncertainTracedName({ name, getFile }: TracedClusterWithFiles): string | null {
-  const { file: filePath } = name.location
-  if (chartYamlPathPattern.test(filePath))
+function describeUncertainNameInRepository({ name, getFile }: TracedClusterWithFiles): string | null {
+  const nameFilePath = name.location.file
+  if (chartYamlPathPattern.test(nameFilePath))
     return t`It is called after its chart, because the name of the release is not known.`
-  return hasExternalPlaceholder(name.value) ? describeComputedName(getFile(filePath)) : null
+  return hasExternalPlaceholder(name.value) ? describeComputedName(getFile(nameFilePath)) : null
 }
 
 /** Matches a name with a template, such as `name: {{ .team }}`, and a Composition of Crossplane. */
 const computedNamePattern = /^[ \t-]*(?:name|releaseName|release_name):.*\{\{|^kind: Composition\b/m
 
-function describeUncertainImportedName(
-  { release, installer }: AssessedCluster['importedRelease'],
-  file: NamedFile,
-): string | null {
-  const hasName = (release.name ?? installer?.name) !== undefined
-  if (hasName) return null
-  const mayComputeName = file.name.endsWith('.tf') || computedNamePattern.test(file.text)
+function describeUncertainNameInSingleFile({ importedRelease, file }: AssessedCluster): string | null {
+  // The import keeps only literal names. It leaves a computed name, such as `{{ .team }}`, undefined.
+  const literalName = importedRelease.release.name ?? importedRelease.installer?.name
+  if (literalName !== undefined) return null
+  // The file either has no name or computes the name. Only a computed name needs a warning.
+  const isTerraformFile = file.name.endsWith('.tf')
+  const mayComputeName = isTerraformFile || computedNamePattern.test(file.text)
   return mayComputeName ? describeComputedName(file) : null
 }
-
-const describeComputedName = (file: NamedFile): string =>
-  t`Its name is computed in ${file.name}, which is not evaluated. It may stand for several virtual clusters.`

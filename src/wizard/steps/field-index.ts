@@ -46,13 +46,33 @@ export const valueEditingSteps: readonly Step[] = [
 /** A cell of a table has no title of its own. */
 const tableCellTitle = ''
 
+/** A cell of a table. A missing condition is undefined. */
+interface TableCell {
+  /** `row/column`, which is unique only within the table. */
+  readonly id: string
+  readonly title: typeof tableCellTitle
+  readonly entries: readonly StepEntry[]
+  /** The cell is shown only if the `when` of its row and its own `when` hold. */
+  readonly conditions: readonly (ConfigCondition | undefined)[]
+}
+
+export const listTableCells = (table: FormTable | undefined): readonly TableCell[] =>
+  (table?.rows ?? []).flatMap((row) =>
+    Object.entries(row.cells).map(([column, cell]) => ({
+      id: `${row.id}/${column}`,
+      title: tableCellTitle,
+      entries: cell.entries,
+      conditions: [row.when, cell.when],
+    })),
+  )
+
 /** A field set with its ID and the conditions under which it is shown. */
 interface PlacedFieldSet {
   /**
-   * Identifies the row, cell, tab or section, such as `Pods/Security context`.
+   * Names what a link must open to show the set, such as `Pods/Security context`. That is usually the set
+   * itself. For a table cell inside a collapsible section, it is the section.
    */
   readonly id: string
-  /** For a cell of a table, this is `tableCellTitle`. */
   readonly title: string
   readonly entries: readonly StepEntry[]
   /**
@@ -62,7 +82,7 @@ interface PlacedFieldSet {
   readonly conditions: readonly (ConfigCondition | undefined)[]
 }
 
-/** Builds the ID of a field set from its group and its title, or its row and column. */
+/** Builds the ID of a field set: the title of the group, followed by the set's name within the group. */
 export const buildFieldSetId = (group: FieldGroup, ...idParts: readonly string[]): string =>
   [group.title, ...idParts].join('/')
 
@@ -76,36 +96,26 @@ export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
       conditions: [group.when, when],
     }
   }
-  for (const { id: cellId, ...cell } of listTableCells(group.table)) {
-    yield { ...cell, id: buildFieldSetId(group, cellId), conditions: [group.when, ...cell.conditions] }
+  for (const { id: idInTable, title, entries, conditions } of listTableCells(group.table)) {
+    yield { id: buildFieldSetId(group, idInTable), title, entries, conditions: [group.when, ...conditions] }
   }
-  for (const tab of group.tabs ?? []) yield* listFieldSetsOfSection(group, tab)
+  for (const { title, entries, when } of group.tabs ?? []) {
+    yield { id: buildFieldSetId(group, title), title, entries, conditions: [group.when, when] }
+  }
   for (const section of group.collapsibleSections ?? []) yield* listFieldSetsOfSection(group, section)
 }
 
-/** Lists the field sets of a collapsible section. A tab is treated as a section without a table. */
-function* listFieldSetsOfSection(
-  group: FieldGroup,
-  { title, entries, when, table }: CollapsibleSection,
-): Generator<PlacedFieldSet> {
-  const sectionId = buildFieldSetId(group, title)
-  // A link to a cell must open the section around it, so each cell gets the ID of the section.
-  for (const cell of listTableCells(table)) {
-    yield { ...cell, id: sectionId, conditions: [group.when, when, ...cell.conditions] }
+/**
+ * Lists the cells of a collapsible section's table, and then the section itself. All get the section's ID.
+ */
+function* listFieldSetsOfSection(group: FieldGroup, section: CollapsibleSection): Generator<PlacedFieldSet> {
+  const id = buildFieldSetId(group, section.title)
+  const sectionConditions = [group.when, section.when]
+  for (const { title, entries, conditions } of listTableCells(section.table)) {
+    yield { id, title, entries, conditions: [...sectionConditions, ...conditions] }
   }
-  yield { id: sectionId, title, entries, conditions: [group.when, when] }
+  yield { id, title: section.title, entries: section.entries, conditions: sectionConditions }
 }
-
-/** Lists the cells of a table as field sets. Their IDs are only `row/column`, without the group. */
-export const listTableCells = (table: FormTable | undefined): readonly PlacedFieldSet[] =>
-  (table?.rows ?? []).flatMap((row) =>
-    Object.entries(row.cells).map(([column, cell]) => ({
-      id: `${row.id}/${column}`,
-      title: tableCellTitle,
-      entries: cell.entries,
-      conditions: [row.when, cell.when],
-    })),
-  )
 
 /** Lists all fields of a step in page order, including hidden ones. */
 export const listStepFields = ({ groups }: Step): readonly FieldEntry[] =>
@@ -127,15 +137,20 @@ export interface FormLocation {
   readonly conditions: PlacedFieldSet['conditions']
 }
 
-/** Returns the unique ID of an entry's element in the page, which links scroll to. */
+/**
+ * Returns the unique ID of an entry's element in the page, which links scroll to. A field with a lens edits
+ * only a part of a setting, so its ID also names the part: `….env/SCHEDULE`.
+ */
 export const getEntryElementId = (entry: StepEntry): string => {
   if ('questionId' in entry) return entry.questionId
   return entry.lens ? `${entry.path}/${entry.lens.partName}` : entry.path
 }
 
-/** The field sets of all steps in page order, each with the ID of its step. */
-export const allFieldSets = valueEditingSteps.flatMap(({ id: stepId, groups }) =>
-  groups.flatMap((group) => [...listFieldSets(group)]).map((fieldSet) => ({ ...fieldSet, step: stepId })),
+/** The field sets of all steps in page order. `step` is the ID of the step that contains the set. */
+export const allFieldSets = valueEditingSteps.flatMap((step) =>
+  step.groups
+    .flatMap((group) => [...listFieldSets(group)])
+    .map((fieldSet) => ({ ...fieldSet, step: step.id })),
 )
 
 /** The fields that edit a whole setting rather than a part of it, in page order. */
@@ -162,25 +177,56 @@ function indexLensFields(): ReadonlyMap<string, LensField> {
 }
 
 /**
- * Checks whether a setting is free-form: a question writes it, but the user can also enter content that no
- * answer describes. For example, the question about alerts writes one manifest to `manifestsTemplate`, and
- * the user can add others. The question about FIPS writes one image `repository`, and the user can enter
- * another.
+ * Checks whether a setting can hold content that no answer of a question describes. A link to such a setting
+ * should lead to its field, because a question would not show that content. There are two cases:
+ * - The question about alerts writes one manifest to `manifestsTemplate`, but the user can add other
+ *   manifests.
+ * - The question about FIPS writes one image `repository`, but the user can enter any other repository.
  */
-const isFreeFormSetting = (path: string): boolean => /\.(?:manifestsTemplate|repository)$/.test(path)
+const needsFieldInsteadOfQuestion = (path: string): boolean =>
+  path.endsWith('.manifestsTemplate') || path.endsWith('.repository')
 
-/** The locations at which each dotted path is edited, with the best target for a link first. */
-const locationsByPath = indexLocations()
+const questionEntries: readonly QuestionEntry[] = allFieldSets
+  .flatMap(({ entries }) => entries)
+  .filter((entry) => 'questionId' in entry)
+
+/**
+ * Finds the question to which a link to a dotted path should lead, if any. Only the main setting of a
+ * question counts, which is the first of its `paths`.
+ */
+export const findQuestionByPath = (path: string): QuestionEntry | undefined =>
+  needsFieldInsteadOfQuestion(path) ? undefined : questionEntries.find(({ paths }) => paths[0] === path)
+
+/**
+ * Matches the part name of a lens if it is a flag (`--v`), or is in capitals like a variable (`SCHEDULE`).
+ */
+const flagOrVariablePattern = /^--|^[A-Z]+$/
+
+/**
+ * Lists the keys by which an entry can be looked up. A key is a dotted path, or the ID of a field with a
+ * lens.
+ */
+function listLookupKeys(entry: StepEntry): readonly string[] {
+  if ('questionId' in entry) return entry.paths
+  if (!entry.lens) return [entry.path]
+  const elementId = getEntryElementId(entry)
+  // Callers also refer to a flag or an environment variable by a dotted path, such as `….extraArgs.--v` or
+  // `….env.SCHEDULE`.
+  const { partName } = entry.lens
+  return flagOrVariablePattern.test(partName) ? [elementId, `${entry.path}.${partName}`] : [elementId]
+}
+
+/** The locations of each lookup key, with the best target for a link first. */
+const locationsByKey = indexLocations()
 
 function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
   const index = new Map<string, readonly FormLocation[]>()
-  const addLocation = (path: string, location: FormLocation): void => {
-    const knownLocations = index.get(path) ?? []
+  const addLocation = (key: string, location: FormLocation): void => {
+    const knownLocations = index.get(key) ?? []
     const { entry } = location
     const isFieldForWholeSetting = entry !== undefined && 'path' in entry && !entry.lens
-    // Only the field can edit everything in a free-form setting, so links prefer the field to the questions.
-    const isBestTarget = isFieldForWholeSetting && isFreeFormSetting(path)
-    index.set(path, isBestTarget ? [location, ...knownLocations] : [...knownLocations, location])
+    const isBestTarget = isFieldForWholeSetting && needsFieldInsteadOfQuestion(key)
+    index.set(key, isBestTarget ? [location, ...knownLocations] : [...knownLocations, location])
   }
   // The settings that enable a backing store are edited in the custom component `stores`.
   for (const store of backingStores) {
@@ -191,18 +237,21 @@ function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
       conditions: [],
     })
   }
-  for (const { step: stepId, id: fieldSetId, entries, conditions } of allFieldSets) {
-    for (const entry of putAlwaysVisibleFieldsFirst(entries)) {
+  for (const fieldSet of allFieldSets) {
+    for (const entry of putAlwaysVisibleFieldsFirst(fieldSet.entries)) {
       const anchor = getEntryElementId(entry)
-      for (const path of listLookupPaths(entry))
-        addLocation(path, { stepId, fieldSetId, anchor, entry, conditions })
+      for (const key of listLookupKeys(entry)) {
+        addLocation(key, {
+          stepId: fieldSet.step,
+          fieldSetId: fieldSet.id,
+          anchor,
+          entry,
+          conditions: fieldSet.conditions,
+        })
+      }
     }
   }
   return index
-}
-
-function isAlwaysVisibleField(entry: StepEntry): boolean {
-  return 'path' in entry && !entry.when && !entry.isHiddenUnlessSet
 }
 
 /** If several entries of a set edit the same path, links prefer a field that is always visible. */
@@ -210,28 +259,9 @@ function putAlwaysVisibleFieldsFirst(entries: readonly StepEntry[]): readonly St
   return [...entries.filter(isAlwaysVisibleField), ...entries.filter((entry) => !isAlwaysVisibleField(entry))]
 }
 
-/** Lists the keys under which an entry is stored in `locationsByPath`. */
-function listLookupPaths(entry: StepEntry): Iterable<string> {
-  if ('questionId' in entry) return entry.paths
-  // The element ID of a field is the path of its setting. A lens adds a slash and its part: `env/SCHEDULE`.
-  const elementId = getEntryElementId(entry)
-  // A flag or an environment variable can also be looked up by a dotted path: `extraArgs.--v`,
-  // `env.SCHEDULE`.
-  const slashBeforeFlagOrVariablePattern = /\/(?=--|[A-Z]+$)/
-  const dottedPath = elementId.replace(slashBeforeFlagOrVariablePattern, '.')
-  return new Set([elementId, dottedPath])
+function isAlwaysVisibleField(entry: StepEntry): boolean {
+  return 'path' in entry && !entry.when && !entry.isHiddenUnlessSet
 }
-
-const questionEntries: readonly QuestionEntry[] = allFieldSets
-  .flatMap(({ entries }) => entries)
-  .filter((entry) => 'questionId' in entry)
-
-/**
- * Finds the question whose answers fully describe the value at a dotted path. Only the main setting of a
- * question counts, which is the first of its `paths`.
- */
-export const findQuestionByPath = (path: string): QuestionEntry | undefined =>
-  isFreeFormSetting(path) ? undefined : questionEntries.find(({ paths }) => paths[0] === path)
 
 /**
  * Lists the questions that are related to a field: first the questions in the same field set, then the
@@ -243,10 +273,10 @@ export function listRelatedQuestionLocations({
   fieldSetId,
   entry,
 }: FormLocation): readonly FormLocation[] {
-  const locationsInSameSet = [...locationsByPath.values()]
+  const locationsInSameSet = [...locationsByKey.values()]
     .flat()
     .filter((location) => location.fieldSetId === fieldSetId)
-  const locationsOfSameSetting = entry && 'path' in entry ? (locationsByPath.get(entry.path) ?? []) : []
+  const locationsOfSameSetting = entry && 'path' in entry ? (locationsByKey.get(entry.path) ?? []) : []
   return [...locationsInSameSet, ...locationsOfSameSetting].filter(
     (location) => location.stepId === stepId && location.entry && 'questionId' in location.entry,
   )
@@ -282,17 +312,17 @@ export function findFormLocations(path: Path): readonly FormLocation[] {
   // The switch for a synced kind has a cell in the table of all kinds, and may also have a field of its own.
   const syncedKindLocations = findSyncedKindLocations(path)
   if (syncedKindLocations.length > 0)
-    return [...(locationsByPath.get(path.join('.')) ?? []), ...syncedKindLocations]
+    return [...(locationsByKey.get(path.join('.')) ?? []), ...syncedKindLocations]
 
   // The path itself is tried first, and then its ancestors.
   for (let length = path.length; length > 0; length--) {
-    const ancestorLocations = locationsByPath.get(path.slice(0, length).join('.'))
+    const ancestorLocations = locationsByKey.get(path.slice(0, length).join('.'))
     if (ancestorLocations) return ancestorLocations
   }
   // Neither the path nor an ancestor is in the index, so the first descendant is used.
   const prefix = `${path.join('.')}.`
-  for (const [fieldPath, descendantLocations] of locationsByPath)
-    if (fieldPath.startsWith(prefix)) return descendantLocations
+  for (const [key, descendantLocations] of locationsByKey)
+    if (key.startsWith(prefix)) return descendantLocations
   return []
 }
 

@@ -3,13 +3,18 @@ import type { FailureDomainKind, PlacementRule } from '../topology/placement.ts'
 import type { SecondsRange } from '../../chart/facts/failure-times.ts'
 
 // A small model of the Kubernetes scheduler. It predicts on which nodes of the host cluster the pods of a
-// virtual cluster run. A "placement rule" is an anti-affinity or a spread constraint. A "domain" is a node or
-// a zone.
+// virtual cluster run.
+//
+// A "domain" is a node or a zone. A "placement rule" is either required or preferred, and is one of these:
+// - An anti-affinity keeps the pods of a workload in different domains.
+// - A spread constraint limits the "skew": how many more pods a domain has than the emptiest domain. Drained
+//   and failed nodes count as domains too, unless the constraint has `honorsTaints`. The flag has this name
+//   because Kubernetes marks such nodes with a taint.
 //
 // Pods are placed one after the other, each in two steps:
 // 1. The required rules decide which nodes are candidates.
-// 2. Each candidate gets penalties, and the one with the lowest penalties wins. The penalties either imitate
-//    the scheduler, or pack the pods together to find the worst case.
+// 2. One candidate is picked. The choice either imitates the scheduler, or packs the pods together to find
+//    the worst case.
 
 /** A host node that can run these pods. `zone` is null without a zone label. */
 export interface SchedulableNode {
@@ -84,9 +89,6 @@ export interface HostNodeState {
   readonly unusableNodeNames: ReadonlySet<string>
 }
 
-/** The reasons against a node as numbers, the most important first. Each later number only breaks ties. */
-type Penalties = readonly number[]
-
 /** The value of `unusableNodeNames` if all nodes work. */
 export const noNodeNames: ReadonlySet<string> = new Set()
 
@@ -137,46 +139,86 @@ export function predictScheduledNode(
     return true
   }
   const candidates = listNodesForNextPod(workload, workloadPods, host).filter(canAttachVolume)
-  return pickLeastPenalisedNode(
-    candidates,
-    createSchedulerPenalties(workload, workloadPods, otherScheduledPods),
-  )
+  return pickNodeLikeScheduler(candidates, workload, workloadPods, otherScheduledPods)
 }
 
 /**
- * Returns a function that rates a node as the scheduler probably does: first by the preferred rules, then by
- * an even spread.
+ * Picks the candidate that the scheduler probably picks, or null if there are no candidates. Each criterion
+ * narrows down the best nodes, so a later criterion only breaks ties.
  */
-function createSchedulerPenalties(
+function pickNodeLikeScheduler(
+  candidates: readonly SchedulableNode[],
   { placementRules, usesDefaultSpreading }: SimulatedWorkload,
   workloadPods: readonly ScheduledPod[],
-  otherScheduledPods: readonly ScheduledPod[],
-): (node: SchedulableNode) => Penalties {
-  const workloadPodCounts = countPodsPerNodeAndZone(workloadPods)
-  const allPodCounts = countPodsPerNodeAndZone(otherScheduledPods)
+  allPods: readonly ScheduledPod[],
+): SchedulableNode | null {
+  const workloadPodCounter = createPodCounter(workloadPods)
+  const allPodCounter = createPodCounter(allPods)
   const preferredRules = placementRules.filter((rule) => !rule.isRequired)
-  // We have measured with CoreDNS that pods usually end up in different zones even if no rule asks for that.
-  // We imitate this only for pods without preferred rules and without rules about zones.
-  const hasPreferredOrZoneRule = placementRules.some((rule) => !rule.isRequired || rule.domainKind !== 'node')
-
-  return (node) => {
-    const workloadPodsOnNode = workloadPodCounts.node.get(node.name) ?? 0
-    const workloadPodsInZone = workloadPodCounts.zone.get(node.zone) ?? 0
-    let preferencePenalty = 0
-    for (const rule of preferredRules) {
-      preferencePenalty +=
-        rule.weight * (rule.domainKind === 'node' ? workloadPodsOnNode : workloadPodsInZone)
+  // A preferred rule gives a node a penalty for each pod of the workload that is already in the same domain.
+  const sumPenalties = (node: SchedulableNode): number => {
+    let sum = 0
+    for (const { domainKind, weight } of preferredRules) {
+      const countPods =
+        domainKind === 'node' ? workloadPodCounter.countOnNode : workloadPodCounter.countInZone
+      sum += weight * countPods(node)
     }
-    const penalties = [
-      preferencePenalty,
-      workloadPodsOnNode,
-      usesDefaultSpreading ? workloadPodsInZone : 0,
-      allPodCounts.node.get(node.name) ?? 0,
-    ]
-    if (hasPreferredOrZoneRule) return penalties
-    // Of nodes that are equal so far, the one in the emptier zone wins.
-    return [...penalties, workloadPodsInZone, allPodCounts.zone.get(node.zone) ?? 0]
+    return sum
   }
+
+  let bestNodes = keepNodesWithLowest(candidates, sumPenalties)
+  bestNodes = keepNodesWithLowest(bestNodes, workloadPodCounter.countOnNode)
+  if (usesDefaultSpreading) bestNodes = keepNodesWithLowest(bestNodes, workloadPodCounter.countInZone)
+  bestNodes = keepNodesWithLowest(bestNodes, allPodCounter.countOnNode)
+
+  // In a real cluster, pods usually end up in different zones even if nothing asks for that. We have measured
+  // this with CoreDNS. To imitate it, the emptiest zone breaks the remaining ties, even without default
+  // spreading. A workload with preferred rules or with rules about zones is left to those rules.
+  const hasZoneRule = placementRules.some((rule) => rule.domainKind === 'zone')
+  if (preferredRules.length === 0 && !hasZoneRule) {
+    bestNodes = keepNodesWithLowest(bestNodes, workloadPodCounter.countInZone)
+    bestNodes = keepNodesWithLowest(bestNodes, allPodCounter.countInZone)
+  }
+  return bestNodes[0] ?? null
+}
+
+/**
+ * Returns two functions that count how many of the pods are on a given node, and in the zone of that node.
+ */
+function createPodCounter(pods: readonly ScheduledPod[]) {
+  const podNodes = pods.map(({ node }) => node)
+  const podsPerNode = countPerDomain('node', podNodes)
+  const podsPerZone = countPerDomain('zone', podNodes)
+  return {
+    countOnNode: ({ name }: SchedulableNode): number => podsPerNode.get(name) ?? 0,
+    countInZone: ({ zone }: SchedulableNode): number => podsPerZone.get(zone) ?? 0,
+  }
+}
+
+/** Returns all nodes that share the lowest score, in their original order. */
+function keepNodesWithLowest(
+  nodes: readonly SchedulableNode[],
+  getScore: (node: SchedulableNode) => number,
+): readonly SchedulableNode[] {
+  let keptNodes: SchedulableNode[] = []
+  let lowestScore: number | null = null
+  for (const node of nodes) {
+    const score = getScore(node)
+    if (lowestScore === null || score < lowestScore) {
+      lowestScore = score
+      keptNodes = [node]
+    } else if (score === lowestScore) {
+      keptNodes.push(node)
+    }
+  }
+  return keptNodes
+}
+
+function keepNodesWithHighest(
+  nodes: readonly SchedulableNode[],
+  getScore: (node: SchedulableNode) => number,
+): readonly SchedulableNode[] {
+  return keepNodesWithLowest(nodes, (node) => -getScore(node))
 }
 
 /**
@@ -187,23 +229,20 @@ export function packPodsOntoNodes(
   constraints: PodConstraints,
   nodes: readonly SchedulableNode[],
 ): readonly SchedulableNode[] {
-  // A spread constraint with `honorsTaints` does not count drained nodes. So it lets pods crowd onto the
-  // remaining nodes during a drain, and the pods do not move back afterwards. The worst case therefore
-  // ignores such a constraint.
-  const lastingConstraints = {
+  // A spread constraint with `honorsTaints` does not count drained nodes. For example, while one of 2 nodes
+  // is drained, the constraint allows all pods on the other node. The pods do not move back afterwards. So
+  // such a constraint does not prevent the worst case, and is left out.
+  const reliableConstraints = {
     ...constraints,
     placementRules: constraints.placementRules.filter(({ honorsTaints }) => !honorsTaints),
   }
   const workloadPods: ScheduledPod[] = []
   while (workloadPods.length < constraints.replicaCount) {
-    const candidates = listNodesForNextPod(lastingConstraints, workloadPods, {
+    const candidates = listNodesForNextPod(reliableConstraints, workloadPods, {
       nodes,
       unusableNodeNames: noNodeNames,
     })
-    const node = pickLeastPenalisedNode(
-      candidates,
-      createPackingPenalties(lastingConstraints, workloadPods, nodes),
-    )
+    const node = pickNodeForPacking(candidates, reliableConstraints, workloadPods, nodes)
     if (!node) break
     workloadPods.push({ node })
   }
@@ -211,57 +250,39 @@ export function packPodsOntoNodes(
 }
 
 /**
- * Returns a function that rates a node so that as many pods as possible come together:
- * 1. The first pod takes the first candidate.
- * 2. The following pods aim for the node of the first pod, until that node is full.
- * 3. The remaining pods take the fullest node that is allowed.
+ * Picks a candidate so that, in the end, as many pods as possible share one node: the target node. Returns
+ * null if there are no candidates.
  */
-function createPackingPenalties(
+function pickNodeForPacking(
+  candidates: readonly SchedulableNode[],
   constraints: PodConstraints,
   workloadPods: readonly ScheduledPod[],
-  nodes: readonly SchedulableNode[],
-): (node: SchedulableNode) => Penalties {
-  const podCounts = countPodsPerNodeAndZone(workloadPods)
-  const countNodePods = ({ name }: SchedulableNode): number => podCounts.node.get(name) ?? 0
-  const countZonePods = ({ zone }: SchedulableNode): number => podCounts.zone.get(zone) ?? 0
-  // The lowest penalty wins, so negated counts favour the node with the most pods.
-  const preferFullestNode = (node: SchedulableNode): Penalties => [-countNodePods(node), -countZonePods(node)]
+  allNodes: readonly SchedulableNode[],
+): SchedulableNode | null {
+  // The first pod takes any candidate, and that node becomes the target.
+  const [firstPod] = workloadPods
+  if (!firstPod) return candidates[0] ?? null
+  const targetNode = firstPod.node
+  const { countOnNode, countInZone } = createPodCounter(workloadPods)
 
-  const firstNode = workloadPods[0]?.node
-  if (!firstNode) return preferFullestNode
-  const isFirstNodeFull = countNodePods(firstNode) >= countMaxPodsPerDomain(constraints, 'node', nodes)
-  if (isFirstNodeFull) return preferFullestNode
+  // Once the target can never take another pod, the remaining pods gather on the fullest candidate.
+  const isTargetFull = countOnNode(targetNode) >= countMaxPodsPerDomain(constraints, 'node', allNodes)
+  if (isTargetFull) {
+    const fullestNodes = keepNodesWithHighest(candidates, countOnNode)
+    return keepNodesWithHighest(fullestNodes, countInZone)[0] ?? null
+  }
 
-  // The first node wins whenever it is a candidate. But a spread constraint may forbid it for now: with a
-  // skew of 1, the first node gets a second pod only once every other node has one. The pod then goes to the
-  // emptiest zone and node, so that the first node is allowed again as soon as possible.
+  const allowedTarget = candidates.find(({ name }) => name === targetNode.name)
+  if (allowedTarget) return allowedTarget
+
+  // The target has room, but a spread constraint forbids it for now. For example, with a skew of 1, the
+  // target gets a second pod only after every other node has one. Filling the emptiest domain lowers the
+  // skew, so that the target is allowed again as soon as possible.
   const hasRequiredZoneRule = constraints.placementRules.some(
     (rule) => rule.isRequired && rule.domainKind === 'zone',
   )
-  return (node) => {
-    const otherNodePenalty = node.name === firstNode.name ? 0 : 1
-    const fullZonePenalty = hasRequiredZoneRule ? countZonePods(node) : 0
-    return [otherNodePenalty, fullZonePenalty, countNodePods(node)]
-  }
-}
-
-/** Of several equally good nodes, the first one wins. Returns null if there are no candidates. */
-function pickLeastPenalisedNode(
-  candidates: readonly SchedulableNode[],
-  getPenalties: (node: SchedulableNode) => Penalties,
-): SchedulableNode | null {
-  let best: { readonly node: SchedulableNode; readonly penalties: Penalties } | null = null
-  for (const node of candidates) {
-    const penalties = getPenalties(node)
-    if (!best || arePenaltiesLower(penalties, best.penalties)) best = { node, penalties }
-  }
-  return best?.node ?? null
-}
-
-/** Compares by the first number that differs: `[0, 9]` is lower than `[1, 0]`. */
-function arePenaltiesLower(penalties: Penalties, otherPenalties: Penalties): boolean {
-  const index = penalties.findIndex((penalty, position) => penalty !== otherPenalties[position])
-  return index >= 0 && (penalties[index] ?? 0) < (otherPenalties[index] ?? 0)
+  const nodesToFill = hasRequiredZoneRule ? keepNodesWithLowest(candidates, countInZone) : candidates
+  return keepNodesWithLowest(nodesToFill, countOnNode)[0] ?? null
 }
 
 /**
@@ -383,11 +404,6 @@ function filterAllowedNodes(
 
 export function countNodesPerZone(nodes: readonly SchedulableNode[]): readonly number[] {
   return [...countPerDomain('zone', nodes).values()]
-}
-
-function countPodsPerNodeAndZone(pods: readonly ScheduledPod[]) {
-  const podNodes = pods.map(({ node }) => node)
-  return { node: countPerDomain('node', podNodes), zone: countPerDomain('zone', podNodes) }
 }
 
 /** Counts the entries of the list in each domain. A node that is listed twice counts twice. */
