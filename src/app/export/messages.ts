@@ -25,6 +25,7 @@ export const messages = {
   downloadAnyway: () => t`Download anyway`,
   cancel: () => t`Cancel`,
   zipContents: (fileNames: string) => t`The zip contains ${fileNames}.`,
+  /** Shown after the user has corrected the invalid inputs about which the dialog warned. */
   inputsCorrected: () => t`The file now has the same values as the form.`,
   helmWillReject: () => t`Helm will reject this file until you fix that.`,
   wouldNotWork: () => t`Helm would install it, but it would not work.`,

@@ -7,6 +7,7 @@ import type { ControlCodec } from './codecs.ts'
 // Converts between the value of a setting and the YAML text in its text area, and checks that the value has
 // the expected type.
 
+/** A wrong type concerns the whole text, so each message points to line 1. */
 const schemasByType: Readonly<Partial<Record<ChartSetting['type'], z.ZodMiniType<Json, Json>>>> = {
   array: z.array(z.any(), { error: () => t`Line 1: this must be a list. Start each entry with "- ".` }),
   object: z.custom<Json>(isObject, {

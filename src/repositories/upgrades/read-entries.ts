@@ -53,14 +53,6 @@ export function isRelevantFileName(filePath: string): boolean {
   )
 }
 
-/**
- * Matches source code other than tests, such as `index.ts`. It is only read in projects of Pulumi and the
- * CDKs, or if it is named after vCluster.
- */
-const sourceCodePattern = /(?<![._]test)\.(?:ts|js|py|go|cs)$/
-/** Matches the file that marks the folder of a Pulumi or CDK project, such as `cdk.json`. */
-const pulumiOrCdkFilePattern = /^(?:Pulumi\.ya?ml|cdk8s\.yaml|cdk(?:tf)?\.json)$/
-
 /** Matches a file name without an extension, such as `install-vcluster`. */
 const extensionlessNamePattern = /^[\w-]+$/
 /** Matches a path through a folder that usually holds scripts, such as `hack/deploy`. */
@@ -74,7 +66,8 @@ function mayBeScript(filePath: string): boolean {
 }
 
 /**
- * The longest text that the wizard parses, 1 MiB. Before a file is decoded, each byte counts as a character.
+ * The longest text that the wizard parses, 1 MiB. That limit is in characters. We must apply it before a file
+ * is decoded, so we count bytes instead.
  */
 const maxParsedBytes = inputLimits.textCharacters
 
@@ -136,6 +129,9 @@ const isLargeDataFile = ({ name, text }: NamedFile): boolean =>
   !text.includes('"apiVersion"') &&
   !mayConcernVcluster(text)
 
+/** Matches the file that marks the folder of a Pulumi or CDK project, such as `cdk.json`. */
+const pulumiOrCdkFilePattern = /^(?:Pulumi\.ya?ml|cdk8s\.yaml|cdk(?:tf)?\.json)$/
+
 /**
  * Reads the files that can affect a virtual cluster. The result also lists all other files, without text, so
  * that a reference to one of them is not reported as a missing file.
@@ -175,6 +171,12 @@ export async function readRelevantEntries(
   return allFiles
 }
 
+/**
+ * Matches source code other than tests, such as `index.ts`. It is only read in projects of Pulumi and the
+ * CDKs, or if it is named after vCluster.
+ */
+const sourceCodePattern = /(?<![._]test)\.(?:ts|js|py|go|cs)$/
+
 function shouldReadFirst(
   { name, readerOrUnreadReason }: FolderEntry,
   pulumiOrCdkFolders: ReadonlySet<string>,
@@ -205,7 +207,8 @@ function collectReferencedNames(
   )
   // A script or Terraform module may install one virtual cluster for each line of a list file.
   for (const { name, text } of files) {
-    const mayInstallClusters = name.endsWith('.tf') || (!name.endsWith('.md') && mayConcernVcluster(text))
+    const isDocumentation = name.endsWith('.md')
+    const mayInstallClusters = name.endsWith('.tf') || (!isDocumentation && mayConcernVcluster(text))
     if (!mayInstallClusters) continue
     for (const word of text.split(nonFileNameCharactersPattern)) {
       if (listFilePattern.test(word)) names.add(word)

@@ -11,7 +11,11 @@ import type { InstalledBy } from './result.ts'
 // Only literal names are used. In place of other names, the user may see a placeholder in capitals.
 
 /**
- * Describes Argo CD as the installer of a release.
+ * Describes Argo CD as the installer of a release. The `name` in the result is that of the Application:
+ * 1. A literal name is used as it is.
+ * 2. If an ApplicationSet has different templates for the names of the Application and the release, the name
+ *    is the placeholder `APPLICATION`.
+ * 3. Otherwise there is no name, which means that the Application is named like its release.
  * @param object an Application or an ApplicationSet
  * @param applicationPath leads from `object` to the Application, or to the template for Applications
  */
@@ -20,17 +24,17 @@ export function readArgoInstaller(
   applicationPath: readonly string[],
   argoSource: ArgoSource,
 ): InstalledBy {
-  let installer: InstalledBy = { tool: 'argo-cd', ...findOwningApplicationSet(object) }
-  // If the result has no name, the Application counts as named like its release. That is wrong for an
-  // ApplicationSet that gives Applications and releases different names, so the name starts as a placeholder.
-  const needsNamePlaceholder = object['kind'] === 'ApplicationSet' && !isNamedLikeRelease(argoSource)
-  if (needsNamePlaceholder) installer = { ...installer, name: 'APPLICATION' }
-  if (isSyncAutomated(object, applicationPath)) installer = { ...installer, isAutomatic: true }
-
-  // A literal name replaces the placeholder. `toNameAndNamespace` returns only the names that are literal.
   const writtenName = readNonEmptyText(object, [...applicationPath, 'metadata', 'name'])
+  // `toNameAndNamespace` leaves out a name or namespace that is not literal.
   const literalNames = toNameAndNamespace(writtenName, readArgoNamespace(object))
-  return { ...installer, ...literalNames }
+  const hasOwnNameTemplate = object['kind'] === 'ApplicationSet' && !isNamedLikeRelease(argoSource)
+  return {
+    tool: 'argo-cd',
+    ...findOwningApplicationSet(object),
+    ...(hasOwnNameTemplate && { name: literalNames.name ?? 'APPLICATION' }),
+    ...(isSyncAutomated(object, applicationPath) && { isAutomatic: true as const }),
+    ...literalNames,
+  }
 }
 
 function isNamedLikeRelease(argoSource: ArgoSource): boolean {
@@ -44,17 +48,22 @@ function isSyncAutomated(object: JsonObject, applicationPath: readonly string[])
   return isObject(automatedPolicy) && automatedPolicy['enabled'] !== false
 }
 
-/** Returns the ApplicationSet that generates the Application as its only owner, or `{}` if there is none. */
+/** Returns `owners` with the ApplicationSet that generates the Application, or `{}` if there is none. */
 function findOwningApplicationSet(object: JsonObject): Pick<InstalledBy, 'owners'> {
   const kind = 'ApplicationSet'
-  // An Application that was read from a cluster names its ApplicationSet in an owner reference.
+  // The object may be the ApplicationSet itself. Or it is an Application that was read from a cluster, and
+  // names its ApplicationSet in an owner reference.
   const ownerReferences = read.objectList(object, ['metadata', 'ownerReferences'])
   const ownerReference = ownerReferences.find((owner) => owner['kind'] === kind)
-  const mapWithName = object['kind'] === kind ? object['metadata'] : ownerReference
-  if (mapWithName === undefined) return {}
-  const placeholders = { name: 'APPLICATIONSET', namespace: 'NAMESPACE' }
-  const literalNames = toNameAndNamespace(readNonEmptyText(mapWithName, ['name']), readArgoNamespace(object))
-  return { owners: [{ kind, ...placeholders, ...literalNames }] }
+  const ownerMetadata = object['kind'] === kind ? object['metadata'] : ownerReference
+  if (ownerMetadata === undefined) return {}
+  const writtenName = readNonEmptyText(ownerMetadata, ['name'])
+  // A name or namespace that is not literal gets a placeholder.
+  const { name = 'APPLICATIONSET', namespace = 'NAMESPACE' } = toNameAndNamespace(
+    writtenName,
+    readArgoNamespace(object),
+  )
+  return { owners: [{ kind, name, namespace }] }
 }
 
 function readArgoNamespace(object: JsonObject): string {

@@ -31,7 +31,7 @@ function removeRepeatedTexts(steps: readonly PlanStep[]): readonly PlanStep[] {
   const shortenedSteps: PlanStep[] = []
   for (const step of steps) {
     // The user may skip a recovery step, so its texts are not recorded as shown. A recovery step keeps all
-    // its paragraphs and warnings.
+    // its paragraphs and warnings, and loses only the repeated notes of commands.
     const isRecoveryStep = step.id === 'roll-back' || step.id === 'restore'
     const blocks = isRecoveryStep
       ? step.blocks.map((block) => removeShownCommandNote(block, shownTexts))

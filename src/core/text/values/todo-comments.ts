@@ -173,24 +173,24 @@ function planTodoInsertion(
   path: Path,
 ): InsertionPoint & { readonly relativePath: Path } {
   const nodesOnPath = root ? [root, ...findChildrenAlongPath(root, path).map(({ value }) => value)] : []
-  // If the setting itself exists, its value is the last node on the path, and is left out here.
+  // For the path `a.b`, the parents are the root and the value of `a`, as far as they exist.
   const parents = nodesOnPath.slice(0, path.length)
-  const parentDepth = parents.findLastIndex(canTakeCommentLine)
-  const siblings = parents[parentDepth]?.children ?? []
-  const [firstSibling] = siblings
-  const hasUsableParent = firstSibling !== undefined
-  if (!hasUsableParent) return { offset: source.length, column: 0, relativePath: path }
+  const parent = parents.findLast(canTakeCommentLine)
+  const firstChild = parent?.children[0]
+  if (!parent || !firstChild) return { offset: source.length, column: 0, relativePath: path }
 
-  const column = firstSibling.start - findSourceLine(source, firstSibling.start).start
-  const relativePath = path.slice(parentDepth)
-  // The comment goes above the first key that it names, if that key exists.
-  const namedChild = findChild(siblings, relativePath[0])
-  if (namedChild) return { offset: findOffsetAbove(source, namedChild, column), column, relativePath }
-  // Otherwise it goes below `enabled`, or else to the top of the parent.
-  const enabledChild = siblings.find((child) => child.key === 'enabled')
+  const column = firstChild.start - findSourceLine(source, firstChild.start).start
+  const relativePath = path.slice(parents.lastIndexOf(parent))
+  // The key may exist with an incomplete value. For dotted keys such as `spec.tls`, `spec` may exist. The
+  // comment then goes above that key.
+  const existingChild = findChild(parent.children, relativePath[0])
+  if (existingChild) return { offset: findOffsetAbove(source, existingChild, column), column, relativePath }
+  // The key is missing. The comment goes below `enabled` if the parent has that key, or else to the top of
+  // the parent.
+  const enabledChild = parent.children.find((child) => child.key === 'enabled')
   const offset = enabledChild
     ? findOffsetBelow(source, enabledChild)
-    : findOffsetAbove(source, firstSibling, column)
+    : findOffsetAbove(source, firstChild, column)
   return { offset, column, relativePath }
 }
 
@@ -217,6 +217,7 @@ function findOffsetAbove(source: string, child: YamlChild, column: number): numb
   return startsLine ? skipCommentsAbove(source, lineStart, column) : findOffsetBelow(source, child)
 }
 
+/** Matches one whole continuation line of a wrapped description. */
 const continuationLinePattern = new RegExp(`^${continuationLineSource}$`)
 
 /**

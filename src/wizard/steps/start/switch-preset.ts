@@ -36,7 +36,7 @@ import { buildAccessMethodEdits } from '../access/access-question.ts'
 
 /**
  * The sections of the values that tell presets apart. If a preset does not write one of these sections, it
- * wants the chart default there.
+ * wants the chart default there. A setting belongs to the first section that contains it.
  */
 const definingSections = [
   'controlPlane.statefulSet.highAvailability.replicas',
@@ -63,15 +63,21 @@ export function withPreset(config: Config, presetId: string): Config {
   const presetValues = generateStartingPointValues({ presetId, presetOptions: [] }, config)
   const preparedConfig = revertConflictingEdits({ ...config, start }, presetValues)
   const newConfig = patchAndRegeneratePreset(preparedConfig, emptyPatch, { ...start, presetId })
-  // Values of the preset can still be missing, because regenerating keeps the user's edits. This merge adds
-  // them. It overwrites a value only in a list that is shared with set-ups, such as a list of flags.
-  const overrides = mergeValuesThreeWay({
-    current: newConfig.overrides,
+  // Regenerating keeps the user's edits, so values of the preset can still be missing.
+  return applyPatch(newConfig, { overrides: addMissingValues(newConfig.overrides, presetValues) })
+}
+
+/**
+ * Adds the values of the preset that the overrides lack. Existing overrides stay, except in a list that is
+ * shared with set-ups, such as a list of flags. There, an item of the preset replaces a conflicting item.
+ */
+function addMissingValues(overrides: JsonObject, presetValues: JsonObject): JsonObject {
+  return mergeValuesThreeWay({
+    current: overrides,
     base: {},
     incoming: presetValues,
     mayOverwrite: ({ path }) => isListSharedWithSetUps(path),
   })
-  return applyPatch(newConfig, { overrides })
 }
 
 /**
@@ -97,19 +103,33 @@ export function withTeamValues(
   const teamFileText = `# ${title.replaceAll(/\s+/g, ' ')}\n${dumpYamlFragment(teamValues)}\n`
   const text = updateTextForNewPreset(config, teamFileText)
   const preparedConfig = revertConflictingEdits(config, teamValues)
-  // Each of the user's remaining settings becomes one change, so that it can be kept or dropped. The edits to
-  // the volume claim were not reverted above. They are dropped here if the team's values decide them.
-  const userSettings = diffValues({}, extractUserValues(preparedConfig))
+  const userValues = keepCompatibleUserValues(preparedConfig, teamValues)
+  const overrides = addValuesAndOverwrite(userValues, teamValues)
+  return applyPatch(preparedConfig, { overrides, text, start: emptyStartingPoint })
+}
+
+/**
+ * Returns the user's own values, without the settings that the team's values decide. Unlike with a preset,
+ * that includes the size and class of the volume. Lists that are shared with set-ups stay, because they are
+ * later merged item by item.
+ */
+function keepCompatibleUserValues(config: Config, teamValues: JsonObject): JsonObject {
+  // The difference from `{}` has one entry for each setting.
+  const userSettings = diffValues({}, extractUserValues(config))
   const keptSettings = userSettings.filter(
     ({ path }) => isListSharedWithSetUps(path) || !isDecidedByPreset(teamValues, path),
   )
-  const overrides = mergeValuesThreeWay({
-    current: applyValueChanges({}, keptSettings),
+  return applyValueChanges({}, keptSettings)
+}
+
+/** Adds the team's values to the user's. The team wins every conflict. */
+function addValuesAndOverwrite(userValues: JsonObject, teamValues: JsonObject): JsonObject {
+  return mergeValuesThreeWay({
+    current: userValues,
     base: {},
     incoming: teamValues,
     mayOverwrite: () => true,
   })
-  return applyPatch(preparedConfig, { overrides, text, start: emptyStartingPoint })
 }
 
 /** Selects or clears an option of the preset. A selected option wins over the user's settings. */
@@ -119,13 +139,14 @@ export function withPresetOption(config: Config, optionId: string, isSelected: b
     .map(({ id }) => id)
     .filter((id) => (id === optionId ? isSelected : oldOptionIds.includes(id)))
   const newConfig = patchAndRegeneratePreset(config, emptyPatch, { presetId, presetOptions: newOptionIds })
-  // If the user and the option set the same setting, regenerating keeps the user's value. This merge then
-  // writes the value of a selected option over it. `newConfig.start.text` is the file that was just
-  // generated.
+  const oldBaseline = getPresetBaseline(config)
+  const newBaseline = parseValuesOrEmpty(newConfig.start.text)
+  // The difference between the two baselines is what the option sets. If the user has edited such a setting,
+  // regenerating has kept the user's value. This merge replaces that value by the one of a selected option.
   const overrides = mergeValuesThreeWay({
     current: newConfig.overrides,
-    base: getPresetBaseline(config),
-    incoming: parseValuesOrEmpty(newConfig.start.text),
+    base: oldBaseline,
+    incoming: newBaseline,
     mayOverwrite: ({ after: optionValue }) => isSelected && optionValue !== undefined,
   })
   return applyPatch(newConfig, { overrides })
@@ -187,11 +208,11 @@ function isDecidedByPreset(presetValues: JsonObject, path: Path): boolean {
   if (isWrittenByPreset) return true
   const section = findDefiningSection(path)
   if (!section) return false
-  // Each backing store counts as a section of its own. Two more keys name the store, as in
-  // `backingStore.etcd.deploy`.
+  // Each backing store counts as a section of its own, such as `backingStore.etcd.deploy` or
+  // `backingStore.database.external`. These sections lie two levels below `backingStore`.
   const isStoreSetting = section.at(-1) === 'backingStore'
-  const storeKeyCount = 2
-  const sectionPath = path.slice(0, isStoreSetting ? section.length + storeKeyCount : section.length)
+  const sectionDepth = isStoreSetting ? section.length + 2 : section.length
+  const sectionPath = path.slice(0, sectionDepth)
   const isSectionLeftOut = getAtPath(presetValues, sectionPath) === undefined
   return isSectionLeftOut
 }
