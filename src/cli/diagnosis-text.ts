@@ -50,7 +50,7 @@ function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisRepor
     isTitleRedundant ? '' : formatCauseTitle(likeliestCause),
     ...likeliestCause.notes.map((remark) => `${toPrintableLine(remark)}\n`),
     formatClusterState(diagnosis.state),
-    formatSettingAndConfirmation(likeliestCause, report),
+    formatSettingAndCheck(likeliestCause, report),
     formatWarnings(likeliestCause),
     formatSteps(likeliestCause.steps),
     formatParagraph('Also seen:', formatSymptoms(otherSymptoms, report)),
@@ -111,7 +111,7 @@ function formatCauseTitle({ title, isShown: isConfirmed }: CauseAnswer): string 
  * sentence "Only if this belongs to a virtual cluster: …". The condition applies to everything that is
  * printed below it.
  */
-function formatSettingAndConfirmation(cause: CauseAnswer, report: DiagnosisReport): string {
+function formatSettingAndCheck(cause: CauseAnswer, report: DiagnosisReport): string {
   const { condition } = cause
   const settingParagraph = formatCauseSetting(cause, report)
   const confirmation = formatConfirmation(cause.check)

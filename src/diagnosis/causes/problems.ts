@@ -1,15 +1,14 @@
 import { t } from '../../i18n/index.ts'
 import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts'
 import { symptoms } from '../symptoms/index.ts'
-import type { Symptom } from '../symptoms/symptom.ts'
 import type { VirtualCluster, VirtualClusters } from '../evidence/clusters.ts'
 import type { ParsedOutput } from '../evidence/evidence.ts'
-import { listObjectsWithClusters } from '../evidence/object-membership.ts'
 import { type ObjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { getSymptomById } from './symptom-lookup.ts'
 import { comparePrecedenceGroups } from '../symptoms/precedence-groups.ts'
 import type { PastedObject } from '../evidence/seen-object.ts'
 import type { SymptomMatch } from './match-collector.ts'
+import { compareDistances, type Distance, findClosestOccurrence } from './closest-occurrence.ts'
 
 // Turns the symptoms that were matched in the pasted text into problems (a symptom of one object), and sorts
 // them so that the most likely root cause comes first.
@@ -37,37 +36,37 @@ export interface OutputWithClusters {
    */
   readonly requestedCluster: VirtualCluster | null
   /**
-   * The virtual clusters to which an object in the text may belong:
-   * - all of `clustersNamedInText`
-   * - `requestedCluster`, if the text shows its objects or names no other cluster
+   * The two fields above combined. The requested cluster is included only if the text shows its objects, or
+   * names no other cluster.
    */
   readonly knownClusters: VirtualClusters
   /** Null if the control plane runs in a host cluster, or if that is unknown. */
   readonly deploymentMode: DeploymentMode | null
 }
 
-/** How close the object of a problem is to the virtual cluster, the closest first. */
-const distances = [
-  // The object is a part of the virtual cluster, or is taken for one.
-  'own',
-  // The object is a workload of the virtual cluster.
-  'workload',
-  // Nothing links the object to the virtual cluster.
-  'unrelated',
-  // The object is proven not to belong to vCluster.
-  'foreign',
-  // The object is ready again.
-  'recovered',
-] as const
+/** Creates a problem for a symptom that we have concluded ourselves, instead of matching its patterns. */
+export const createProblem = (
+  symptomId: string,
+  lineIndex: number,
+  subject: ObjectOfLine,
+): ObservedProblem => ({
+  symptom: getSymptomById(symptomId),
+  logSources: new Set(),
+  lineIndex,
+  lastLineIndex: lineIndex,
+  subject,
+})
 
-type Distance = (typeof distances)[number]
-
-/** One line that shows a symptom. */
-interface Occurrence extends Pick<ObservedProblem, 'lineIndex' | 'subject'> {
-  readonly distance: Distance
-}
+/** Works like `createProblem`, for the object that the line is about. */
+export const createProblemAtLine = (
+  symptomId: string,
+  lineIndex: number,
+  { evidence, knownClusters }: OutputWithClusters,
+): ObservedProblem =>
+  createProblem(symptomId, lineIndex, findObjectOfLine(lineIndex, evidence, knownClusters))
 
 interface RankedProblem extends ObservedProblem {
+  /** How far the object is from the virtual cluster. */
   readonly distance: Distance
   /** The length of the matched text. A longer match is more specific. */
   readonly matchLength: number
@@ -80,147 +79,67 @@ interface RankedProblem extends ObservedProblem {
 export function findProblems(
   symptomMatches: readonly SymptomMatch[],
   stateProblems: readonly ObservedProblem[],
-  output: OutputWithClusters,
+  outputWithClusters: OutputWithClusters,
 ): readonly ObservedProblem[] {
-  const latestRestartLineIndex = findLatestRestartLineIndex(output.evidence)
   const matchedProblems = symptomMatches
     .filter(({ symptom }) => symptom.rankedAs !== 'harmless')
-    .map((symptomMatch) => toRankedProblem(symptomMatch, output))
+    .map((symptomMatch) => toRankedProblem(symptomMatch, outputWithClusters))
   const rankedStateProblems = stateProblems.map((problem): RankedProblem => ({
     ...problem,
-    distance: 'own',
+    distance: 'part-of-cluster',
     matchLength: 0,
   }))
+  const latestRestartLineIndex = findLatestRestartLineIndex(outputWithClusters)
   const problems = [...matchedProblems, ...rankedStateProblems].toSorted((a, b) =>
     compareProblems(a, b, latestRestartLineIndex),
   )
   // A pod that calls an old address of the Kubernetes API is a proven cause, so that problem comes first.
-  const oldAddressProblem = findOldAddressProblem(output)
+  const oldAddressProblem = findOldAddressProblem(outputWithClusters)
   return oldAddressProblem ? [oldAddressProblem, ...problems] : problems
+}
+
+/**
+ * Turns a matched symptom into a problem. If several objects show the symptom, the problem is about the
+ * object that is closest to the virtual cluster.
+ */
+function toRankedProblem(symptomMatch: SymptomMatch, outputWithClusters: OutputWithClusters): RankedProblem {
+  const { symptom, logSources, lastLineIndex, longestMatchLength } = symptomMatch
+  const { lineIndex, subject, distance } = findClosestOccurrence(symptomMatch, outputWithClusters)
+  return { symptom, logSources, lastLineIndex, matchLength: longestMatchLength, lineIndex, subject, distance }
 }
 
 /** Matches the lines that vCluster and etcd log when they start. */
 const programStartPattern = /\tvCluster version\t|"msg":"starting an etcd server"/
 
 /** Returns the index of the last line at which vCluster or etcd starts, or -1 if there is none. */
-function findLatestRestartLineIndex({ faultCandidateLines }: ParsedOutput): number {
-  // `faultCandidateLines` is the whole text, in which lines such as outdated events are made empty.
-  return faultCandidateLines.findLastIndex((text) => programStartPattern.test(text))
+function findLatestRestartLineIndex({ evidence }: OutputWithClusters): number {
+  return evidence.faultCandidateLines.findLastIndex((text) => programStartPattern.test(text))
 }
 
 /** Puts the more likely root cause first. */
 function compareProblems(a: RankedProblem, b: RankedProblem, latestRestartLineIndex: number): number {
-  const relevantFirst = Number(isRelevant(b)) - Number(isRelevant(a))
+  const belongingFirst = Number(belongsToVirtualCluster(b)) - Number(belongsToVirtualCluster(a))
   // A problem that has not appeared since the latest restart of the program may be solved already.
   const appearsSinceRestart = ({ lastLineIndex }: RankedProblem) => lastLineIndex >= latestRestartLineIndex
   const currentFirst = Number(appearsSinceRestart(b)) - Number(appearsSinceRestart(a))
   const earlierGroupFirst = comparePrecedenceGroups(a.symptom.rankedAs, b.symptom.rankedAs)
   const closerFirst = compareDistances(a.distance, b.distance)
   const longerMatchFirst = b.matchLength - a.matchLength
-  const order = relevantFirst || currentFirst || earlierGroupFirst || closerFirst || longerMatchFirst
+  const order = belongingFirst || currentFirst || earlierGroupFirst || closerFirst || longerMatchFirst
   // Among equals, the order of the list of symptoms decides.
   return order || symptoms.indexOf(a.symptom) - symptoms.indexOf(b.symptom)
 }
 
-function isRelevant({ distance }: RankedProblem): boolean {
-  return distance === 'own' || distance === 'workload'
+function belongsToVirtualCluster({ distance }: RankedProblem): boolean {
+  return distance === 'part-of-cluster' || distance === 'workload'
 }
-
-function compareDistances(a: Distance, b: Distance): number {
-  return distances.indexOf(a) - distances.indexOf(b)
-}
-
-/** Only the last lines of a symptom are examined. */
-const maxExaminedLines = 200
-
-/**
- * Turns a matched symptom into a problem. Of the objects that show the symptom, it picks the one that is
- * closest to the virtual cluster; among equals, the last one in the text.
- */
-function toRankedProblem(symptomMatch: SymptomMatch, output: OutputWithClusters): RankedProblem {
-  const { symptom, logSources, lineIndices, lastLineIndex, longestMatchLength } = symptomMatch
-  // A node that is not ready matters only if an affected pod runs on it. With null, every node matters.
-  const relevantNodes = symptom.id === 'node-not-ready' ? findRelevantNodes(output) : null
-  const examineLine = (lineIndex: number): Occurrence => {
-    const subject = findObjectOfLine(lineIndex, output.evidence, output.knownClusters)
-    const isOtherNode =
-      relevantNodes !== null && subject.kind === 'node' && !relevantNodes.has(subject.name ?? '')
-    const distance = isOtherNode ? 'unrelated' : measureDistance(subject, lineIndex, symptom, output)
-    return { lineIndex, subject, distance }
-  }
-  const occurrences = lineIndices.slice(-maxExaminedLines).map(examineLine)
-  const closestFirst = occurrences.toSorted(
-    (a, b) => compareDistances(a.distance, b.distance) || b.lineIndex - a.lineIndex,
-  )
-  // A match has at least one line, so the fallback only satisfies the compiler.
-  const closest = closestFirst[0] ?? examineLine(lastLineIndex)
-  return { symptom, logSources, lastLineIndex, matchLength: longestMatchLength, ...closest }
-}
-
-/** Returns how close the object on a line is to the virtual cluster. */
-function measureDistance(
-  { role }: ObjectOfLine,
-  lineIndex: number,
-  symptom: Symptom,
-  { evidence, clustersNamedInText }: OutputWithClusters,
-): Distance {
-  const objectOnLine = evidence.rowObjectsByLine.get(lineIndex)
-  // An event proves no recovery, because Kubernetes reports some faults of volume claims as normal events.
-  if (objectOnLine?.isReady === true && objectOnLine.kind !== 'event') return 'recovered'
-  // The role `other` means that the object is proven not to belong to vCluster.
-  if (role === 'other') return 'foreign'
-  if (role === 'workload') return 'workload'
-  // An object with an unknown role is taken for a part of the virtual cluster, with one exception: the text
-  // names virtual clusters, nothing links the object to them, and the symptom could have any cause.
-  const isLinkedToNoNamedCluster = role === 'unknown' && clustersNamedInText.size > 0
-  return isLinkedToNoNamedCluster && isVagueSymptom(symptom) ? 'unrelated' : 'own'
-}
-
-/** Checks whether a symptom names no cause, such as "the pod is waiting". */
-function isVagueSymptom({ rankedAs }: Symptom): boolean {
-  // Symptoms are ranked in groups, from the specific to the vague.
-  const firstVagueGroup = 'effect-of-another-fault'
-  return comparePrecedenceGroups(rankedAs, firstVagueGroup) >= 0
-}
-
-/**
- * Returns the nodes whose failure could explain a problem, or null if the text shows no such node. These are
- * the nodes of all unready pods. The nodes of the control plane and of etcd always count, because a pod on a
- * dead node can still look ready.
- */
-function findRelevantNodes({ evidence, knownClusters }: OutputWithClusters): ReadonlySet<string> | null {
-  const nodeNames = new Set<string>()
-  for (const { object, role } of listObjectsWithClusters(evidence, knownClusters)) {
-    if (object.kind !== 'pod' || !object.node) continue
-    const isControlPlaneOrEtcd = role === 'control-plane' || role === 'etcd'
-    if (!object.isReady || isControlPlaneOrEtcd) nodeNames.add(object.node)
-  }
-  return nodeNames.size > 0 ? nodeNames : null
-}
-
-/** Reports a symptom at a line that was found by other evidence, not by the patterns of the symptom. */
-export const createProblem = (id: string, lineIndex: number, subject: ObjectOfLine): ObservedProblem => ({
-  symptom: getSymptomById(id),
-  logSources: new Set(),
-  lineIndex,
-  lastLineIndex: lineIndex,
-  subject,
-})
-
-/** Works like `createProblem`, for the object that the line is about. */
-export const createProblemAtLine = (
-  id: string,
-  lineIndex: number,
-  output: OutputWithClusters,
-): ObservedProblem =>
-  createProblem(id, lineIndex, findObjectOfLine(lineIndex, output.evidence, output.knownClusters))
 
 /**
  * Finds a pod that calls the Kubernetes API at an address that the Service of the control plane no longer
  * has.
  */
-function findOldAddressProblem(output: OutputWithClusters): ObservedProblem | null {
-  const { objects, faultCandidateLines } = output.evidence
+function findOldAddressProblem(outputWithClusters: OutputWithClusters): ObservedProblem | null {
+  const { objects, faultCandidateLines } = outputWithClusters.evidence
   const services = objects.filter(isControlPlaneService)
   if (services.length === 0) return null
   const failedCalls = [...faultCandidateLines.entries()].filter(([, text]) => isFailedCallOfPod(text))
@@ -229,7 +148,7 @@ function findOldAddressProblem(output: OutputWithClusters): ObservedProblem | nu
     for (const [lineIndex, text] of failedCalls) {
       if (text.includes(address)) continue
       return {
-        ...createProblemAtLine('old-service-address', lineIndex, output),
+        ...createProblemAtLine('old-service-address', lineIndex, outputWithClusters),
         proofNote: t`The Service ${name} has the address ${address}.`,
       }
     }

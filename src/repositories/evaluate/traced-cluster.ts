@@ -24,22 +24,20 @@ export interface UnreadableValuesSource {
   readonly encryptedText: string | null
 }
 
-/** An owner in its short form: its identity, its file, and a reader for its fields. */
+/** An owner, with what is needed to name it and to read its fields. */
 export interface GitOpsObject extends ReleaseOwner {
   readonly file: string
   readonly fields: ObjectFieldReader
 }
 
-/**
- * An owner in its detailed form: the whole traced object as Flux or Argo CD applies it, and the Flux sources
- * that it refers to.
- */
+/** An owner with all its traced values, which tell where each of its fields is set. */
 export interface AppliedObject {
+  /** The whole owner, as Flux or Argo CD applies it. */
   readonly object: TracedMap
+  /** The Flux sources that the owner refers to, such as a GitRepository. */
   readonly sources: readonly TracedMap[]
   /**
-   * The Kustomizations or Applications that apply the object directly. There are several if Kustomizations
-   * overlap.
+   * The Kustomizations or Applications that apply this owner. There are several if Kustomizations overlap.
    */
   readonly directOwners?: readonly TracedMap[] | undefined
 }
@@ -104,19 +102,20 @@ export interface TracedCluster {
    */
   readonly file: string
   /**
-   * Tells apart virtual clusters of the same name, such as those of two overlays, when two versions of a
-   * repository are compared. It is the path of the file in which the installation starts, and may also name
-   * the host cluster.
+   * Tells apart virtual clusters of the same name when two versions of a repository are compared. The field
+   * `file` is not enough for that, because two overlays can share one HelmRelease. So the key is the path of
+   * the outermost file that leads to the cluster, such as `clusters/eu/sync.yaml`. The ID of the host cluster
+   * may follow the path.
    */
   readonly comparisonKey?: string
+  /** The chain of owners. */
+  readonly gitOpsOwners?: readonly GitOpsObject[]
+  /** The chain of owners with their traced values. */
+  readonly tracedOwnerObjects?: readonly AppliedObject[]
   /**
    * The name and namespace of the HelmRelease or Application that installs the cluster, for printed commands.
    */
   readonly installerObject?: Omit<InstalledBy, 'tool'> | undefined
-  /** The chain of owners in their short form. */
-  readonly gitOpsOwners?: readonly GitOpsObject[]
-  /** The chain of owners in their detailed form. */
-  readonly tracedOwnerObjects?: readonly AppliedObject[]
   /** Set if Terraform or Helmfile installs the cluster. */
   readonly installingBlock?: InstallingBlock | undefined
   /** The Namespace object of the cluster, if one of the objects in the repository applies that Namespace. */

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import type { DecodedLink, JsonObject } from '../../../core/index.ts'
+import type { JsonObject } from '../../../core/index.ts'
 import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { isLinkFragment } from './link-fragment.ts'
 import {
@@ -16,18 +16,67 @@ import {
 // The URL fragment is either a route (`#install`) or a share link that contains the configuration. With a
 // share link in the URL, the route is kept in the state of the browser's history entry.
 
+/** Returns the part of the URL after the `#`. */
+export function readFragment(): string {
+  return location.hash.slice(1)
+}
+
 /** What the browser remembers for a URL that contains the configuration. It survives a reload. */
 export interface HistoryEntry {
-  /**
-   * The whole route, such as `settings/sync.toHost`; empty for the first step. The key cannot be renamed,
-   * because browsers have stored it.
-   */
+  /** The route, such as `settings/sync.toHost`; empty for the first step. */
   readonly view: string
   /** The open tab of the output pane, such as `values`. */
   readonly tab: string
 }
 
-const allStepIds = wizardStepOutlines.map(({ id }) => id)
+const replacedFragmentListeners = new Set<(fragment: string) => void>()
+
+/**
+ * Changes the URL without a new entry in the browser history. An empty fragment removes the `#`, which leads
+ * to the first step.
+ */
+export function replaceUrlFragment(fragment: string, entry: HistoryEntry): void {
+  const savedState = { view: entry.view, tab: entry.tab, fragment }
+  const url = fragment === '' ? location.pathname + location.search : `#${fragment}`
+  history.replaceState(savedState, '', url)
+  // The browser clears `history.state` if the user enters the same URL again, so session storage gets a copy.
+  writeSessionStorage(historyEntryStorageKey, JSON.stringify(savedState))
+  for (const listener of replacedFragmentListeners) listener(fragment)
+}
+
+/**
+ * Calls `listener` after each `replaceUrlFragment`, for which the browser fires no event. Returns a function
+ * to unsubscribe.
+ */
+export function subscribeToReplacedFragment(listener: (fragment: string) => void): () => void {
+  replacedFragmentListeners.add(listener)
+  return () => void replacedFragmentListeners.delete(listener)
+}
+
+/** Returns what `replaceUrlFragment` has saved for the current URL; null for a link from elsewhere. */
+export function readSavedHistoryEntry(): HistoryEntry | null {
+  const savedState: unknown = history.state ?? parseStoredObject(readSessionStorage(historyEntryStorageKey))
+  const { fragment, view, tab } = (savedState ?? {}) as JsonObject
+  if (fragment !== readFragment()) return null
+  return typeof view === 'string' && typeof tab === 'string' ? { view, tab } : null
+}
+
+/** Returns the current route, even if the URL shows a share link. */
+export function readCurrentRoute(): string {
+  const fragment = readFragment()
+  if (!isLinkFragment(fragment)) return fragment
+  return readSavedHistoryEntry()?.view ?? ''
+}
+
+/** Maps the IDs that views had in earlier versions to their current IDs. */
+const currentViewsByOldId = new Map([
+  ['review', 'install'],
+  ['runs-now', 'open'],
+])
+
+function resolveRenamedView(view: string): string {
+  return currentViewsByOldId.get(view) ?? view
+}
 
 const nonStepViews = [
   'broken', // This is the troubleshooting view.
@@ -41,35 +90,17 @@ const nonStepViews = [
   'what-if',
 ]
 
-/** Maps the IDs that views had in earlier versions to their current IDs. */
-const currentViewsByOldId = new Map([
-  ['review', 'install'],
-  ['runs-now', 'open'],
-])
-
-/**
- * Matches the routes of the views that parse the part after the slash themselves, such as
- * `settings/sync.toHost`.
- */
-const nestedRoutePattern = /^(?<view>settings|broken)(?:\/|$)/
-
-const replacedFragmentListeners = new Set<(fragment: string) => void>()
-
-/**
- * Opens a route with a new entry in the browser history, unless the route only names the view that is open.
- */
-export function navigate(route: string): void {
-  const namesOpenView = route === readRequestedView()
-  // The route `settings` is always opened, because it leads from a single setting, such as
-  // `settings/sync.toHost`, back to the list of all settings.
-  if (namesOpenView && !route.startsWith('settings')) return
-  location.hash = route
+function isKnownView(view: string, stepIds: readonly string[]): boolean {
+  return stepIds.includes(view) || nonStepViews.includes(view)
 }
 
-/** Returns the current view, and renders again when it changes. An unknown view gives the first step. */
-export function useView(stepIds: readonly string[]): string {
-  const requestedView = useSyncExternalStore(subscribeToNavigation, readRequestedView, () => '')
-  return readValidView(stepIds, requestedView)
+/** Matches the routes of the views that can have a part after the slash, such as `settings/sync.toHost`. */
+const nestedRoutePattern = /^(?<view>settings|broken)(?:\/|$)/
+
+/** Returns the view that the current route names, which may not exist. It is empty if there is no route. */
+function readRequestedView(): string {
+  const route = readCurrentRoute()
+  return nestedRoutePattern.exec(route)?.groups?.['view'] ?? resolveRenamedView(route)
 }
 
 /**
@@ -78,48 +109,6 @@ export function useView(stepIds: readonly string[]): string {
  */
 export function readValidView(stepIds: readonly string[], requestedView = readRequestedView()): string {
   return isKnownView(requestedView, stepIds) ? requestedView : (stepIds[0] ?? '')
-}
-
-/** Returns the current route, even if the URL shows a share link. */
-export function readCurrentRoute(): string {
-  const fragment = readFragment()
-  if (!isLinkFragment(fragment)) return fragment
-  return readSavedHistoryEntry()?.view ?? ''
-}
-
-/** Returns the part of the URL after the `#`. */
-export function readFragment(): string {
-  return location.hash.slice(1)
-}
-
-/** Returns what `replaceUrlFragment` has saved for the current URL; null for a link from elsewhere. */
-export function readSavedHistoryEntry(): HistoryEntry | null {
-  // The browser clears `history.state` if the user enters the same URL again, so session storage has a copy.
-  const savedState: unknown = history.state ?? parseStoredObject(readSessionStorage(historyEntryStorageKey))
-  const { fragment: savedFragment, view: route, tab } = (savedState ?? {}) as JsonObject
-  if (savedFragment !== readFragment()) return null
-  return typeof route === 'string' && typeof tab === 'string' ? { view: route, tab } : null
-}
-
-/**
- * Changes the URL without a new entry in the browser history. An empty fragment removes the `#`, which leads
- * to the first step.
- */
-export function replaceUrlFragment(fragment: string, entry: HistoryEntry): void {
-  const state = { ...entry, fragment }
-  const url = fragment === '' ? location.pathname + location.search : `#${fragment}`
-  history.replaceState(state, '', url)
-  writeSessionStorage(historyEntryStorageKey, JSON.stringify(state))
-  for (const listener of replacedFragmentListeners) listener(fragment)
-}
-
-/**
- * Calls `listener` after each `replaceUrlFragment`, for which the browser fires no event. Returns a function
- * to unsubscribe.
- */
-export function subscribeToReplacedFragment(listener: (fragment: string) => void): () => void {
-  replacedFragmentListeners.add(listener)
-  return () => void replacedFragmentListeners.delete(listener)
 }
 
 /**
@@ -132,28 +121,37 @@ export function subscribeToNavigation(listener: () => void): () => void {
   return () => events.forEach((event) => window.removeEventListener(event, listener))
 }
 
-/** The view and the tab of the output pane that a share link opens. */
-export type LinkDestination = Extract<DecodedLink, { readonly ok: true }>['place']
+/** Returns the current view, and renders again when it changes. An unknown view gives the first step. */
+export function useView(stepIds: readonly string[]): string {
+  const requestedView = useSyncExternalStore(subscribeToNavigation, readRequestedView, () => '')
+  return readValidView(stepIds, requestedView)
+}
+
+/**
+ * Opens a route, with a new entry in the browser history. If the route is just the ID of the open view, the
+ * user stays where they are. For example, `broken` does not leave the troubleshooting page that the user is
+ * reading.
+ *
+ * The route `settings` is an exception, because it is the way back from a single setting to the list of all
+ * settings.
+ */
+export function navigate(route: string): void {
+  if (route === 'settings' || route !== readRequestedView()) location.hash = route
+}
+
+/** What a share link opens. */
+export interface LinkDestination {
+  /** The ID of the view. Most views are steps, but the other views are allowed too. */
+  readonly step?: string
+  /** The tab of the output pane. */
+  readonly tab?: string
+}
+
+const allStepIds = wizardStepOutlines.map(({ id }) => id)
 
 /** Returns the view that a share link opens; null if the link names no view, or an unknown one. */
-export function resolveLinkView(destination: LinkDestination): string | null {
-  // Links store the view under the key `step`, even if the view is not a step.
-  const linkedView = destination.step
-  if (linkedView === undefined) return null
-  const view = resolveRenamedView(linkedView)
+export function resolveLinkView({ step }: LinkDestination): string | null {
+  if (step === undefined) return null
+  const view = resolveRenamedView(step)
   return isKnownView(view, allStepIds) ? view : null
-}
-
-/** Returns the view that the current route names, which may not exist. It is empty if there is no route. */
-function readRequestedView(): string {
-  const route = readCurrentRoute()
-  return nestedRoutePattern.exec(route)?.groups?.['view'] ?? resolveRenamedView(route)
-}
-
-function resolveRenamedView(view: string): string {
-  return currentViewsByOldId.get(view) ?? view
-}
-
-function isKnownView(view: string, stepIds: readonly string[]): boolean {
-  return stepIds.includes(view) || nonStepViews.includes(view)
 }

@@ -75,10 +75,13 @@ function buildDockerSnapshotBlock(cluster: HostlessCluster): RunbookBlock {
 }
 
 function buildDockerRestoreBlocks(releaseName: string): readonly RunbookBlock[] {
-  // These commands run without `set -u`, so the variable itself must fail if it is unset.
+  // The user sets the shell variable `$BACKUP` to the name of the snapshot file.
+  const setBackupVariableBlock = buildBackupNamePrompt()
+  // The commands below run without `set -u`, so `requiredShellVariable` makes them fail if `$BACKUP` is
+  // unset.
   const snapshotFile = toInputFileArgument(requiredShellVariable('BACKUP'))
   return [
-    buildBackupNamePrompt(),
+    setBackupVariableBlock,
     runbookBlock.command(
       [
         buildShellCommand('gzip -t', snapshotFile),
@@ -98,11 +101,14 @@ function buildStandaloneRestoreBlocks({ config, machines }: HostlessCluster): re
       ),
     )
   }
+  // The user sets two shell variables: `$BACKUP` to the address of the snapshot, and `$ARCHIVE` to a
+  // downloaded copy of the snapshot.
+  const setVariablesBlock = buildSnapshotAddressPrompt()
   blocks.push(
     runbookBlock.warning(
       t`The service starts again even if the restore fails, perhaps with an empty store. Back up the volumes of workloads first.`,
     ),
-    buildSnapshotAddressPrompt(),
+    setVariablesBlock,
     runbookBlock.command(
       buildStandaloneRestoreScript(config.release.name),
       t`It stops the service, restores and starts it. After an interruption, do not start the service: run the block again. If DNS fails afterwards, restart the service once more.`,
@@ -111,28 +117,33 @@ function buildStandaloneRestoreBlocks({ config, machines }: HostlessCluster): re
   return blocks
 }
 
+/** Builds the script that checks the snapshot and restores it. `backupToRestoreVariable` is `$BACKUP`. */
 function buildStandaloneRestoreScript(releaseName: string): PrintedCommand {
   const cli = getStandaloneSnapshotCli(releaseName)
-  // The snapshot is looked up only if the service runs: `snapshot get` needs the API, and an interrupted
-  // restore leaves the service stopped. Source: loft-sh/vcluster pkg/snapshot/request.go,
-  // pkg/cli/restore_helm.go at v0.36.1.
-  const checkSnapshotUnlessServiceIsStopped = shellCode`! ${buildSystemctlCommand('is-active')} || ${buildSnapshotExistsCheck(cli)}`
-  return buildFailFastSubshell(
-    // The syncer records the objects that it has synced ("mappings"), and a snapshot usually contains these
-    // records. Without a host cluster, there is no syncer.
-    ...buildArchiveCheckCommands({ expectsSyncerMappings: false }),
-    checkSnapshotUnlessServiceIsStopped,
-    cli.buildCommand('restore', backupToRestoreVariable),
-  )
+
+  // 1. Check that the downloaded copy is neither damaged nor empty. A stricter check would also look for the
+  //    "mappings" that the syncer writes into a snapshot, but Standalone has no syncer.
+  const checkDownloadedCopy = buildArchiveCheckCommands({ expectsSyncerMappings: false })
+
+  // 2. If the service runs, check that the snapshot exists at its address. That check needs the Kubernetes
+  //    API, and an interrupted restore leaves the service stopped. Source: loft-sh/vcluster
+  //    pkg/snapshot/request.go, pkg/cli/restore_helm.go at v0.36.1.
+  const checkAddressIfServiceRuns = shellCode`! ${buildSystemctlCommand('is-active')} || ${buildSnapshotExistsCheck(cli)}`
+
+  // 3. Restore the snapshot from its address.
+  const restore = cli.buildCommand('restore', backupToRestoreVariable)
+  return buildFailFastSubshell(...checkDownloadedCopy, checkAddressIfServiceRuns, restore)
 }
 
 /** Describes the snapshot commands of Standalone, which run as root on a control-plane machine. */
 function getStandaloneSnapshotCli(releaseName: string): SnapshotCli {
   const logCommandText = formatHostlessLogCommand('standalone', releaseName)
+  // Every printed command declares what it can change. Showing the log changes nothing.
+  const showLogCommand = wrapRawShellText(logCommandText, { changeScope: 'nothing' })
   return {
     releaseName,
     canQuerySnapshotStatus: true,
-    showFailureCommand: wrapRawShellText(logCommandText, { changeScope: 'nothing' }),
+    showFailureCommand: showLogCommand,
     buildCommand: (verb, url, ...options) =>
       buildShellCommand(`vcluster ${verb}`, ['--standalone'], url, ...options),
   }

@@ -26,10 +26,16 @@ import {
 
 // Writes the GitHub Actions workflow that creates a virtual cluster for each pull request with Helm or the
 // vCluster CLI, and removes it when the pull request is closed.
+//
+// The workflow gives Helm up to three values files:
+// 1. The shared values, which are in the repository.
+// 2. The secret values, which come from an Actions secret.
+// 3. The "own values" of a virtual cluster, which are the settings that contain its name. They are written
+//    into the workflow.
 
 /**
- * A values file that the job writes from an environment variable, so that the shell does not interpret its
- * text.
+ * The file for the secret values or the own values. The job writes the file from an environment variable, so
+ * that the shell does not interpret the values.
  */
 interface TemporaryValuesFile {
   /** The entry in the `env` of the step. */
@@ -40,8 +46,8 @@ interface TemporaryValuesFile {
 }
 
 /**
- * Only the number of a pull request is used in names and commands. Its author controls the other fields, such
- * as the branch name.
+ * The name of the virtual cluster, such as `pr-42`. It uses only the number of the pull request, because the
+ * author controls the other fields, such as the branch name.
  */
 const nameExpression = 'pr-${{ github.event.pull_request.number }}'
 const nameVariable = wordWithShellVariables('$NAME')
@@ -53,12 +59,6 @@ const stepIndent = ' '.repeat(6)
 const stepFieldIndent = ' '.repeat(8)
 const fieldContentIndent = ' '.repeat(10)
 const envValueIndent = ' '.repeat(12)
-
-/** Matches a line break before a line that is not empty. */
-const breakBeforeTextPattern = /\n(?=.)/g
-
-/** A GitHub expression that prints the literal text `${{`, which would otherwise start an expression. */
-const escapedExpressionStart = "${{ '${{' }}"
 
 /** The jobs skip pull requests from forks and from Dependabot, which have no access to the secrets. */
 const trustedAuthorCondition = `github.event.pull_request.head.repo.full_name == github.repository &&
@@ -125,6 +125,8 @@ function buildOpenPullRequestStep(): FleetStep {
 }
 
 function formatWorkflow(installerCommands: InstallerScriptCommands, input: FleetInput): string {
+  // The job "create" always needs the vCluster CLI, to connect. The job "remove" needs only the installer,
+  // which is either Helm or the vCluster CLI. GitHub's Ubuntu runners already have Helm and kubectl.
   const installCliStep = formatInstallCliStep(input.chartVersion)
   const installCliStepForRemoval = installerCommands.isPreinstalledOnGitHubRunners
     ? ''
@@ -185,7 +187,6 @@ jobs:
 `
 }
 
-/** GitHub's Ubuntu runners already have kubectl and Helm, so only the vCluster CLI is installed. */
 function formatInstallCliStep(version: string): string {
   const installScript = formatProgramInstallScript('linux', ['vcluster'], version)
   return `- name: Install the vCluster CLI
@@ -222,14 +223,15 @@ function listTemporaryValuesFiles({
   const files: TemporaryValuesFile[] = []
   const hasSecretValues = getSecretValues !== null
   if (hasSecretValues) files.push(buildTemporarySecretsFile())
-  const nameDependentValues = getClusterOverrides(madeUpRelease.name)
-  if (Object.keys(nameDependentValues).length > 0) files.push(buildNameDependentFile(nameDependentValues))
+  // The real name is known only when the workflow runs, so we ask for the own values of a made-up name.
+  const ownValues = getClusterOverrides(madeUpRelease.name)
+  if (Object.keys(ownValues).length > 0) files.push(buildTemporaryOwnValuesFile(ownValues))
   return files
 }
 
 /**
- * The secret values are not part of the workflow, so the job fills in the name of the virtual cluster with
- * sed.
+ * Builds the file with the secret values. The Actions secret is the same for all pull requests, so it has a
+ * placeholder for the name of the virtual cluster. The job replaces the placeholder with sed.
  */
 function buildTemporarySecretsFile(): TemporaryValuesFile {
   // GitHub passes an empty string for a secret that does not exist, and `:?` stops the job in that case.
@@ -243,13 +245,16 @@ function buildTemporarySecretsFile(): TemporaryValuesFile {
   }
 }
 
+/** A GitHub expression that prints the literal text `${{`, which would otherwise start an expression. */
+const escapedExpressionStart = "${{ '${{' }}"
+
 /**
- * Builds the file for a virtual cluster's own values, which are the values that contain its name. They are
- * written into the workflow, where a GitHub expression replaces the placeholder for the name.
+ * Builds the file with the own values. The made-up name in them becomes `nameExpression`, which GitHub
+ * evaluates.
  */
-function buildNameDependentFile(valuesWithPlaceholder: JsonObject): TemporaryValuesFile {
-  // GitHub would evaluate a `${{` in the user's values.
-  const escapedYaml = dumpYaml(valuesWithPlaceholder).replaceAll('${{', escapedExpressionStart)
+function buildTemporaryOwnValuesFile(ownValues: JsonObject): TemporaryValuesFile {
+  // GitHub would also evaluate a `${{` in the user's values.
+  const escapedYaml = dumpYaml(ownValues).replaceAll('${{', escapedExpressionStart)
   const valuesYaml = replaceMadeUpName(escapedYaml, nameExpression)
   return {
     envEntry: `OWN_VALUES: ${formatYamlBlock(valuesYaml, envValueIndent)}`,
@@ -269,6 +274,9 @@ function formatRemoveScript(installerCommands: InstallerScriptCommands): string 
   ])
   return `${uninstallCommand}\n${deleteNamespaceCommand}`
 }
+
+/** Matches a line break before a line that is not empty. */
+const breakBeforeTextPattern = /\n(?=.)/g
 
 /** Formats a text as a YAML block scalar: `|`, followed by the indented lines. Empty lines stay empty. */
 function formatYamlBlock(text: string, indent = fieldContentIndent): string {
