@@ -18,14 +18,8 @@ import { printRemarksAndGetRelease } from '../print-remarks.ts'
 // A change has two sides: the running side (`--from`) and the new side (`--to`). This file reads each side,
 // and decides the chart versions and the names of the release.
 
-/**
- * One side of the change. `sources` are the files that the user gave for this side. The inherited field
- * `file` is not a name: it is the text of the file that installs the release.
- */
+/** One side of the change: the release that was imported, and the files that the user gave for it. */
 export type PlanSide = ImportedRelease & { readonly sources: readonly NamedText[] }
-
-/** A fact about the running release that neither the files nor the options give. */
-export type AssumedReleaseFact = 'version' | 'name' | 'namespace'
 
 /** Charts before this one are called legacy. Their values have another format, and must be converted. */
 export const oldestNonLegacyMinor = '0.20'
@@ -72,25 +66,54 @@ function chooseConversionMinor(runningVersion: string | null): string {
 export async function readSide(
   io: ReadingIo,
   optionName: string,
-  files: readonly PathOrText[] | undefined,
+  pathsOrTexts: readonly PathOrText[] | undefined,
   conversionMinor?: string,
 ): Promise<PlanSide | null> {
-  if (!files) throw new UsageError(`${optionName} is missing`)
+  if (!pathsOrTexts) throw new UsageError(`${optionName} is missing`)
   const sources: NamedText[] = []
-  for (const file of files) sources.push(await readPathOrText(io, file))
+  for (const pathOrText of pathsOrTexts) sources.push(await readPathOrText(io, pathOrText))
 
-  let importResult = await importFilesAsRelease(await addDependencyVersions(io, sources), {})
-  const wasConvertedFromLegacyFormat = importResult.ok && importResult.convertedFromDistro !== null
-  if (wasConvertedFromLegacyFormat && conversionMinor !== undefined) {
-    // The values turned out to be legacy, and were converted to the latest possible minor. Import them again
-    // to convert them to `conversionMinor`.
-    importResult = await importFilesAsRelease(sources, { chart: conversionMinor })
-  }
+  const importResult = await importSources(io, sources, conversionMinor)
   const importedRelease = printRemarksAndGetRelease(io, sources, importResult)
   if (!importedRelease) return null
-  // With plain Helm, the file that installs the release is the values file itself.
-  const installerFileText = importedRelease.isValuesFile ? sources[0]?.text : importedRelease.file
-  return { ...importedRelease, file: installerFileText ?? null, sources }
+  return { ...importedRelease, file: getInstallerFileText(importedRelease, sources), sources }
+}
+
+async function importSources(
+  io: ReadingIo,
+  sources: readonly NamedText[],
+  conversionMinor: string | undefined,
+) {
+  // A `Chart.yaml` beside a values file can name the version of vCluster. That version helps the importer to
+  // choose a minor.
+  const sourcesWithVersions = await addDependencyVersions(io, sources)
+  const result = await importFilesAsRelease(sourcesWithVersions, {})
+  const wasConvertedFromLegacyFormat = result.ok && result.convertedFromDistro !== null
+  if (!wasConvertedFromLegacyFormat || conversionMinor === undefined) return result
+  // The importer has converted legacy values to the minor of its own choice, so we import them again. This
+  // time we dictate the minor, so the versions from `Chart.yaml` are left out.
+  return importFilesAsRelease(sources, { chart: conversionMinor })
+}
+
+/**
+ * Returns the text of the file that installs the release, such as a Flux HelmRelease. With plain Helm, that
+ * file is the values file.
+ */
+function getInstallerFileText(
+  { isValuesFile, file: installerFileText }: ImportedRelease,
+  sources: readonly NamedText[],
+): string | null {
+  return isValuesFile ? (sources[0]?.text ?? null) : installerFileText
+}
+
+/**
+ * Returns the chart version that a side's files state: an exact version such as `0.35.3`, or else a minor
+ * such as `0.35`. Returns undefined if the files state no version that we support.
+ */
+export function getSupportedVersion(side: ImportedRelease): string | undefined {
+  // The importer sets `declaredChart` only for a supported version.
+  if (!side.declaredChart) return undefined
+  return side.exactChartVersion ?? side.declaredChart.minor
 }
 
 /**
@@ -98,8 +121,8 @@ export async function readSide(
  * 1. The side's option, `--from-chart` or `--chart`.
  * 2. The side's files.
  * 3. The option or the files of the other side.
- * 4. `targetMinor`, the newest minor that has all the settings. The running side never gets a newer minor
- *    than the new side.
+ * 4. The minor that the importer found to fit the side's values (`targetMinor`). The running side then never
+ *    gets a newer minor than the new side.
  */
 export async function loadSideCharts(
   options: Pick<PlanChangeOptions, 'fromChart'> & { readonly chart?: string | undefined },
@@ -126,15 +149,8 @@ function pickOlderMinor(firstMinor: string, secondMinor: string): string {
   return compareMinors(firstMinor, secondMinor) < 0 ? firstMinor : secondMinor
 }
 
-/** Returns the chart version that a file states, or undefined if it states none that we support. */
-export function getSupportedVersion({
-  exactChartVersion,
-  declaredChart,
-}: ImportedRelease): string | undefined {
-  // The importer leaves `declaredChart` null for an unsupported version, even if `exactChartVersion` is set.
-  if (!declaredChart) return undefined
-  return exactChartVersion ?? declaredChart.minor
-}
+/** A fact about the running release that neither the files nor the options give. */
+export type AssumedReleaseFact = 'version' | 'name' | 'namespace'
 
 /**
  * Lists the facts about the running release that nothing states. The name and the namespace may also come

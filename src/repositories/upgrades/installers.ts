@@ -39,30 +39,40 @@ export function addScriptAndModuleClusters(
   repository: EvaluatedRepository,
   textsByFilePath: TextsByFilePath,
 ): EvaluatedRepository {
+  const { releases, usedFilePaths } = findRealReleases(repository, textsByFilePath)
+
   // Tracing uses these two functions to find the lines on which a release's name and version are written.
   const findWord = createWordFinder(textsByFilePath)
   const getLines = memoize((filePath) => (textsByFilePath.get(filePath) ?? '').split('\n'))
-  const evaluatedFilePaths = new Set<string>()
-  const isFileCoveredByEvaluation = (filePath: string): boolean =>
-    evaluatedFilePaths.has(filePath) || repository.isFileCoveredByEvaluation(filePath)
+  const newClusters = removeDuplicates(releases).flatMap(({ installation, mergedValues }) => {
+    const cluster = traceInstallation(installation, mergedValues, { findWord, getLines })
+    const chartFolder = findLocalChartFolder(installation, textsByFilePath)
+    return chartFolder === undefined ? [cluster] : unwrapLocalChart(cluster, chartFolder, repository)
+  })
 
-  const clusters = [...repository.clusters]
-  const seenReleaseKeys = new Set<string>()
-  for (const release of iterateReleases(textsByFilePath)) {
-    // READMEs come last, so `evaluatedFilePaths` already has the files of all real installations by then.
-    if (isReadmeExample(release, isFileCoveredByEvaluation)) continue
-    for (const filePath of listUsedFilePaths(release)) evaluatedFilePaths.add(filePath)
-
-    const releaseKey = formatReleaseKey(release)
-    if (seenReleaseKeys.has(releaseKey)) continue
-    seenReleaseKeys.add(releaseKey)
-
-    const cluster = traceInstallation(release.installation, release.mergedValues, { findWord, getLines })
-    const chartFolder = findLocalChartFolder(release.installation, textsByFilePath)
-    if (chartFolder === undefined) clusters.push(cluster)
-    else clusters.push(...unwrapLocalChart(cluster, chartFolder, repository))
+  return {
+    ...repository,
+    clusters: [...repository.clusters, ...newClusters],
+    // A covered file need not be read again on its own.
+    isFileCoveredByEvaluation: (filePath) =>
+      usedFilePaths.has(filePath) || repository.isFileCoveredByEvaluation(filePath),
   }
-  return { ...repository, clusters, isFileCoveredByEvaluation }
+}
+
+/** Finds the releases that are more than an example in a README, and the files that these releases use. */
+function findRealReleases(
+  repository: EvaluatedRepository,
+  textsByFilePath: TextsByFilePath,
+): { readonly releases: readonly ReleaseWithValues[]; readonly usedFilePaths: ReadonlySet<string> } {
+  const releases: ReleaseWithValues[] = []
+  const usedFilePaths = new Set<string>()
+  for (const release of iterateReleases(textsByFilePath)) {
+    // READMEs come last, so `usedFilePaths` already has the files of all scripts and modules by then.
+    if (isReadmeExample(release, usedFilePaths, repository)) continue
+    releases.push(release)
+    for (const filePath of listUsedFilePaths(release)) usedFilePaths.add(filePath)
+  }
+  return { releases, usedFilePaths }
 }
 
 /** Yields each release of the repository's commands and blocks. Those in README files come last. */
@@ -80,14 +90,17 @@ function* iterateReleases(textsByFilePath: TextsByFilePath): Generator<ReleaseWi
   }
 }
 
-/** A command in a README is only an example, unless it names a values file that nothing else installs. */
+/** A command in a README is only an example, unless nothing else installs its last values file. */
 function isReadmeExample(
   { installation, mergedValues }: ReleaseWithValues,
-  isFileCoveredByEvaluation: (filePath: string) => boolean,
+  usedFilePaths: ReadonlySet<string>,
+  repository: EvaluatedRepository,
 ): boolean {
   if (!isReadme(installation.span.filePath)) return false
   const lastValuesFile = mergedValues.files.at(-1)
-  return !lastValuesFile || isFileCoveredByEvaluation(lastValuesFile.filePath)
+  if (!lastValuesFile) return true
+  const { filePath } = lastValuesFile
+  return usedFilePaths.has(filePath) || repository.isFileCoveredByEvaluation(filePath)
 }
 
 function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): readonly string[] {
@@ -97,20 +110,30 @@ function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): r
 }
 
 /**
- * Returns a key that is equal for duplicates of a release. Duplicates arise when a Makefile or workflow
- * repeats the command of a script.
+ * Keeps the first of equal releases. They arise when a Makefile or workflow repeats the command of a script.
  */
+function removeDuplicates(releases: readonly ReleaseWithValues[]): readonly ReleaseWithValues[] {
+  const releasesByKey = new Map<string, ReleaseWithValues>()
+  for (const release of releases) {
+    const key = formatReleaseKey(release)
+    if (!releasesByKey.has(key)) releasesByKey.set(key, release)
+  }
+  return [...releasesByKey.values()]
+}
+
+/** Returns a key that is equal for duplicates of a release. */
 function formatReleaseKey({ installation, mergedValues }: ReleaseWithValues): string {
-  const { kind, release: nameAndNamespace, chart, unmergedInputs } = installation.parsedInstallation
-  // A name with a variable is unknown, so its spelling is compared instead: `preview-${PR}` gives
-  // `preview-*`.
-  const nameOrWildcards = nameAndNamespace.name ?? toNameWithWildcards(unmergedInputs.rawReleaseName ?? '')
+  const { kind, release, chart, unmergedInputs } = installation.parsedInstallation
+  // The name of a release is unknown if it has a variable. We then compare its pattern: the raw name
+  // `preview-${PR}` has the pattern `preview-*`.
+  const isNameUnknown = release.name === undefined
+  const namePattern = isNameUnknown ? toNameWithWildcards(unmergedInputs.rawReleaseName ?? '') : null
   const valuesFilePaths = mergedValues.files.map(({ filePath }) => filePath)
   // Only commands can be duplicates. Each block and each call of a module is a release of its own.
   const blockLocation = kind === 'command' ? null : (installation.moduleCallSpan ?? installation.span)
   return JSON.stringify([
-    nameAndNamespace,
-    nameOrWildcards,
+    release,
+    namePattern,
     chart.version,
     valuesFilePaths,
     mergedValues.values,
@@ -134,23 +157,23 @@ function findLocalChartFolder(
 }
 
 /**
- * If a chart in the repository has vCluster as a dependency, returns a cluster for each such dependency
- * instead of `cluster`.
+ * Returns the virtual clusters that a chart in the repository installs. A "wrapper chart" has vCluster as a
+ * dependency, and gives one cluster for each such dependency. Any other chart gives `cluster` itself.
  */
 function unwrapLocalChart(
   cluster: TracedCluster,
   chartFolder: string,
   repository: EvaluatedRepository,
 ): readonly TracedCluster[] {
-  const dependencies = repository.listWrapperClusters(chartFolder, cluster.values)
-  if (dependencies.length === 0) return [cluster]
-  // The wrapper chart may contain more than vCluster. That content counts as an unknown input, because a Helm
-  // command that we print would install the plain vCluster chart without it. For Terraform, we print no Helm
-  // command.
-  const hasUnknownInputs = installerTraitsById[cluster.tool].isCommand === true
-  return dependencies.map(({ version, versionRange, values, wrapperChart }) => ({
+  const wrappedClusters = repository.listWrapperClusters(chartFolder, cluster.values)
+  if (wrappedClusters.length === 0) return [cluster]
+  // If a command installs the wrapper chart, the wizard must not offer its own Helm command instead. That
+  // command would install only vCluster, without the rest of the wrapper chart. `hasUnknownInputs` marks this
+  // case.
+  const isInstalledByCommand = installerTraitsById[cluster.tool].isCommand === true
+  return wrappedClusters.map(({ version, versionRange, values, wrapperChart }) => ({
     ...cluster,
-    hasUnknownInputs,
+    hasUnknownInputs: isInstalledByCommand,
     version,
     versionRange,
     values,

@@ -14,8 +14,10 @@ import { splitSettingIntoItems, joinItems } from '../set-ups/items.ts'
 import { findFormLocations } from '../steps/field-index.ts'
 import type { SummaryRow } from './row.ts'
 
-// Builds the summary's rows for single settings that no answer of the wizard explains. A setting with several
-// manifests is split, so that only the manifests that differ are shown.
+// Builds the summary's rows for single settings that no answer of the wizard explains.
+//
+// Some settings are a text with several Kubernetes manifests. Such a setting gets one row for each manifest
+// that differs. Any other setting gets one row as a whole.
 
 /** What one row shows: a whole setting, or one manifest of a setting that holds several. */
 export interface SettingOrManifest {
@@ -24,12 +26,6 @@ export interface SettingOrManifest {
   readonly manifestKey?: string
   readonly value: Json | undefined
 }
-
-const leadingDocumentMarkerPattern = /^---\n/
-const optionalFinalLineBreakPattern = /\n?$/
-
-/** Ends the kind in `Kind/name`. The kind is also cut at a line break, so that a title has one line. */
-const kindEndPattern = /[/\n]/
 
 /** Builds the row for a setting or manifest. */
 export function buildSettingRow(setting: SettingOrManifest, defaults: JsonObject): SummaryRow {
@@ -59,63 +55,61 @@ export function listDifferingSettingsAndManifests(
   expected: JsonObject,
   actual: JsonObject,
 ): readonly SettingOrManifest[] {
-  return diffValues(expected, actual).flatMap(({ path, before: expectedValue, after: actualValue }) => {
-    const actualSetting = { path, value: actualValue }
-    const differences = listDifferingEntries({ path, value: expectedValue }, actualSetting)
-    // If the same manifests are merely in another order, no single manifest differs. The whole setting is
-    // then listed.
-    return differences.length > 0 ? differences : [actualSetting]
-  })
+  return diffValues(expected, actual).flatMap(({ path, before, after }) =>
+    compareSetting(path, before, after),
+  )
 }
 
-/**
- * Lists the changed and removed entries, and then the added ones. An entry is a manifest, or the whole
- * setting if that cannot be split into manifests.
- */
-function listDifferingEntries(
-  expectedSetting: SettingOrManifest,
-  actualSetting: SettingOrManifest,
+/** Compares two different values of one setting. Lists what is changed or removed, and then what is added. */
+function compareSetting(
+  path: Path,
+  expectedValue: Json | undefined,
+  actualValue: Json | undefined,
 ): readonly SettingOrManifest[] {
-  const expectedById = indexEntriesByRowId(expectedSetting)
-  const actualById = indexEntriesByRowId(actualSetting)
+  const expectedByRowId = indexByRowId(splitSetting(path, expectedValue))
+  const actualByRowId = indexByRowId(splitSetting(path, actualValue))
   const differences: SettingOrManifest[] = []
-  for (const [id, expected] of expectedById) {
-    const actualValue = actualById.get(id)?.value
-    if (!isSameJson(expected.value, actualValue)) differences.push({ ...expected, value: actualValue })
+  for (const [rowId, expected] of expectedByRowId) {
+    const value = actualByRowId.get(rowId)?.value
+    if (!isSameJson(expected.value, value)) differences.push({ ...expected, value })
   }
-  for (const [id, actual] of actualById) {
-    const isAdded = !expectedById.has(id) && actual.value !== undefined
+  for (const [rowId, actual] of actualByRowId) {
+    const isAdded = !expectedByRowId.has(rowId) && actual.value !== undefined
     if (isAdded) differences.push(actual)
   }
-  return differences
+  // If the same manifests are merely in another order, no single manifest differs. The whole setting is then
+  // listed.
+  return differences.length > 0 ? differences : [{ path, value: actualValue }]
 }
 
-/** Returns the manifests of a setting by row ID. A setting that cannot be split is its own only entry. */
-function indexEntriesByRowId(setting: SettingOrManifest): ReadonlyMap<string, SettingOrManifest> {
-  const manifests = splitIntoManifests(setting)
-  const entries = manifests.length > 0 ? manifests : [setting]
-  return new Map(entries.map((entry) => [getSettingRowId(entry), entry]))
+function indexByRowId(list: readonly SettingOrManifest[]): ReadonlyMap<string, SettingOrManifest> {
+  return new Map(list.map((settingOrManifest) => [getSettingRowId(settingOrManifest), settingOrManifest]))
 }
+
+const leadingDocumentMarkerPattern = /^---\n/
+const optionalFinalLineBreakPattern = /\n?$/
 
 /**
- * Splits a text into its manifests. Returns none unless their keys are unique and they add up to the whole
- * text.
+ * Splits a setting into its manifests. Returns only the whole setting if it has no manifests, if two
+ * manifests have the same key, or if splitting would lose some text.
  */
-function splitIntoManifests({ path, value }: SettingOrManifest): readonly SettingOrManifest[] {
-  if (typeof value !== 'string') return []
-  const manifests = splitSettingIntoItems(path.join('.'), value)
-  const areKeysUnique = new Set(manifests.map(({ key }) => key)).size === manifests.length
-  // Joined manifests have no leading `---`, and end in a line break.
+function splitSetting(path: Path, value: Json | undefined): readonly SettingOrManifest[] {
+  const wholeSetting = { path, value }
+  if (typeof value !== 'string') return [wholeSetting]
+
+  // Each item is one manifest: `{ key: 'CronJob/backup', elements: [manifestText] }`.
+  const dottedPath = path.join('.')
+  const items = splitSettingIntoItems(dottedPath, value)
+  const areKeysUnique = new Set(items.map(({ key }) => key)).size === items.length
+  if (items.length === 0 || !areKeysUnique) return [wholeSetting]
+
+  // No text is lost if joining the items restores the text. A joined text has no leading `---`, and ends in a
+  // line break.
   const normalisedText = value
     .replace(leadingDocumentMarkerPattern, '')
     .replace(optionalFinalLineBreakPattern, '\n')
-  if (!areKeysUnique || joinItems(path.join('.'), manifests) !== normalisedText) return []
-  // The item for a manifest has exactly one element, which is the text of the manifest.
-  return manifests.map(({ key, elements: [manifestText] }) => ({
-    path,
-    manifestKey: key,
-    value: manifestText,
-  }))
+  if (joinItems(dottedPath, items) !== normalisedText) return [wholeSetting]
+  return items.map(({ key, elements: [manifestText] }) => ({ path, manifestKey: key, value: manifestText }))
 }
 
 interface FormField {
@@ -137,6 +131,9 @@ function findFormField(settingPath: Path): FormField | null {
   }
   return null
 }
+
+/** Ends the kind in `Kind/name`. The kind is also cut at a line break, so that a title has one line. */
+const kindEndPattern = /[/\n]/
 
 /**
  * Starts with the field's title, or else the path. The keys below the field and the kind of the manifest

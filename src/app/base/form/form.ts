@@ -4,13 +4,16 @@ import { dispatch } from '../state/dispatch.ts'
 import { useInvalidInputStore, type ReportedInvalidInput } from '../state/invalid-inputs.ts'
 import { getWizardState, subscribeBeforePaint, type WizardState } from '../state/store.ts'
 import { type FormField, readSuggestion } from './field.ts'
-import type { SavedInput } from './saved-input.ts'
+import { type InvalidInput, publishInvalidInputs } from './publish-invalid-inputs.ts'
 
 // Tracks the input in form fields: what the user has typed, usually a text. Valid input is written to the
 // config at once. Invalid input stays in the form, and goes through two stages:
 // 1. While the user types, the error is not shown.
 // 2. When the user leaves the field, the error is "revealed". The field shows it, and the page reports the
-//    input in its list of "values to correct".
+//    input in its list of "values to correct". The form library calls such a field "touched".
+//
+// `pageForm` holds the inputs and their errors. `inputRecordsByFieldName` holds what the form library does
+// not know about each input, such as the state of the config at that time.
 
 /**
  * The single form of the page, shared by all steps. It holds the input of each field. If the input is null,
@@ -18,10 +21,10 @@ import type { SavedInput } from './saved-input.ts'
  */
 export const pageForm = createFormControl<Record<string, unknown>>({ mode: 'onChange' })
 
-/** Describes the last input in a field. The input itself is in `pageForm`. */
-interface FieldEdit {
+/** The facts about the last input in a field. */
+interface InputRecord {
   /**
-   * The parts of the field's definition that are needed here. `schema` can be missing if the edit was
+   * The parts of the field's definition that are needed here. `schema` can be missing if the input was
    * restored after a reload of the page.
    */
   readonly field: Pick<FormField<unknown>, 'title' | 'step' | 'path' | 'read' | 'isShown'> &
@@ -31,51 +34,75 @@ interface FieldEdit {
   /** A valid text that the user probably meant, such as `50Gi` for `50 GB`. */
   readonly suggestion?: string | undefined
   /**
-   * The field's value and the chart version right after the edit, used to notice later changes. It is unset
-   * while the edit waits in the queue of `dispatch`, which may first have to load code.
+   * The field's value in the config and the chart version, right after the input was processed. They let us
+   * notice later changes. This property is unset while the input still waits to be processed.
    */
   configAfterEdit?: { readonly value: Json | undefined; readonly chart: string }
 }
 
-export const lastEditsByFieldName = new Map<string, FieldEdit>()
+export const lastEditsByFieldName = new Map<string, InputRecord>()
 
-/** The fields that are on screen. `useField` adds and removes them. */
+/** The fields that are on screen. Each field adds and removes its own name. */
 export const mountedFieldNames = new Set<string>()
 
-// When the config changes, some input may become outdated. When errors change, the rest of the page must
-// know.
-subscribeBeforePaint(discardOutdatedInputs)
-pageForm.subscribe({ formState: { errors: true, touchedFields: true }, callback: publishInvalidInputs })
-
-/** Writes valid input to the config. Invalid input is only recorded. */
-export function writeInputToConfig<Content, Value extends Json | undefined>(
-  field: FormField<Content, Value>,
-  content: Content,
+/** Records the input of a field, and writes it to the config if it is valid. */
+export function writeInputToConfig<Input, Value extends Json | undefined>(
+  field: FormField<Input, Value>,
+  input: Input,
 ): void {
-  const parseResult = field.schema.safeParse(content)
-  const edit: FieldEdit = {
+  const parseResult = field.schema.safeParse(input)
+  const record: InputRecord = {
     field,
     isWrittenToConfig: parseResult.success,
     suggestion: readSuggestion(parseResult.error?.issues[0]),
   }
-  lastEditsByFieldName.set(field.name, edit)
-  const recordConfigAfterEdit = (): void => {
-    const state = getWizardState()
-    edit.configAfterEdit = { value: field.read(state), chart: state.config.chart }
-    publishInvalidInputs()
-  }
-  // Typing `50 GB` writes the valid `50` on the way. `undoPartialValue` takes that back once the text is
-  // invalid.
+  lastEditsByFieldName.set(field.name, record)
+
+  // Invalid input may change the config too. A user who types `50 GB` first types the valid `50`, which is
+  // written to the config. Some fields take such a partial value back when the text becomes invalid.
   const action = parseResult.success ? field.write(parseResult.data) : field.undoPartialValue?.()
-  // Without an action, an empty list is dispatched, so that `onDone` still runs after the queued actions.
-  dispatch(action ?? [], { undoGroup: field.name, onDone: recordConfigAfterEdit })
+
+  // `dispatch` queues actions, because it may first have to load code. So we can read the resulting config
+  // only in `onDone`. Even without an action, we must wait for the actions that are already in the queue.
+  const noActions = [] as const
+  dispatch(action ?? noActions, { undoGroup: field.name, onDone: () => recordCurrentConfig(record) })
 }
+
+function recordCurrentConfig(record: InputRecord): void {
+  const state = getWizardState()
+  record.configAfterEdit = { value: record.field.read(state), chart: state.config.chart }
+  publishInvalidInputs(listInvalidInputs())
+}
+
+/** Lists the invalid inputs, revealed or not. Fields in dialogs, which belong to no step, are left out. */
+function listInvalidInputs(): readonly InvalidInput[] {
+  const invalidInputs: InvalidInput[] = []
+  for (const [fieldName, record] of lastEditsByFieldName) {
+    const { title, step, path } = record.field
+    const { error, isTouched } = pageForm.getFieldState(fieldName)
+    const message = error?.message
+    if (!message || !step) continue
+    invalidInputs.push({
+      report: { fieldName, title: title(), message, suggestion: record.suggestion, stepId: step, path },
+      content: pageForm.getValues(fieldName) as InvalidInput['content'],
+      valueInConfig: record.configAfterEdit?.value,
+      isRevealed: isTouched,
+    })
+  }
+  return invalidInputs
+}
+
+// Keeps `useInvalidInputStore`, from which the rest of the page reads the invalid inputs, up to date.
+pageForm.subscribe({
+  formState: { errors: true, touchedFields: true },
+  callback: () => publishInvalidInputs(listInvalidInputs()),
+})
 
 /** If a field has invalid input, shows its error from now on, and lists it among the values to correct. */
 export function revealInputError(name: string): void {
   const hasInvalidInput = lastEditsByFieldName.get(name)?.isWrittenToConfig === false
   if (!hasInvalidInput) return
-  // Only errors of "touched" fields are shown. Setting the same input again marks the field as touched.
+  // Setting the same input again marks the field as touched.
   pageForm.setValue(name, pageForm.getValues(name), { shouldTouch: true })
 }
 
@@ -84,7 +111,7 @@ export function revealInputError(name: string): void {
  * leaves a field, the field reveals its own error only after the handler has run.
  */
 export function revealAndListInvalidInputs(): readonly ReportedInvalidInput[] {
-  // Revealing an error makes the form call `publishInvalidInputs`, which updates the store.
+  // Each revealed error updates the store at once, through the subscription above.
   for (const name of lastEditsByFieldName.keys()) revealInputError(name)
   return useInvalidInputStore.getState().reportedInputs
 }
@@ -110,26 +137,29 @@ export function discardAllInputs(): void {
 
 /** Forgets input that no longer applies, for example because Undo has changed the value of its field. */
 export function discardOutdatedInputs(): void {
-  for (const [name, edit] of lastEditsByFieldName) {
-    if (isInputOutdated(name, edit, getWizardState())) discardInput(name)
+  for (const [name, record] of lastEditsByFieldName) {
+    if (isInputOutdated(name, record, getWizardState())) discardInput(name)
   }
 }
 
-function isInputOutdated(name: string, edit: FieldEdit, state: WizardState): boolean {
-  const configAfterEdit = edit.configAfterEdit
-  const isEditStillQueued = configAfterEdit === undefined
-  if (isEditStillQueued) return false
-  const hasValueChanged = !isSameJson(edit.field.read(state), configAfterEdit.value)
+// Any change of the config can make an input outdated.
+subscribeBeforePaint(discardOutdatedInputs)
+
+function isInputOutdated(name: string, record: InputRecord, state: WizardState): boolean {
+  const configAfterInput = record.configAfterEdit
+  const isWaitingToBeProcessed = configAfterInput === undefined
+  if (isWaitingToBeProcessed) return false
+  const hasValueChanged = !isSameJson(record.field.read(state), configAfterInput.value)
   if (hasValueChanged) return true
-  if (!edit.isWrittenToConfig) return isInvalidInputOutdated(name, edit, state)
+  if (!record.isWrittenToConfig) return isInvalidInputOutdated(name, record, state)
   // Valid input is already in the config. The form only preserves its spelling, as long as the field is on
   // screen and the chart version is the same.
-  const hasChartChanged = state.config.chart !== configAfterEdit.chart
+  const hasChartChanged = state.config.chart !== configAfterInput.chart
   return hasChartChanged || !mountedFieldNames.has(name)
 }
 
 /** Invalid input is kept even when its field is off screen, as long as the user can return to that field. */
-function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: WizardState): boolean {
+function isInvalidInputOutdated(name: string, { field }: InputRecord, state: WizardState): boolean {
   // A change to another setting can make the input valid. The field would then show no error, although the
   // input was never written to the config.
   const hasBecomeValid = field.schema?.safeParse(pageForm.getValues(name)).success
@@ -141,66 +171,4 @@ function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: Wizar
   // Whether a field is shown can depend on findings and manifests, which are missing until `areOutputsReady`.
   const isHiddenInStep = state.areOutputsReady && field.isShown?.(state) === false
   return isHiddenInStep
-}
-
-/**
- * Copies the invalid inputs to `useInvalidInputStore`, so that other parts of the page can read them without
- * loading the form library.
- */
-function publishInvalidInputs(): void {
-  const invalidInputs = listInvalidInputs()
-  const inputsByFieldName = Object.fromEntries(
-    invalidInputs.map((input) => [input.fieldName, toSavedInput(input)]),
-  )
-  // Other code takes `undefined` in `allInputsByFieldName` to mean that no field has invalid input.
-  useInvalidInputStore.setState({
-    reportedInputs: listReportedInputs(invalidInputs),
-    allInputsByFieldName: invalidInputs.length > 0 ? inputsByFieldName : undefined,
-  })
-}
-
-/** Lists the fields with invalid input, except those in dialogs. */
-function listInvalidInputs(): readonly ReportedInvalidInput[] {
-  const invalidInputs: ReportedInvalidInput[] = []
-  for (const [name, edit] of lastEditsByFieldName) {
-    const { title, step, path } = edit.field
-    const message = pageForm.getFieldState(name).error?.message
-    const isInDialog = !step
-    if (!message || isInDialog) continue
-    invalidInputs.push({
-      fieldName: name,
-      title: title(),
-      message,
-      suggestion: edit.suggestion,
-      stepId: step,
-      path,
-    })
-  }
-  return invalidInputs
-}
-
-/** Converts an invalid input to the format in which the browser tab saves it for a reload. */
-function toSavedInput({
-  fieldName,
-  title,
-  message,
-  suggestion,
-  stepId,
-  path,
-}: ReportedInvalidInput): SavedInput {
-  return {
-    content: pageForm.getValues(fieldName) as SavedInput['content'],
-    value: lastEditsByFieldName.get(fieldName)?.configAfterEdit?.value,
-    // `reminder` is the stored name for the entry in the list of values to correct.
-    reminder: { title, message, suggestion, step: stepId, path: path && [...path] },
-  }
-}
-
-/** Lists the invalid inputs whose errors are revealed. The form library calls their fields "touched". */
-function listReportedInputs(invalidInputs: readonly ReportedInvalidInput[]): readonly ReportedInvalidInput[] {
-  const previousInputs = useInvalidInputStore.getState().reportedInputs
-  const reportedInputs = invalidInputs.filter(({ fieldName }) => pageForm.getFieldState(fieldName).isTouched)
-  // An unchanged list keeps its identity, so that its components do not render again.
-  const isUnchanged = JSON.stringify(reportedInputs) === JSON.stringify(previousInputs)
-  return isUnchanged ? previousInputs : reportedInputs
 }

@@ -4,6 +4,11 @@ import { s3FolderScript } from './backup-scripts.ts'
 // for the upload. Versions 1.1.0 to 1.4.0 of the wizard wrote it with `${…}`. Flux's postBuild and
 // Terraform's templatefile take `${…}` for their own variables, and substitute it. Such jobs are still in
 // users' files and clusters.
+//
+// The code for the folder therefore exists in three forms:
+// - The "faulty" line is what the old versions wrote.
+// - A "substituted" line is the faulty line after Flux or Terraform has replaced each `${…}`.
+// - `s3FolderScript` is what the wizard writes today.
 
 const namespaceSuffix = '/{{ .Release.Namespace }}'
 
@@ -14,23 +19,19 @@ const faultyLine = [
   'folder=${folder%/}' + namespaceSuffix, // :s3:backups/NAMESPACE
 ].join('; ')
 
-/** The faulty line after Flux has substituted empty strings for its variables. */
-const emptiedLine = `folder=; folder=:s3:; folder=${namespaceSuffix}`
-
-/** Matches a use of one of the script's variables, such as `$folder` or `${BUCKET`. */
-const variablePattern = /\$\{?(?:folder|BUCKET)/
-
-/** Matches each whole line that begins with `folder=`, with its indentation and any carriage return. */
-const folderAssignmentPattern = /^ *folder=[^\r\n]*\r?/gm
-const folderIndentPattern = /^ *(?=folder=)/m
-
-/** Checks whether this is the faulty line, also if the user has protected it from both tools with `$${…}`. */
+/**
+ * Checks whether this is the faulty line. A user may have written `$${…}` to prevent the substitution; that
+ * line counts too.
+ */
 export function isFaultyS3ScriptLine(line: string): boolean {
   const unescapedLine = line.trim().replaceAll('$${', '${')
   return unescapedLine === faultyLine
 }
 
-/** Checks whether this is the faulty line after a tool has substituted any values for its variables. */
+/** Matches a use of one of the script's variables, such as `$folder` or `${BUCKET`. */
+const variablePattern = /\$\{?(?:folder|BUCKET)/
+
+/** Checks whether this is a substituted line, whichever values have replaced the variables. */
 export function isSubstitutedS3ScriptLine(line: string): boolean {
   const statements = line.trim().split('; ')
   const [firstAssignment = '', secondAssignment = '', thirdAssignment = ''] = statements
@@ -45,7 +46,7 @@ export function isSubstitutedS3ScriptLine(line: string): boolean {
   return hasFormOfFaultyLine && !stillUsesVariables
 }
 
-/** Replaces the faulty line, substituted or not, with the current script. Nothing else changes. */
+/** Replaces a faulty or substituted line with today's script. Nothing else changes. */
 export function repairS3Script(manifest: string): string {
   return replaceFolderLines(manifest, needsRepair, s3FolderScript)
 }
@@ -54,24 +55,8 @@ function needsRepair(line: string): boolean {
   return isFaultyS3ScriptLine(line) || isSubstitutedS3ScriptLine(line)
 }
 
-/**
- * Restores the faulty line where Flux has emptied its variables, so that the job can be recognised as
- * unedited. A line with other substituted values is not restored: they are the user's, and may be secret.
- */
-export function undoFluxSubstitutionInS3Script(manifest: string): string {
-  return replaceFolderLines(manifest, (line) => line === emptiedLine, faultyLine)
-}
-
-/**
- * Converts a current job to the text that versions 1.2.0 to 1.4.0 wrote. The result serves to recognise an
- * old job in the user's file. The job of 1.1.0 differs in more than this line.
- */
-export function revertToFaultyS3Script(manifest: string): string {
-  const [indent = ''] = folderIndentPattern.exec(manifest) ?? []
-  const indentedScript = s3FolderScript.replaceAll('\n', `\n${indent}`)
-  // With a callback, `replace` gives no special meaning to the dollar signs in the line.
-  return manifest.replace(indentedScript, () => faultyLine)
-}
+/** Matches each whole line that begins with `folder=`, with its indentation and any carriage return. */
+const folderAssignmentPattern = /^ *folder=[^\r\n]*\r?/gm
 
 /**
  * Replaces some of the lines that assign `folder`. The script gets the line's indentation and line ending.
@@ -89,4 +74,29 @@ function replaceFolderLines(
     const newLines = script.split('\n').map((scriptLine) => indent + scriptLine + carriageReturn)
     return newLines.join('\n')
   })
+}
+
+// To see whether the user has edited an old job, the wizard compares that job with a newly generated job. The
+// two functions below prepare this comparison, so that both jobs have the faulty line.
+
+/**
+ * Prepares the user's job: it turns a substituted line back into the faulty line. It does so only if Flux has
+ * replaced the variables with empty strings. Any other values come from the user, and may be secret.
+ */
+export function undoFluxSubstitutionInS3Script(manifest: string): string {
+  const lineWithEmptyValues = `folder=; folder=:s3:; folder=${namespaceSuffix}`
+  return replaceFolderLines(manifest, (line) => line === lineWithEmptyValues, faultyLine)
+}
+
+const folderIndentPattern = /^ *(?=folder=)/m
+
+/**
+ * Prepares the newly generated job: it replaces today's script with the faulty line. The result is the job
+ * that the old versions wrote, except for version 1.1.0, whose job has further differences.
+ */
+export function revertToFaultyS3Script(manifest: string): string {
+  const [indent = ''] = folderIndentPattern.exec(manifest) ?? []
+  const indentedScript = s3FolderScript.replaceAll('\n', `\n${indent}`)
+  // With a callback, `replace` gives no special meaning to the dollar signs in the line.
+  return manifest.replace(indentedScript, () => faultyLine)
 }

@@ -1,6 +1,12 @@
-import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
-import { rewriteYamlCommandsAsShell } from './command-lines.ts'
-import { parseCommandPrefix, type CommandPrefix } from './command-start.ts'
+import { findLineIndex } from '../../text/values/positions.ts'
+import {
+  createShellText,
+  findProgramMentions,
+  maxPrefixLength,
+  parseProgramCall,
+  type ProgramCall,
+  type ShellText,
+} from './program-calls.ts'
 import { findPrintedSource, resolveInputSource } from './shell-input.ts'
 import {
   expandShellArguments,
@@ -10,8 +16,9 @@ import {
 } from './shell-words.ts'
 
 // Finds the `helm` and `vcluster` commands in any text, such as a script, Makefile, pipeline or guide, and
-// splits them into words. For each place that names one of these programs, it takes three steps:
-// 1. It reads the text before the name, to see whether the program is run or only mentioned.
+// splits them into words. For each mention of one of these programs, it takes three steps:
+// 1. It reads the "prefix", the text before the program's name. The mention is a "call" if the prefix shows
+//    that the program is run. For example, `sudo helm list` is a call, but `echo "Run helm list"` is not.
 // 2. It reads the arguments after the name.
 // 3. It fills in variables, and finds out where standard input comes from.
 
@@ -20,8 +27,8 @@ export interface ShellCommand {
   /** The program, `helm` or `vcluster`, followed by its arguments. */
   readonly words: readonly string[]
   /**
-   * The file or variable that standard input comes from, or null if the text names none. It is empty for a
-   * `|` without a command before it.
+   * The file or variable that standard input comes from, or null if the text names none. The name is empty if
+   * the command follows a `|` with nothing before it, as in the Markdown table row `| | helm install a`.
    */
   readonly stdinSource: string | null
   readonly firstLineIndex: number
@@ -32,48 +39,6 @@ export interface ShellCommand {
    */
   readonly lineAfterMissingBackslash: number | null
 }
-
-/** The text in the syntax of a shell. It has the same line numbers as the original text. */
-interface ShellText {
-  readonly text: string
-  readonly lineStarts: ReturnType<typeof indexTextPositions>['lineStarts']
-  /**
-   * Whether the text has a `then` or `do` anywhere. If so, `if helm …` is a condition of the shell. Otherwise
-   * that `if` starts an English sentence.
-   */
-  readonly hasShellConditions: boolean
-}
-
-/** A place where the text runs `helm` or `vcluster`. */
-interface ProgramCall {
-  readonly programName: string
-  readonly lineIndex: number
-  readonly argumentsOffset: number
-  /** What the text before the program says about the command. */
-  readonly prefix: CommandPrefix
-}
-
-/** Matches `helm`, `helm3`, `helm.exe`, `vcluster-linux-amd64` and the image `helm:3.17`. */
-const programNameSource = [
-  // The name starts a word, or follows the `-` of a Makefile recipe, or follows `microk8s.`.
-  /(?:(?<![\w-])|(?<=\s-|microk8s\.))/.source,
-  /(?<name>helm|vcluster)/.source,
-  // A major version, or the rest of a download's name.
-  /(?:[34]|-cli|[-_][\w.-]{0,40}(?:linux|darwin|windows)[-_]\w+)?/.source,
-  // An extension or image tag.
-  /(?:\.exe|:[\w.]+)?/.source,
-].join('')
-/** Matches a variable that is named after the program: `$HELM`, `$(HELM)` or `${MY_VCLUSTER_BIN}`. */
-const programVariableSource =
-  /\$[{(]?(?:\w{0,40}_)?(?<nameInVariable>HELM|helm|VCLUSTER|vcluster)\w{0,40}[)}]?/.source
-/** Matches either form of the program, if a space follows. `closingQuote` is the last quote of `"$HELM"`. */
-const programPattern = new RegExp(
-  String.raw`(?:${programNameSource}|${programVariableSource})(?<closingQuote>["']?)(?=[ \t])`,
-  'g',
-)
-
-/** No real command has this many characters before its program. */
-const maxPrefixLength = 300
 
 /**
  * Returns all `helm` and `vcluster` commands of a text, with known variables filled in. A command in a line
@@ -89,10 +54,10 @@ export function findShellCommands(
   const allCommands: ShellCommand[] = []
   const commandsWithoutHash: ShellCommand[] = []
   let previousCommandEnd = 0
-  for (const programMatch of shellText.text.matchAll(programPattern)) {
-    const isArgumentOfPreviousCommand = programMatch.index < previousCommandEnd
+  for (const mention of findProgramMentions(shellText.text)) {
+    const isArgumentOfPreviousCommand = mention.startOffset < previousCommandEnd
     if (isArgumentOfPreviousCommand) continue
-    const call = parseProgramCall(shellText, programMatch)
+    const call = parseProgramCall(shellText, mention)
     if (!call) continue
     const rawArguments = readArguments(shellText.text, call)
     previousCommandEnd = rawArguments.end
@@ -104,60 +69,20 @@ export function findShellCommands(
   return isHashRootPrompt ? allCommands : commandsWithoutHash
 }
 
-/** Matches a `then` or `do` that starts a statement. */
-const thenOrDoPattern = /(?:;|^)[ \t]*(?:then|do)\b/m
-
-function createShellText(originalText: string): ShellText {
-  const text = rewriteYamlCommandsAsShell(originalText)
-  return {
-    text,
-    lineStarts: indexTextPositions(text).lineStarts,
-    hasShellConditions: thenOrDoPattern.test(text),
-  }
-}
-
-/** Matches `/usr/bin/`, `C:\tools\` and `$(BIN)/`. */
-const folderSource = /(?:[A-Za-z]:)?(?:\$\(\w+\)|[^\s"'`;&|()<>=:#])*[/\\]/.source
-/** Matches at the start of the text, and after a space, a quote or an operator of the shell. */
-const wordStartSource = /(?<![^\s"'`;&|(])/.source
-/**
- * Matches what is attached to the front of a program's name: its folder, `microk8s.`, or the `@`, `+` and `-`
- * of a Makefile recipe.
- */
-const attachedTextPattern = new RegExp(String.raw`${wordStartSource}(?:${folderSource}|microk8s\.|[@+-]+)$`)
-
-const trailingQuotePattern = /["']$/
-
-/** Returns null if the text before the program does not run it, as in `echo "Run helm install"`. */
-function parseProgramCall(
-  { text, lineStarts, hasShellConditions }: ShellText,
-  programMatch: RegExpExecArray,
-): ProgramCall | null {
-  const programOffset = programMatch.index
-  const lineIndex = findLineIndex(lineStarts, programOffset)
-  const lineStart = lineStarts[lineIndex] ?? 0
-  if (programOffset - lineStart > maxPrefixLength) return null
-
-  const { name, nameInVariable, closingQuote } = programMatch.groups ?? {}
-  let textBeforeProgram = text.slice(lineStart, programOffset).replace(attachedTextPattern, '')
-  // In `"$HELM" install`, the opening quote belongs to the program.
-  if (closingQuote) textBeforeProgram = textBeforeProgram.replace(trailingQuotePattern, '')
-  const prefix = parseCommandPrefix(textBeforeProgram, hasShellConditions)
-  if (!prefix) return null
-
-  const programName = name ?? nameInVariable?.toLowerCase() ?? ''
-  return { programName, lineIndex, argumentsOffset: programOffset + programMatch[0].length, prefix }
-}
-
-/**
- * Reads the arguments of a call. The offsets in the result refer to `text`, also for a command within a
- * string, as in `sh 'helm …'`.
- */
+/** Reads the arguments of a call. The result's `end` is an offset in `text`. */
 function readArguments(text: string, { argumentsOffset, prefix }: ProgramCall): RawWords {
   if (prefix.enclosingQuote === null) return readShellWords(text, argumentsOffset)
-  const argumentsInString = readShellWords(readRestOfString(text, argumentsOffset, prefix.enclosingQuote), 0)
-  // Options after a missing backslash are reported only for commands outside a string.
-  return { ...argumentsInString, end: argumentsOffset + argumentsInString.end, missingBackslashOffset: null }
+
+  // The command is within a string, as in `sh 'helm list'`, so it ends with that string.
+  const restOfString = readRestOfString(text, argumentsOffset, prefix.enclosingQuote)
+  const argumentsInString = readShellWords(restOfString, /* startOffset */ 0)
+  return {
+    ...argumentsInString,
+    // This is one character too early for each escaped quote, because `restOfString` has lost that backslash.
+    end: argumentsOffset + argumentsInString.end,
+    // Options after a missing backslash are reported only for commands outside a string.
+    missingBackslashOffset: null,
+  }
 }
 
 /** No real command within a string is this long. */
@@ -213,8 +138,8 @@ function findPipedSource(
 ): string | null {
   const pipedInCommand = prefix.pipedInCommand ?? findPipeInPreviousLine(shellText, lineIndex)
   if (pipedInCommand === null) return null
-  // A `|` without a command before it has a source, but we cannot name it.
-  if (pipedInCommand === '') return ''
+  const isNothingBeforePipe = pipedInCommand === ''
+  if (isNothingBeforePipe) return ''
   return findPrintedSource(pipedInCommand, findVariable)
 }
 
