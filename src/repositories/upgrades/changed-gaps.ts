@@ -2,8 +2,12 @@ import type { NamedFile } from './identify.ts'
 import type { ImportProblem } from './import-problems.ts'
 import type { RepositorySnapshot } from './repository-snapshot.ts'
 
-// A "gap" is a part of a repository that we cannot read or evaluate. When two snapshots of a repository are
-// compared, a change in a gap has an unknown effect, and must be reported.
+// A "gap" is a part of a repository whose effect we do not know. When two snapshots of a repository are
+// compared, a change in a gap must be reported.
+//
+// Here, each of a snapshot's `importProblems` counts as a gap. There are two kinds:
+// - a part that we cannot evaluate, such as a remote Kustomize base
+// - a whole file whose import has failed
 
 /** A gap that a change touches. It exists before the change, after it, or both. */
 export interface ChangedGap {
@@ -60,12 +64,14 @@ function collectGaps(before: RepositorySnapshot, after: RepositorySnapshot): rea
   return [...gapsByKey.values()]
 }
 
-/**
- * Identifies a gap in both snapshots. A file can have several unevaluated parts, which their messages tell
- * apart. But it is unreadable only once, whatever the message.
- */
-function formatGapKey({ file, message, isGap }: ImportProblem, snapshot: RepositorySnapshot): string {
-  return `${snapshot.getRelativePath(file)}\n${isGap ? message : ''}`
+/** Returns a key that is the same for a gap in both snapshots. */
+function formatGapKey(problem: ImportProblem, snapshot: RepositorySnapshot): string {
+  const { file, message, isGap: isUnevaluatedPart } = problem
+  const filePath = snapshot.getRelativePath(file)
+  // A file can have several unevaluated parts, which their messages tell apart.
+  if (isUnevaluatedPart) return `${filePath}\n${message}`
+  // A file whose import fails in both snapshots is the same gap, even if the error message changes.
+  return `${filePath}\n`
 }
 
 function findChangedFilePaths(before: RepositorySnapshot, after: RepositorySnapshot): ReadonlySet<string> {

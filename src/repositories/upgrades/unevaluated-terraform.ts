@@ -1,11 +1,17 @@
-import { listTerraformDefinitions, collectDependencyJsonByName } from '../../core/exchange/import/index.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
-import { asList, type Json, type JsonObject } from '../../core/text/json.ts'
+import type { Json, JsonObject } from '../../core/text/json.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
 import type { LocatedInstallation } from './installer-files.ts'
 import type { FileSpan } from './installer-places.ts'
+import {
+  type Definition,
+  findModuleSource,
+  followReferences,
+  hasEmptyDefault,
+  listDefinitions,
+} from './terraform-definitions.ts'
 
 // We cannot fully evaluate Terraform. This file collects everything on which the unevaluated parts of a
 // release depend into one text, its fingerprint. If the fingerprint differs between two versions of a
@@ -14,17 +20,10 @@ import type { FileSpan } from './installer-places.ts'
 // A release is defined by a block, such as a `helm_release`. If that block is in a module, we also evaluate
 // the `module` block that calls the module: the "direct call". The direct call may itself be in a module. The
 // calls further up are "outer calls", which we do not evaluate.
+//
+// A "definition" is a variable, local value or block, under a name such as `var.size` or `module.team`.
 
 type TextsByFilePath = ReadonlyMap<string, string>
-
-/** Something that a Terraform file defines, under a name such as `var.size` or `module.team`. */
-interface Definition {
-  /** The path of the file. */
-  readonly path: string
-  readonly name: string
-  /** For a `variable` block, this is the pair `[default, type]`, with null for a missing part. */
-  readonly value: Json
-}
 
 export interface TerraformIndex {
   readonly textsByFilePath: TextsByFilePath
@@ -57,17 +56,8 @@ interface PartlyEvaluatedCode {
   readonly hasUnknownLoop: boolean
 }
 
-/** Looks up what may decide the value of a name such as `var.size`. The result may have any shape. */
-type ValueLookup = (name: string) => Json
-
-const terraformFilePattern = /\.(?:tf|tfvars|hcl)$/
-
 export function indexTerraform(textsByFilePath: TextsByFilePath): TerraformIndex {
-  const definitions = [...textsByFilePath]
-    .filter(([path]) => terraformFilePattern.test(path))
-    .flatMap(([path, text]) =>
-      listTerraformDefinitions(text).map(({ name, value }) => ({ path, name, value })),
-    )
+  const definitions = listDefinitions(textsByFilePath)
   const tfvarsPaths = [...textsByFilePath.keys()].filter((path) => path.endsWith('.tfvars'))
   return {
     textsByFilePath,
@@ -85,7 +75,7 @@ export function fingerprintTerraformRelease(
   const { span, moduleCallSpan, moduleArguments = {} } = installation
   const { unevaluatedExpressions = [], loopItem, loopState } = installation.parsedInstallation.unmergedInputs
   const outermostSpan = moduleCallSpan ?? span
-  // When we evaluate the direct call, we replace its `for_each` argument with the current loop item.
+  // A call with a loop is evaluated once for each item. `for_each` holds only the item of this release.
   const callLoopItem = moduleArguments['for_each'] ?? null
   const blockLoopItem = loopItem ?? null
   return createFingerprint(terraform, {
@@ -101,8 +91,8 @@ export function fingerprintTerraformRelease(
 
 /**
  * Returns the fingerprint of some loops in a file. It is for loops whose items we do not list.
- * @param loopNames names such as `loop.kubernetes_manifest.team`. Each name is an expression that refers to
- *   the `for_each` or `count` of a block.
+ * @param loopNames the names of the loops' definitions. Such a name is our own: `loop.module.team` stands for
+ *   the `for_each` or `count` of the block `module.team`.
  */
 export function fingerprintTerraformLoops(
   terraform: TerraformIndex,
@@ -130,29 +120,28 @@ export function fingerprintTerraformLoops(
 function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode): string {
   const outerCalls = findOuterCalls(terraform, code.callerFolder)
   const moduleFolders = new Set([...outerCalls.folders, getFolderPath(code.filePath)])
-  const lookUpInFiles: ValueLookup = (name) => {
+  const lookUpInFiles = (name: string): Json => {
     const definitions = terraform.definitionsByName.get(name) ?? []
     return definitions.filter(({ path }) => moduleFolders.has(getFolderPath(path))).map(({ value }) => value)
   }
 
+  // Following references means: finding the names in some texts, looking up their definitions, finding the
+  // names in those definitions, and so on. The result has the JSON text of each definition by name.
+  const allTexts = [...code.blockTexts, ...outerCalls.names, ...code.unevaluatedExpressions]
+  const usedNames = [...followReferences(allTexts, lookUpInFiles).keys()]
+
   const expressions = listAllUnevaluatedExpressions(terraform, code, outerCalls.names)
   const otherInputs = [
     listInstanceKeys(code.loopItems),
-    listUnreadVarFileDefinitions(terraform, code, outerCalls.names, lookUpInFiles),
+    listUnreadVarFileDefinitions(terraform, usedNames, code.callerFolder),
     listJsonSyntaxFiles(terraform, moduleFolders),
   ]
   const isFullyEvaluated = expressions.length === 0 && otherInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
 
-  // The result has the JSON text of the expressions, of the definitions that they refer to, and so on.
-  const jsonTextsByName = collectDependencyJsonByName(expressions, (name) =>
-    lookUpAnywhere(name, code, lookUpInFiles),
-  )
-  return [...jsonTextsByName.values(), JSON.stringify(otherInputs)].join('\n')
+  const dependencies = followReferences(expressions, (name) => lookUpAnywhere(name, code, lookUpInFiles))
+  return [...dependencies.values(), JSON.stringify(otherInputs)].join('\n')
 }
-
-/** Matches `"source":"../vcluster` in the JSON text of a module call. */
-const moduleSourcePattern = /"source":"(?<source>[^"]*)/
 
 /**
  * Finds the calls of the module in `moduleFolder`, the calls of its callers, and so on. Returns the names of
@@ -163,13 +152,13 @@ function findOuterCalls({ moduleCalls }: TerraformIndex, moduleFolder: string) {
   const folders = new Set([moduleFolder])
   // The loop also visits the folders that it adds.
   for (const calledFolder of folders) {
-    for (const { path, name, value } of moduleCalls) {
-      const source = moduleSourcePattern.exec(JSON.stringify(value))?.groups?.['source']
+    for (const call of moduleCalls) {
+      const source = findModuleSource(call)
       if (source === undefined) continue
-      const callerFolder = getFolderPath(path)
+      const callerFolder = getFolderPath(call.path)
       if (toNormalizedPath(callerFolder, source) !== calledFolder) continue
       folders.add(callerFolder)
-      names.push(name)
+      names.push(call.name)
     }
   }
   return { names, folders }
@@ -221,28 +210,24 @@ function listInstanceKeys(loopItems: readonly Json[]): readonly Json[] {
 const explicitVarFilePattern = /(?<!\bterraform|\.auto)\.tfvars$/
 
 /**
- * Lists the variables that the code uses and that a file such as `prod.tfvars` sets, except those whose value
- * we have already evaluated.
+ * Lists the used variables that a file such as `prod.tfvars` sets, except those whose value we have
+ * evaluated.
  */
 function listUnreadVarFileDefinitions(
   terraform: TerraformIndex,
-  code: PartlyEvaluatedCode,
-  outerCallNames: readonly string[],
-  lookUpInFiles: ValueLookup,
+  usedNames: readonly string[],
+  callerFolder: string,
 ): readonly Definition[] {
-  const textsToSearch = [...code.blockTexts, ...outerCallNames, ...code.unevaluatedExpressions]
-  // These are all names that the texts refer to, directly or through other definitions.
-  const usedNames = [...collectDependencyJsonByName(textsToSearch, lookUpInFiles).keys()]
   return usedNames
     .flatMap((name) => terraform.definitionsByName.get(name) ?? [])
     .filter((definition) => explicitVarFilePattern.test(definition.path))
-    .filter((definition) => !isEvaluatedDefinition(terraform, definition, code.callerFolder))
+    .filter((definition) => !isEvaluatedDefinition(terraform, definition, callerFolder))
 }
 
 /**
- * Checks whether our evaluation has used the value that a `.tfvars` file gives to a variable. It uses that
- * value only if the file is the only `.tfvars` file in `folder`, and the variable has no default or an empty
- * one.
+ * Checks whether we have evaluated a variable with the value from a `.tfvars` file. We do that only if
+ * nothing else can give the variable a value. The file must be the only `.tfvars` file in `folder`, and the
+ * variable must have no default or an empty one.
  */
 function isEvaluatedDefinition(
   { tfvarsPathsByFolder, definitionsByName }: TerraformIndex,
@@ -253,14 +238,6 @@ function isEvaluatedDefinition(
   const isOnlyTfvarsFile = tfvarsPaths.length === 1 && tfvarsPaths[0] === path
   const otherDefinitions = (definitionsByName.get(name) ?? []).filter((other) => other.path !== path)
   return isOnlyTfvarsFile && otherDefinitions.every(hasEmptyDefault)
-}
-
-/** Checks whether a definition is a `variable` block that has no default, or an empty one. */
-function hasEmptyDefault({ value }: Definition): boolean {
-  const isVariableBlock = Array.isArray(value) && value.length >= 2
-  if (!isVariableBlock) return false
-  const [defaultValue] = asList(value)
-  return ['null', '{}', '[]'].includes(JSON.stringify(defaultValue))
 }
 
 /** Matches `main.tf.json` and `prod.tfvars.json`. */
@@ -275,11 +252,14 @@ function listJsonSyntaxFiles(
   )
 }
 
-/** Looks up a name in the loop items, in the arguments of the direct call, and in the files. */
+/**
+ * Returns everything that may decide the value of a name: the loop items, an argument of the direct call, or
+ * the definitions in the files. The result is only compared as text, so its shape does not matter.
+ */
 function lookUpAnywhere(
   name: string,
   { loopItems, moduleArguments }: PartlyEvaluatedCode,
-  lookUpInFiles: ValueLookup,
+  lookUpInFiles: (name: string) => Json,
 ): Json {
   if (name.startsWith('each.')) return loopItems
   const argument = name.startsWith('var.') ? moduleArguments[name.slice('var.'.length)] : undefined

@@ -1,8 +1,14 @@
 import type { JsonObject } from '../../text/json.ts'
-import { PathSet } from '../../text/values/path-set.ts'
 import { formatPath, getAtPath } from '../../text/values/tree.ts'
 import { rules } from '../rules/index.ts'
 import { rejectedObjectRules } from '../rules/manifests/rejected-objects.ts'
+import {
+  dropOverlappingFindings,
+  indexLocations,
+  isWithinLocations,
+  type LocationIndex,
+  overlapsLocations,
+} from './finding-locations.ts'
 import type { RuleId } from './rule-ids.ts'
 import type { Finding, Rule } from './rule.ts'
 
@@ -15,42 +21,28 @@ import type { Finding, Rule } from './rule.ts'
 
 type Findings = readonly Finding[]
 
-/** The settings and form fields that some findings are about. */
-interface LocationIndex {
-  readonly paths: PathSet
-  readonly configFields: ReadonlySet<string>
-}
-
 /** Reports a key that the chart does not know. */
 const unknownKeyRuleId: RuleId = 'value-key-unknown'
 /** Reports a value that the chart rejects. */
 const chartSchemaRuleId: RuleId = 'value-refused'
 /** Reports a value that the control plane rejects when it starts. */
 const startupErrorRuleId: RuleId = 'start-refused'
-/** Reports a rendered object that violates the schema of Kubernetes. */
+/** Reports a value that the chart copies unchecked into a Kubernetes object, whose schema rejects it. */
 const kubernetesSchemaRuleId: RuleId = 'kubernetes-rejects'
-
-/** The rules that check the rendered objects as the API server would. */
-const apiServerRuleIds: ReadonlySet<string> = new Set(rejectedObjectRules.map(({ id }) => id))
-
-/** The rules that report that several backing stores or distributions are enabled at once. */
-const ambiguityRuleIds: Readonly<Record<NonNullable<Rule['hiddenIfSeveralEnabled']>, RuleId>> = {
-  'backing-stores': 'store-multiple',
-  distributions: 'distro-multiple',
-}
 
 /** The rules of a team are not in this map. */
 const builtInRulesById: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.id, rule]))
 
 /** The order matters, because a finding that one step drops cannot hide others in a later step. */
 const dropSteps = [
-  dropUnknownKeyAndChartSchemaDuplicates,
+  dropExplainedChartSchemaErrors,
+  dropFindingsWithinUnknownKeys,
   dropFindingsHiddenAtSameSetting,
   dropExplainedStartupErrors,
-  dropExplainedApiServerErrors,
+  dropExplainedRenderedObjectErrors,
   dropAmbiguousFindings,
   dropFindingsHiddenEverywhere,
-  dropKubernetesSchemaDuplicates,
+  dropExplainedKubernetesSchemaErrors,
   dropWarningsBesideErrors,
 ]
 
@@ -70,50 +62,48 @@ function isAboutUntouchedDefault(finding: Finding, overrides: JsonObject): boole
   return triggerPaths.every((path) => getAtPath(overrides, path) === undefined)
 }
 
-/**
- * Drops two kinds of findings:
- * - An error of the chart's schema, if another error is about the same value.
- * - A finding at or below an unknown key, unless the finding reports that key.
- *
- * Both kinds are judged against the full list, before anything is dropped.
- */
-function dropUnknownKeyAndChartSchemaDuplicates(findings: Findings): Findings {
-  const unknownKeys = indexLocations(findings.filter(({ rule }) => rule === unknownKeyRuleId))
-  const specificErrors = indexLocations(
-    findings.filter((finding) => isError(finding) && finding.rule !== chartSchemaRuleId),
-  )
+function isError({ severity }: Finding): boolean {
+  return severity === 'error'
+}
+
+/** A rule can name other rules, whose findings it hides if they are about the same setting. */
+function listRuleIdsHiddenAtSameSetting(finding: Finding): readonly RuleId[] {
+  return builtInRulesById.get(finding.rule)?.hidesSameSettingFindingsOf ?? []
+}
+
+/** Drops an error of the chart's schema if it is within the location of another rule's error. */
+function dropExplainedChartSchemaErrors(findings: Findings): Findings {
+  const otherErrors = findings.filter((finding) => isError(finding) && finding.rule !== chartSchemaRuleId)
+  const errorLocations = indexLocations(otherErrors)
   return findings.filter((finding) => {
-    if (finding.rule === chartSchemaRuleId) return !isWithinLocations(finding, specificErrors)
-    if (reportsUnknownKey(finding)) return true
-    return !isWithinLocations(finding, unknownKeys)
+    const isExplained = finding.rule === chartSchemaRuleId && isWithinLocations(finding, errorLocations)
+    return !isExplained
   })
 }
 
-/**
- * Checks whether a finding reports an unknown key. A rule that hides the general rule for unknown keys counts
- * too.
- */
-function reportsUnknownKey(finding: Finding): boolean {
-  return (
-    finding.rule === unknownKeyRuleId || listRuleIdsHiddenAtSameSetting(finding).includes(unknownKeyRuleId)
-  )
+/** Drops the findings within an unknown key, except those that report the key itself. */
+function dropFindingsWithinUnknownKeys(findings: Findings): Findings {
+  const unknownKeys = indexLocations(findings.filter(({ rule }) => rule === unknownKeyRuleId))
+  return findings.filter((finding) => {
+    // The previous step has already decided which errors of the chart's schema stay.
+    if (finding.rule === chartSchemaRuleId) return true
+    return reportsUnknownKey(finding) || !isWithinLocations(finding, unknownKeys)
+  })
 }
 
-/**
- * Drops the findings that another rule hides at the same setting. A rule names the rules that it hides in
- * `hidesSameSettingFindingsOf`.
- */
+function reportsUnknownKey(finding: Finding): boolean {
+  if (finding.rule === unknownKeyRuleId) return true
+  // A rule that hides the general rule for unknown keys reports such a key in its own words.
+  return listRuleIdsHiddenAtSameSetting(finding).includes(unknownKeyRuleId)
+}
+
+/** Drops the findings that another rule hides at the same setting. */
 function dropFindingsHiddenAtSameSetting(findings: Findings): Findings {
   const hiddenLocationsByRuleId = indexHiddenLocations(findings)
   return findings.filter((finding) => {
     const hiddenLocations = hiddenLocationsByRuleId.get(finding.rule)
-    if (!hiddenLocations) return true
-    // If the whole section `a` is unknown, a finding about only `a.b` must not hide that. Otherwise, the
-    // unknown `a.c` would go unreported.
-    if (finding.rule === unknownKeyRuleId) return !isWithinLocations(finding, hiddenLocations)
-    // A finding that names no setting has no location to compare, so it is always hidden.
-    if (finding.paths.length === 0) return false
-    return !overlapsLocations(finding, hiddenLocations)
+    const isHidden = hiddenLocations !== undefined && isAtHiddenLocation(finding, hiddenLocations)
+    return !isHidden
   })
 }
 
@@ -134,28 +124,42 @@ function indexHiddenLocations(findings: Findings): ReadonlyMap<string, LocationI
   return locationsByRuleId
 }
 
-function listRuleIdsHiddenAtSameSetting(finding: Finding): readonly RuleId[] {
-  return builtInRulesById.get(finding.rule)?.hidesSameSettingFindingsOf ?? []
+function isAtHiddenLocation(finding: Finding, hiddenLocations: LocationIndex): boolean {
+  // For an unknown key, an overlap is not enough. If a finding about `a.b` could hide the finding about the
+  // unknown section `a`, the unknown `a.c` would go unreported.
+  if (finding.rule === unknownKeyRuleId) return isWithinLocations(finding, hiddenLocations)
+  // A finding that names no setting has nothing to compare, so it is always hidden.
+  if (finding.paths.length === 0) return true
+  return overlapsLocations(finding, hiddenLocations)
 }
 
 /**
- * Drops a startup error if another error is about the same setting. Errors of the Kubernetes schema do not
- * count, because a later step drops them in favour of the startup error.
+ * Drops a startup error if another error overlaps it. An error of the Kubernetes schema does not count,
+ * because the startup error is the better explanation of the two.
  */
 function dropExplainedStartupErrors(findings: Findings): Findings {
-  return dropHiddenFindings(findings, {
+  return dropOverlappingFindings(findings, {
     hidesOthers: (finding) =>
       isError(finding) && finding.rule !== startupErrorRuleId && finding.rule !== kubernetesSchemaRuleId,
     canBeHidden: (finding) => finding.rule === startupErrorRuleId,
   })
 }
 
-/** Drops an error of the API server if a rule of another kind reports an error for the same setting. */
-function dropExplainedApiServerErrors(findings: Findings): Findings {
-  return dropHiddenFindings(findings, {
-    hidesOthers: (finding) => isError(finding) && !apiServerRuleIds.has(finding.rule),
-    canBeHidden: (finding) => apiServerRuleIds.has(finding.rule),
+/** These rules do not check single values. They check whole objects that the chart has rendered. */
+const renderedObjectRuleIds: ReadonlySet<string> = new Set(rejectedObjectRules.map(({ id }) => id))
+
+/** Drops an error about a rendered object if an error of any other kind overlaps it. */
+function dropExplainedRenderedObjectErrors(findings: Findings): Findings {
+  return dropOverlappingFindings(findings, {
+    hidesOthers: (finding) => isError(finding) && !renderedObjectRuleIds.has(finding.rule),
+    canBeHidden: (finding) => renderedObjectRuleIds.has(finding.rule),
   })
+}
+
+/** The rules that report that several backing stores or distributions are enabled at once. */
+const ambiguityRuleIds: Readonly<Record<NonNullable<Rule['hiddenIfSeveralEnabled']>, RuleId>> = {
+  'backing-stores': 'store-multiple',
+  distributions: 'distro-multiple',
 }
 
 /**
@@ -183,7 +187,7 @@ function dropFindingsHiddenEverywhere(findings: Findings): Findings {
  * Drops an error of the Kubernetes schema if another rule reports the same field: as an error at an
  * overlapping location, or as a warning with the same first path.
  */
-function dropKubernetesSchemaDuplicates(findings: Findings): Findings {
+function dropExplainedKubernetesSchemaErrors(findings: Findings): Findings {
   const otherFindings = findings.filter(({ rule }) => rule !== kubernetesSchemaRuleId)
   const errorLocations = indexLocations(otherFindings.filter(isError))
   const warnings = otherFindings.filter(({ severity }) => severity === 'warning')
@@ -196,52 +200,17 @@ function dropKubernetesSchemaDuplicates(findings: Findings): Findings {
   })
 }
 
+function formatFirstPath({ paths }: Finding): string {
+  return formatPath(paths[0] ?? [])
+}
+
 /**
  * Drops warnings and notes about a setting that has an error. Every error counts, including one that only
  * forbids a change on a running virtual cluster.
  */
 function dropWarningsBesideErrors(findings: Findings): Findings {
-  return dropHiddenFindings(findings, { hidesOthers: isError, canBeHidden: (finding) => !isError(finding) })
-}
-
-/** Drops each finding that can be hidden, if a finding that hides others is about the same setting. */
-function dropHiddenFindings(
-  findings: Findings,
-  { hidesOthers, canBeHidden }: Record<'hidesOthers' | 'canBeHidden', (finding: Finding) => boolean>,
-): Findings {
-  const hidingLocations = indexLocations(findings.filter(hidesOthers))
-  const isRedundant = (finding: Finding): boolean =>
-    canBeHidden(finding) && overlapsLocations(finding, hidingLocations)
-  return findings.filter((finding) => !isRedundant(finding))
-}
-
-/**
- * A long file may have thousands of findings, so they are looked up in an index and never compared in pairs.
- */
-function indexLocations(findings: Findings): LocationIndex {
-  const configFields = findings.map(({ configField }) => configField).filter((field) => field !== undefined)
-  return { paths: new PathSet(findings.flatMap(({ paths }) => paths)), configFields: new Set(configFields) }
-}
-
-/** If the index has `a.b`, this holds for a finding about `a.b` or `a.b.c`, but not for one about `a`. */
-function isWithinLocations(finding: Finding, locations: LocationIndex): boolean {
-  return finding.paths.some((path) => locations.paths.hasPathOrAncestor(path))
-}
-
-/**
- * If the index has `a.b`, this holds for a finding about `a`, `a.b` or `a.b.c`. The same form field counts
- * too.
- */
-function overlapsLocations(finding: Finding, locations: LocationIndex): boolean {
-  const hasSameFormField =
-    finding.configField !== undefined && locations.configFields.has(finding.configField)
-  return hasSameFormField || finding.paths.some((path) => locations.paths.hasPathAncestorOrDescendant(path))
-}
-
-function isError({ severity }: Finding): boolean {
-  return severity === 'error'
-}
-
-function formatFirstPath({ paths }: Finding): string {
-  return formatPath(paths[0] ?? [])
+  return dropOverlappingFindings(findings, {
+    hidesOthers: isError,
+    canBeHidden: (finding) => !isError(finding),
+  })
 }

@@ -1,14 +1,19 @@
 import { t } from '../../../i18n/index.ts'
-import { asMap, isObject, type Json, type JsonObject, type Path, toListOfOneOrMany } from '../../text/json.ts'
+import { asMap, type Json, type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { buildValuesElsewhereNote, buildReusedValuesNote, type ValuesLayerSource } from './found-release.ts'
 import { mergeReferencedValues } from './references.ts'
+import {
+  inlineFieldNames,
+  noValues,
+  parseInlineValues,
+  type PathOrValues,
+  readInlineFields,
+} from './release-inline-fields.ts'
 import { readSetFields, setFieldNames } from './release-set-fields.ts'
 import { type ImportNote, createMissingValuesNote } from './result.ts'
 import { sortSetOptions, stringifyValue } from './set-options.ts'
-import { readTemplatedValues } from './templates.ts'
 import type { ValueLayers } from './value-layers.ts'
 
 // Many tools describe a Helm release as a map with similar fields: `values`, `valuesFiles`, `set` and so on.
@@ -17,15 +22,9 @@ import type { ValueLayers } from './value-layers.ts'
 // An "inline" field, such as `values`, contains the values itself instead of naming a file. A release map
 // usually has one such field. The result has four layers, of which later ones win:
 // 1. base values: `valuesFrom`, and all inline fields except the main one
-// 2. main values: the inline field that comes last in `inlineFieldNames`, and so overrides the others
+// 2. main values: the inline field that overrides all other inline fields
 // 3. overriding values: `templateValues`
 // 4. set options: fields such as `set`
-
-/**
- * Inline values in one of two forms. `{ path }` leads to them in the release map, so that their lines can be
- * found later. `{ decodedValues }` holds the values themselves, if no single path leads to them.
- */
-type PathOrValues = ValueLayers['mainValuesSource']
 
 /** All that the fields of a release map say about its values. */
 interface ReleaseValues {
@@ -43,31 +42,6 @@ interface ReleaseValues {
   readonly hasValuesFields: boolean
 }
 
-/** The content of one inline values field. */
-interface InlineField {
-  readonly pathOrValues: PathOrValues
-  readonly notes: readonly ImportNote[]
-  /** Set if the field is a list. Each item is either values or the name of a file. */
-  readonly listItems?: readonly ValuesLayerSource[]
-}
-
-/**
- * The fields that contain values inline; later ones override earlier ones. Sources: helmfile.readthedocs.io
- * (releases), the kustomize reference (helmCharts), fleet.rancher.io (fleet.yaml),
- * crossplane-contrib/provider-helm (Release), projectsveltos.io (helmCharts), Ansible's kubernetes.core.helm,
- * skaffold.dev (releases), docs.k0sproject.io (extensions), Cluster API's HelmChartProxy, Rancher's App and
- * pulumi.com (Release).
- */
-const inlineFieldNames = [
-  'valuesContent',
-  'valuesInline',
-  'values',
-  'release_values',
-  'valuesObject',
-  'valuesTemplate',
-  'overrides',
-] as const
-
 /** The fields that name values files. Helmfile's `secrets` names encrypted ones. */
 const fileFieldNames = [
   'valuesFile',
@@ -78,18 +52,6 @@ const fileFieldNames = [
   'valueYamlFiles',
   'secrets',
 ] as const
-
-const knownFieldNames: ReadonlySet<string> = new Set([
-  ...inlineFieldNames,
-  ...fileFieldNames,
-  ...setFieldNames,
-  'valuesFrom',
-  'templateValues',
-  // This field only says how Kustomize merges a values file with the inline values.
-  'valuesMerge',
-])
-
-const noValues: PathOrValues = { decodedValues: {} }
 
 /** Reads all values of a release map, with notes about the fields that cannot be read. */
 export function readReleaseFields(
@@ -103,9 +65,7 @@ export function readReleaseFields(
     namespace,
     allObjects,
   )
-  const inlineFields = inlineFieldNames
-    .filter((fieldName) => releaseMap[fieldName] !== undefined && releaseMap[fieldName] !== null)
-    .map((fieldName) => readInlineField(releaseMap, fieldName))
+  const inlineFields = readInlineFields(releaseMap)
   const setOptions = readSetFields(releaseMap, namespace, allObjects)
   const notes = [
     ...inlineFields.flatMap((field) => field.notes),
@@ -114,6 +74,7 @@ export function readReleaseFields(
     ...listUnknownFieldNotes(releaseMap),
   ]
 
+  // The main field is passed on as a path if possible, so that the lines of its values can be found later.
   const mainField = inlineFields.at(-1)
   const earlierFields = inlineFields.slice(0, -1)
   let baseValues = valuesFrom.values
@@ -143,67 +104,6 @@ export function resolveValuesSource(releaseMap: JsonObject, pathOrValues: PathOr
     : parseInlineValues(getAtPath(releaseMap, pathOrValues.path))
 }
 
-function readInlineField(releaseMap: JsonObject, fieldName: string): InlineField {
-  const content = releaseMap[fieldName]
-  if (Array.isArray(content)) return readValuesList(content as readonly Json[], fieldName)
-  // For example, `values: ${VALUES}`.
-  const isFilledInByOtherTool =
-    typeof content === 'string' && !content.includes('\n') && hasExternalPlaceholder(content)
-  if (isFilledInByOtherTool)
-    return { pathOrValues: noValues, notes: [buildValuesElsewhereNote(content, [fieldName])] }
-  return { pathOrValues: { path: [fieldName] }, notes: [] }
-}
-
-/** Matches a text that has several lines or starts with `key:`, and so is YAML instead of a file name. */
-const inlineYamlPattern = /\n|^[\w.-]+:(?:\s|$)/
-
-/**
- * Reads a list such as Helmfile's `values: [base.yaml, { sync: … }]`, in which later items win. We cannot
- * read the files here, so each file name only gets a note.
- */
-function readValuesList(rawItems: readonly Json[], fieldName: string): InlineField {
-  const listItems: ValuesLayerSource[] = []
-  const notes: ImportNote[] = []
-  const valuesWithPaths: ValuesWithPath[] = []
-  for (const [index, rawItem] of rawItems.entries()) {
-    const path = [fieldName, String(index)]
-    const isFileName = typeof rawItem === 'string' && !inlineYamlPattern.test(rawItem)
-    if (isFileName) {
-      const missingFileNote = buildValuesElsewhereNote(rawItem, path)
-      listItems.push({ file: rawItem, missingFileNote })
-      notes.push(missingFileNote)
-    } else {
-      const values = parseInlineValues(rawItem)
-      listItems.push({ values })
-      // An item such as null or a number cannot contain values.
-      if (isObject(rawItem) || typeof rawItem === 'string') valuesWithPaths.push({ path, values })
-    }
-  }
-  return { pathOrValues: combineListValues(valuesWithPaths), notes, listItems }
-}
-
-interface ValuesWithPath {
-  readonly path: Path
-  readonly values: JsonObject
-}
-
-/**
- * Returns the path of the only item with values. If several items have values, returns their merged values.
- */
-function combineListValues(items: readonly ValuesWithPath[]): PathOrValues {
-  const soleItem = items.length === 1 ? items[0] : undefined
-  if (soleItem) return { path: soleItem.path }
-  return { decodedValues: items.reduce<JsonObject>((merged, { values }) => mergeValues(merged, values), {}) }
-}
-
-/** Returns the values in a map or YAML text. Anything else, and invalid YAML, has no values. */
-function parseInlineValues(content: Json | undefined): JsonObject {
-  if (isObject(content)) return content
-  if (typeof content !== 'string') return {}
-  const parsed = readTemplatedValues(content)
-  return parsed.ok ? parsed.values : {}
-}
-
 /**
  * Reads `templateValues` of Rancher Fleet, which maps top-level keys of the values to templates. A template
  * that is a YAML map is parsed. Any other template, such as a single word, is kept as it is.
@@ -225,6 +125,16 @@ function listValuesFileNotes(releaseMap: JsonObject): readonly ImportNote[] {
     ),
   )
 }
+
+const knownFieldNames: ReadonlySet<string> = new Set([
+  ...inlineFieldNames,
+  ...fileFieldNames,
+  ...setFieldNames,
+  'valuesFrom',
+  'templateValues',
+  // This field only says how Kustomize merges a values file with the inline values.
+  'valuesMerge',
+])
 
 /**
  * Matches field names that suggest values: `extraValues`, `valuesUrl`, `secretRef`, `overrideFiles`,

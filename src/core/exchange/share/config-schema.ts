@@ -1,31 +1,16 @@
 import * as z from 'zod/mini'
 import { ownerKinds, type Config } from '../../config.ts'
 import { fleetNamePattern, fleetRepositoryPattern, maxFleetSize } from '../../cluster/assumptions/fleet.ts'
-import type { Json, JsonObject } from '../../text/json.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { installerIds } from '../../tool-names.ts'
 import { platformSchema, readStoredHost } from './host-schema.ts'
 import { completeNotSecretMarks } from '../../cluster/secrets/stored-marks.ts'
 import { fromStoredConfig } from './stored-keys.ts'
+import { draftLimits, draftValuesSchema, linkLimits, linkValuesSchema } from './values-schema.ts'
 
 // Validates configurations that come from outside the program: shared links, and drafts in the browser's
 // storage. All sizes are limited, because a link may come from a stranger. The keys are stored, so they
 // cannot be renamed.
-
-interface TreeLimits {
-  readonly maxDepth: number
-  readonly maxNodes: number
-  readonly maxKeyLength: number
-  readonly maxTextLength: number
-}
-
-const linkLimits: TreeLimits = { maxDepth: 40, maxNodes: 20_000, maxKeyLength: 1000, maxTextLength: 100_000 }
-/** A draft may be as large as any file that the page can open. */
-const draftLimits: TreeLimits = {
-  maxDepth: 100,
-  maxNodes: 200_000,
-  maxKeyLength: 1_048_576,
-  maxTextLength: 1_048_576,
-}
 
 /** The maximum number of characters in the sender's message (`note`) and values file in a link. */
 export const senderTextLimits = { note: 500, file: 131_072 } as const
@@ -55,8 +40,6 @@ const ruleIdPattern = /^[a-z0-9][a-z0-9-]{0,63}$/
 /** Matches the ID of a step, tab, starting point or option, such as `high-availability`. */
 const wizardIdPattern = /^[a-z][a-z0-9-]{0,63}$/
 
-const linkValuesSchema = createValuesSchema(linkLimits)
-const draftValuesSchema = createValuesSchema(draftLimits)
 const chartSchema = z.string().check(z.regex(chartPattern))
 const nullableCountSchema = z.nullable(z.int().check(z.minimum(0), z.maximum(100_000)))
 const nameSchema = z.string().check(z.maxLength(253))
@@ -97,7 +80,7 @@ const runningReleaseFields = {
   chart: chartSchema,
   values: linkValuesSchema,
   version: z.optional(z.string().check(z.regex(exactVersionPattern))),
-  // Whether to upgrade to the latest patch release if the minor version stays the same.
+  // The user wants to install the latest patch release, even if the minor version stays the same.
   isPatched: z.optional(z.boolean()),
   // The chart version of the first installation.
   created: z.optional(chartSchema),
@@ -171,21 +154,25 @@ const startingPointSchema = z.strictObject({
 })
 
 /**
- * An answer to a question of the form that the user has switched away from. Switching back restores the
- * user's settings. For example, the user has etcd with 5 members, switches to SQLite, and gets the 5 members
- * back with etcd.
+ * The settings that the user had with an earlier answer to a question. They are restored if the user returns
+ * to that answer.
+ *
+ * The comments below use this example: the user chooses etcd as the backing store, raises its members from 3
+ * to 5, and then switches to SQLite.
  */
 const savedAnswerSchema = z.strictObject({
-  // The ID of the question that `answer` belongs to.
+  // The ID of the question: the backing store.
   choice: z.string().check(z.maxLength(200)),
+  // The ID of the earlier answer: etcd.
   answer: z.string().check(z.maxLength(200)),
-  // The values that this answer sets by itself, without any changes by the user.
+  // The values as that answer wrote them: 3 members.
   plain: draftValuesSchema,
-  // The values that the user had for the same settings, such as the 5 members.
+  // The values as the user left them: 5 members.
   wanted: draftValuesSchema,
-  // The facts about the host cluster that were cleared by the switch.
+  // What the user had stated about the nodes, the zones and the installer, if the switch cleared that.
   facts: z.optional(z.pick(clusterSchema, { nodes: true, zones: true, tool: true })),
-  // Restoring normally also updates the set-ups, such as a proxy. This flag skips that update.
+  // The values must be restored exactly as saved. Without this flag, the wizard then adapts set-ups such as a
+  // proxy to the restored values, which can add settings.
   isVerbatim: z.optional(z.literal(true)),
 })
 
@@ -209,9 +196,13 @@ const draftSchema = z.strictObject({
   text: z.prefault(draftTextSchema, ''),
   // The editor's text while it is not valid.
   unread: z.prefault(z.nullable(draftTextSchema), null),
+  // The muted rules, with the user's reasons.
   mutes: z.prefault(muteReasonsSchema, {}),
+  // The checks and questions that the user has confirmed.
   ticks: z.prefault(confirmedCheckIdsSchema, []),
+  // The starting point. By default, none is chosen.
   start: z.prefault(startingPointSchema, { card: null, boxes: [], text: '' }),
+  // The settings that are set aside for earlier answers.
   aside: z.prefault(z.array(savedAnswerSchema).check(z.maxLength(1000)), []),
   notSecret: z.optional(z.array(notSecretMarkSchema).check(z.maxLength(1000))),
 })
@@ -233,11 +224,11 @@ const omittedContentSchema = z.strictObject({
 
 /** The content of a link. Its keys have one letter to keep links short. */
 export const linkContentSchema = z.strictObject({
-  c: chartSchema,
-  r: z.optional(z.partial(releaseSchema)),
-  k: z.optional(z.partial(clusterSchema)),
+  c: chartSchema, // The chart version.
+  r: z.optional(z.partial(releaseSchema)), // The release.
+  k: z.optional(z.partial(clusterSchema)), // What is known about the cluster.
   v: z.optional(linkValuesSchema), // The overrides.
-  m: z.optional(muteReasonsSchema),
+  m: z.optional(muteReasonsSchema), // The muted rules.
   s: z.optional(notSecretPathsSchema), // The settings that the user has marked "Not a secret".
   p: z.optional(placeToOpenSchema), // The step and tab at which the link opens.
   n: z.optional(senderTextsSchema), // The sender's message and values file.
@@ -258,25 +249,3 @@ export function readConfig(value: unknown): Config | null {
  */
 export const isWithinLinkSizeLimits = (candidate: JsonObject): boolean =>
   linkValuesSchema.safeParse(candidate).success
-
-function createValuesSchema(limits: TreeLimits) {
-  return z.custom<JsonObject>(
-    (value) =>
-      typeof value === 'object' && value !== null && !Array.isArray(value) && isSafeTree(value, limits),
-  )
-}
-
-/** Checks whether a JSON tree is within the limits, and has no key that could reach a prototype. */
-function isSafeTree(root: Json, limits: TreeLimits): boolean {
-  let nodeCount = 0
-  const isSafeKey = (key: string): boolean => key !== '__proto__' && key.length <= limits.maxKeyLength
-  const isSafeNode = (value: Json, depth: number): boolean => {
-    nodeCount++
-    if (nodeCount > limits.maxNodes || depth > limits.maxDepth) return false
-    if (typeof value === 'string') return value.length <= limits.maxTextLength
-    if (typeof value === 'number') return Number.isFinite(value)
-    if (typeof value !== 'object' || value === null) return true
-    return Object.entries(value).every(([key, child]) => isSafeKey(key) && isSafeNode(child, depth + 1))
-  }
-  return isSafeNode(root, 0)
-}

@@ -7,7 +7,7 @@ import {
 import { requiredZoneCount, type DerivedView, type Config, type Edit } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { podComponentPaths, type PodComponentId } from '../../form/pod-components.ts'
-import type { QuestionEntry, ConfigCondition, FormState } from '../../form/step.ts'
+import type { QuestionEntry, FormState } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
 
@@ -15,44 +15,6 @@ import { defineSpreadQuestion } from '../scheduling/topology-spread.ts'
 // CoreDNS to spread over 3 zones. While it is off, that spread is only preferred.
 
 const questionId = 'zone-failure'
-
-/**
- * The fields of a required spread constraint. With them, a zone gets a second pod only when each of the 3
- * zones has one.
- *
- * Two other fields of a spread constraint are left out on purpose:
- * - `matchLabelKeys`: a rolling update of 2 CoreDNS replicas has only 3 pods at a time, so they never share a
- *   zone anyway.
- * - The node inclusion policies, such as `nodeTaintsPolicy`: with their defaults, a zone whose nodes have
- *   failed still counts.
- */
-const requiredConstraint = { maxSkew: 1, minDomains: requiredZoneCount }
-
-/**
- * The switch builds its edits by answering these questions, one for each component. They are never shown, so
- * they have no help text.
- */
-const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
-  controlPlane: defineZoneSpread({
-    appLabel: 'vcluster',
-    schedulingPath: `${podComponentPaths.controlPlane}.scheduling`,
-  }),
-  etcd: defineZoneSpread({
-    appLabel: 'vcluster-etcd',
-    schedulingPath: `${podComponentPaths.etcd}.scheduling`,
-  }),
-  coredns: defineZoneSpread({ appLabel: null, schedulingPath: podComponentPaths.coredns }),
-}
-
-/**
- * Holds if the scheduling rules keep enough pods outside every zone, and nothing else stands in the way, such
- * as a host cluster with too few zones.
- */
-const isZoneSwitchOn: ConfigCondition = (config, view) => {
-  const installation = buildInstallationModel(config, view)
-  const arePodsSpread = installation !== null && isZoneSurvivalGuaranteed(installation)
-  return arePodsSpread && explainZoneObstacle(config, view) === null
-}
 
 export const zoneSwitch = defineSwitch(
   {
@@ -70,30 +32,14 @@ export const zoneSwitch = defineSwitch(
   buildZoneSwitchEdits,
 )
 
-interface ComponentPods {
-  /** The label `app` of the pods. It is null for CoreDNS, whose pods have other labels. */
-  readonly appLabel: string | null
-  readonly schedulingPath: string
-}
-
-function defineZoneSpread({ appLabel, schedulingPath }: ComponentPods): QuestionEntry {
-  return defineSpreadQuestion({
-    questionId,
-    appLabel,
-    constraintsPath: `${schedulingPath}.topologySpreadConstraints`,
-    spreadAcross: 'zones',
-    help: '',
-    fieldsWhenRequired: requiredConstraint,
-  })
-}
-
-function buildZoneSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  const installation = buildInstallationModel(state.config, state.view)
-  if (!installation) return []
-  const spreadAnswer = isOn ? 'always' : 'if-possible'
-  return listApiAndDnsWorkloads(installation).flatMap(({ component }) =>
-    zoneSpreadQuestions[component].applyAnswer(state, spreadAnswer),
-  )
+/**
+ * The switch is on if the scheduling rules keep enough pods outside every zone. Nothing else may stand in the
+ * way either, such as a host cluster with too few zones.
+ */
+function isZoneSwitchOn(config: Config, view: DerivedView): boolean {
+  const installation = buildInstallationModel(config, view)
+  const arePodsSpread = installation !== null && isZoneSurvivalGuaranteed(installation)
+  return arePodsSpread && explainZoneObstacle(config, view) === null
 }
 
 /**
@@ -117,4 +63,55 @@ function explainZoneObstacle(config: Config, view: DerivedView): string | null {
   return vulnerableWorkload.component === 'coredns'
     ? t`Needs at least 2 CoreDNS replicas.`
     : t`Needs at least 2 control-plane replicas.`
+}
+
+// The wizard already has a kind of question that spreads the pods of one component. Its answer `always`
+// requires the spread, and `if-possible` prefers it. To build its edits, the switch defines such a question
+// for each component, and answers it. The user never sees these questions.
+
+interface ComponentPods {
+  /** The label `app` of the pods. It is null for CoreDNS, whose pods have other labels. */
+  readonly appLabel: string | null
+  readonly schedulingPath: string
+}
+
+function defineZoneSpread({ appLabel, schedulingPath }: ComponentPods): QuestionEntry {
+  return defineSpreadQuestion({
+    // Every question needs an ID and a help text, even if it is not shown.
+    questionId,
+    appLabel,
+    constraintsPath: `${schedulingPath}.topologySpreadConstraints`,
+    spreadAcross: 'zones',
+    help: '',
+    // With these fields, a zone gets a second pod only when each of the 3 zones has one.
+    //
+    // We keep the default of `nodeTaintsPolicy` and `nodeAffinityPolicy`, so that a zone whose nodes have
+    // failed still counts.
+    //
+    // We do not set `matchLabelKeys`, which would make the scheduler ignore the old pods during a rolling
+    // update. For example, an update of 2 CoreDNS replicas has only 3 pods at a time, so each pod gets its
+    // own zone anyway.
+    fieldsWhenRequired: { maxSkew: 1, minDomains: requiredZoneCount },
+  })
+}
+
+const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
+  controlPlane: defineZoneSpread({
+    appLabel: 'vcluster',
+    schedulingPath: `${podComponentPaths.controlPlane}.scheduling`,
+  }),
+  etcd: defineZoneSpread({
+    appLabel: 'vcluster-etcd',
+    schedulingPath: `${podComponentPaths.etcd}.scheduling`,
+  }),
+  coredns: defineZoneSpread({ appLabel: null, schedulingPath: podComponentPaths.coredns }),
+}
+
+function buildZoneSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
+  const installation = buildInstallationModel(state.config, state.view)
+  if (!installation) return []
+  const spreadAnswer = isOn ? 'always' : 'if-possible'
+  return listApiAndDnsWorkloads(installation).flatMap(({ component }) =>
+    zoneSpreadQuestions[component].applyAnswer(state, spreadAnswer),
+  )
 }

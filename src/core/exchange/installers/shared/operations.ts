@@ -36,7 +36,7 @@ interface InstalledRelease {
 /** A release with changed values. */
 interface ChangedRelease extends InstalledRelease {
   readonly chart: ChartVersionOrDetails
-  /** The values file to pass, if the installer's command takes one, as `helm upgrade` does. */
+  /** The changed values file. Only an installer whose command takes values files uses it. */
   readonly file: ShellWord
   /** Further values files, which override `file`. Leaving one out would reset its settings. */
   readonly overridingValuesFiles?: readonly string[]
@@ -63,29 +63,30 @@ interface AutomaticRollbackOrSync {
   readonly turningOffPausesInstaller?: true
 }
 
-/** How an installer treats the releases that it has installed. */
-export interface InstallerOperations {
-  readonly automaticRollbackOrSync?: AutomaticRollbackOrSync
-  /**
-   * True if the installer's command takes a values file and a version, as `helm upgrade` does. False if the
-   * user edits both in a file, such as a HelmRelease.
-   */
+/** Says where the user keeps the values of a release. At most one of these fields is true or set. */
+interface PlaceOfValues {
+  /** The values are in a values file that the installer's command takes, as `helm upgrade` does. */
   readonly takesValuesFile: boolean
-  /** Set if a file defines the release, such as a HelmRelease or a Terraform file. */
+  /** The values are in the file that defines the release, such as a HelmRelease or a Terraform file. */
   readonly definitionFile?: {
     /** The name that a plan uses if it does not know the real one, such as `helmrelease.yaml`. */
     readonly usualName: string
   }
   /**
-   * Set if the installer deploys a whole folder: the user's own chart, or a kustomization. Names the file in
-   * that folder that contains the values.
+   * The values are in this file of a folder that is deployed as a whole: the user's own chart, or a
+   * kustomization.
    */
   readonly valuesFileInSourceFolder?: 'values.yaml' | 'kustomization.yaml'
+}
+
+/** How an installer treats the releases that it has installed. */
+export interface InstallerOperations extends PlaceOfValues {
+  readonly automaticRollbackOrSync?: AutomaticRollbackOrSync
   /**
-   * Returns the operations to use instead of this object, if the user does not install the vCluster chart
+   * Returns a replacement for all of these operations, if the user does not install the vCluster chart
    * directly. There are two such cases:
-   * - `wrapper` is set: vCluster is a dependency of the user's own chart.
-   * - `isRendered` is set: Kustomize renders the chart.
+   * - vCluster is a dependency of the user's own chart (`wrapper`).
+   * - Kustomize renders the chart (`isRendered`).
    */
   readonly findIndirectInstallOperations?: (
     installer: Pick<InstallerDetails, 'wrapper' | 'isRendered'>,
@@ -167,6 +168,17 @@ export const buildApplyObjectFileCommand = (installer: InstallerDetails): Printe
     toInputFileArgument(installer.fileName ?? toYamlFileName(installer)),
   ])
 
+/** Lists the values files for the installer's command, in Helm's order. */
+function listValuesFiles({
+  installer,
+  file,
+  overridingValuesFiles = [],
+}: ChangedRelease): readonly ShellWord[] {
+  // If the plan was made from the user's repository, we know the complete list that the user passes to Helm.
+  if (installer.valuesFiles) return installer.valuesFiles
+  return [file, ...overridingValuesFiles]
+}
+
 /** Creates the common operations of an installer whose command upgrades a release with values files. */
 export const createValuesFileOperations = (
   buildUpgradeCommand: (
@@ -177,13 +189,12 @@ export const createValuesFileOperations = (
 ): Pick<InstallerOperations, 'takesValuesFile' | 'pauseAndResume' | 'apply'> => ({
   takesValuesFile: true,
   pauseAndResume: null,
-  apply({ installer, release, chart, file, overridingValuesFiles = [] }) {
+  apply(changed) {
+    const { installer, release, chart } = changed
     // The user's own command may have inputs that we could not read. Our command would then lose them.
     const hasUnknownInputs = installer.areInputsKnown === false
     if (hasUnknownInputs) return [buildDeployItYourselfStep(describeRequiredChartVersion(chart))]
-    // `installer.valuesFiles` is set if the plan was made from the user's repository. It lists all values
-    // files, in Helm's order.
-    const files = installer.valuesFiles ?? [file, ...overridingValuesFiles]
+    const files = listValuesFiles(changed)
     return [
       {
         text: t`Apply the changed values.`,
