@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
-import { resolveInstaller, type RunningReleaseState } from '../../core/index.ts'
+import { type Config, resolveInstaller, type RunningReleaseState } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -24,8 +24,9 @@ interface AskForFilesProps {
 
 export function AskForFiles({ runningRelease }: AskForFilesProps): React.JSX.Element {
   const [hasWrongFiles, setHasWrongFiles] = useState(false)
-  // The label identifies the release within a folder, so it is set only if a folder was opened.
-  const wasOpenedFromFolder = runningRelease.label !== undefined
+  // The files or the folder that the user opened may contain several releases. `label` says which of them is
+  // the running release. The label survives a reload, but the files do not. A link has no label.
+  const hadFilesBeforeReload = runningRelease.label !== undefined
 
   async function handlePickedFiles(pickedFiles: readonly File[]): Promise<void> {
     const files = await readChosenFilesOrFolder(pickedFiles)
@@ -41,15 +42,15 @@ export function AskForFiles({ runningRelease }: AskForFilesProps): React.JSX.Ele
   return (
     <Panel className={styles['ask']}>
       <p>
-        {wasOpenedFromFolder
+        {hadFilesBeforeReload
           ? t`Choose your folder again to get a patch. The page never stores your files.`
           : t`Choose your files to get a patch. Without them, the steps say what to change manually.`}
       </p>
       <div>
         <FileChooser label={t`Choose a folder`} onChoose={handlePickedFiles} shouldChooseFolder />
         <FileChooser label={t`Choose files`} onChoose={handlePickedFiles} />
-        {wasOpenedFromFolder && (
-          <Button variant="link" onClick={() => runKeepingFocus(() => detachFromFolder(runningRelease))}>
+        {hadFilesBeforeReload && (
+          <Button variant="link" onClick={() => runKeepingFocus(() => forgetEarlierFiles(runningRelease))}>
             {t`Continue without them`}
           </Button>
         )}
@@ -64,8 +65,8 @@ export function AskForFiles({ runningRelease }: AskForFilesProps): React.JSX.Ele
   )
 }
 
-/** Makes the release forget that it came from a folder, so that the page stops waiting for that folder. */
-function detachFromFolder(runningRelease: RunningReleaseState): void {
+/** Removes the label of the release, so that the page stops waiting for the files from before the reload. */
+function forgetEarlierFiles(runningRelease: RunningReleaseState): void {
   dispatchEdit({ cluster: { previous: { ...runningRelease, label: undefined } } })
 }
 
@@ -75,30 +76,41 @@ function detachFromFolder(runningRelease: RunningReleaseState): void {
  */
 async function tryOpenUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   const { findRunningClusterInFiles } = await import('../../repositories/edit/file-change.ts')
-  const clusterInFiles = await findRunningClusterInFiles(files, getWizardState().config)
+  const match = await findRunningClusterInFiles(files, getWizardState().config)
   // The config is read again, because the user may have edited it during the search.
   const { config } = getWizardState()
   const runningRelease = config.cluster.previous
-  if (!clusterInFiles || !runningRelease) return false
+  if (!match || !runningRelease) return false
 
-  // Only the installer and the values are taken from the files. If the files do not state a detail of the
-  // installer, the current release and installer fill it in.
+  // Read the values and the installer from the files. The last two arguments are only used for details of the
+  // installer that the files do not state.
+  const chartMinor = runningRelease.chart
+  const nameAndNamespace = config.release
   const fallbackInstallerId = resolveInstaller(config).tool
-  const { installer, values: valuesInFiles } = buildPreviousRelease(
-    clusterInFiles.importedRelease,
-    runningRelease.chart,
-    config.release,
+  const { installer, values } = buildPreviousRelease(
+    match.importedRelease,
+    chartMinor,
+    nameAndNamespace,
     fallbackInstallerId,
   )
-  const previous = { ...runningRelease, installer, values: valuesInFiles, label: clusterInFiles.uniqueLabel }
-
-  // A config from a link or a draft has placeholders instead of secrets. Fill in the real secrets from the
-  // files.
-  const sourceOfSecrets = { ...config, overrides: valuesInFiles }
-  const { overrides } = fillSecretPlaceholdersInConfig(config, sourceOfSecrets)
+  const updatedRunningRelease = { ...runningRelease, installer, values, label: match.uniqueLabel }
+  const overrides = restoreSecretsInOverrides(config, values)
 
   setUserFiles(files)
-  // As whenever a file is opened, no other settings are adapted to this edit.
-  dispatch({ type: 'edit-without-follow-ups', patch: { overrides, cluster: { previous } } })
+  // An ordinary edit would also adapt related settings. Choosing files must not have that effect.
+  dispatch({
+    type: 'edit-without-follow-ups',
+    patch: { overrides, cluster: { previous: updatedRunningRelease } },
+  })
   return true
+}
+
+/**
+ * Returns the overrides of the config, with the real secrets from `valuesInFiles`. A config from a link or a
+ * draft has only placeholders for its secrets.
+ */
+function restoreSecretsInOverrides(config: Config, valuesInFiles: Config['overrides']): Config['overrides'] {
+  // The secrets are copied from one config to another, so the values are first wrapped in a config.
+  const configWithSecrets = { ...config, overrides: valuesInFiles }
+  return fillSecretPlaceholdersInConfig(config, configWithSecrets).overrides
 }

@@ -1,18 +1,32 @@
 import { buildSyncerLogCommand } from './commands.ts'
 import { componentOutsideVcluster, componentsInAndOutsideVcluster } from './shared-conditions.ts'
-import type { Symptom } from './symptom.ts'
+import type { Symptom, VclusterRole } from './symptom.ts'
 import { combineAlternatives } from '../regexp-parts.ts'
 
 // The known messages that appear when a node cannot attach or mount a volume, each with its possible causes
 // and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster, and `$POD`
 // by the affected pod.
 //
-// If several symptoms match, `rankedAs` decides which one is reported as the root of the problem. It names a
-// group of equal rank, so the name need not describe the symptom itself.
+// If several symptoms match, the one with the earliest rank is reported as the root of the problem.
+// `rankedAs` names the rank after a typical fault of that rank. This file uses these ranks, the earliest
+// first:
+//
+// 1. `volume-attached-elsewhere`
+// 2. `node-failure`
+// 3. `pod-without-node-or-volume`
+// 4. `container-cannot-start`
+// 5. `startup-failure`
+// 6. `early-warning`
 //
 // A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
-// With `proofPatternForRepairCommands`, commands that change something stay hidden until the user pastes
-// output that matches this pattern.
+
+/** The same as `componentsInAndOutsideVcluster`, but without CoreDNS. */
+const componentsExceptCoreDns: readonly VclusterRole[] = [
+  'control-plane',
+  'etcd',
+  'workload',
+  componentOutsideVcluster,
+]
 
 /** How many characters of other text may lie between the parts of a message that a pattern looks for. */
 const maxGapLength = 60
@@ -62,6 +76,7 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: ESTALE in nfs(5), and the incident note of a home lab.
   {
     id: 'stale-mount',
+    // A stale mount shares the earliest rank of this file with the next symptom.
     rankedAs: 'volume-attached-elsewhere',
     alsoOccursWithoutVcluster: true,
     patterns: [/[Ss]tale (?:NFS )?file handle/],
@@ -130,7 +145,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       {
         title: 'N4, C4 and newer machines on Google Cloud need Hyperdisk',
         supportingPatterns: [/\bpd-\w+(?: disk type cannot|, \S+ features are not)/],
-        appliesToComponents: ['control-plane', 'etcd', 'workload', componentOutsideVcluster],
+        appliesToComponents: componentsExceptCoreDns,
         suspectSettingPaths: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
         checkCommand: 'kubectl get storageclass',
         outputIfConfirmed: 'The class of the claim uses pd-ssd or pd-balanced.',
@@ -146,7 +161,7 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'E2, N2 and other older machines on Google Cloud cannot attach Hyperdisk',
-        appliesToComponents: ['control-plane', 'etcd', 'workload', componentOutsideVcluster],
+        appliesToComponents: componentsExceptCoreDns,
         supportingPatterns: [/hyperdisk-\w+(?: disk type cannot|, \S+ features are not)/],
         checkCommand: 'kubectl get storageclass',
         warningText: 'An existing disk keeps its type. Delete its volume claim only if it holds no data.',
@@ -207,6 +222,8 @@ export const volumeSymptoms: readonly Symptom[] = [
       {
         title: 'The volume of an etcd member is out of reach',
         supportingPatterns: [etcdMemberMentionPattern],
+        // The steps below take their commands from the runbook. Commands that change something stay hidden
+        // until the user pastes output that shows a healthy member.
         proofPatternForRepairCommands: healthyEtcdMemberPattern.source,
         lintRuleId: 'spread-zonal-volumes',
         checkCommand: 'etcdctl endpoint health --cluster',
@@ -217,6 +234,7 @@ export const volumeSymptoms: readonly Symptom[] = [
           { text: 'Otherwise, back up the data of the healthy members.', runbook: 'back-up' },
           {
             text: 'Only if the volume is lost: replace the member with an empty one.',
+            // The step shows the runbook's commands for replacing one etcd member.
             etcdMemberProcedure: 'replace-one',
           },
         ],

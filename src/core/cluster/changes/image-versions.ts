@@ -23,19 +23,24 @@ const pairTags = (before: string, after: string): ImageTags | null =>
   before === '' || after === '' ? null : { before, after }
 
 /**
- * Returns null if the tags are unknown or unreliable. Some releases take their Kubernetes minor version from
- * the host cluster, whose version we may only have guessed.
+ * Returns null if the tags are unknown or unreliable.
+ *
+ * Some old charts take the Kubernetes minor version from the host cluster. If the user has not stated the
+ * version of the host cluster, we guess it. The tag of such a release is then a guess too.
  */
 function readKubernetesTags(runningRelease: RenderedRelease, newRelease: RenderedRelease): ImageTags | null {
+  // If only one of the two tags is a guess, the tags cannot be compared.
+  const isOnlyOneTagGuessed = switchesToOrFromGuessedHostVersion(runningRelease, newRelease)
+  if (isOnlyOneTagGuessed) return null
+
+  // From here on, either both tags are guesses or neither is, so it is enough to test one release.
+  const areBothTagsGuessed = usesGuessedHostVersion(runningRelease)
   const before = readKubernetesTag(runningRelease)
   const after = readKubernetesTag(newRelease)
-  // A guessed host version can suggest a patch change that does not happen. For example, the tag may go from
+  // Two guessed tags can suggest a patch change that does not happen. For example, the tag may go from
   // v1.30.2 to v1.30.4 for the guessed version 1.30, but stay the same for the real version.
   const isSameMinor = parseMinorNumber(before) === parseMinorNumber(after)
-  const isPatchChangeUnreliable = usesGuessedHostVersion(runningRelease) && isSameMinor
-  if (isPatchChangeUnreliable) return null
-  // A guessed tag cannot be compared with a tag that does not depend on the host cluster.
-  if (switchesToOrFromGuessedHostVersion(runningRelease, newRelease)) return null
+  if (areBothTagsGuessed && isSameMinor) return null
   return pairTags(before, after)
 }
 
@@ -55,9 +60,12 @@ export const findEtcdChange = (
 ): ImageTags | null => keepIfChanged(pairTags(readEtcdTag(runningRelease), readEtcdTag(newRelease)))
 
 /**
- * Lists the chart versions of an upgrade that we can only approximate, with the templates of another patch
- * release. More may then change than our manifests show. The list is empty if the chart stays the same,
- * because only the values can then change an image.
+ * Lists the chart versions of an upgrade whose manifests we can only approximate.
+ *
+ * We do not know the templates of every patch release. For an unknown patch release, we use the templates of
+ * a known one. The real chart may then have other images than our manifests.
+ *
+ * The list is empty if the chart version stays the same, because only the values can then change an image.
  */
 export function listApproximatedChartVersions(
   runningRelease: RenderedRelease,
@@ -89,8 +97,8 @@ export function describeKubernetesChange(
   const { before, after } = change
   const oldKubeMinor = parseMinorNumber(before)
   const newKubeMinor = parseMinorNumber(after)
-  const spansSeveralMinors = oldKubeMinor && newKubeMinor && newKubeMinor - oldKubeMinor >= 2
-  if (spansSeveralMinors) return [t`Kubernetes goes from ${before} to ${after}, one minor version at a time.`]
+  const minorSteps = oldKubeMinor && newKubeMinor ? newKubeMinor - oldKubeMinor : 0
+  if (minorSteps >= 2) return [t`Kubernetes goes from ${before} to ${after}, one minor version at a time.`]
   return [t`Kubernetes goes from ${before} to ${after}.`]
 }
 

@@ -28,9 +28,9 @@ import {
 // stored as one term in `podAntiAffinity`. This "wizard term" selects the component's own pods by their
 // labels, and has the node as its topology. The user's other terms are left alone.
 //
-// etcd is a special case. If the values set no affinity at all for etcd, the chart adds a preferred term that
-// equals the wizard term (etcd-statefulset.yaml). Any affinity in the values, even a node affinity, replaces
-// this "chart default".
+// etcd is a special case. If the values set no affinity at all for etcd, the chart gives etcd a "built-in
+// affinity" (etcd-statefulset.yaml). The built-in affinity consists of one preferred wizard term. Any
+// affinity in the values, even a node affinity, replaces the built-in affinity.
 
 interface AntiAffinityOptions {
   readonly questionId: string
@@ -65,8 +65,8 @@ const maxWeight = 100
 const etcdAppLabel = 'vcluster-etcd'
 
 /**
- * Defines the question for one component. etcd lacks the answer "None", because without a term it would get
- * the chart default.
+ * Defines the question for one component. etcd lacks the answer "None", because with an empty affinity etcd
+ * would get the built-in affinity.
  */
 export function defineAntiAffinityQuestion(options: AntiAffinityOptions): QuestionEntry {
   const affinityPath = `${options.schedulingPath}.affinity`
@@ -97,46 +97,24 @@ export function defineAntiAffinityQuestion(options: AntiAffinityOptions): Questi
 export function readAntiAffinityAnswer(affinity: Json | undefined, appLabel: string): string | null {
   const position = findWizardTerm(affinity, appLabel)
   if (position) return position.strength
-  // With an empty affinity, etcd gets the chart default. Any other affinity is custom, because etcd has no
-  // answer "None".
+  // With an empty affinity, etcd gets the built-in affinity. Any other affinity is custom, because etcd has
+  // no answer "None".
   if (appLabel === etcdAppLabel) return hasAnyKey(asMap(affinity)) ? null : spreadPreferred
   const hasCustomAntiAffinity = isObject(asMap(affinity)['podAntiAffinity'])
   return hasCustomAntiAffinity ? null : noSpread
 }
 
-/**
- * Returns the affinity to write for etcd after a change, such as a new node affinity. The result still keeps
- * the etcd pods apart. Undefined means that no affinity needs to be written.
- */
-export function withEtcdAntiAffinity(affinity: Json | undefined, release: string): Json | undefined {
-  const chartDefault = withWizardTerm(undefined, { app: etcdAppLabel, release }, spreadPreferred)
-  if (!isObject(affinity) || isSameJson(affinity, chartDefault)) return undefined
-
-  // An earlier call may have copied the chart default into the values. That copy is redundant once a required
-  // term keeps the pods apart.
-  const preferredTermsPath = ['podAntiAffinity', affinityListKeys.preferred]
-  const hasRequiredTerm = findWizardTerm(affinity, etcdAppLabel)?.strength === spreadRequired
-  const isChartDefaultTheOnlyPreferredTerm = isSameJson(
-    getAtPath(affinity, preferredTermsPath),
-    getAtPath(chartDefault, preferredTermsPath),
-  )
-  if (hasRequiredTerm && isChartDefaultTheOnlyPreferredTerm) return unsetAtPath(affinity, preferredTermsPath)
-
-  // Copies the chart default into the affinity, unless the affinity already has a `podAntiAffinity`.
-  return { ...chartDefault, ...affinity }
-}
-
 function applyAnswerToAffinity(affinity: Json | undefined, podLabels: PodLabels, answer: string): JsonObject {
-  if (answer === noSpread) return withoutWizardTerm(affinity, podLabels.app)
-  const doesAnswerMatchChartDefault = podLabels.app === etcdAppLabel && answer === spreadPreferred
-  // If the affinity has nothing but the wizard term, it is emptied, so that the chart default applies.
-  if (doesAnswerMatchChartDefault && !hasAnyKey(withoutWizardTerm(affinity, podLabels.app))) return {}
+  const remainingAffinity = withoutWizardTerm(affinity, podLabels.app)
+  if (answer === noSpread) return remainingAffinity
+  // If etcd needs nothing but a preferred wizard term, an empty affinity is enough.
+  const isBuiltInAffinityEnough =
+    podLabels.app === etcdAppLabel && answer === spreadPreferred && !hasAnyKey(remainingAffinity)
+  if (isBuiltInAffinityEnough) return {}
   return withWizardTerm(affinity, podLabels, answer as SpreadStrength)
 }
 
-/**
- * Adds or replaces the wizard term. If its strength stays the same, the term keeps its position in the list.
- */
+/** Adds or replaces the wizard term. */
 function withWizardTerm(
   affinity: Json | undefined,
   podLabels: PodLabels,
@@ -145,15 +123,18 @@ function withWizardTerm(
   const { podAntiAffinity, ...otherAffinities } = asMap(affinity)
   const termLists = asMap(podAntiAffinity)
   const listKey = listKeyByStrength[strength]
-  const terms = asList(termLists[listKey])
-  const position = findWizardTerm(affinity, podLabels.app)
-  if (position?.strength === strength) {
-    const newTerms = terms.with(position.index, buildTerm(strength, podLabels, terms[position.index]))
+  const oldPosition = findWizardTerm(affinity, podLabels.app)
+
+  // A wizard term of the same strength is replaced in place.
+  if (oldPosition?.strength === strength) {
+    const terms = asList(termLists[listKey])
+    const newTerms = terms.with(oldPosition.index, buildTerm(strength, podLabels, terms[oldPosition.index]))
     return { ...otherAffinities, podAntiAffinity: { ...termLists, [listKey]: newTerms } }
   }
-  // An existing wizard term is in the list of the other strength, so removing it does not change `terms`.
-  const remainingLists = position ? withoutTerm(termLists, position) : termLists
-  const newTerms = [...terms, buildTerm(strength, podLabels)]
+
+  // Otherwise, any old wizard term is removed, and the new term is appended.
+  const remainingLists = oldPosition ? withoutTerm(termLists, oldPosition) : termLists
+  const newTerms = [...asList(remainingLists[listKey]), buildTerm(strength, podLabels)]
   return { ...otherAffinities, podAntiAffinity: { ...remainingLists, [listKey]: newTerms } }
 }
 
@@ -207,4 +188,29 @@ function isWizardTerm(term: Json | undefined, appLabel: string): boolean {
 
 function hasAnyKey(map: JsonObject): boolean {
   return Object.keys(map).length > 0
+}
+
+/**
+ * Completes an affinity for etcd, so that the affinity keeps the etcd pods apart. Returns undefined if the
+ * values need no affinity, because the built-in affinity is enough.
+ *
+ * For example, a node affinity that excludes spot nodes would replace the built-in affinity. So the result
+ * has both that node affinity and the `podAntiAffinity` of the built-in affinity.
+ */
+export function withEtcdAntiAffinity(affinity: Json | undefined, release: string): Json | undefined {
+  const builtInAffinity = withWizardTerm(undefined, { app: etcdAppLabel, release }, spreadPreferred)
+  const isBuiltInAffinityEnough = !isObject(affinity) || isSameJson(affinity, builtInAffinity)
+  if (isBuiltInAffinityEnough) return undefined
+
+  // Next to a required wizard term, the preferred term of the built-in affinity is redundant.
+  const preferredTermsPath = ['podAntiAffinity', affinityListKeys.preferred]
+  const hasRequiredWizardTerm = findWizardTerm(affinity, etcdAppLabel)?.strength === spreadRequired
+  const arePreferredTermsAsBuiltIn = isSameJson(
+    getAtPath(affinity, preferredTermsPath),
+    getAtPath(builtInAffinity, preferredTermsPath),
+  )
+  if (hasRequiredWizardTerm && arePreferredTermsAsBuiltIn) return unsetAtPath(affinity, preferredTermsPath)
+
+  // If `affinity` has a `podAntiAffinity` of its own, that one wins.
+  return { ...builtInAffinity, ...affinity }
 }

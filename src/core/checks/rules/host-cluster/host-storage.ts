@@ -17,8 +17,12 @@ import {
 import { formatComponentName } from '../../engine/wording.ts'
 
 // These rules compare the storage classes of the volume claims with those of the host cluster, which are read
-// from the output of kubectl. `claimClass` is the class that a claim names, and `hostClass` is that class in
-// the host cluster. A claim with an empty class name asks for the default class.
+// from the output of kubectl.
+//
+// `claimClass` is the setting that chooses the storage class of a claim, with its `path` and a `className`.
+// `hostClass` is that class in the host cluster, or null if the class is not found. If the values name no
+// class, `className` is the name of the default class. It is empty if the host cluster has no default class,
+// or several.
 
 /** A volume claim whose disk type does not work with some machine types of the host cluster. */
 interface IncompatibleClaim {
@@ -34,8 +38,10 @@ const n4WorkerNode = {
   name: 'gke-1',
   ready: true,
   schedulable: true,
-  runsControlPlane: true, // It can run the control plane of a virtual cluster.
-  isControlPlane: false, // It is not a control-plane node of the host cluster.
+  // The pods of vCluster may run on this node.
+  runsControlPlane: true,
+  // For the host cluster, this is a worker node.
+  isControlPlane: false,
   taints: [],
   machine: 'n4-standard-4',
 }
@@ -130,8 +136,10 @@ function checkClassesExist(context: RuleContext): readonly RawFinding[] {
   const hasDefaultClass = hostClasses.some(({ isDefault }) => isDefault)
   const findings: RawFinding[] = []
   for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
-    const getsDefaultClass = claimClass.className === '' && hasDefaultClass
-    if (hostClass || getsDefaultClass) continue
+    if (hostClass) continue
+    // Of several default classes, Kubernetes picks one. We cannot tell which, but the claim does get a class.
+    const getsOneOfSeveralDefaults = claimClass.className === '' && hasDefaultClass
+    if (getsOneOfSeveralDefaults) continue
     findings.push(reportUnusableClass(context, claimClass, describeMissingClass(context, claimClass)))
   }
   return findings
@@ -145,7 +153,8 @@ function describeMissingClass(
   if (asksForDefaultClass) {
     return t`The host cluster has no default storage class for ${formatComponentName(claimSettings)}.`
   }
-  // Hyperdisk is the exception, because its storage class usually has the name of the disk type.
+  // Users sometimes give a disk type instead of a class name. `hyperdisk-balanced` does not count as this
+  // mistake, because it is also the usual name of the class for that disk type.
   const isMistakenDiskType =
     isDiskType(className, cluster.platform) && className !== hyperdiskTypeAndClassName
   if (isMistakenDiskType) return t`${className} is a disk type, not a storage class.`
@@ -190,6 +199,7 @@ function reportUnusableClass(
   explanation: string,
 ): RawFinding {
   const advice = formatUseOrCreateClassAdvice(context, claimClass.className)
+  // The field is `{ fix }`, or `{}` if there is no other class.
   const fixField = suggestBetterClass(claimClass, context)
   return { paths: [claimClass.path], message: `${explanation} ${advice}`, ...fixField }
 }

@@ -3,7 +3,7 @@ import { isObject, type Json, type JsonObject, toListOfOneOrMany } from '../../.
 import type { SourceDocument } from '../../../text/values/documents.ts'
 import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
 import { findReleasesInObjects } from '../object-releases.ts'
-import { type ParsedDocument, readDocuments } from '../read-documents.ts'
+import { type ObjectInDocument, type ParsedDocument, readDocuments } from '../read-documents.ts'
 import type { ImportFailure, ImportOptions } from '../result.ts'
 import { mergeVclusterMapsIntoRelease } from '../values-file.ts'
 import { memoizeRecent } from '../../../text/memoize-recent.ts'
@@ -14,15 +14,15 @@ import { chooseRelease } from '../choose-release.ts'
 // A release can come from a Kubernetes object, such as a HelmRelease, or from "plain values". Plain values
 // are maps with vCluster settings that are not inside a Kubernetes object, as in a values file.
 
-/**
- * The maps in the YAML documents of a text, and the first syntax error. The maps are sorted into
- * `kubernetesObjects` and all others, the `plainMaps`.
- */
-type DocumentContents = ReturnType<typeof readDocuments>
-
 /** The content of a YAML text, and the releases in it. */
-export interface ParsedYaml extends DocumentContents {
-  /** Whether all documents are readable and none is a Kubernetes object. */
+export interface ParsedYaml {
+  /** The YAML documents that have no syntax error, each with its parsed value. */
+  readonly parsedDocuments: readonly ParsedDocument[]
+  readonly firstSyntaxFailure: ImportFailure | null
+  readonly kubernetesObjects: readonly ObjectInDocument[]
+  /** The documents that are maps, but not Kubernetes objects. Plain values are looked for in these maps. */
+  readonly plainMaps: readonly ObjectInDocument[]
+  /** Whether no document has a syntax error, and no document is a Kubernetes object. */
   readonly canBeValuesFile: boolean
   /** The releases in Kubernetes objects, and a failure for each object whose values cannot be read. */
   readonly releasesInObjects: readonly (FoundRelease | ImportFailure)[]
@@ -35,9 +35,10 @@ export interface ParsedYaml extends DocumentContents {
   readonly selectedPlainValuesRelease: FoundRelease | null
 }
 
-const readDocumentsCached = memoizeRecent(
-  (documents: readonly SourceDocument[], objectsFromOtherFiles: readonly JsonObject[]) => {
-    const contents = readDocuments(documents)
+/** Parses the text of each YAML document, and finds the releases in the Kubernetes objects. */
+const readContentsAndReleases = memoizeRecent(
+  (unparsedDocuments: readonly SourceDocument[], objectsFromOtherFiles: readonly JsonObject[]) => {
+    const contents = readDocuments(unparsedDocuments)
     return {
       contents,
       releasesInObjects: findReleasesInObjects(contents.kubernetesObjects, objectsFromOtherFiles),
@@ -47,25 +48,30 @@ const readDocumentsCached = memoizeRecent(
 
 /**
  * Finds the releases in a YAML text, and selects the one for vCluster.
- * @param documents the YAML documents into which `text` was split
+ * @param unparsedDocuments the parts into which `text` was split at its `---` lines
  */
 export function parseYamlReleases(
   text: string,
-  documents: readonly SourceDocument[],
+  unparsedDocuments: readonly SourceDocument[],
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ParsedYaml {
-  const { contents, releasesInObjects } = readDocumentsCached(documents, options.objectsFromOtherFiles ?? [])
+  const { contents, releasesInObjects } = readContentsAndReleases(
+    unparsedDocuments,
+    options.objectsFromOtherFiles ?? [],
+  )
   const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstSyntaxFailure === null
   // All plain values of the text together form one release.
   const plainValuesRelease = mergeVclusterMapsIntoRelease(
     text,
-    { documents, plainMaps: contents.plainMaps, canBeValuesFile },
+    { documents: unparsedDocuments, plainMaps: contents.plainMaps, canBeValuesFile },
     knownSettings,
   )
 
+  // Each release has a title, such as `HelmRelease dev`. The user can request a release by its title.
+  const requestedTitle = options.release
   const readableReleases = releasesInObjects.filter((result) => result.ok)
-  const candidates = omitUsedTemplates(readableReleases, { requestedTitle: options.release })
+  const candidates = omitUsedTemplates(readableReleases, requestedTitle)
   if (plainValuesRelease) candidates.push(plainValuesRelease)
   const selectedRelease = candidates.length > 0 ? chooseRelease(candidates, knownSettings, options) : null
   const arePlainValuesSelected = plainValuesRelease !== null && selectedRelease === plainValuesRelease
@@ -81,35 +87,36 @@ export function parseYamlReleases(
 /**
  * Leaves out the templates of vCluster Platform that another release uses.
  *
- * A VirtualClusterTemplate contains values, so it is found as a release of its own. But if another release
- * takes its values from that template, the template is only a part of that other release. It still stays if
- * the user has asked for it by its title.
+ * A VirtualClusterTemplate contains values, so the template is found as a release of its own. But if another
+ * release takes its values from that template, the template is only a part of that other release. A template
+ * that the user has requested is never left out.
  */
 function omitUsedTemplates(
   releases: readonly FoundRelease[],
-  { requestedTitle }: { readonly requestedTitle: ImportOptions['release'] },
+  requestedTitle: string | undefined,
 ): FoundRelease[] {
   const valuesSources = releases.flatMap((release) => release.valuesSourceObjects ?? [])
   const valuesSourceTitles = new Set(valuesSources.map(formatObjectTitle))
-  return releases.filter(({ kind, title }) => {
-    const isUsedTemplate = kind === 'platform' && valuesSourceTitles.has(title)
-    return !isUsedTemplate || title === requestedTitle
+  return releases.filter((release) => {
+    const isFromVclusterPlatform = release.kind === 'platform'
+    const isUsedTemplate = isFromVclusterPlatform && valuesSourceTitles.has(release.title)
+    return !isUsedTemplate || release.title === requestedTitle
   })
 }
 
 /** Returns the title that the release of a template has, such as `VirtualClusterTemplate small`. */
 function formatObjectTitle(object: JsonObject): string {
-  const kind = readNonEmptyText(object, ['kind']) ?? ''
+  const kubernetesKind = readNonEmptyText(object, ['kind']) ?? ''
   const name = readNonEmptyText(object, ['metadata', 'name']) ?? ''
-  return `${kind} ${name}`
+  return `${kubernetesKind} ${name}`
 }
 
 /**
- * Checks whether a text is meant as YAML. A sentence with a colon also parses as a map, so one key must have
- * no spaces.
+ * Checks whether a text is meant as YAML. A sentence such as `Run this command: helm list` also parses as a
+ * map. So at least one key must have no spaces.
  */
-export function looksLikeYaml(documents: readonly ParsedDocument[]): boolean {
-  return documents.some(({ value }) => toListOfOneOrMany(value).some(hasKeyWithoutSpaces))
+export function looksLikeYaml(parsedDocuments: readonly ParsedDocument[]): boolean {
+  return parsedDocuments.some(({ value }) => toListOfOneOrMany(value).some(hasKeyWithoutSpaces))
 }
 
 function hasKeyWithoutSpaces(value: Json): boolean {
