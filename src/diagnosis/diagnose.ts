@@ -6,7 +6,6 @@ import { summariseClusterState } from './cluster-state.ts'
 import { findClustersInOutput } from './evidence/clusters.ts'
 import { removeOtherClusters } from './evidence/object-membership.ts'
 import { addRequestedCluster } from './evidence/owner.ts'
-import { findMissingControlPlane, findStateProblems } from './causes/state-problems.ts'
 import type { Diagnosis, InconclusiveDiagnosis, KnownCauseDiagnosis, SeenSymptom } from './diagnosis.ts'
 import type { DiagnosisReferenceData } from './reference-data.ts'
 import { parsePastedOutput } from './evidence/evidence.ts'
@@ -14,17 +13,12 @@ import { repairOcrErrors } from './evidence/failure-patterns.ts'
 import { findDeploymentMode } from './evidence/deployment-mode.ts'
 import { findUnexplainedFailures } from './causes/failures.ts'
 import { describeSymptom, explainProblem } from './explain-problem.ts'
-import {
-  findProblems,
-  type ObservedProblem,
-  createProblemAtLine,
-  type OutputWithClusters,
-} from './causes/problems.ts'
+import { type ObservedProblem, createProblemAtLine, type OutputWithClusters } from './causes/problems.ts'
 import type { DiagnosisInput } from './input.ts'
 import { findSymptomMatches } from './causes/symptom-matches.ts'
-import { describeUnknownFailure, type UnknownFailure, readUnknownFailure } from './unknown-failure.ts'
+import { describeUnknownFailure, readUnknownFailure } from './unknown-failure.ts'
 import { diagnoseWithoutFailure } from './health.ts'
-import { isRankedBefore } from './symptoms/precedence-groups.ts'
+import { chooseMainProblem, rankProblems } from './rank-problems.ts'
 import { isMerelyResultOfFault, explainPolicyTimeouts } from './notes.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 
@@ -35,13 +29,6 @@ import type { SymptomMatch } from './causes/match-collector.ts'
 // - A symptom is an error message or state that we know.
 // - A problem is a symptom of one object.
 // - An unknown failure is a line that reports a fault, but matches no symptom.
-//
-// A text often shows several problems. Each symptom has a rank (`rankedAs`), and the problem with the
-// earliest rank is taken for the cause of the others. The ranks follow the start of a virtual cluster:
-// 1. Failures up to the moment when the control plane checks its settings, such as a pod without a node.
-// 2. From the rank `store-or-dependency-failure` on: later failures of the control plane.
-// 3. From the rank `feature-failure` on: failures in a virtual cluster that runs, and vague messages.
-// 4. The rank `harmless`: messages that need no action.
 
 /** A log of this length is read within seconds. */
 const maxCharacters = 20 * 1024 * 1024
@@ -68,16 +55,15 @@ export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisRef
   return { ...diagnosis, state: [...diagnosis.state, ...explainPolicyTimeouts(input)] }
 }
 
-/**
- * Parses the pasted text. If the user has named a virtual cluster, the objects of all other virtual clusters
- * are removed.
- */
+/** Parses the pasted text, and finds out which virtual clusters it is about. */
 function parseOutputWithClusters(input: DiagnosisInput): OutputWithClusters {
   let evidence = parsePastedOutput(splitLinesWithoutPasteMarks(input.text))
   const clustersNamedInText = findClustersInOutput(evidence)
-  let knownClusters = clustersNamedInText
+  // The user may say which virtual cluster they ask about. The text need not name that cluster.
   const { name, namespace } = input.release ?? {}
   const requestedCluster = name === undefined ? null : { name, namespace }
+  // The known clusters combine both sources. An object in the text may belong to any of them.
+  let knownClusters = clustersNamedInText
   if (requestedCluster) {
     knownClusters = addRequestedCluster(clustersNamedInText, requestedCluster, evidence)
     evidence = removeOtherClusters(evidence, knownClusters, requestedCluster)
@@ -88,7 +74,7 @@ function parseOutputWithClusters(input: DiagnosisInput): OutputWithClusters {
 
 /**
  * Explains the first of these that exists:
- * 1. The most important problem.
+ * 1. The main problem, which is the likely root cause.
  * 2. The unknown failure.
  * 3. The symptom that the user has chosen from the list.
  * 4. What the text shows without any failure.
@@ -99,10 +85,10 @@ function explainMainFault(parsedInput: ParsedDiagnosisInput): Diagnosis {
   const failureLines = findUnexplainedFailures(outputWithClusters.evidence, symptomMatches)
   const unknownFailure = readUnknownFailure(failureLines.mostRelevantLineIndex, parsedInput)
   const problems = rankProblems(symptomMatches, unknownFailure, outputWithClusters)
-  const [mainProblem] = problems
-  if (mainProblem && !isOutweighedByFatalLine(mainProblem, failureLines.lastFatalLineIndex)) {
-    return diagnoseProblem(mainProblem, problems, parsedInput)
-  }
+  // There is no main problem if an unknown fatal error is the more likely root cause.
+  const mainProblem = chooseMainProblem(problems, failureLines.lastFatalLineIndex)
+
+  if (mainProblem) return diagnoseProblem(mainProblem, problems, parsedInput)
   if (unknownFailure) {
     return describeUnknownFailure(unknownFailure, describeSymptoms(problems, outputWithClusters), parsedInput)
   }
@@ -129,70 +115,6 @@ function findSymptomsWithOcrRepair(
   return [...matches, ...matchesAfterRepair.filter(({ symptom }) => !seenSymptoms.has(symptom))]
 }
 
-/** Lists all problems in the pasted text, the most likely root cause first. */
-function rankProblems(
-  symptomMatches: readonly SymptomMatch[],
-  unknownFailure: UnknownFailure | null,
-  outputWithClusters: OutputWithClusters,
-): readonly ObservedProblem[] {
-  const stateProblems = [...findStateProblems(symptomMatches, outputWithClusters)]
-  const missingPodProblem = findMissingControlPlane(outputWithClusters)
-  if (missingPodProblem && !mayExplainMissingPod(unknownFailure, missingPodProblem, outputWithClusters)) {
-    stateProblems.push(missingPodProblem)
-  }
-  const problems = findProblems(symptomMatches, stateProblems, outputWithClusters)
-  return prependRejectedConfig(problems, unknownFailure, outputWithClusters)
-}
-
-/**
- * Checks whether an unknown error message may be the reason why the control plane has no pod. That message is
- * then reported instead.
- */
-function mayExplainMissingPod(
-  unknownFailure: UnknownFailure | null,
-  missingPodProblem: ObservedProblem,
-  { evidence }: OutputWithClusters,
-): boolean {
-  if (unknownFailure === null) return false
-  // The line that shows that the pod is missing cannot also be the reason for it.
-  if (unknownFailure.lineIndex === missingPodProblem.lineIndex) return false
-  // The table row of an object shows only a state. An event or a line outside a table is a message.
-  const rowObject = evidence.rowObjectsByLine.get(unknownFailure.lineIndex)
-  return rowObject === undefined || rowObject.kind === 'event'
-}
-
-/**
- * Makes the unknown failure the first problem if it says that the control plane has rejected its settings. A
- * problem that occurs even earlier in the start, such as a pod without a node, stays first.
- */
-function prependRejectedConfig(
-  problems: readonly ObservedProblem[],
-  unknownFailure: UnknownFailure | null,
-  outputWithClusters: OutputWithClusters,
-): readonly ObservedProblem[] {
-  // `start-check` means that the message comes from the check of the settings at startup.
-  const isConfigRejected = unknownFailure?.vclusterMessage?.origin === 'start-check'
-  if (!isConfigRejected) return problems
-  const [firstProblem] = problems
-  if (firstProblem && occursNoLaterThanSettingsCheck(firstProblem)) return problems
-  return [createProblemAtLine('config-refused', unknownFailure.lineIndex, outputWithClusters), ...problems]
-}
-
-/** The control plane checks its settings just before it connects to its backing store. */
-function occursNoLaterThanSettingsCheck({ symptom }: ObservedProblem): boolean {
-  return isRankedBefore(symptom.rankedAs, 'store-or-dependency-failure')
-}
-
-/**
- * Checks whether an unknown fatal error matters more than a problem. That is the case if the problem lets the
- * virtual cluster run, and the fatal error comes later in the text.
- */
-function isOutweighedByFatalLine(problem: ObservedProblem, fatalLineIndex: number | null): boolean {
-  const keepsClusterFromRunning = isRankedBefore(problem.symptom.rankedAs, 'feature-failure')
-  if (keepsClusterFromRunning) return false
-  return fatalLineIndex !== null && fatalLineIndex > problem.lastLineIndex
-}
-
 /**
  * Some faults have no error message. This reports such a fault if the user chose it from the list of symptoms
  * before pasting the text.
@@ -206,8 +128,8 @@ function diagnoseSymptomChoice(parsedInput: ParsedDiagnosisInput): Diagnosis | n
 }
 
 /**
- * Explains the main problem. The result is inconclusive if its cause is not proven, or the problem only
- * follows from another fault.
+ * Explains the main problem, and lists the other symptoms. The diagnosis has the kind `cause` if the text
+ * proves the cause, and otherwise the kind `unknown`.
  */
 function diagnoseProblem(
   mainProblem: ObservedProblem,
@@ -222,16 +144,19 @@ function diagnoseProblem(
     ...parsedInput,
     outputWithClusters: { ...outputWithClusters, deploymentMode },
   })
+  // `recognizedMessage` describes the main problem's symptom. `conflict` is a warning for the case that the
+  // user asks about another virtual cluster than the text shows.
   const { recognizedMessage, conflict } = explanation
   const mainSymptomId = recognizedMessage.symptom
   const otherSymptoms = describeSymptoms(allProblems, outputWithClusters).filter(
     ({ symptom: symptomId }) => symptomId !== mainSymptomId,
   )
   const commonFields = { state: summariseClusterState(outputWithClusters), also: otherSymptoms, conflict }
-  const isInconclusive = explanation.isCauseUnknown || isMerelyResultOfFault(mainProblem.symptom)
-  if (!isInconclusive) return { kind: 'cause', recognizedMessage, ...commonFields }
-  // The kind `unknown` means that the cause is unknown. The symptom is known here, so the fields for a text
-  // without a known symptom stay empty: `message`, `setting`, `reason` and `choices`.
+  const isCauseProven = !explanation.isCauseUnknown && !isMerelyResultOfFault(mainProblem.symptom)
+  if (isCauseProven) return { kind: 'cause', recognizedMessage, ...commonFields }
+
+  // For example, a crash loop is a known symptom, but only the log shows its cause. So `next` has the command
+  // that the user should run. The empty fields are only for a text without any known symptom.
   return {
     kind: 'unknown',
     recognizedMessage,

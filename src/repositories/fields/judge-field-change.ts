@@ -18,51 +18,53 @@ import {
 // - `policy` decides about removals and rollbacks.
 // - `unchecked` is a field that we do not understand.
 //
-// The two "sides" are the repository before and after the change. On each side, the installer consists of
-// several objects, such as a HelmRelease and its HelmRepository. An object has the same `pairingKey` on both
-// sides.
-//
-// A field has a list of occurrences on each side. The list is empty if the field is not set. It has several
-// entries if the field is set in several items of a YAML list.
+// An installer consists of several objects, such as a HelmRelease and its HelmRepository. An object has the
+// same `pairingKey` before and after the change.
 
 /** Returns the consequence of a changed field, or null if the change needs no mention. */
 export function judgeFieldChange(
   pair: InstallerFieldPair,
   { before, after }: InstallerComparison,
 ): Verdict | null {
-  const roles = new Set([...pair.oldOccurrences, ...pair.newOccurrences].map(({ role }) => role))
+  // A field has no occurrence where it is not set, and several if it is set in several items of a YAML list.
+  // `field` is any one of the occurrences, and tells where the field is.
+  const { field, oldOccurrences, newOccurrences } = pair
+  const roles = new Set([...oldOccurrences, ...newOccurrences].map(({ role }) => role))
   if (roles.has('unchecked'))
     return createUnknownVerdict(t`This field is not checked, so the effect is unknown.`)
 
-  const bothInstallers = [before.definition, after.definition]
-  // The field may name another object, as `sourceRef` names a HelmRepository. If both sides have that object,
-  // its content is compared elsewhere, and its name does not matter.
-  if (bothInstallers.every((installer) => hasObjectNamedByField(installer, pair.field))) return null
+  // For example, `sourceRef` names another HelmRepository. The name does not matter, because the contents of
+  // the two HelmRepositories are compared elsewhere.
+  const isOnlyNewReference =
+    isResolvedReference(field, before.definition) && isResolvedReference(field, after.definition)
+  if (isOnlyNewReference) return null
 
-  const isContainingObjectOnBothSides = bothInstallers.every(({ objects }) =>
-    objects.some(({ pairingKey }) => pairingKey === pair.field.object.pairingKey),
-  )
-  if (roles.has('host')) {
-    return isContainingObjectOnBothSides
-      ? createEffectVerdict('host-changed')
-      : createUnknownVerdict(t`This may select another host cluster.`)
+  const isWholeObjectAddedOrRemoved =
+    !hasObject(before.definition, field.object) || !hasObject(after.definition, field.object)
+  if (isWholeObjectAddedOrRemoved) {
+    // Another check reports the object itself.
+    return roles.has('host') ? createUnknownVerdict(t`This may select another host cluster.`) : null
   }
-  // The field was added or removed together with its object. Another check reports such objects.
-  if (!isContainingObjectOnBothSides) return null
 
   const { tool } = after.definition
+  if (roles.has('host')) return createEffectVerdict('host-changed')
   if (roles.has('origin')) return judgeOriginChange(pair, tool)
   if (roles.has('version')) return judgeVersionChange(after)
   return judgePolicyChange(pair, tool)
 }
 
-function hasObjectNamedByField({ objects }: InstallerDefinition, field: InstallerField): boolean {
-  // `referringField` is the field that names an object. Its `key` is the pairing key of the object that
-  // contains the field, and its `field` is the dotted path.
-  return objects.some(
-    ({ referringField }) =>
-      referringField?.key === field.object.pairingKey && referringField.field === field.dottedPath,
-  )
+/** Checks whether a field refers to one of the installer's objects. */
+function isResolvedReference(field: InstallerField, { objects }: InstallerDefinition): boolean {
+  // An object that is referred to records where the reference is.
+  return objects.some(({ referringField }) => {
+    if (!referringField) return false
+    const { key: pairingKey, field: dottedPath } = referringField
+    return pairingKey === field.object.pairingKey && dottedPath === field.dottedPath
+  })
+}
+
+function hasObject({ objects }: InstallerDefinition, { pairingKey }: InstallerField['object']): boolean {
+  return objects.some((object) => object.pairingKey === pairingKey)
 }
 
 function judgeOriginChange(
@@ -84,11 +86,12 @@ function readFirstText(occurrences: readonly InstallerField[]): string {
 
 /** Returns a verdict only if the version was removed. Other changes of the version are compared elsewhere. */
 function judgeVersionChange({ version, definition }: InstallerComparison['after']): Verdict | null {
+  // If no field sets the version, Flux assumes the range `*`.
   const allowsAnyVersion = version === null || version === '*'
-  // An explicit `version: "*"` also allows any version, but is a change and not a removal.
-  const isVersionRemoved =
-    allowsAnyVersion && !listInstallerFields(definition).some(({ role }) => role === 'version')
-  if (!isVersionRemoved) return null
+  if (!allowsAnyVersion) return null
+  // A user who writes `version: "*"` has changed the version, and not removed it.
+  const hasVersionField = listInstallerFields(definition).some(({ role }) => role === 'version')
+  if (hasVersionField) return null
   return createUnknownVerdict(t`Without a version, ${definition.tool} may install any later one.`)
 }
 

@@ -48,8 +48,8 @@ import {
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
 // has its own React component, unlike the questions that are entries of a step's form.
 //
-// A declaration joins two halves. Its `behaviour` reads and writes the answer, and is mostly imported. The
-// other properties say where and how the question is shown:
+// The `behaviour` of a question reads and writes the answer. Most behaviours are imported, under names such
+// as `presetQuestion`. This file adds where and how each question is shown:
 // - `paths` lists the settings that hold the answer. It is empty if no particular settings do.
 // - `dependsOnPaths` lists other settings that are read when an answer is applied.
 // - `describe` puts the current answer into words.
@@ -73,196 +73,21 @@ const componentPaths = [podComponentPaths.controlPlane, backingStorePath, 'contr
 const hasHostCluster: ConfigCondition = (config) => resolveDeploymentMode(config) === null
 const lacksHostCluster: ConfigCondition = (config, view) => !hasHostCluster(config, view)
 
-/**
- * Takes the place of `hostPlatformQuestion`, under the same title, while Standalone or Docker is selected.
- * The empty answer leads back to a host cluster.
- */
-const deploymentModeQuestion = defineQuestion({
-  behaviour: {
-    id: 'mode',
-    read: ({ config }) => resolveDeploymentMode(config) ?? '',
-    // Every question must have `applyAnswer`. But when the user picks an answer, the wizard prefers
-    // `applyCombinedAnswer`, which may answer other questions too. Here it also selects a starting point.
-    applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
-    applyCombinedAnswer: switchDeploymentMode,
-  },
-  step: 'start',
-  title: 'Platform',
-  paths: [],
-  when: [lacksHostCluster],
-  answers: () => [
-    { value: '', title: t`Host cluster` },
-    { value: 'docker', title: 'Docker' },
-    { value: 'standalone', title: 'Standalone' },
-  ],
-})
-
-const startingPointQuestion = defineQuestion({
-  behaviour: presetQuestion,
-  step: 'start',
-  title: 'Starting point',
-  summary: { isStartingPointQuestion: true },
-  paths: [],
-  dependsOnPaths: [...componentPaths, 'privateNodes'],
-  answers: listStartingPointAnswers,
-  describeForStepList: (state) =>
-    findAnswerTitle(allPresets, readSelectedPresetAnswer(state)) || t`Your own values`,
-})
-
-const hostPlatformQuestion = defineQuestion({
-  // Choosing a platform also leaves Standalone or Docker, which `switchPlatform` does in one go.
-  behaviour: { ...platformQuestion, applyCombinedAnswer: switchPlatform },
-  step: 'start',
-  title: 'Platform',
-  paths: [],
-  dependsOnPaths: componentPaths,
-  when: [hasHostCluster],
-  answers: (state) => listAvailableAnswers(platforms, state),
-  describe: ({ config }) => findAnswerTitle(platforms, config.cluster.platform) || t`not specified`,
-  // Standalone and Docker have no platform. An empty text adds nothing to the list of steps.
-  describeForStepList: ({ config, view }) =>
-    hasHostCluster(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
-})
-
-/** What differs between the on/off options of a starting point (preset), by option ID. */
-const displayByPresetOption = {
-  offline: { paths: [defaultImageRegistryPath], answers: listOnOffAnswers },
-  rootless: {
-    paths: [`${podComponentPaths.controlPlane}.security`, `${podComponentPaths.etcd}.security`],
-    dependsOnPaths: componentPaths,
-    answers: listOnOffAnswers,
-  },
-  // This option is not offered. It exists so that links and drafts from earlier releases of the wizard still
-  // open.
-  untrusted: { paths: [], answers: () => [] },
+/** Converts rows to translated answers, without those that need a newer chart. */
+function listAvailableAnswers(
+  rows: readonly AnswerRow[],
+  { config }: ConfigWithView,
+): readonly AnswerOption[] {
+  return rows
+    .filter(({ minChartMinor }) => minChartMinor === undefined || isMinorAtLeast(config.chart, minChartMinor))
+    .map(({ id, title }) => ({ value: id, title: translate(title) }))
 }
 
-const presetOptionQuestions = availablePresetOptions.map(({ id, title }) =>
-  defineQuestion({
-    behaviour: buildOptionQuestion(`option.${id}`),
-    step: 'start',
-    title,
-    ...displayByPresetOption[id],
-  }),
-)
-
-// The distribution and the chart version depend on each other. So the next two questions delegate: each
-// converts its answer, and lets `chartAndDistroQuestion` write both. For example, the answer `k3s` is passed
-// on as `k3s@0.32`.
-
-const kubernetesDistroQuestion = defineQuestion({
-  behaviour: buildDelegatingQuestion({
-    id: 'distro',
-    read: ({ config }) => readDistroId(config.overrides),
-    targetQuestion: chartAndDistroQuestion,
-    toTargetAnswer: toDistroVersionAnswer,
-  }),
-  step: 'distro',
-  title: 'Distribution',
-  paths: distributionQuestion.paths,
-  dependsOnPaths: componentPaths,
-  answers: (state) => listAvailableAnswers(distros, state),
-  describeForStepList: describeDistroAndVersion,
-})
-
-const chartVersionQuestion = defineQuestion({
-  behaviour: buildDelegatingQuestion({
-    id: 'chart',
-    read: ({ config }) => config.chart,
-    targetQuestion: chartAndDistroQuestion,
-    toTargetAnswer: toChartVersionAnswer,
-  }),
-  step: 'distro',
-  title: 'vCluster version',
-  paths: [],
-  dependsOnPaths: componentPaths,
-  answers: listChartVersionAnswers,
-  describe: ({ config }) => formatChartTitle(config.chart),
-  describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
-})
-
-const storeTableQuestion = defineQuestion({
-  behaviour: backingStoreQuestion,
-  step: 'backing-store',
-  title: 'Backing store',
-  paths: backingStores.map(({ enabledPath }) => enabledPath),
-  dependsOnPaths: [podComponentPaths.controlPlane, backingStorePath],
-  answers: (state) => listAvailableAnswers(backingStores, state),
-  describe: describeBackingStore,
-  describeForStepList: describeBackingStore,
-})
-
-const toleratedFailuresQuestion = defineQuestion({
-  behaviour: buildDelegatingQuestion({
-    id: 'failures',
-    read: readIntendedToleranceAnswer,
-    targetQuestion: nodeFailuresQuestion,
-    // The user sees the three answers below as cards. The target question also remembers whether SQLite was
-    // the store, so it has a second answer for the card `none`.
-    toTargetAnswer: convertCardToFailuresAnswer,
-  }),
-  step: 'high-availability',
-  title: 'Nodes that may fail',
-  // The summary has a row for this step, with a note such as `Control plane × 3, etcd × 3`. So the summary
-  // need not list the replicas and volumes again as single settings.
-  summary: {
-    listEditsShownInStepRow: listSummarisedReplicasAndVolumes,
-    formatStepNote: describeReplicaCounts,
-  },
-  paths: [getReplicasPath('controlPlane'), getReplicasPath('etcd'), getReplicasPath('coredns')],
-  dependsOnPaths: [...componentPaths, 'controlPlane.advanced.podDisruptionBudget'],
-  when: [hasHostCluster],
-  answers: () => [
-    { value: 'none', title: t`Stops if a node fails` },
-    { value: 'one', title: t`One node may fail` },
-    { value: 'two', title: t`Two nodes may fail` },
-  ],
-  describe: describeAvailability,
-  describeForStepList: describeAvailability,
-})
-
-const sharedNodesQuestion = defineQuestion({
-  behaviour: hardeningQuestion,
-  step: 'isolation',
-  title: 'Harden shared nodes',
-  paths: [],
-  dependsOnPaths: [
-    'sync.fromHost.nodes',
-    'networking.advanced.proxyKubelets',
-    'policies.resourceQuota',
-    'policies.podSecurityStandard',
-  ],
-  when: [syncsWorkloadsToHost],
-  answers: listOnOffAnswers,
-})
-
-/**
- * The main questions, in an order in which they can be answered. Their React components refer to them by ID.
- */
-export const mainQuestions: readonly DisplayedQuestion[] = [
-  deploymentModeQuestion,
-  startingPointQuestion,
-  hostPlatformQuestion,
-  ...presetOptionQuestions,
-  kubernetesDistroQuestion,
-  chartVersionQuestion,
-  storeTableQuestion,
-  toleratedFailuresQuestion,
-  sharedNodesQuestion,
-]
-
-const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effectiveValues }) =>
-  findAccessMethod(effectiveValues)?.id === 'load-balancer' && canChooseLoadBalancerScheme(cluster.platform)
-
-/**
- * Asks whether the load balancer is public or internal. It is not in `mainQuestions`, because it can be
- * answered only after the access method.
- */
-export const loadBalancerSchemeQuestion = defineEntryQuestion({
-  step: 'access',
-  entry: { ...loadBalancerSchemeEntry, title: 'Load balancer', summary: { isAlwaysListed: true } },
-  outerConditions: [usesKnownCloudLoadBalancer],
-})
+/** Returns the translated title of an answer, or an empty text if no row has it. */
+function findAnswerTitle(rows: readonly AnswerRow[], answer: string | null): string {
+  const row = rows.find(({ id }) => id === answer)
+  return row ? translate(row.title) : ''
+}
 
 /**
  * Lists the starting points of the current deployment mode, followed by "Your own values" if there are such
@@ -285,18 +110,180 @@ function listChartVersionAnswers({ config }: ConfigWithView): readonly AnswerOpt
     .map((minor) => ({ value: minor, title: minor }))
 }
 
-/** Converts rows to translated answers, without those that need a newer chart. */
-function listAvailableAnswers(
-  rows: readonly AnswerRow[],
-  { config }: ConfigWithView,
-): readonly AnswerOption[] {
-  return rows
-    .filter(({ minChartMinor }) => minChartMinor === undefined || isMinorAtLeast(config.chart, minChartMinor))
-    .map(({ id, title }) => ({ value: id, title: translate(title) }))
+/** What differs between the on/off options of a starting point (preset), by option ID. */
+const displayByPresetOption = {
+  offline: { paths: [defaultImageRegistryPath], answers: listOnOffAnswers },
+  rootless: {
+    paths: [`${podComponentPaths.controlPlane}.security`, `${podComponentPaths.etcd}.security`],
+    dependsOnPaths: componentPaths,
+    answers: listOnOffAnswers,
+  },
+  // This option is not offered. It exists so that links and drafts from earlier releases of the wizard still
+  // open.
+  untrusted: { paths: [], answers: () => [] },
 }
 
-/** Returns the translated title of an answer, or an empty text if no row has it. */
-function findAnswerTitle(rows: readonly AnswerRow[], answer: string | null): string {
-  const row = rows.find(({ id }) => id === answer)
-  return row ? translate(row.title) : ''
-}
+/**
+ * The main questions, in an order in which they can be answered. Their React components refer to them by ID.
+ */
+export const mainQuestions: readonly DisplayedQuestion[] = [
+  // While Standalone or Docker is selected, this question is shown instead of the list of platforms. The
+  // empty answer leads back to a host cluster.
+  defineQuestion({
+    behaviour: {
+      id: 'mode',
+      read: ({ config }) => resolveDeploymentMode(config) ?? '',
+      // Switching the mode also answers the questions about the starting point and the platform. The wizard
+      // calls `applyCombinedAnswer` for such an answer. `applyAnswer` does the same, and is only here because
+      // every behaviour must have it.
+      applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
+      applyCombinedAnswer: switchDeploymentMode,
+    },
+    step: 'start',
+    title: 'Platform',
+    paths: [],
+    when: [lacksHostCluster],
+    answers: () => [
+      { value: '', title: t`Host cluster` },
+      { value: 'docker', title: 'Docker' },
+      { value: 'standalone', title: 'Standalone' },
+    ],
+  }),
+
+  defineQuestion({
+    behaviour: presetQuestion,
+    step: 'start',
+    title: 'Starting point',
+    summary: { isStartingPointQuestion: true },
+    paths: [],
+    dependsOnPaths: [...componentPaths, 'privateNodes'],
+    answers: listStartingPointAnswers,
+    describeForStepList: (state) =>
+      findAnswerTitle(allPresets, readSelectedPresetAnswer(state)) || t`Your own values`,
+  }),
+
+  defineQuestion({
+    // Choosing a platform also leaves Standalone or Docker, which `switchPlatform` does in one go.
+    behaviour: { ...platformQuestion, applyCombinedAnswer: switchPlatform },
+    step: 'start',
+    title: 'Platform',
+    paths: [],
+    dependsOnPaths: componentPaths,
+    when: [hasHostCluster],
+    answers: (state) => listAvailableAnswers(platforms, state),
+    describe: ({ config }) => findAnswerTitle(platforms, config.cluster.platform) || t`not specified`,
+    // Standalone and Docker have no platform. An empty text adds nothing to the list of steps.
+    describeForStepList: ({ config, view }) =>
+      hasHostCluster(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
+  }),
+
+  ...availablePresetOptions.map(({ id, title }) =>
+    defineQuestion({
+      behaviour: buildOptionQuestion(`option.${id}`),
+      step: 'start',
+      title,
+      ...displayByPresetOption[id],
+    }),
+  ),
+
+  // The distribution and the chart version depend on each other. So the next two questions delegate: each
+  // converts its answer, and lets `chartAndDistroQuestion` write both. For example, the answer `k3s` is
+  // passed on as `k3s@0.32`.
+  defineQuestion({
+    behaviour: buildDelegatingQuestion({
+      id: 'distro',
+      read: ({ config }) => readDistroId(config.overrides),
+      targetQuestion: chartAndDistroQuestion,
+      toTargetAnswer: toDistroVersionAnswer,
+    }),
+    step: 'distro',
+    title: 'Distribution',
+    paths: distributionQuestion.paths,
+    dependsOnPaths: componentPaths,
+    answers: (state) => listAvailableAnswers(distros, state),
+    describeForStepList: describeDistroAndVersion,
+  }),
+  defineQuestion({
+    behaviour: buildDelegatingQuestion({
+      id: 'chart',
+      read: ({ config }) => config.chart,
+      targetQuestion: chartAndDistroQuestion,
+      toTargetAnswer: toChartVersionAnswer,
+    }),
+    step: 'distro',
+    title: 'vCluster version',
+    paths: [],
+    dependsOnPaths: componentPaths,
+    answers: listChartVersionAnswers,
+    describe: ({ config }) => formatChartTitle(config.chart),
+    describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
+  }),
+
+  defineQuestion({
+    behaviour: backingStoreQuestion,
+    step: 'backing-store',
+    title: 'Backing store',
+    paths: backingStores.map(({ enabledPath }) => enabledPath),
+    dependsOnPaths: [podComponentPaths.controlPlane, backingStorePath],
+    answers: (state) => listAvailableAnswers(backingStores, state),
+    describe: describeBackingStore,
+    describeForStepList: describeBackingStore,
+  }),
+
+  defineQuestion({
+    behaviour: buildDelegatingQuestion({
+      id: 'failures',
+      read: readIntendedToleranceAnswer,
+      targetQuestion: nodeFailuresQuestion,
+      // The answers are passed on unchanged, except that `none` may become "none, with SQLite". That lets a
+      // user who tries high availability and then goes back get SQLite again.
+      toTargetAnswer: convertCardToFailuresAnswer,
+    }),
+    step: 'high-availability',
+    title: 'Nodes that may fail',
+    // The summary has a row for this step, with a note such as `Control plane × 3, etcd × 3`. So the summary
+    // need not list the replicas and volumes again as single settings.
+    summary: {
+      listEditsShownInStepRow: listSummarisedReplicasAndVolumes,
+      formatStepNote: describeReplicaCounts,
+    },
+    paths: [getReplicasPath('controlPlane'), getReplicasPath('etcd'), getReplicasPath('coredns')],
+    dependsOnPaths: [...componentPaths, 'controlPlane.advanced.podDisruptionBudget'],
+    when: [hasHostCluster],
+    answers: () => [
+      { value: 'none', title: t`Stops if a node fails` },
+      { value: 'one', title: t`One node may fail` },
+      { value: 'two', title: t`Two nodes may fail` },
+    ],
+    describe: describeAvailability,
+    describeForStepList: describeAvailability,
+  }),
+
+  defineQuestion({
+    behaviour: hardeningQuestion,
+    step: 'isolation',
+    title: 'Harden shared nodes',
+    paths: [],
+    dependsOnPaths: [
+      'sync.fromHost.nodes',
+      'networking.advanced.proxyKubelets',
+      'policies.resourceQuota',
+      'policies.podSecurityStandard',
+    ],
+    when: [syncsWorkloadsToHost],
+    answers: listOnOffAnswers,
+  }),
+]
+
+const usesKnownCloudLoadBalancer: ConfigCondition = ({ cluster }, { effectiveValues }) =>
+  findAccessMethod(effectiveValues)?.id === 'load-balancer' && canChooseLoadBalancerScheme(cluster.platform)
+
+/**
+ * Asks whether the load balancer is public or internal. It is not in `mainQuestions`, because it can be
+ * answered only after the access method.
+ */
+export const loadBalancerSchemeQuestion = defineEntryQuestion({
+  step: 'access',
+  entry: { ...loadBalancerSchemeEntry, title: 'Load balancer', summary: { isAlwaysListed: true } },
+  outerConditions: [usesKnownCloudLoadBalancer],
+})

@@ -14,16 +14,17 @@ import { type HostCheck, buildClusterObjectCheck } from './check.ts'
 import { detectEbsDriver, type StatedAndReadHostFacts } from './fitting-class.ts'
 
 // Builds the checks that the host cluster has the storage classes and CSI drivers for the rendered volume
-// claims.
+// claims. The wizard answers a check itself if the host facts have what it asks for. Otherwise, the user has
+// to run the check's command.
 
 /** A claim without a class name gets the default class. */
 const unsetClassName = ''
 
 /**
- * The name of a CSI driver. EKS has two: the driver of the EBS add-on, and the driver of Auto Mode. Null
- * means that the EKS cluster may use either of them.
+ * The name of the CSI driver for disks on EKS: the driver of the EBS add-on, or the driver of Auto Mode. Null
+ * means that the host cluster may use either of them.
  */
-type DiskDriver = string | null
+type EbsDriver = string | null
 
 /** Lists the checks for the storage classes of the claims among `objects`, and on EKS for the disk driver. */
 export function listStorageChecks(
@@ -32,22 +33,21 @@ export function listStorageChecks(
 ): readonly HostCheck[] {
   const classNames = listClaimedClassNames(objects)
   if (classNames.length === 0) return []
+
+  // If the user has to run the checks, spare them the classes that we know from the platform.
+  const doHostFactsListClasses = Boolean(hostFacts?.storageClasses)
+  const classNamesToCheck = doHostFactsListClasses
+    ? classNames
+    : classNames.filter((className) => !isClassKnownFromPlatform(className, cluster))
+
   const { platform } = cluster
-  const isEks = platform === 'eks'
-  // A check may offer the manifest of a missing class, which names a driver. We have such manifests only for
-  // gp3 on EKS, and for Google's Hyperdisk on GKE or OpenShift. On other platforms, the driver is not used.
-  const driver: DiskDriver = isEks ? detectEbsDriver(hostFacts, classNames) : cloudDiskDrivers.google
-  const checks = isEks ? [buildEbsDriverCheck(driver)] : []
-  // If the host facts list the classes, a check is no work for the user, so every class gets one.
-  const canCheckAutomatically = Boolean(hostFacts?.storageClasses)
-  for (const className of classNames) {
-    if (!canCheckAutomatically && isClassKnownFromPlatform(className, cluster)) continue
-    const isDefaultClass = className === unsetClassName
-    checks.push(
-      isDefaultClass ? buildDefaultClassCheck(platform) : buildStorageClassCheck(className, platform, driver),
-    )
-  }
-  return checks
+  const ebsDriver = detectEbsDriver(hostFacts, classNames)
+  const classChecks = classNamesToCheck.map((className) =>
+    className === unsetClassName
+      ? buildDefaultClassCheck(platform)
+      : buildNamedClassCheck(className, platform, ebsDriver),
+  )
+  return platform === 'eks' ? [buildEbsDriverCheck(ebsDriver), ...classChecks] : classChecks
 }
 
 function listClaimedClassNames(objects: readonly JsonObject[]): readonly string[] {
@@ -73,7 +73,7 @@ function isClassKnownFromPlatform(
   return isBuiltInStorageClass(className, platform, kubeVersion)
 }
 
-function buildEbsDriverCheck(driver: DiskDriver): HostCheck {
+function buildEbsDriverCheck(driver: EbsDriver): HostCheck {
   const ruleId = 'storageclass-eks-driver'
   if (driver === cloudDiskDrivers.ebsAutoMode)
     return { ...buildClusterObjectCheck('CSIDriver', driver), ruleId }
@@ -125,6 +125,7 @@ function buildDefaultClassCheck(platform: Platform | null): HostCheck {
   return {
     id: 'storageclass',
     requiredObject: { kind: 'StorageClass', namespace: null, name: unsetClassName },
+    // OpenShift comes with a default class in a cloud, but not if it is installed on bare metal.
     title:
       platform === 'openshift'
         ? t`On bare metal, a default storage class was added`
@@ -135,30 +136,32 @@ function buildDefaultClassCheck(platform: Platform | null): HostCheck {
 }
 
 /**
- * Builds the check that a class exists. If its name identifies the disk type, the help has a manifest for it.
+ * Builds the check that a class exists. For two disk types, the check also offers a manifest that creates the
+ * class: Google's Hyperdisk, and gp3 on EKS.
  */
-function buildStorageClassCheck(className: string, platform: Platform | null, driver: DiskDriver): HostCheck {
+function buildNamedClassCheck(className: string, platform: Platform | null, ebsDriver: EbsDriver): HostCheck {
   const check = { ...buildClusterObjectCheck('StorageClass', className), ruleId: 'storageclass-not-builtin' }
   const diskType = guessDiskType(className, platform)
-  // Google's Hyperdisk class has the same name as its disk type.
-  if (diskType !== 'gp3' && diskType !== hyperdiskTypeAndClassName) return check
-  const buildManifestHelp = (provisionerYaml: string) =>
-    ({
-      label: t`Copy its manifest`,
-      kind: 'manifest',
-      text: formatClassManifest(className, diskType, provisionerYaml),
-    }) as const
-  if (driver !== null) return { ...check, help: buildManifestHelp(driver) }
+  if (diskType === hyperdiskTypeAndClassName) {
+    return { ...check, help: buildManifestHelp(className, diskType, cloudDiskDrivers.google) }
+  }
+  if (diskType !== 'gp3') return check
+  if (ebsDriver !== null) return { ...check, help: buildManifestHelp(className, diskType, ebsDriver) }
 
   // Either EBS driver is possible. The manifest uses the add-on, and names the other driver in a YAML
   // comment. A second manifest is for Auto Mode.
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
-  const addOnHelp = buildManifestHelp(`${ebsAddOn} # Auto Mode: ${ebsAutoMode}`)
+  const addOnHelp = buildManifestHelp(className, diskType, `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`)
   const autoModeHelp = {
     label: t`Copy it for Auto Mode`,
     text: formatClassManifest(className, diskType, ebsAutoMode),
   }
   return { ...check, help: { ...addOnHelp, otherHostVariant: autoModeHelp } }
+}
+
+function buildManifestHelp(className: string, diskType: string, provisionerYaml: string) {
+  const text = formatClassManifest(className, diskType, provisionerYaml)
+  return { label: t`Copy its manifest`, kind: 'manifest', text } as const
 }
 
 function formatClassManifest(className: string, diskType: string, provisionerYaml: string): string {

@@ -7,12 +7,11 @@
  */
 export interface IndentedBlock {
   readonly indent: number
-  /** The index of the line just above the block; 0 for the block of the whole script. */
-  readonly lineIndexAbove: number
   /**
-   * The index of the line just below the block. The scan fills it in when it reaches that line, which is
-   * after it has yielded the block's lines. Until then, and at the end of the script, it is Infinity.
+   * The index of the line just above the block. The block of the whole script has no such line, and uses 0.
    */
+  readonly lineIndexAbove: number
+  /** The index of the line just below the block; Infinity if the block reaches the end of the script. */
   lineIndexBelow: number
 }
 
@@ -22,21 +21,83 @@ export interface ScriptLine {
   readonly content: string
   /** Where the content starts in the script. */
   readonly contentOffset: number
-  /**
-   * The block that contains the line. The entries below a key such as `env:` get the block of that key
-   * instead, because the variables are used in that block.
-   */
+  /** The block in which a variable applies if this line sets it. */
   readonly block: IndentedBlock
   /** Whether the line is an entry of a YAML map of variables, such as `NAME: a` below `env:`. */
   readonly isVariableMapEntry: boolean
 }
 
-/** A YAML map of variables, such as `env:` with its entries, through which the scan is passing. */
+interface IndentedLine extends Pick<ScriptLine, 'index' | 'content' | 'contentOffset'> {
+  readonly indent: number
+  /** The innermost block that contains the line. */
+  readonly ownBlock: IndentedBlock
+}
+
+/** A YAML map of variables: a key such as `env:`, and the entries below it. */
 interface VariableMap {
   readonly keyBlock: IndentedBlock
   readonly keyIndent: number
-  /** The indentation of the entries, which the first entry sets. A deeper line continues an entry's value. */
-  entryIndent?: number
+  /** A line that is indented more than this continues the value of an entry. */
+  readonly entryIndent: number
+}
+
+/** Yields the lines that are neither blank nor comments. */
+export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
+  const lines = splitIntoIndentedLines(scriptText)
+  const variableMapByLine = findVariableMaps(lines)
+  for (const line of lines) {
+    const { index, content, contentOffset, indent, ownBlock } = line
+    const variableMap = variableMapByLine.get(line)
+    // The variables below `env:` are meant for the lines beside `env:`, such as `run:`.
+    const block = variableMap ? variableMap.keyBlock : ownBlock
+    yield { index, content, contentOffset, block, isVariableMapEntry: variableMap?.entryIndent === indent }
+  }
+}
+
+function splitIntoIndentedLines(scriptText: string): readonly IndentedLine[] {
+  const wholeScriptBlock: IndentedBlock = { indent: 0, lineIndexAbove: 0, lineIndexBelow: Infinity }
+  const openBlocks: IndentedBlock[] = []
+  const lines: IndentedLine[] = []
+  let nextLineOffset = 0
+  for (const [index, lineText] of scriptText.split('\n').entries()) {
+    const lineOffset = nextLineOffset
+    nextLineOffset += lineText.length + '\n'.length
+    const content = lineText.trim()
+    if (content === '' || content.startsWith('#')) continue
+
+    const indent = lineText.search(/\S/)
+    closeDeeperBlocks(openBlocks, index, indent)
+    let ownBlock = openBlocks.at(-1) ?? wholeScriptBlock
+    if (indent > ownBlock.indent) {
+      ownBlock = { indent, lineIndexAbove: index - 1, lineIndexBelow: Infinity }
+      openBlocks.push(ownBlock)
+    }
+    lines.push({ index, content, contentOffset: lineOffset + indent, indent, ownBlock })
+  }
+  return lines
+}
+
+/** Ends the open blocks that are indented more than a line. */
+function closeDeeperBlocks(openBlocks: IndentedBlock[], lineIndex: number, indent: number): void {
+  let innermostBlock = openBlocks.at(-1)
+  while (innermostBlock && innermostBlock.indent > indent) {
+    innermostBlock.lineIndexBelow = lineIndex
+    openBlocks.pop()
+    innermostBlock = openBlocks.at(-1)
+  }
+}
+
+/** Finds the lines below a key such as `env:`, and returns the variable map for each of them. */
+function findVariableMaps(lines: readonly IndentedLine[]): ReadonlyMap<IndentedLine, VariableMap> {
+  const variableMapByLine = new Map<IndentedLine, VariableMap>()
+  for (const [position, line] of lines.entries()) {
+    const previousLine = lines[position - 1]
+    if (!previousLine) continue
+    // The previous line either starts a map, or may be inside one.
+    const variableMap = parseVariableMapStart(previousLine, line) ?? variableMapByLine.get(previousLine)
+    if (variableMap && line.indent > variableMap.keyIndent) variableMapByLine.set(line, variableMap)
+  }
+  return variableMapByLine
 }
 
 /**
@@ -46,64 +107,14 @@ interface VariableMap {
 const variableMapKeyPattern =
   /^(?<listDash>- +)?(?:env|variables|vars|environment|(?:[\w.]+\.)?set_fact):[ \t]*$/
 
-/** Yields the lines that are neither blank nor comments. */
-export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
-  const rootBlock: IndentedBlock = { indent: 0, lineIndexAbove: 0, lineIndexBelow: Infinity }
-  const openBlocks: IndentedBlock[] = []
-  let variableMap: VariableMap | null = null
-  let nextLineOffset = 0
-  for (const [index, line] of scriptText.split('\n').entries()) {
-    const lineOffset = nextLineOffset
-    nextLineOffset += line.length + '\n'.length
-    const content = line.trim()
-    if (content === '' || content.startsWith('#')) continue
-
-    const indent = line.search(/\S/)
-    closeAndOpenBlocks(openBlocks, index, indent)
-    const block = openBlocks.at(-1) ?? rootBlock
-    variableMap = continueVariableMap(variableMap, indent)
-    yield {
-      index,
-      content,
-      contentOffset: lineOffset + indent,
-      block: variableMap?.keyBlock ?? block,
-      isVariableMapEntry: variableMap?.entryIndent === indent,
-    }
-    // The line `env:` is not part of its own map, so a new map applies only from the next line on.
-    variableMap = parseVariableMapKey(content, indent, block) ?? variableMap
-  }
-}
-
-/**
- * Returns the map of variables if a line with this indentation is still inside it, and otherwise null. The
- * first line inside the map also sets the map's `entryIndent`.
- */
-function continueVariableMap(variableMap: VariableMap | null, indent: number): VariableMap | null {
-  if (!variableMap || indent <= variableMap.keyIndent) return null
-  variableMap.entryIndent ??= indent
-  return variableMap
-}
-
-/**
- * Closes the blocks that are indented more than a line, and opens a block if the line is indented more than
- * the remaining ones.
- */
-function closeAndOpenBlocks(openBlocks: IndentedBlock[], lineIndex: number, indent: number): void {
-  let innermostBlock = openBlocks.at(-1)
-  while (innermostBlock && innermostBlock.indent > indent) {
-    innermostBlock.lineIndexBelow = lineIndex
-    openBlocks.pop()
-    innermostBlock = openBlocks.at(-1)
-  }
-  const enclosingIndent = innermostBlock?.indent ?? 0
-  if (indent > enclosingIndent)
-    openBlocks.push({ indent, lineIndexAbove: lineIndex - 1, lineIndexBelow: Infinity })
-}
-
-/** Returns the map of variables that a line starts, or null for other lines. */
-function parseVariableMapKey(content: string, indent: number, block: IndentedBlock): VariableMap | null {
-  const keyMatch = variableMapKeyPattern.exec(content)
+/** Returns the variable map that `keyLine` starts, or null if that line is not a key such as `env:`. */
+function parseVariableMapStart(keyLine: IndentedLine, nextLine: IndentedLine): VariableMap | null {
+  const keyMatch = variableMapKeyPattern.exec(keyLine.content)
   if (!keyMatch) return null
   const listDash = keyMatch.groups?.['listDash'] ?? ''
-  return { keyBlock: block, keyIndent: indent + listDash.length }
+  return {
+    keyBlock: keyLine.ownBlock,
+    keyIndent: keyLine.indent + listDash.length,
+    entryIndent: nextLine.indent,
+  }
 }

@@ -58,11 +58,14 @@ export function buildApplyPreviousBlocks(
 ): readonly RunbookBlock[] {
   const [firstUpgrade] = upgrades
   if (!firstUpgrade) return []
-  // If the plan has left the user's values files as they were, VALUES only has to name the previous file.
-  const editsFilesInPlace = input.patchesByUpgradeId !== undefined
-  const usesValuesVariable = !editsFilesInPlace && doesCommandTakeValuesFile(input)
-  // Otherwise, a file must be changed back: by reversing the patches if that is possible, or else by hand.
-  const mustUndoByHand = !usesValuesVariable && reversePatchBlocks === null
+  // There are three ways to get the previous values back:
+  // 1. If the previous values are still in a file of their own, VALUES names that file.
+  const wereFilesPatched = input.patchesByUpgradeId !== undefined
+  const usesValuesVariable = doesCommandTakeValuesFile(input) && !wereFilesPatched
+  // 2. Commands reverse the Git patches that have changed the user's files.
+  const canReversePatches = reversePatchBlocks !== null
+  // 3. The user changes the files back by hand.
+  const mustUndoByHand = !usesValuesVariable && !canReversePatches
 
   const valuesFile = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
   const commandBlocks = buildInstallerCommands(input, { upgrades, modelUpgrade: firstUpgrade, valuesFile })
@@ -130,33 +133,39 @@ export function buildPreviousVersionCheck(
   const previousContext = findRunbookContextOfRelease(input, previousState)
   if (!previousContext) return []
   const waitCommands = shouldWaitForPods ? buildRolloutWaits(previousContext) : []
-  // We cannot render a legacy chart (before 0.20), so we do not know which of its objects shows the version.
-  const mayReturnToLegacyChart = upgrades.some((upgrade) => startsFromLegacyChart(input, upgrade))
-  if (mayReturnToLegacyChart) return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
+  // We cannot render a legacy chart, so we do not know which of its objects shows the version.
+  if (mayReturnToLegacyChart(input, upgrades))
+    return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
 
-  // The "evidence" says what the commands check. With several upgrades, it is empty, and they check the chart
-  // version. With one upgrade, it has one field, which depends on what changes: the chart version, the
-  // Kubernetes version, or only the values. The field for the last case is `shouldCheckPodAge`.
-  const evidence = upgrades.length === 1 ? chooseDeploymentEvidence(failedState, previousState) : {}
-  const changesOnlyValues = 'shouldCheckPodAge' in evidence
-  const expectedResult = changesOnlyValues
-    ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
-    : t`You should see the previous version, and no error. Otherwise, stop.`
-  const deploymentGoal: DeploymentGoal = {
+  const goal: DeploymentGoal = {
     contextAfterChange: previousContext,
     installer: getInstallerForCommands(input),
     chartVersionVariable: findVersionVariable(upgrades),
-    ...evidence,
   }
-  return buildVersionCheckBlocks(deploymentGoal, waitCommands, expectedResult)
+  const expectedVersionText = t`You should see the previous version, and no error. Otherwise, stop.`
+  if (upgrades.length > 1) return buildVersionCheckBlocks(goal, waitCommands, expectedVersionText)
+
+  // With a single upgrade, we know what has changed, so the check can be more exact. For example, it can
+  // compare the Kubernetes version too.
+  const checkOptions = chooseDeploymentEvidence(failedState, previousState)
+  // The options fall back on the age of the pods only if no version differs between the two states.
+  const hasSameVersions = checkOptions.shouldCheckPodAge !== undefined
+  const expectedResult = hasSameVersions
+    ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
+    : expectedVersionText
+  return buildVersionCheckBlocks({ ...goal, ...checkOptions }, waitCommands, expectedResult)
 }
 
-/** Checks whether an upgrade is the one that leaves a chart before 0.20 and converts the values. */
-function startsFromLegacyChart(input: PlanInput, upgrade: PlannedUpgrade): boolean {
+/**
+ * Checks whether undoing one of these upgrades leads back to a legacy chart, which is a chart before 0.20.
+ */
+function mayReturnToLegacyChart(input: PlanInput, upgrades: readonly PlannedUpgrade[]): boolean {
   if (input.hasLegacyValuesFormat !== true) return false
-  // A legacy chart cannot be rendered, so `runningRelease` holds the converted values instead.
-  const convertedState = input.runningRelease
-  return upgrade.to === convertedState
+  // We cannot represent the legacy state itself. `runningRelease` is therefore the first state after it, with
+  // the values converted to the new format. The upgrade that reaches this state is the one that leaves the
+  // legacy chart.
+  const firstConvertedState = input.runningRelease
+  return upgrades.some(({ to }) => to === firstConvertedState)
 }
 
 export function hasSeveralPreviousVersions(upgrades: readonly PlannedUpgrade[]): boolean {
