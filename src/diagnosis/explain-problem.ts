@@ -59,21 +59,127 @@ export function explainProblem(
   const mainAnswer = buildCauseAnswer(causes.mainCause, investigation, fileFacts)
   const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
   const generalCommand = suggestGeneralCommand(investigation)
-  const parsedOutput = investigation.outputWithClusters.evidence
-  // Unlike `observedProblem`, this problem may have a guessed pod as its subject, if the text names none.
-  const { symptom, lineIndex, subject } = investigation.problemDetails.problem
+  const answers = [
+    replaceCheckIfAlreadyPasted(mainAnswer, generalCommand, investigation),
+    ...otherAnswers,
+  ] as const
   return {
-    recognizedMessage: {
-      ...describeSymptom(symptom, lineIndex, parsedOutput, subject),
-      about: describeSubject(investigation),
-      answers: [replaceCheckIfAlreadyPasted(mainAnswer, generalCommand, parsedOutput), ...otherAnswers],
-    },
+    recognizedMessage: describeMessage(investigation, answers),
     nextCommand: isMainCheckUseful(mainAnswer, causes, investigation)
       ? mainAnswer.check.command
       : generalCommand,
     isCauseUnknown: causes.isCauseUnknown,
     conflict: warnIfAboutOtherCluster(investigation),
   }
+}
+
+/**
+ * Collects all that is known about a problem. The later steps read the problem only from `problemDetails`,
+ * where a problem without a named subject may have got a guessed pod.
+ */
+function startInvestigation(
+  problem: ObservedProblem,
+  parsedInput: ParsedDiagnosisInput,
+): ProblemInvestigation {
+  const { input, outputWithClusters, referenceData } = parsedInput
+  const problemDetails = collectProblemDetails(problem, outputWithClusters, input.values, referenceData)
+  const diagnosedCluster = identifyDiagnosedCluster(problemDetails, outputWithClusters, input)
+  return { ...parsedInput, problemDetails, diagnosedCluster }
+}
+
+/** Returns the lines and objects of the pasted text. */
+function getParsedOutput({ outputWithClusters }: ProblemInvestigation): ParsedOutput {
+  return outputWithClusters.evidence
+}
+
+/** Selects the causes to show. If no cause can be named, it selects a fallback instead. */
+function selectCauses(
+  { problemDetails, outputWithClusters }: ProblemInvestigation,
+  fileFacts: ValuesFileFacts,
+): SelectedCauses {
+  const { problem } = problemDetails
+  const { deploymentMode } = outputWithClusters
+
+  const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
+  if (rankedCauses === null) {
+    // No cause is credible: the values file rules out some causes, and the pasted text speaks against the
+    // rest. Given no causes, Standalone and Docker may offer a fallback of their own, which asks for the log.
+    const [fallbackOfMode] = selectCausesForMode(deploymentMode, [], problem)
+    const mainCause = fallbackOfMode ?? createDefaultFallback(problem)
+    return { mainCause, otherCauses: [], guessedCause: null, isCauseUnknown: true }
+  }
+
+  const [likeliestCause, ...otherCauses] = selectCausesForMode(deploymentMode, rankedCauses, problem)
+  if (likeliestCause === undefined) {
+    // We list no cause for this case, so the meaning of the symptom serves as the explanation. That is
+    // enough, unless many different faults produce the symptom.
+    const isCauseUnknown = problem.symptom.needsEvidenceToPickCause === true
+    return { mainCause: createDefaultFallback(problem), otherCauses: [], guessedCause: null, isCauseUnknown }
+  }
+  if (likeliestCause.isGuess) {
+    const mainCause = createFallbackCause(problem.symptom, likeliestCause.cause.checkCommand)
+    return { mainCause, otherCauses: [], guessedCause: likeliestCause.cause, isCauseUnknown: true }
+  }
+  return { mainCause: likeliestCause, otherCauses, guessedCause: null, isCauseUnknown: false }
+}
+
+/**
+ * Returns a fallback whose check shows the state of the subject. Placeholders such as `$POD` are filled in
+ * later.
+ */
+function createDefaultFallback({ symptom, subject }: ObservedProblem): LikelyCause {
+  const checkCommand =
+    subject.kind === 'release'
+      ? 'helm history $VC --namespace=$NS'
+      : 'kubectl describe pod/$POD --namespace=$NS'
+  return createFallbackCause(symptom, checkCommand)
+}
+
+function suggestGeneralCommand({
+  outputWithClusters,
+  problemDetails,
+  diagnosedCluster,
+}: ProblemInvestigation): string {
+  const { subject, lineIndex } = problemDetails.problem
+  const cluster = diagnosedCluster.cluster ?? subject.cluster
+  return suggestNextCommand(outputWithClusters, { ...subject, cluster }, lineIndex)
+}
+
+/**
+ * Replaces the check of an answer with the general command, if the user has pasted the output of the check
+ * but not that of the general command. A note then says what to look for in the pasted output.
+ */
+function replaceCheckIfAlreadyPasted(
+  answer: CauseAnswer,
+  generalCommand: string,
+  investigation: ProblemInvestigation,
+): CauseAnswer {
+  const parsedOutput = getParsedOutput(investigation)
+  const { command, expected } = answer.check
+  if (!containsCommandOutput(command, parsedOutput)) return answer
+  if (containsCommandOutput(generalCommand, parsedOutput)) return answer
+  const notes = [...answer.notes]
+  if (expected !== null) notes.unshift(t`Compare with the output that you already have: ${expected}`)
+  return { ...answer, check: { command: generalCommand, expected: null }, notes }
+}
+
+/**
+ * Describes a message in the pasted text: which symptom it shows, which object it is about, and the answers.
+ */
+function describeMessage(
+  investigation: ProblemInvestigation,
+  answers: DiagnosedMessage['answers'],
+): DiagnosedMessage {
+  const { problemDetails, diagnosedCluster } = investigation
+  const { symptom, lineIndex, subject } = problemDetails.problem
+  const symptomDescription = describeSymptom(symptom, lineIndex, getParsedOutput(investigation), subject)
+  const about: MessageSubject = {
+    name: subject.name ?? null,
+    namespace: diagnosedCluster.namespace ?? null,
+    role: subject.role,
+    cluster: diagnosedCluster.cluster?.name ?? null,
+  }
+  return { ...symptomDescription, about, answers }
 }
 
 /** Says what a symptom means, with the excerpt of the pasted text that shows it. */
@@ -95,90 +201,6 @@ export function describeSymptom(
   }
 }
 
-function startInvestigation(
-  problem: ObservedProblem,
-  parsedInput: ParsedDiagnosisInput,
-): ProblemInvestigation {
-  const { input, outputWithClusters, referenceData } = parsedInput
-  const problemDetails = collectProblemDetails(problem, outputWithClusters, input.values, referenceData)
-  const diagnosedCluster = identifyDiagnosedCluster(problemDetails, outputWithClusters, input)
-  return { ...parsedInput, problemDetails, diagnosedCluster }
-}
-
-/**
- * Selects the causes to show. If no cause is possible, or the likeliest one is only a guess, it selects a
- * fallback instead.
- */
-function selectCauses(
-  { problemDetails, outputWithClusters }: ProblemInvestigation,
-  fileFacts: ValuesFileFacts,
-): SelectedCauses {
-  const { problem } = problemDetails
-  const { symptom, subject } = problem
-  const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
-  // The ranking is null if no cause fits: the values file rules out some causes, and the pasted text speaks
-  // against the rest.
-  const areCausesRuledOut = rankedCauses === null
-  // For Standalone and Docker, this can turn an empty list into a fallback that asks for the log.
-  const [likeliestCause, ...otherCauses] = selectCausesForMode(
-    outputWithClusters.deploymentMode,
-    rankedCauses ?? [],
-    problem,
-  )
-  if (likeliestCause === undefined) {
-    const mainCause = createFallbackCause(symptom, chooseCheckWithoutCause(subject))
-    const isCauseUnknown = areCausesRuledOut || symptom.needsEvidenceToPickCause === true
-    return { mainCause, otherCauses: [], guessedCause: null, isCauseUnknown }
-  }
-  if (likeliestCause.isGuess) {
-    const mainCause = createFallbackCause(symptom, likeliestCause.cause.checkCommand)
-    return { mainCause, otherCauses: [], guessedCause: likeliestCause.cause, isCauseUnknown: true }
-  }
-  return { mainCause: likeliestCause, otherCauses, guessedCause: null, isCauseUnknown: areCausesRuledOut }
-}
-
-/** Returns the check for a problem without a known cause. Placeholders such as `$POD` are filled in later. */
-function chooseCheckWithoutCause({ kind }: ObjectOfLine): string {
-  return kind === 'release' ? 'helm history $VC --namespace=$NS' : 'kubectl describe pod/$POD --namespace=$NS'
-}
-
-function suggestGeneralCommand({
-  outputWithClusters,
-  problemDetails,
-  diagnosedCluster,
-}: ProblemInvestigation): string {
-  const { subject, lineIndex } = problemDetails.problem
-  const cluster = diagnosedCluster.cluster ?? subject.cluster
-  return suggestNextCommand(outputWithClusters, { ...subject, cluster }, lineIndex)
-}
-
-function describeSubject({ problemDetails, diagnosedCluster }: ProblemInvestigation): MessageSubject {
-  const { subject } = problemDetails.problem
-  return {
-    name: subject.name ?? null,
-    namespace: diagnosedCluster.namespace ?? null,
-    role: subject.role,
-    cluster: diagnosedCluster.cluster?.name ?? null,
-  }
-}
-
-/**
- * Replaces the check of an answer with the general command, if the user has pasted the output of the check
- * but not that of the general command. A note then says what to look for in the pasted output.
- */
-function replaceCheckIfAlreadyPasted(
-  answer: CauseAnswer,
-  generalCommand: string,
-  parsedOutput: ParsedOutput,
-): CauseAnswer {
-  const { command, expected } = answer.check
-  if (!containsCommandOutput(command, parsedOutput)) return answer
-  if (containsCommandOutput(generalCommand, parsedOutput)) return answer
-  const notes = [...answer.notes]
-  if (expected !== null) notes.unshift(t`Compare with the output that you already have: ${expected}`)
-  return { ...answer, check: { command: generalCommand, expected: null }, notes }
-}
-
 /** A printed command has the word `NAME` where the user must fill in a name. */
 const unknownNamePattern = /\bNAME\b/
 
@@ -195,11 +217,12 @@ function isMainCheckUseful(
   if (!isReadOnly) return false
   // An `argocd` command needs the name of the Argo CD Application, which is unknown.
   if (commandTemplate.startsWith('argocd ')) return false
-  // The answer may show its check under the condition "Only if this belongs to a virtual cluster". The next
-  // command is shown without a condition, so it must work in any case.
-  const isCheckConditional = mainAnswer.condition?.includesCheck === true
-  if (isCheckConditional) return false
-  if (containsCommandOutput(command, investigation.outputWithClusters.evidence)) return false
+  // Some checks make sense only for a virtual cluster. If the subject may be other software, the answer puts
+  // the condition "Only if this belongs to a virtual cluster" before such a check. The next command cannot
+  // carry a condition.
+  const isCheckUnderCondition = mainAnswer.condition?.includesCheck === true
+  if (isCheckUnderCondition) return false
+  if (containsCommandOutput(command, getParsedOutput(investigation))) return false
   if (showsLessThanDescribingRelease(commandTemplate, investigation)) return false
   // The general command can use the name of the subject, so it is better than a check that lacks a name.
   const isSubjectNameKnown = investigation.problemDetails.problem.subject.name !== undefined

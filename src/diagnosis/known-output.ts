@@ -58,7 +58,7 @@ function coversCommand(pasted: PastedCommand, suggested: PastedCommand): boolean
   if (pasted.tool !== suggested.tool || pasted.commandAfterDashes !== suggested.commandAfterDashes)
     return false
   if (!coversNamespace(pasted, suggested)) return false
-  if (!isKubectlObjectRead(suggested)) return hasSameArguments(pasted, suggested)
+  if (!isGetDescribeOrLogs(suggested)) return hasSameArguments(pasted, suggested)
   const pastedKinds = listKinds(pasted)
   const hasAllKinds = listKinds(suggested).every((kind) => pastedKinds.includes(kind))
   return hasAllKinds && coversObjects(pasted, suggested) && coversDetail(pasted, suggested)
@@ -84,7 +84,10 @@ function hasSameArguments(pasted: PastedCommand, suggested: PastedCommand): bool
   return hasAllArguments && contentOptions.every((option) => pasted.text.includes(option))
 }
 
-/** Checks whether the pasted command selects all objects that the suggested one does. */
+/**
+ * Checks whether the pasted command selects all objects that the suggested one does. A command selects one
+ * object by its name, several objects by a selector, or else all objects.
+ */
 function coversObjects(pasted: PastedCommand, suggested: PastedCommand): boolean {
   const pastedName = pasted.namedObject.name
   const suggestedName = suggested.namedObject.name
@@ -97,32 +100,39 @@ function coversObjects(pasted: PastedCommand, suggested: PastedCommand): boolean
   const selectsAllObjects = pastedSelector === undefined
   if (selectsAllObjects) return true
 
-  const pastedLabels = pastedSelector.split(',')
   const suggestedSelector = readOption(suggested, selectorOptionPattern)
-  if (suggestedSelector === undefined) return selectsReleaseOfObject(pastedLabels, suggestedName)
-  const suggestedLabels = suggestedSelector.split(',')
-  return pastedLabels.every((label) => isImpliedByLabels(label, suggestedLabels))
+  if (suggestedSelector !== undefined) return coversSelector(pastedSelector, suggestedSelector)
+  return suggestedName !== undefined && selectsReleaseOfObject(pastedSelector, suggestedName)
 }
 
 /** Matches the value in the label `release=a`, with its equals sign. */
 const labelValuePattern = /=.*/
 
-/** Checks whether every object with the suggested labels also has a label of the pasted selector. */
-function isImpliedByLabels(pastedLabel: string, suggestedLabels: readonly string[]): boolean {
-  // Without a value, this label selects the objects of every release.
-  if (pastedLabel === 'release') return true
-  // If we do not know the name of the virtual cluster, we suggest `release=NAME`. Any pasted value fits that.
-  const labelWithUnknownValue = pastedLabel.replace(labelValuePattern, `=${unknownNameWords.name}`)
-  return suggestedLabels.includes(pastedLabel) || suggestedLabels.includes(labelWithUnknownValue)
+/**
+ * Checks whether the pasted selector selects all objects that the suggested one does. Each label narrows a
+ * selector. So `app=vcluster` covers `app=vcluster,release=a`, but not the other way round.
+ */
+function coversSelector(pastedSelector: string, suggestedSelector: string): boolean {
+  const suggestedLabels = suggestedSelector.split(',')
+  return pastedSelector.split(',').every((pastedLabel) => {
+    if (suggestedLabels.includes(pastedLabel)) return true
+    // Without a value, this label selects the objects of every release.
+    if (pastedLabel === 'release') return true
+    // If we do not know the name of the virtual cluster, we suggest `release=NAME`. Any pasted value fits
+    // that.
+    const labelWithPlaceholder = pastedLabel.replace(labelValuePattern, `=${unknownNameWords.name}`)
+    return suggestedLabels.includes(labelWithPlaceholder)
+  })
 }
 
-const releaseLabelPrefix = 'release='
+/** Matches a selector that has only the label for a release, such as `release=dev`. */
+const releaseSelectorPattern = /^release=(?<releaseName>.*)/
 
-/** The selector `release=a` is taken to cover every object whose name starts with `a-`. */
-function selectsReleaseOfObject(labels: readonly string[], objectName: string | undefined): boolean {
-  if (labels.length !== 1 || objectName === undefined) return false
-  const releaseLabel = labels.find((label) => label.startsWith(releaseLabelPrefix))
-  const releaseName = releaseLabel?.slice(releaseLabelPrefix.length)
+/** The selector `release=dev` is taken to select every object whose name starts with `dev-`. */
+function selectsReleaseOfObject(selector: string, objectName: string): boolean {
+  const hasSeveralLabels = selector.includes(',')
+  if (hasSeveralLabels) return false
+  const releaseName = releaseSelectorPattern.exec(selector)?.groups?.['releaseName']
   return objectName.startsWith(`${releaseName}-`)
 }
 
@@ -185,7 +195,7 @@ function hasMatchingBareOutput(suggested: PastedCommand, pastedOutput: ParsedOut
     const headingPattern = tableHeadingPatternsByHelmVerb.get(suggested.verb)
     return headingPattern !== undefined && hasHeadingInBareOutput(headingPattern, pastedOutput)
   }
-  if (!isKubectlObjectRead(suggested) || suggested.verb === 'logs') return false
+  if (!isGetDescribeOrLogs(suggested) || suggested.verb === 'logs') return false
   const suggestedKinds = listKinds(suggested)
   if (suggestedKinds[0] === 'event') return hasHeadingInBareOutput(eventTableHeadingPattern, pastedOutput)
   const pastedKinds = findKindsInBareOutput(suggested, pastedOutput)
@@ -230,10 +240,10 @@ function showsEnoughDetail(section: OutputSection, cellsByColumn: object, sugges
   return hasFormat && hasLabels && hasNamespaces
 }
 
-const objectReadingVerbs = ['get', 'describe', 'logs']
+const getDescribeAndLogsVerbs = ['get', 'describe', 'logs']
 
-function isKubectlObjectRead({ tool, verb, text }: PastedCommand): boolean {
-  return tool === 'kubectl' && objectReadingVerbs.includes(verb) && !text.includes(' --raw')
+function isGetDescribeOrLogs({ tool, verb, text }: PastedCommand): boolean {
+  return tool === 'kubectl' && getDescribeAndLogsVerbs.includes(verb) && !text.includes(' --raw')
 }
 
 /** Matches the name in the argument `pod/a`, with its slash. */

@@ -5,7 +5,6 @@ import { getFolderPath } from '../../core/text/basics.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
-import { memoize } from '../evaluate/memoize.ts'
 import { getStringOrEmpty, type TracedMap } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import {
@@ -25,36 +24,31 @@ export interface TerraformFolder {
   readonly movedAddresses: readonly string[]
 }
 
+const groupFilesByFolder = memoizePerObject((allFiles: readonly NamedFile[]) =>
+  groupItems(allFiles, ({ name }) => getFolderPath(name)),
+)
+
+const readFolderCached = memoizePerObject(readFolder)
+
+/** Reads the folder that contains `file`. For the same list `allFiles`, each folder is read only once. */
+export function readTerraformFolder(file: NamedFile, allFiles: readonly NamedFile[]): TerraformFolder {
+  const folderFiles = groupFilesByFolder(allFiles).get(getFolderPath(file.name)) ?? []
+  return readFolderCached(folderFiles)
+}
+
 /** Matches the names of files without Terraform code, such as `prod.tfvars` or `values.yaml`. */
 const dataFilePattern = /\.(?:tfvars|ya?ml|json|md)$/
 
-/**
- * Matches the variable files that Terraform reads without `-var-file`: `terraform.tfvars` and
- * `*.auto.tfvars`.
- */
-const automaticVariableFilePattern = /(?:\bterraform|\.auto)\.tfvars$/
+const isCodeFile = ({ name }: NamedFile): boolean => !dataFilePattern.test(name)
 
 /** Matches the opening `provider "helm" {` or `moved {`. */
 const blockOpeningPattern = /^[ \t]*(?:provider[ \t]+"?helm"?|moved)[ \t]*\{/gm
 
-/** Each list of files gets one reader, which reads each folder only once. */
-const getFolderReader = memoizePerObject((allFiles: readonly NamedFile[]) => {
-  const filesByFolder = groupItems(allFiles, ({ name }) => getFolderPath(name))
-  return memoize((folderPath) => readFolder(filesByFolder.get(folderPath) ?? []))
-})
-
-/** Reads the folder that contains `file`. The result is cached. */
-export function readTerraformFolder(file: NamedFile, allFiles: readonly NamedFile[]): TerraformFolder {
-  const readCachedFolder = getFolderReader(allFiles)
-  return readCachedFolder(getFolderPath(file.name))
-}
-
 function readFolder(files: readonly NamedFile[]): TerraformFolder {
-  const codeFiles = files.filter(({ name }) => !dataFilePattern.test(name))
-  const variables = readVariables(files, codeFiles[0])
+  const variables = addValuesOfOptionalFiles(readVariablesAndLocals(files), files)
   const providersByName = new Map<string, TracedMap>()
   const movedAddresses: string[] = []
-  for (const { name: fileName, text: fileText } of codeFiles) {
+  for (const { name: fileName, text: fileText } of files.filter(isCodeFile)) {
     for (const match of blankHclBlockComments(fileText).matchAll(blockOpeningPattern)) {
       const [opening] = match
       const body = parseHclBody(fileText, match.index + opening.length)?.body
@@ -76,29 +70,41 @@ function getProviderName(provider: TracedMap): string {
   return alias === '' ? 'helm' : `helm.${alias}`
 }
 
-/** Reads the variables and locals of a folder. */
-function readVariables(
-  files: readonly NamedFile[],
-  anyCodeFile: NamedFile | undefined,
-): TerraformVariableMap {
-  // `collectVariablesAndLocals` starts at one code file, and reads all files next to it. It expects each file
-  // wrapped like a Kubernetes object, with the kind `File`.
-  const filesAsObjects = files.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
-  const variables = new Map(
-    collectVariablesAndLocals(anyCodeFile?.text ?? '', anyCodeFile?.name, filesAsObjects),
-  )
-  for (const { text } of files.filter(needsVarFileFlag)) {
-    for (const { name, value } of listTerraformDefinitions(text)) {
-      // We do not know which file `-var-file` selects, so the variable holds all possible values, as in
-      // `[[defaultValue, devValue], prodValue]`. That shape does no harm: variables are only compared between
-      // two versions of the folder, and an edit in any of the files must show as a change.
-      const earlierValues = variables.get(name) ?? null
-      variables.set(name, [earlierValues, value])
-    }
-  }
-  return variables
+/** Returns the variables and locals of a folder, with the values that Terraform uses without `-var-file`. */
+function readVariablesAndLocals(files: readonly NamedFile[]): TerraformVariableMap {
+  // `collectVariablesAndLocals` returns what one code file can use. All code files of a folder share their
+  // variables and locals, so any of them will do.
+  const codeFile = files.find(isCodeFile)
+  // That function belongs to the importer, which passes files around as objects of the kind `File`.
+  const fileObjects = files.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
+  return collectVariablesAndLocals(codeFile?.text ?? '', codeFile?.name, fileObjects)
 }
 
-function needsVarFileFlag({ name }: NamedFile): boolean {
+/** Matches the variable files that Terraform always reads: `terraform.tfvars` and `*.auto.tfvars`. */
+const automaticVariableFilePattern = /(?:\bterraform|\.auto)\.tfvars$/
+
+/** Checks for a file such as `prod.tfvars`, which Terraform reads only if `-var-file` selects it. */
+function isOptionalVariableFile({ name }: NamedFile): boolean {
   return name.endsWith('.tfvars') && !automaticVariableFilePattern.test(name)
+}
+
+/**
+ * Combines each variable with the values that the optional variable files give it.
+ *
+ * We do not know which of these files the user selects, so we cannot know the real value. But the variables
+ * serve only to detect changes between two versions of the folder. For that, it is enough that the combined
+ * value changes whenever any of the files changes the variable.
+ */
+function addValuesOfOptionalFiles(
+  variables: TerraformVariableMap,
+  files: readonly NamedFile[],
+): TerraformVariableMap {
+  const combinedVariables = new Map(variables)
+  for (const { text } of files.filter(isOptionalVariableFile)) {
+    for (const { name, value } of listTerraformDefinitions(text)) {
+      const valueSoFar = combinedVariables.get(name) ?? null
+      combinedVariables.set(name, [valueSoFar, value])
+    }
+  }
+  return combinedVariables
 }

@@ -97,24 +97,15 @@ export function writeAnswer(
 }
 
 /**
- * Writes an answer only to see the result.
+ * Writes an answer into `startConfig` only to see the result.
  *
- * Some answers call `changeAnswer` for other questions. `skipsSavedAnswerUpdate` tells those nested calls not
- * to refresh their saved answers, because that would multiply the cost.
+ * Some answers call `changeAnswer` for other questions. Such a nested call would run simulations of its own
+ * for each earlier saved answer, which would multiply the cost. `skipsSavedAnswerUpdate` turns those
+ * simulations off.
  */
-function simulateWriting(config: Config, answer: string, change: AnswerChange): Config {
-  return writeAnswer(config, change.question, answer, { ...change.environment, skipsSavedAnswerUpdate: true })
-}
-
-/**
- * Simulates that the user returns from the old config to a saved answer. Returns the config without and with
- * the saved values.
- */
-function simulateReturn(savedAnswer: SavedAnswer, change: AnswerChange) {
-  const writtenConfig = simulateWriting(change.oldConfig, savedAnswer.answer, change)
-  const configsAroundWrite = { configBefore: change.oldConfig, configAfter: writtenConfig }
-  const userConfig = restoreSavedValues(savedAnswer, configsAroundWrite, change.environment)
-  return { writtenConfig, userConfig }
+function simulateWriting(startConfig: Config, answer: string, change: AnswerChange): Config {
+  const environment = { ...change.environment, skipsSavedAnswerUpdate: true }
+  return writeAnswer(startConfig, change.question, answer, environment)
 }
 
 /**
@@ -126,27 +117,41 @@ function inheritSavedValues(writtenConfig: Config, change: AnswerChange): Config
   const answersToInheritFrom = change.savedAnswers.filter(hasSavedValues).slice(0, maxSimulatedSavedAnswers)
   let config = writtenConfig
   for (const savedAnswer of answersToInheritFrom) {
-    const inheritedValues = findInheritedValues(savedAnswer, change)
-    // Restoring may overwrite a value that an answer has just written. An inherited value must not overwrite
-    // anything, so we say that nothing was written.
-    const nothingWritten = { configBefore: config, configAfter: config }
-    config = restoreSavedValues(inheritedValues, nothingWritten, change.environment)
+    config = restoreWithoutOverwriting(findInheritedValues(savedAnswer, change), config, change.environment)
   }
   return config
 }
 
 /**
  * Returns the values of a saved answer that would survive a direct switch from that answer to the new answer.
+ * In the example above, the saved answer is "Ingress", the old answer is "Internal only", and the new answer
+ * is "Gateway".
  */
 function findInheritedValues(savedAnswer: SavedAnswer, change: AnswerChange): SavedValues {
-  // Go back to "Ingress", once without and once with the saved address.
-  const atSavedAnswer = simulateReturn(savedAnswer, change)
-  // Switch both configs to "Gateway". If they still differ in the address, the address has survived.
-  const atNewAnswer = {
-    writtenConfig: simulateWriting(atSavedAnswer.writtenConfig, change.newAnswer, change),
-    userConfig: simulateWriting(atSavedAnswer.userConfig, change.newAnswer, change),
-  }
-  return findValuesToSave(atNewAnswer, change.environment)
+  const { oldConfig, newAnswer, environment } = change
+  // Go from "Internal only" back to "Ingress", once without and once with the saved address.
+  const withoutSavedValues = simulateWriting(oldConfig, savedAnswer.answer, change)
+  const withSavedValues = restoreSavedValues(
+    savedAnswer,
+    { configBefore: oldConfig, configAfter: withoutSavedValues },
+    environment,
+  )
+  // Switch both configs to "Gateway". If the two results still differ in the address, the address has
+  // survived.
+  const writtenConfig = simulateWriting(withoutSavedValues, newAnswer, change)
+  const userConfig = simulateWriting(withSavedValues, newAnswer, change)
+  return findValuesToSave({ writtenConfig, userConfig }, environment)
+}
+
+/** Restores saved values, but keeps each setting of `config` that conflicts with them. */
+function restoreWithoutOverwriting(
+  savedValues: SavedValues,
+  config: Config,
+  environment: ActionEnvironment,
+): Config {
+  // In a conflict, a saved value wins only over a setting that is new in `configAfter`. With the same config
+  // before and after, no setting is new.
+  return restoreSavedValues(savedValues, { configBefore: config, configAfter: config }, environment)
 }
 
 /**
@@ -154,25 +159,29 @@ function findInheritedValues(savedAnswer: SavedAnswer, change: AnswerChange): Sa
  * answer.
  */
 export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Config {
-  const { question, oldConfig, oldAnswer, newAnswer } = change
+  const { question, oldConfig, oldAnswer, newAnswer, environment } = change
   const answersToSave: SavedAnswer[] = []
   if (oldAnswer !== null) {
     answersToSave.push(buildSavedAnswer(oldAnswer, { newConfig, userConfig: oldConfig }, change))
   }
 
+  const shouldRefresh = !environment.skipsSavedAnswerUpdate
   for (const [index, savedAnswer] of change.savedAnswers.entries()) {
     if (savedAnswer.answer === newAnswer) continue
     const isAmongNewest = index < maxSimulatedSavedAnswers
-    if (isAmongNewest) {
+    if (isAmongNewest && shouldRefresh) {
       answersToSave.push(refreshSavedAnswer(savedAnswer, newConfig, change))
-    } else if (hasSavedValues(savedAnswer)) {
+    } else if (isAmongNewest || hasSavedValues(savedAnswer)) {
       answersToSave.push(savedAnswer)
     }
   }
   return withSavedAnswers(forgetSavedSetUpValues(newConfig, question), question.id, answersToSave)
 }
 
-/** Builds a saved answer, such that switching from `newConfig` back to `answer` will give `userConfig`. */
+/**
+ * Builds the saved answer for a later return from `newConfig` to `answer`.
+ * @param userConfig the config that the user should get back on that return
+ */
 function buildSavedAnswer(
   answer: string,
   { newConfig, userConfig }: { readonly newConfig: Config; readonly userConfig: Config },
@@ -180,18 +189,25 @@ function buildSavedAnswer(
 ): SavedAnswer {
   const writtenConfig = simulateWriting(newConfig, answer, change)
   const savedValues = findValuesToSave({ writtenConfig, userConfig }, change.environment)
+  // `choice` is the stored name for the ID of the question.
   return { choice: change.question.id, answer, ...savedValues }
 }
 
 /**
  * Updates an answer that was saved earlier. For example, the user has gone from deployed etcd to SQLite, and
- * now chooses an external database. The saved values of etcd were computed for a return from SQLite. They are
- * computed again for a return from the external database.
+ * now chooses an external database. The saved values of etcd were computed for a return from SQLite. They
+ * must now work for a return from the external database.
  */
 function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
-  const isNestedInSimulation = change.environment.skipsSavedAnswerUpdate
-  if (isNestedInSimulation) return savedAnswer
-  const { userConfig } = simulateReturn(savedAnswer, change)
+  const { oldConfig, environment } = change
+  // Go from SQLite (`oldConfig`) back to etcd, to see what the user would have got back.
+  const writtenConfig = simulateWriting(oldConfig, savedAnswer.answer, change)
+  const userConfig = restoreSavedValues(
+    savedAnswer,
+    { configBefore: oldConfig, configAfter: writtenConfig },
+    environment,
+  )
+  // A return from the external database (`newConfig`) must give the user that same config.
   return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig }, change)
 }
 

@@ -42,23 +42,28 @@ export function findHover(text: string, offset: number, chartData: EditorChartDa
 }
 
 function findHoveredWord(text: string, offset: number): HoveredWord | null {
+  // `cursor` describes the word at the offset. It is null where no word can be typed, such as in a comment.
   const cursor = findCursorContext(text, offset)
-  if (cursor?.isFlow) return findWordInBrackets(text, cursor)
+  // A "flow value" is YAML in brackets, such as `{a: [1, 2]}`.
+  if (cursor?.isFlow) return findWordInFlowValue(text, cursor)
+
   const node = findNodeAtOffset(parseTolerantly(text), offset)
   if (!node) return null
-  // If the offset is inside brackets, there is no word at it, or the check above would have found one. The
-  // node is then the setting that contains the brackets, which should not be described.
-  const isAfterOpeningBracket = node.valueKind === 'flow' && offset > node.valueStart
-  if (isAfterOpeningBracket) return null
+  // An offset inside a flow value gets this far only if it is not on a word. In `labels: {a: b}`, the node is
+  // then `labels`, which is not what the user points at.
+  const isInsideFlowValue = node.valueKind === 'flow' && offset > node.valueStart
+  if (isInsideFlowValue) return null
   return { path: getTolerantNodePath(node), start: node.start, end: node.end }
 }
 
-/** Finds the innermost setting in a flow value, which is YAML in brackets such as `{a: [1, 2]}`. */
-function findWordInBrackets(text: string, { kind, path, start, end }: CursorContext): HoveredWord | null {
+function findWordInFlowValue(text: string, { kind, path, start, end }: CursorContext): HoveredWord | null {
   const isWordEmpty = start === end
   if (isWordEmpty) return null
   if (kind !== 'key') return { path, start, end }
-  return { path: [...path, unquoteFlowKey(text.slice(start, end))], start, end }
+  // On a key, the cursor has the path of the map around the key. On `a` in `labels: {a: b}`, that is
+  // `labels`.
+  const key = unquoteFlowKey(text.slice(start, end))
+  return { path: [...path, key], start, end }
 }
 
 /** Finds the innermost key or list item that is at an offset, or whose value is. */
@@ -99,11 +104,9 @@ function describeAllowedValues(chartData: EditorChartData, setting: TypedSetting
 /** Says which versions have the setting, and what may keep the user from using it. */
 function describeAvailability(chartData: EditorChartData, setting: TypedSetting): readonly string[] {
   const lines: string[] = []
-  // The fields inside a Kubernetes type, such as `tolerations[0].key`, do not come and go with chart
-  // versions. Such a field has a Kubernetes type, but no node in the tree that maps the chart's settings to
-  // types.
-  const isInsideKubernetesType = setting.kubernetesType !== null && setting.typeTreeNode === undefined
-  const lifetime = isInsideKubernetesType ? null : chartData.findLifetime(setting.path)
+  // A lifetime says in which chart versions a setting exists. A field that Kubernetes defines has no
+  // lifetime.
+  const lifetime = isFieldDefinedByKubernetes(setting) ? null : chartData.findLifetime(setting.path)
   if (lifetime) lines.push(formatSettingLifetime(lifetime))
   if (setting.nearestStructName)
     lines.push(`Kubernetes ${kubernetesSchemaVersion}: ${setting.nearestStructName}`)
@@ -113,6 +116,14 @@ function describeAvailability(chartData: EditorChartData, setting: TypedSetting)
     lines.push(t`The schema still contains it, but chart ${chartData.catalog.minor} rejects it.`)
   }
   return lines
+}
+
+/** Returns true for `tolerations[0].key`, but false for `tolerations`, which is a setting of the chart. */
+function isFieldDefinedByKubernetes({ kubernetesType, typeTreeNode }: TypedSetting): boolean {
+  // Both examples have a Kubernetes type. But the type tree, our list of the chart's settings with a
+  // Kubernetes type, ends at `tolerations`.
+  const isListedInTypeTree = typeTreeNode !== undefined
+  return kubernetesType !== null && !isListedInTypeTree
 }
 
 /** A setting that this chart version lacks is described only if another version has it. */

@@ -31,16 +31,19 @@ import { explainCommonPasteMistake, explainUnrecognisedText } from './unrecognis
  *    `npx vitest run src/core/exchange/import`.
  */
 const readers: readonly ImportReader[] = [
+  // An empty text is a release without values if the caller accepts that. Otherwise it is a failure.
   acceptOrRejectEmptyText,
   readTerraformFileRelease,
   readBase64ConfigText,
   rejectTooManyDocuments,
+  // The text `null`, or a file with only comments, is a release without values.
   readNullOrOnlyComments,
   // For example, a GitLab pipeline resembles values, because the chart also has the key `deploy`.
   readInstructionsResemblingValues,
   readPlainValuesRelease,
   readKubernetesObjectRelease,
   readInstallInstructions,
+  // If the caller asks for it, a file without any setting of the chart is still read as a values file.
   readFileWithoutKnownSettings,
 ]
 
@@ -52,13 +55,6 @@ const topLevelOnlyReaders = new Set([acceptOrRejectEmptyText, readTerraformFileR
 const embeddedFileReaders = readers.filter((reader) => !topLevelOnlyReaders.has(reader))
 
 const byteOrderMark = '\ufeff'
-
-/** `helm install --dry-run` prints the manifests between these two headings. */
-const manifestHeadingPattern = /^MANIFEST:[ \t]*\r?$/m
-const notesHeadingPattern = /^NOTES:/m
-
-/** Keeps the documents from one import to the next, in case the same text is imported again. */
-const splitDocumentsCached = memoizeRecent((text: string) => splitDocuments(text))
 
 /**
  * Finds the vCluster release in a text of any format, or returns a failure that explains why there is none.
@@ -76,10 +72,28 @@ export function recogniseRelease(
   return runReaders(readers, createReaderInput({ wholeText, text }, knownSettings, options))
 }
 
+/** `helm install --dry-run` prints the manifests between these two headings. */
+const manifestHeadingPattern = /^MANIFEST:[ \t]*\r?$/m
+const notesHeadingPattern = /^NOTES:/m
+
 /** Returns the manifests in the output of `helm install --dry-run`, or null for any other text. */
 function extractDryRunManifests(text: string): string | null {
   const [, textAfterHeading] = text.split(manifestHeadingPattern)
   return textAfterHeading?.split(notesHeadingPattern)[0] ?? null
+}
+
+/**
+ * Splits a text into its YAML documents. The last result is kept, in case the same text is imported again.
+ */
+const splitDocumentsCached = memoizeRecent((text: string) => splitDocuments(text))
+
+/** Returns a getter that computes its value on the first call, and then keeps the value. */
+function computeOnFirstUse<Value extends object>(compute: () => Value): () => Value {
+  let value: Value | undefined
+  return () => {
+    value ??= compute()
+    return value
+  }
 }
 
 function createReaderInput(
@@ -87,9 +101,11 @@ function createReaderInput(
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): ReaderInput {
-  // Within one import, the text is split and parsed at most once, when the first reader needs it.
-  const getDocuments = memoizeRecent(() => splitDocumentsCached(text))
-  const getParsedYaml = memoizeRecent(() => parseYamlReleases(text, getDocuments(), knownSettings, options))
+  // Splitting and parsing are slow, and the first readers need neither.
+  const getDocuments = computeOnFirstUse(() => splitDocumentsCached(text))
+  const getParsedYaml = computeOnFirstUse(() =>
+    parseYamlReleases(text, getDocuments(), knownSettings, options),
+  )
   const importEmbeddedFiles = (filesText: string): ReaderResult => {
     const input = createReaderInput({ wholeText: filesText, text: filesText }, knownSettings, options)
     return runReaders(embeddedFileReaders, input)
@@ -119,13 +135,15 @@ function runReaders(readersInOrder: readonly ImportReader[], input: ReaderInput)
  */
 function explainMissingRelease({ text, getDocuments, getParsedYaml }: ReaderInput): ImportFailure {
   const parsedYaml = getParsedYaml()
-  // The text may have a Kubernetes object, such as a HelmRelease, whose values cannot be read.
+  // Parsing gives a result for each Kubernetes object that installs a chart, such as a HelmRelease. The
+  // result is a failure if the values of the object cannot be read.
   const unreadableObjectFailure = parsedYaml.releasesInObjects.find((result) => !result.ok)
   if (unreadableObjectFailure) return unreadableObjectFailure
 
-  // Selecting one of the releases in the text can fail too.
-  const releaseOrFailure = parsedYaml.selectedRelease
-  if (releaseOrFailure && !releaseOrFailure.ok) return releaseOrFailure
+  // A text can have several releases, so parsing also selects the release for vCluster. The selection is a
+  // failure if the text has releases, but none can be selected.
+  const selection = parsedYaml.selectedRelease
+  if (selection && !selection.ok) return selection
 
   const pasteFailure = explainCommonPasteMistake(getDocuments())
   if (pasteFailure) return pasteFailure

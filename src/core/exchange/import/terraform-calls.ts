@@ -19,10 +19,9 @@ export interface ModuleCall extends LineSpan {
   /** The folder of the module, relative to the folder of the calling file. */
   readonly source: string
   /**
-   * The arguments of the call. We add the key `for_each`, also for a loop with `count`. Its value is:
-   * - the loop's item for this call
-   * - the loop's expression, if the items are unknown
-   * - null, if there is no loop or no item
+   * The arguments of the call, and the extra key `for_each`. The extra key holds the loop item of this call,
+   * so that the calls of one block can be told apart. It is null without an item. If we do not know the items
+   * of the loop, the loop's expression stands in for the item.
    */
   readonly inputs: JsonObject
   /** Whether the block has a loop, and whether we know its items. */
@@ -35,11 +34,13 @@ interface CallBlock extends LineSpan {
   readonly body: HclBody
 }
 
-/**
- * The variables and locals of the calling file: as a plain table, and as a scope for evaluating expressions.
- */
+/** What the calling file offers to the expressions in its inputs. */
 interface CallerContext {
+  /** The values by name, such as `var.team`. They are enough to replace a plain reference. */
   readonly variablesAndLocals: TerraformValuesByName
+  /**
+   * The same values in the form that `evaluateHcl` needs to compute an expression, such as a function call.
+   */
   readonly scope: HclScope
 }
 
@@ -112,33 +113,43 @@ function evaluateInputs(body: HclBody, instance: BlockInstance, caller: CallerCo
   return { ...Object.fromEntries(entries), for_each: instance.loopItem }
 }
 
-/** Replaces the expressions in one input by their values, as far as we know them. */
+/**
+ * Replaces the expressions in one input by their values, as far as we know them. The shape of the input
+ * decides how much is replaced:
+ * - In a string of one line, any expression is computed, such as `${upper(var.name)}`.
+ * - In a longer string, such as a heredoc, and in a list, only plain references are replaced, such as
+ *   `${var.name}`.
+ * - A map stays as it is written.
+ */
 function evaluateInput(input: Json, { variablesAndLocals, scope }: CallerContext): Json {
-  // 1. Evaluate the expressions in a string of one line, such as `${upper(var.name)}`. Lists, maps and longer
-  //    texts, such as a heredoc, are not evaluated.
   const isSingleLine = typeof input === 'string' && !input.includes('\n')
-  const evaluatedInput = isSingleLine ? evaluateHcl(input, scope) : input
-  // 2. Replace a reference that is the whole input or a whole list item, as in `values = [local.base]`.
-  const resolvedInput = resolveWholeValueReferences(evaluatedInput, () => variablesAndLocals)
-  // 3. Handle the references that remain inside strings. References inside a map stay as they are written.
-  if (isObject(resolvedInput)) return resolvedInput
-  return bindReferencesToCaller(resolvedInput, variablesAndLocals)
+  const computedInput = isSingleLine ? evaluateHcl(input, scope) : input
+  // A reference that stands alone can be replaced by a whole map or list, as in `values = [local.base]`.
+  const expandedInput = resolveWholeValueReferences(computedInput, () => variablesAndLocals)
+  if (isObject(expandedInput)) return expandedInput
+  return replaceReferencesInStrings(expandedInput, variablesAndLocals)
 }
 
-/** Matches the empty position before `var.` or `local.` in `${var.a}` or `${file(local.a)}`. */
-const referenceStartPattern = /(?<=\$\{(?:\w{1,20}\()?)(?=(?:var|local)\.)/g
+/**
+ * Replaces the references inside a string, or inside each string of a list. Unknown references are marked.
+ */
+function replaceReferencesInStrings(value: Json, variablesAndLocals: TerraformValuesByName): Json {
+  if (Array.isArray(value))
+    return (value as readonly Json[]).map((item) => replaceReferencesInStrings(item, variablesAndLocals))
+  if (typeof value !== 'string') return value
+  return markReferencesOfCaller(fillTerraformVariables(value, variablesAndLocals).text)
+}
+
+/** Matches `${var.` or `${local.`, also with a function call in between, as in `${file(local.`. */
+const referenceStartPattern = /(?<opening>\$\{(?:\w{1,20}\()?)(?<varOrLocal>var|local)\./g
 
 /**
- * Fills the known variables into a string or a list of strings, and marks the other references as belonging
- * to the calling file. `${var.a}` becomes `${root.var.a}`, and `${path.module}` becomes `${path.root}`.
- * Without the mark, `var.a` would be mistaken for a variable of the called module.
+ * Marks the references in a text as belonging to the calling file. `${var.a}` becomes `${root.var.a}`, and
+ * `${path.module}` becomes `${path.root}`. Without the mark, `var.a` would be mistaken for a variable of the
+ * called module.
  */
-function bindReferencesToCaller(value: Json, variablesAndLocals: TerraformValuesByName): Json {
-  if (Array.isArray(value))
-    return (value as readonly Json[]).map((item) => bindReferencesToCaller(item, variablesAndLocals))
-  if (typeof value !== 'string') return value
-  const { text } = fillTerraformVariables(value, variablesAndLocals)
+function markReferencesOfCaller(text: string): string {
   return text
     .replaceAll(moduleFolderExpressionPattern, '${path.root}')
-    .replaceAll(referenceStartPattern, 'root.')
+    .replaceAll(referenceStartPattern, '$<opening>root.$<varOrLocal>.')
 }
