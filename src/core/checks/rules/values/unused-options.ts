@@ -1,42 +1,16 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import {
-  isSameJson,
-  formatPath,
-  getAtPath,
-  isPathPrefix,
-  splitDottedPath,
-  read,
-} from '../../../text/values/tree.ts'
+import { formatPath, getAtPath, isPathPrefix, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { RuleId } from '../../engine/rule-ids.ts'
 import type { Fix, RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
-import {
-  listLeafPaths,
-  findDisabledSection,
-  type SwitchedSection,
-  switchedSections,
-  getSwitchPath,
-} from '../../engine/switched-sections.ts'
+import { type SwitchedSection, getSwitchPath } from '../../engine/switched-sections.ts'
+import { listDisabledSections } from './disabled-sections.ts'
 
 // Many sections of the values have a switch (`enabled`), and their other settings do nothing while it is off.
-// These rules report settings that the user changed in such a section without turning it on.
-
-/**
- * A section that is off and whose switch the user has not set, with the changed settings that have no effect.
- */
-interface UnusedSettings {
-  readonly section: SwitchedSection
-  readonly unusedPaths: readonly Path[]
-}
-
-/**
- * The rule that is responsible for a section, unless the section names a more specific rule in
- * `reportingRuleId`.
- */
-const generalRuleId: RuleId = 'options-without-switch'
+// These rules report settings that the user changed in such a section without turning it on. The first rule
+// covers the ordinary sections, and the second rule covers the sections of the distributions.
 
 // Data for the examples of the rules.
 const threeMembers = { statefulSet: { highAvailability: { replicas: 3 } } }
@@ -111,10 +85,10 @@ const ignoredByPrivateNodesPattern = /^(?:sync|policies|sleepMode)\b/
 function checkDisabledSections(context: RuleContext): readonly RawFinding[] {
   const hasPrivateNodes = read.isTrue(context.values, ['privateNodes', 'enabled'])
   const findings: RawFinding[] = []
-  for (const { section, unusedPaths } of listUnusedSettings(context, generalRuleId)) {
+  for (const { section, unusedPaths } of listDisabledSections(context, 'options-without-switch')) {
     // Another rule reports the settings that private nodes ignore.
     if (hasPrivateNodes && ignoredByPrivateNodesPattern.test(section.dottedPath)) continue
-    const removablePaths = unusedPaths.map((path) => findLargestRemovableAncestor(section, path))
+    const removablePaths = unusedPaths.map((path) => chooseRemovablePath(section, path))
     const [firstPath] = removablePaths
     if (!firstPath) continue
     findings.push({
@@ -138,21 +112,22 @@ function buildEnableOrRemoveFix(section: SwitchedSection, removablePaths: readon
 }
 
 /**
- * Returns the shortest path below the section that can be removed to get rid of an unused setting. For
- * example, the unused setting `quota.pods` gives `quota`.
- *
- * Some settings work even while their section is off, and must not be removed. In `sync.fromHost.nodes`,
- * `selector.labels` always works, so the unused setting `selector.all` gives `selector.all`, not `selector`.
+ * Chooses what to remove to get rid of an unused setting. That is usually the whole key directly below the
+ * section, such as `quota` for the unused setting `quota.pods`.
  */
-function findLargestRemovableAncestor(section: SwitchedSection, unusedPath: Path): Path {
-  const alwaysActivePaths = (section.alwaysActiveKeys ?? []).map((key) =>
+function chooseRemovablePath(section: SwitchedSection, unusedPath: Path): Path {
+  // A few settings work even while their section is off, such as `selector.labels` in `sync.fromHost.nodes`.
+  // A key that contains such a setting must stay, so the search goes one level deeper.
+  const workingPaths = (section.alwaysActiveKeys ?? []).map((key) =>
     splitDottedPath(`${section.dottedPath}.${key}`),
   )
   const sectionDepth = splitDottedPath(section.dottedPath).length
   for (let depth = sectionDepth + 1; depth <= unusedPath.length; depth++) {
-    const ancestorPath = unusedPath.slice(0, depth)
-    const hasActiveSetting = alwaysActivePaths.some((activePath) => isPathPrefix(ancestorPath, activePath))
-    if (!hasActiveSetting) return ancestorPath
+    const candidatePath = unusedPath.slice(0, depth)
+    const containsWorkingSetting = workingPaths.some((workingPath) =>
+      isPathPrefix(candidatePath, workingPath),
+    )
+    if (!containsWorkingSetting) return candidatePath
   }
   return unusedPath
 }
@@ -177,16 +152,17 @@ const behaviourSettingKeys = [
 function checkOtherDistros(context: RuleContext): readonly RawFinding[] {
   const activeDistro = resolveDistro(context.values, context.chartMinor)
   const activeDistroPath = splitDottedPath(`controlPlane.distro.${activeDistro}`)
-  // If the user has set `resources` only for a distribution that does not run, they were probably meant for
-  // the active one. In that case, `resources` is reported too.
-  const hasActiveResources = getAtPath(context.overrides, [...activeDistroPath, 'resources']) !== undefined
-  const reportedKeys = hasActiveResources ? behaviourSettingKeys : [...behaviourSettingKeys, 'resources']
+  const reportedKeys = [...behaviourSettingKeys]
+  // If the active distribution has no `resources`, those of another distribution were probably meant for it.
+  const activeDistroLacksResources =
+    getAtPath(context.overrides, [...activeDistroPath, 'resources']) === undefined
+  if (activeDistroLacksResources) reportedKeys.push('resources')
 
   const findings: RawFinding[] = []
-  for (const { section, unusedPaths } of listUnusedSettings(context, 'distro-settings-unused')) {
-    const isUnused = (dottedPath: string): boolean =>
-      unusedPaths.some((unusedPath) => isPathPrefix(splitDottedPath(dottedPath), unusedPath))
-    const unusedSetting = reportedKeys.map((key) => `${section.dottedPath}.${key}`).find(isUnused)
+  for (const { section, unusedPaths } of listDisabledSections(context, 'distro-settings-unused')) {
+    const unusedSetting = reportedKeys
+      .map((key) => `${section.dottedPath}.${key}`)
+      .find((dottedPath) => containsAnyPath(splitDottedPath(dottedPath), unusedPaths))
     if (unusedSetting === undefined) continue
     const path = splitDottedPath(unusedSetting)
     findings.push({
@@ -198,44 +174,9 @@ function checkOtherDistros(context: RuleContext): readonly RawFinding[] {
   return findings
 }
 
-/** Lists the unused settings in each section for which the rule `ruleId` is responsible. */
-function listUnusedSettings(context: RuleContext, ruleId: RuleId): readonly UnusedSettings[] {
-  const unusedSettings: UnusedSettings[] = []
-  for (const section of switchedSections) {
-    const responsibleRuleId = section.reportingRuleId ?? generalRuleId
-    if (responsibleRuleId !== ruleId || isSwitchSetByUser(context, section)) continue
-    const sectionPath = splitDottedPath(section.dottedPath)
-    const writtenPaths = listLeafPaths(read.object(context.overrides, sectionPath), sectionPath)
-    // Sections can be nested. A setting is reported only for the outermost disabled section around it.
-    const unusedPaths = writtenPaths
-      .filter((path) => hasCustomValue(context, path))
-      .filter((path) => findDisabledSection(context, path) === section)
-    if (unusedPaths.length > 0) unusedSettings.push({ section, unusedPaths })
-  }
-  return unusedSettings
-}
-
-/**
- * Checks whether the user has decided if the section is on. Someone who writes `enabled: false` keeps the
- * settings on purpose.
- */
-function isSwitchSetByUser(context: RuleContext, section: SwitchedSection): boolean {
-  // Unlike `overrides`, this includes an `enabled: false` that only repeats the chart default.
-  const writtenValues = context.overridesAsWritten ?? context.overrides
-  if (getAtPath(writtenValues, getSwitchPath(section)) !== undefined) return true
-  // Some sections can also be enabled by another switch. If that switch is a placeholder such as
-  // `${ENABLED}`, the section may be on.
-  return context.placeholderPaths.some((path) => section.otherSwitchPaths?.includes(formatPath(path)))
-}
-
-/** An empty list, an empty string and null configure nothing. */
-const emptyValuesAsJson = ['[]', '""', 'null']
-
-/** Checks whether a setting has a value that is neither its default nor empty. */
-function hasCustomValue({ overrides, catalog }: RuleContext, path: Path): boolean {
-  const value = getAtPath(overrides, path) ?? null
-  const isEmpty = emptyValuesAsJson.includes(JSON.stringify(value))
-  return !isEmpty && !isSameJson(value, getAtPath(catalog.defaults, path))
+/** For example, `resources` contains `resources.limits.memory`. A path also contains itself. */
+function containsAnyPath(outerPath: Path, innerPaths: readonly Path[]): boolean {
+  return innerPaths.some((innerPath) => isPathPrefix(outerPath, innerPath))
 }
 
 function syncFromHostExample(fromHost: JsonObject): RuleExample {
