@@ -14,17 +14,8 @@ import { toLogSafeText, toPrintableLine } from './safe-text.ts'
 // has found that all is healthy, found a cause with steps to repair it, or remained inconclusive. A report is
 // a diagnosis together with the name of the input file and access to the user's values file.
 //
-// A `CauseAnswer` is one possible cause, with a command that confirms it and steps that repair it. The field
-// names of a diagnosis are part of the JSON output, and many are terse. The functions below give them clearer
-// local names.
-
-type RepairStep = CauseAnswer['steps'][number]
-
-const maxStateLines = 12
-/** Aligns a command with the text of its numbered step. */
-const stepCommandIndent = 5
-
-const runbookTitles = { 'back-up': 'Back up', restore: 'Restore', failures: 'When something fails' } as const
+// A symptom is a known message in the input. The field `means` of a symptom is the sentence that explains the
+// message. The `answers` of a symptom are its possible causes, the likeliest first.
 
 export function formatDiagnosis(report: DiagnosisReport): string {
   const { diagnosis } = report
@@ -41,19 +32,18 @@ function formatHealthy(diagnosis: HealthyDiagnosis, report: DiagnosisReport): st
 
 /** Explains the recognised message, and says how to confirm and repair its most likely cause. */
 function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisReport): string {
-  const { recognizedMessage, also: otherSymptoms } = diagnosis
-  const { means: explanation, answers: possibleCauses } = recognizedMessage
-  const [likeliestCause] = possibleCauses
-  const isTitleRedundant = likeliestCause.title === explanation
+  const symptom = diagnosis.recognizedMessage
+  const [likeliestCause] = symptom.answers
+  const doesTitleRepeatExplanation = likeliestCause.title === symptom.means
   return [
-    `${toPrintableLine(explanation)}\n${formatExcerpt(recognizedMessage, report)}`,
-    isTitleRedundant ? '' : formatCauseTitle(likeliestCause),
+    `${toPrintableLine(symptom.means)}\n${formatExcerpt(symptom, report)}`,
+    doesTitleRepeatExplanation ? '' : formatCauseTitle(likeliestCause),
     ...likeliestCause.notes.map((remark) => `${toPrintableLine(remark)}\n`),
     formatClusterState(diagnosis.state),
     formatSettingAndCheck(likeliestCause, report),
     formatWarnings(likeliestCause),
     formatSteps(likeliestCause.steps),
-    formatParagraph('Also seen:', formatSymptoms(otherSymptoms, report)),
+    formatParagraph('Also seen:', formatSymptoms(diagnosis.also, report)),
   ].join('')
 }
 
@@ -62,76 +52,70 @@ function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisRepor
  * repair. Of the likeliest cause, it prints only the notes and warnings.
  */
 function formatInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): string {
-  const { isResolved: isFailureOver, reason: whyNothingIsProven, setting } = diagnosis
-  const { next: nextCommand, choices: suggestedSymptoms, also: otherSymptoms } = diagnosis
-  const possibleCauses = diagnosis.recognizedMessage?.answers ?? []
-  const likeliestCause = possibleCauses.at(0)
+  const { setting, reason } = diagnosis
+  const symptom = diagnosis.recognizedMessage
+  const likeliestCause = symptom?.answers.at(0)
   return [
-    isFailureOver ? '' : 'The cause is not known yet.\n',
-    formatRecognizedMessage(diagnosis, report),
+    diagnosis.isResolved ? '' : 'The cause is not known yet.\n',
+    symptom ? formatSymptomWithoutCause(symptom, report) : '',
     formatList(likeliestCause?.notes ?? []),
-    formatUnrecognizedMessage(diagnosis, report),
-    whyNothingIsProven === null ? '' : `${whyNothingIsProven}\n`,
+    formatUnknownError(diagnosis, report),
+    reason === null ? '' : `${reason}\n`,
     setting ? formatParagraph('Setting:', formatSetting({ setting, ruleId: null }, report)) : '',
     formatClusterState(diagnosis.state),
-    formatParagraph('Run this, and diagnose its output together with this text:', indentLines(nextCommand)),
-    formatParagraph('Or is it one of these?', formatList(suggestedSymptoms.map(({ title }) => title))),
+    formatParagraph(
+      'Run this, and diagnose its output together with this text:',
+      indentLines(diagnosis.next),
+    ),
+    formatParagraph('Or is it one of these?', formatList(diagnosis.choices.map(({ title }) => title))),
     likeliestCause ? formatWarnings(likeliestCause) : '',
-    formatParagraph('Also seen:', formatSymptoms(otherSymptoms, report)),
+    formatParagraph('Also seen:', formatSymptoms(diagnosis.also, report)),
   ].join('')
 }
 
-/** Quotes a known message that only follows from the real fault, such as a crash loop. */
-function formatRecognizedMessage(
-  { recognizedMessage }: InconclusiveDiagnosis,
-  report: DiagnosisReport,
-): string {
-  if (!recognizedMessage) return ''
-  const explanation = toPrintableLine(recognizedMessage.means)
-  return `${formatExcerpt(recognizedMessage, report)}  This only shows: ${explanation}\n`
+/** Quotes a symptom that only follows from the real fault, such as a crash loop. */
+function formatSymptomWithoutCause(symptom: SeenSymptom, report: DiagnosisReport): string {
+  return `${formatExcerpt(symptom, report)}  This only shows: ${toPrintableLine(symptom.means)}\n`
 }
 
-/** Quotes `message`, which is an error in the input that matches no known symptom. */
-function formatUnrecognizedMessage({ message }: InconclusiveDiagnosis, report: DiagnosisReport): string {
+/** Quotes the error message that matches no symptom, if there is one, and names the program that wrote it. */
+function formatUnknownError({ message }: InconclusiveDiagnosis, report: DiagnosisReport): string {
   if (!message) return ''
-  const programName = message.from
-  const programLine = programName === null ? '' : `  From: ${programName}\n`
+  const programLine = message.from === null ? '' : `  From: ${message.from}\n`
   return `\n  ${report.inputFileName}:${message.line}: ${toPrintableLine(message.text)}\n${programLine}`
 }
 
-function formatCauseTitle({ title, isShown: isConfirmed }: CauseAnswer): string {
-  const certainty = isConfirmed ? 'Cause' : 'Probably'
+/** Names the cause. A cause that is not shown by further evidence in the input is only probable. */
+function formatCauseTitle({ title, isShown }: CauseAnswer): string {
+  const certainty = isShown ? 'Cause' : 'Probably'
   return `\n${certainty}: ${toPrintableLine(title)}\n`
 }
 
-/**
- * Formats the setting behind a cause, and the command that confirms the cause.
- *
- * If the input does not show that it comes from a virtual cluster, the cause may have a condition: the
- * sentence "Only if this belongs to a virtual cluster: …". The condition applies to everything that is
- * printed below it.
- */
+/** Formats the setting behind a cause, and the "check", which is the command that confirms the cause. */
 function formatSettingAndCheck(cause: CauseAnswer, report: DiagnosisReport): string {
-  const { condition } = cause
-  const settingParagraph = formatCauseSetting(cause, report)
-  const confirmation = formatConfirmation(cause.check)
-  if (!condition) return settingParagraph + confirmation
+  const checkParagraph = formatCheck(cause.check)
+  if (!cause.condition) {
+    // `isAssumed` means that we only assume that the input comes from a virtual cluster.
+    const title = cause.isAssumed ? 'Setting of a virtual cluster:' : 'Setting:'
+    return formatCauseSetting(title, cause, report) + checkParagraph
+  }
 
-  const conditionLine = `\n${toPrintableLine(condition.text)}\n`
-  const doesConditionApplyToCommand = condition.includesCheck
-  if (doesConditionApplyToCommand) return conditionLine + settingParagraph + confirmation
-  // The command works in any cluster, so it goes above the condition.
-  return confirmation + conditionLine + settingParagraph
+  // The condition is the sentence "Only if this belongs to a virtual cluster: …". It limits everything that
+  // is printed below it. So a check that works in any cluster goes above the condition.
+  const conditionLine = `\n${toPrintableLine(cause.condition.text)}\n`
+  const settingParagraph = formatCauseSetting('Setting:', cause, report)
+  const doesCheckWorkInAnyCluster = !cause.condition.includesCheck
+  if (doesCheckWorkInAnyCluster) return checkParagraph + conditionLine + settingParagraph
+  return conditionLine + settingParagraph + checkParagraph
 }
 
-function formatCauseSetting(cause: CauseAnswer, report: DiagnosisReport): string {
-  const { setting, rule: ruleId, isAssumed: isVirtualClusterAssumed, condition } = cause
-  if (!setting) return ''
-  // If we only assume that the input comes from a virtual cluster, the user must be told. A condition already
-  // does that. Without a condition, the title does.
-  const shouldStateAssumption = isVirtualClusterAssumed && !condition
-  const title = shouldStateAssumption ? 'Setting of a virtual cluster:' : 'Setting:'
-  return formatParagraph(title, formatSetting({ setting, ruleId }, report))
+function formatCheck({ command, expected }: CauseAnswer['check']): string {
+  const expectation = expected === null ? '' : indentLines(`Expected: ${toPrintableLine(expected)}`)
+  return formatParagraph('To confirm, run:', indentLines(command) + expectation)
+}
+
+function formatCauseSetting(title: string, { setting, rule }: CauseAnswer, report: DiagnosisReport): string {
+  return setting ? formatParagraph(title, formatSetting({ setting, ruleId: rule }, report)) : ''
 }
 
 /**
@@ -142,9 +126,10 @@ function formatSetting(
   { setting, ruleId }: { readonly setting: SettingAtFault; readonly ruleId: string | null },
   report: DiagnosisReport,
 ): string {
-  const { path, value, versions: chartVersionsRemark } = setting
+  const { path, value } = setting
   const settingInFile = report.lookUpSetting(setting, ruleId)
-  const remarks = [settingInFile.fileAndLine, chartVersionsRemark].filter((remark) => remark !== null)
+  // `versions` says which chart versions have the setting, such as "from 0.24 on".
+  const remarks = [settingInFile.fileAndLine, setting.versions].filter((remark) => remark !== null)
   const valueSuffix = value === null ? '' : `: ${toPrintableLine(value)}`
   const remarksSuffix = remarks.length > 0 ? ` (${remarks.join('; ')})` : ''
 
@@ -154,15 +139,12 @@ function formatSetting(
   return formatList(lines)
 }
 
-function formatConfirmation({ command, expected: expectedOutput }: CauseAnswer['check']): string {
-  const expectation =
-    expectedOutput === null ? '' : indentLines(`Expected: ${toPrintableLine(expectedOutput)}`)
-  return formatParagraph('To confirm, run:', indentLines(command) + expectation)
+/** Lists what the user must never do. */
+function formatWarnings(cause: CauseAnswer): string {
+  return formatParagraph('Warning:', formatList(cause.never))
 }
 
-function formatWarnings({ never: dangerousActions }: CauseAnswer): string {
-  return formatParagraph('Warning:', formatList(dangerousActions))
-}
+type RepairStep = CauseAnswer['steps'][number]
 
 function formatSteps(steps: readonly RepairStep[]): string {
   const changesCluster = steps.some((step) => step.changes)
@@ -170,16 +152,24 @@ function formatSteps(steps: readonly RepairStep[]): string {
   return formatParagraph(title, steps.map(formatStep).join(''))
 }
 
+/** Aligns a command with the text of its numbered step. */
+const stepCommandIndent = 5
+
 function formatStep(step: RepairStep, index: number): string {
-  const { text, commands, runbook: runbookSection, changes: changesCluster } = step
-  const shouldReferToRunbook = runbookSection !== undefined && commands.length === 0
-  const runbookHint = shouldReferToRunbook
-    ? ` (section "${runbookTitles[runbookSection]}" of the runbook)`
-    : ''
-  const marker = changesCluster ? '[changes the cluster] ' : ''
-  const commandLines = commands.map((command) => indentLines(command, stepCommandIndent)).join('')
-  return `  ${index + 1}. ${marker}${toPrintableLine(text)}${runbookHint}\n${commandLines}`
+  const marker = step.changes ? '[changes the cluster] ' : ''
+  const commandLines = step.commands.map((command) => indentLines(command, stepCommandIndent)).join('')
+  return `  ${index + 1}. ${marker}${toPrintableLine(step.text)}${formatRunbookHint(step)}\n${commandLines}`
 }
+
+const runbookTitles = { 'back-up': 'Back up', restore: 'Restore', failures: 'When something fails' } as const
+
+/** Refers to a section of the runbook, unless the step has commands of its own. */
+function formatRunbookHint({ runbook, commands }: RepairStep): string {
+  if (runbook === undefined || commands.length > 0) return ''
+  return ` (section "${runbookTitles[runbook]}" of the runbook)`
+}
+
+const maxStateLines = 12
 
 /** Formats what kubectl's tables in the input show, such as "Control plane of lab: 1 of 1 ready". */
 function formatClusterState(stateLines: readonly string[]): string {
@@ -194,9 +184,7 @@ function formatExcerpt({ excerpt }: SeenSymptom, report: DiagnosisReport): strin
 
 /** Lists symptoms as `FILE:LINE: EXPLANATION`. */
 function formatSymptoms(symptoms: readonly SeenSymptom[], report: DiagnosisReport): string {
-  const lines = symptoms.map(
-    ({ means: explanation, excerpt }) => `${report.inputFileName}:${excerpt.line}: ${explanation}`,
-  )
+  const lines = symptoms.map(({ means, excerpt }) => `${report.inputFileName}:${excerpt.line}: ${means}`)
   return formatList(lines)
 }
 
