@@ -2,15 +2,16 @@ import { keepIfValidWord } from './command-words.ts'
 import { syncedNamePattern } from './evidence/clusters.ts'
 import type { ObjectOfLine } from './evidence/subject.ts'
 
-// Works out which pod a printed command should name. The "subject" is the object that an error line is about.
-// Its name comes from pasted text, so `keepIfValidWord` drops a name that is not safe in a command.
+// Works out which pod a printed command should name.
+//
+// The "subject" (`ObjectOfLine`) is the object that an error line is about. Its `role` says what the object
+// is to the virtual cluster, such as `control-plane`, `etcd` or `workload`. Its name comes from pasted text,
+// so `keepIfValidWord` drops a name that is not safe in a command.
+//
+// In the examples, the release is called `team-a`. A pod of a StatefulSet ends with a number (`team-a-0`). A
+// pod of a Deployment ends with a hash and five random characters (`team-a-5d9c6b7f4d-x2k4q`).
 
-/** Matches the end of `web-0` and `web-5d9c6b7f4d-x2k4q`. Kubernetes leaves vowels out of random names. */
-const podSuffixPattern = /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/
-
-/**
- * Returns the name of the subject if it is a pod that a command can name. Otherwise, returns undefined.
- */
+/** Returns the name of the subject if it is a pod that a command can name. Otherwise, returns undefined. */
 export function findSubjectPodName(subject: ObjectOfLine, releaseName: string): string | undefined {
   const { name = '', kind } = subject
   // A release such as `pr-412` and a volume claim such as `data-team-a-0` only look like pods.
@@ -18,8 +19,8 @@ export function findSubjectPodName(subject: ObjectOfLine, releaseName: string): 
   if (name === releaseName || isVolumeClaim) return undefined
   if (isControlPlaneOrEtcd(subject)) {
     if (isOtherObjectOfRelease(name, releaseName)) return undefined
-    // An event can be about a pod that is gone. Only a StatefulSet gives the same name to the new pod.
-    if (kind === 'event' && !isStatefulSetPodName(name)) return undefined
+    // An event can be about a pod that is gone, so we need a name that the replacement pod has too.
+    if (kind === 'event' && !isNameCertainlyReused(name)) return undefined
   }
   return isLikelyPod(subject) ? keepIfValidWord('name', name) : undefined
 }
@@ -32,24 +33,35 @@ function isControlPlaneOrEtcd({ role }: ObjectOfLine): boolean {
 const maxNameLength = 63
 
 /**
- * Checks whether a name starts with the release name, but is not the name of a pod. For example, a message
+ * Checks whether a name starts with the release name, but cannot be the name of a pod. For example, a message
  * about a pod that could not be created names the ReplicaSet `team-a-5d9c6b7f4d`.
  */
 function isOtherObjectOfRelease(name: string, releaseName: string): boolean {
   const mayBeCut = name.length >= maxNameLength
   if (mayBeCut || !name.startsWith(releaseName)) return false
-  const suffix = name.slice(releaseName.length)
-  const isStatefulSetPod = /^(?:-etcd)?-\d{1,5}$/.test(suffix) // `-0` or `-etcd-0`
-  const isDeploymentPod = /^-?\w+-\w{5}$/.test(suffix) // `-5d9c6b7f4d-x2k4q`
-  return !isStatefulSetPod && !isDeploymentPod
+  const restOfName = name.slice(releaseName.length)
+  // `team-a-0` or `team-a-etcd-0`
+  const endsWithNumber = /^(?:-etcd)?-\d{1,5}$/.test(restOfName)
+  // `team-a-5d9c6b7f4d-x2k4q`, or a pod whose name only happens to start like the release: `team-api-x2k4q`
+  const endsWithRandomCharacters = /^-?\w+-\w{5}$/.test(restOfName)
+  const mayBePod = endsWithNumber || endsWithRandomCharacters
+  return !mayBePod
 }
 
 /**
- * Checks for an ending such as `-0`. It accepts only four digits, because five could be the random end of a
- * Deployment's pod.
+ * Checks whether the replacement of a pod will have the same name, which is so in a StatefulSet. A number
+ * with five digits is no proof of a StatefulSet, because the five random characters may all be digits.
  */
-function isStatefulSetPodName(name: string): boolean {
-  return /-\d{1,4}$/.test(name)
+function isNameCertainlyReused(podName: string): boolean {
+  return /-\d{1,4}$/.test(podName)
+}
+
+/**
+ * Checks whether a name ends like that of any pod: with a number, or with five random characters. Kubernetes
+ * leaves vowels out of random names.
+ */
+function endsLikePodName(name: string): boolean {
+  return /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/.test(name)
 }
 
 function isLikelyPod({ name = '', kind, role }: ObjectOfLine): boolean {
@@ -61,7 +73,7 @@ function isLikelyPod({ name = '', kind, role }: ObjectOfLine): boolean {
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return true
   // vCluster syncs a tenant's pod to the host cluster under a name such as `web-x-default-x-team-a`.
-  return syncedNamePattern.test(name) || podSuffixPattern.test(name)
+  return syncedNamePattern.test(name) || endsLikePodName(name)
 }
 
 /** The volume claim of the pod `team-a-1` is called `data-team-a-1`. */
@@ -78,8 +90,9 @@ export function findControlPlaneOrEtcdPod(subject: ObjectOfLine, releaseName: st
   const firstPod = role === 'etcd' ? `${releaseName}-etcd-0` : `${releaseName}-0`
   if (!isControlPlaneOrEtcd(subject)) return firstPod
   const isClaimOfRelease = name.startsWith(`${claimPrefix}${releaseName}-`)
-  const podOrWorkload = isClaimOfRelease ? name.slice(claimPrefix.length) : name
-  const isWorkload = podOrWorkload === releaseName || podOrWorkload === `${releaseName}-etcd`
-  if (isWorkload || !podSuffixPattern.test(podOrWorkload)) return firstPod
-  return keepIfValidWord('name', podOrWorkload) ?? firstPod
+  const podName = isClaimOfRelease ? name.slice(claimPrefix.length) : name
+  // The StatefulSets themselves are no pods, even if the release is called `pr-412`.
+  const isStatefulSet = podName === releaseName || podName === `${releaseName}-etcd`
+  if (isStatefulSet || !endsLikePodName(podName)) return firstPod
+  return keepIfValidWord('name', podName) ?? firstPod
 }

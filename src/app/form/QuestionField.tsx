@@ -23,7 +23,7 @@ interface QuestionStatus {
   /** Why other settings make the question unavailable; null if they do not. */
   readonly disabledReason: string | null
   readonly offeredAnswers: readonly AnswerOption[]
-  /** The answer that matches the values, or `custom` if none does. Only the type of `read` allows null. */
+  /** The answer that the current values give. */
   readonly appliedAnswer: string | null
   readonly hostRequirements: HostRequirements | null
   readonly chartDefaultAnswer: string | null
@@ -63,10 +63,13 @@ export function QuestionField({ question }: { readonly question: QuestionEntry }
 }
 
 function readQuestionStatus(question: QuestionEntry, state: WizardState): QuestionStatus {
+  // `question.read` returns null if the values match no answer. This wrapper returns the answer "Custom"
+  // instead.
+  const questionWithCustomAnswer = buildQuestionFromEntry(question)
   return {
     disabledReason: question.explainUnavailable?.(state.config, state.view) ?? null,
     offeredAnswers: listOfferedAnswers(question, state),
-    appliedAnswer: buildQuestionFromEntry(question).read(state),
+    appliedAnswer: questionWithCustomAnswer.read(state),
     hostRequirements: findHostRequirements(question, state),
     chartDefaultAnswer: findDefaultAnswer(question, state),
     runningAnswerTitle: formatRunningValueIfChanged(state, (anyState) => summariseEntry(question, anyState)),
@@ -102,9 +105,10 @@ interface AnswerControlProps {
 function AnswerControl({ id, kind, question, status }: AnswerControlProps): React.JSX.Element {
   const ids = buildFieldIds(id)
   const descriptionIds = ids.describedBy({ hasError: false })
+  // An answer that the user has picked is shown at once, even if it still waits to be applied.
   const selectedAnswer = useQueuedAnswer(question) ?? status.appliedAnswer
   const selectAnswer = (answer: string): void => dispatchAnswer(question, answer)
-  // The default answer is not labelled as such, because the chart default often causes a warning.
+  // No label gets the word "default". It would read as advice, but the chart default often causes a warning.
   const options = status.offeredAnswers.map(({ value, title }) => ({ value, label: title }))
   switch (kind) {
     case 'switch':
@@ -136,6 +140,7 @@ function AnswerControl({ id, kind, question, status }: AnswerControlProps): Reac
           describedBy={descriptionIds}
           options={options}
           value={selectedAnswer}
+          // The selected button is bold, unless its answer is the chart default.
           isDefault={selectedAnswer === status.chartDefaultAnswer}
           onChange={selectAnswer}
         />

@@ -10,8 +10,9 @@ import type { Cause, Symptom } from './symptom.ts'
 // If several symptoms match, `rankedAs` decides which comes first. A fault that occurs earlier in the start
 // of a virtual cluster ranks higher, and vague messages rank last.
 //
-// If a cause has `proofPatternForRepairCommands`, its commands that change something stay hidden until the
-// user pastes output that matches the value of that field.
+// Most causes count as proven by the message alone. A cause with `proofPatternForRepairCommands` needs more:
+// the pasted text must match that regular expression, which is written as a string. An unproven cause is
+// still shown, but without any repair command that changes a cluster.
 
 /**
  * Matches `valid IPs is 10.100.0.0/16`, unless the range is the default of k3s (10.43.0.0/16) or of
@@ -32,8 +33,19 @@ const kubernetesServiceInvalidPattern = /Service \\?"kubernetes\\?" is invalid/
 const controlPlaneForbiddenPattern =
   /is forbidden: User "system:serviceaccount:[^:"]+:vc-[^"]+" cannot (\w+) resource "([^"]+)"/
 
-/** The annotation vcluster.loft.sh/service-cidr stores the Service range. This is the end of its name. */
-const storedRangeAnnotationName = 'service-cidr'
+/** Matches the annotation vcluster.loft.sh/service-cidr, in which vCluster stores the Service range. */
+const storedRangePattern = 'service-cidr'
+
+/**
+ * Builds a cause for a known bug of some chart versions, with its title and workaround from the table of
+ * defects.
+ */
+function buildDefectCause(
+  defectId: 'runtime-classes-group' | 'platform-key-binding' | 'service-range-fallback',
+): Omit<Cause, 'checkCommand'> {
+  const { title, workaround } = defects[defectId].warning
+  return { requiredChartDefect: defectId, title, steps: [{ text: workaround, editsValuesFile: true }] }
+}
 
 /** This cause applies only if the roles that the chart renders lack the denied permission (`missing`). */
 const missingPermissionCause: Cause = {
@@ -150,6 +162,7 @@ export const syncerSymptoms: readonly Symptom[] = [
   {
     id: 'service-address-range',
     rankedAs: 'internal-connection-failure',
+    // Many faults produce this message, so the diagnosis names a cause only if other evidence points to it.
     needsEvidenceToPickCause: true,
     patterns: [
       /failed to allocate IP \S+: the provided IP \([^)]+\) is not in the valid range/,
@@ -162,7 +175,7 @@ export const syncerSymptoms: readonly Symptom[] = [
         supportingPatterns: [nonDefaultServiceRangePattern],
         // The chart versions with this defect do not store the range, so it cannot be outdated there.
         excludingChartDefect: 'service-range-fallback',
-        proofPatternForRepairCommands: storedRangeAnnotationName,
+        proofPatternForRepairCommands: storedRangePattern,
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed: 'The annotation vcluster.loft.sh/service-cidr lacks the address in the message.',
         steps: [
@@ -197,6 +210,7 @@ export const syncerSymptoms: readonly Symptom[] = [
     id: 'ip-family-missing',
     rankedAs: 'internal-connection-failure',
     alsoOccursWithoutVcluster: true,
+    // The diagnosis adds a note on whether the host cluster or the virtual cluster sent the message.
     mayComeFromEitherApiServer: true,
     patterns: [
       /spec\.ipFamilies\[\d\]: Invalid value: "IPv[46]": not configured on this cluster/,
@@ -221,7 +235,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         title: 'This version of vCluster detects only one IP family of a dual-stack host cluster',
         requiredChartDefect: 'single-ip-family',
-        proofPatternForRepairCommands: storedRangeAnnotationName,
+        proofPatternForRepairCommands: storedRangePattern,
         checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         outputIfConfirmed:
           'The annotation vcluster.loft.sh/service-cidr has one range, although the host cluster has two.',
@@ -374,6 +388,7 @@ export const syncerSymptoms: readonly Symptom[] = [
   // Source: pkg/util/translate.
   {
     id: 'crd-not-ready',
+    // Many faults produce this message, and we know only one of them. It must not be named without evidence.
     needsEvidenceToPickCause: true,
     rankedAs: 'client-request-failure',
     patterns: [/failed to wait for CRD \S+ to become ready/],
@@ -389,14 +404,3 @@ export const syncerSymptoms: readonly Symptom[] = [
     ],
   },
 ]
-
-/**
- * Builds a cause for a known bug of some chart versions, with its title and workaround from the table of
- * defects.
- */
-function buildDefectCause(
-  defectId: 'runtime-classes-group' | 'platform-key-binding' | 'service-range-fallback',
-): Omit<Cause, 'checkCommand'> {
-  const { title, workaround } = defects[defectId].warning
-  return { requiredChartDefect: defectId, title, steps: [{ text: workaround, editsValuesFile: true }] }
-}

@@ -141,49 +141,59 @@ export interface AnswerOption {
   /** The label, already translated. */
   readonly title: string
   /**
-   * Marks an answer such as "Custom", which stands for values that the user entered. It is offered while it
-   * is selected. After the user picks another answer, it is offered only if the wizard has saved those
-   * values.
+   * Marks an answer such as "Custom", which stands for values that the user entered by hand. Such an answer
+   * is offered only while the user has such values. If the user picks another answer, the config keeps a copy
+   * of the values, and "Custom" remains on offer to bring them back.
    */
   readonly isUserDefined?: true
 }
 
 /**
  * Says how a question appears in the summary, which is the overview of a config for a reviewer. The summary
- * has:
- * - a "step row" for most steps, which describes the step in a few words;
- * - a row for each answer, with the titles of the question and the answer;
- * - a section "Also set", with the settings that no answer explains.
+ * is a table with three kinds of rows:
+ * - A "step row" describes a whole step in a few words, such as "High availability: survives a node failure".
+ * - An "answer row" has the title of a question and of its answer, such as "Anti-affinity: Required".
+ * - A "setting row" shows a setting that the other rows do not explain.
  *
- * An answer that follows from the starting point or from other answers is normally left out.
+ * An answer that follows from the starting point or from other answers normally gets no row.
  */
 export interface SummaryOptions {
-  /**
-   * The answer is never left out, and is listed under the heading "Operation". Use it for answers that
-   * reviewers look for.
-   */
-  readonly isAlwaysListed?: true
-  /** A group name. If the summary lists one question of the group, it lists all of them. */
-  readonly listedWithGroup?: string
-  /** The step row already includes the answer, so the question gets no row. */
-  readonly isShownInStepRow?: true
-  /** Returns a text to show instead of the answer's title, or null to keep the title. */
-  readonly formatAnswer?: (input: FormState) => string | null
-  /**
-   * A field with a lens that belongs to the question normally gets a row of its own. This lists the
-   * `partName` of each field that gets no row, because `formatAnswer` or the step row already shows its
-   * value: `['SCHEDULE', 'BUCKET']`.
-   */
-  readonly hiddenLensNames?: readonly string[]
-  /**
-   * Returns the edits whose values the step row shows, such as replica counts. "Also set" leaves out these
-   * settings.
-   */
-  readonly listEditsShownInStepRow?: (input: FormState) => readonly Edit[]
-  /** Returns a note to show below the step row: `Control plane × 3, etcd × 3`. */
-  readonly formatStepNote?: (input: FormState) => string
   /** Marks the question that selects the starting point. */
   readonly isStartingPointQuestion?: true
+
+  // The answer row:
+
+  /**
+   * The answer always gets a row, under the heading "Operation". Use it for answers that reviewers look for.
+   */
+  readonly isAlwaysListed?: true
+  /**
+   * Any name that several questions share, such as `anti-affinity`. If one of these questions gets a row, all
+   * of them do.
+   */
+  readonly listedWithGroup?: string
+  /** Returns a text to show instead of the answer's title, or null to keep the title. */
+  readonly formatAnswer?: (input: FormState) => string | null
+
+  // The step row:
+
+  /** The step row already includes the answer, so there is no answer row. */
+  readonly isShownInStepRow?: true
+  /** Returns a note to show below the step row: `Control plane × 3, etcd × 3`. */
+  readonly formatStepNote?: (input: FormState) => string
+
+  // The setting rows:
+
+  /**
+   * Returns the settings that the step row already shows, such as replica counts. They get no setting row.
+   * Each setting is given as an edit, which has its path and value.
+   */
+  readonly listEditsShownInStepRow?: (input: FormState) => readonly Edit[]
+  /**
+   * The `partName` of each lens whose value needs no row of its own. For example, the answer row of scheduled
+   * backups already includes the schedule.
+   */
+  readonly hiddenLensNames?: readonly string[]
 }
 
 /**
@@ -199,8 +209,9 @@ export interface QuestionEntry {
    */
   readonly paths: readonly string[]
   /**
-   * Dotted paths of other settings that `applyAnswer` reads. If the user takes back an earlier answer that
-   * wrote one of these settings, the wizard applies the answer to this question again.
+   * Dotted paths of other settings that `applyAnswer` reads. For example, an answer that labels the etcd pods
+   * depends on `controlPlane.backingStore`. If the user returns to their previous backing store, the wizard
+   * applies that answer again.
    */
   readonly dependsOnPaths?: readonly string[]
   /** Describes the answer in a few words for the list of steps. An empty text adds nothing. */

@@ -20,19 +20,9 @@ import {
   getChildTypeText,
 } from './kubernetes-type-lookup.ts'
 
-// Looks up the type, keys and values of a setting for an editor. There are two sources: the chart's schema
-// and, for a setting that the chart passes on to Kubernetes, its Kubernetes type.
-//
-// A "type text" is a Kubernetes type before it is parsed, such as `[]Toleration` (a list) or `{}string` (a
-// map).
-//
-// The "type tree" (`kubernetesTypesBySettingTree`) has the settings that the chart passes on. It gives each
-// of them a "type reference", in one of two forms:
-// - A type text: the setting `tolerations` has `[]Toleration`.
-// - A field of a struct: the setting `dnsPolicy` has `PodSpec.dnsPolicy`, and so gets the type of that field.
-//
-// A field or item inside such a setting, such as `tolerations[0].key`, is not in the tree. It gets its type
-// from the type of its parent.
+// Looks up the type, keys and values of a setting for an editor. There are two sources. The chart's schema
+// describes every setting. Some settings, such as `tolerations`, are copied into a Kubernetes object, so they
+// also have a Kubernetes type.
 
 /** A path in the values, with what the chart's schema and Kubernetes say about it. */
 export interface TypedSetting {
@@ -41,14 +31,14 @@ export interface TypedSetting {
   /** This is null if the chart alone defines the type. */
   readonly kubernetesType: KubernetesType | null
   /**
-   * The Kubernetes struct to which the setting belongs. It is `Toleration` for `tolerations`,
-   * `tolerations[0]` and `tolerations[0].key`.
+   * The innermost Kubernetes struct that the setting is, lists, or is a field of. For example, it is
+   * `Toleration` for the item `tolerations[0]`, the list `tolerations` and the field `tolerations[0].key`.
    */
   readonly nearestStructName: string | null
   readonly isRequired: boolean
   /**
-   * The node for this path in the type tree, from which the lookup of a child continues. It is undefined if
-   * the tree has no such path.
+   * The node for this path in `kubernetesTypesBySettingTree`, which lists the settings that the chart copies
+   * into Kubernetes objects. It is undefined if the tree has no such path.
    */
   readonly typeTreeNode: PathTreeNode<string> | undefined
 }
@@ -71,17 +61,6 @@ interface TypeWithStruct {
   readonly type: KubernetesType
   readonly nearestStructName: string | null
 }
-
-/** The name that every Kubernetes map type has, whatever the type of its entries. */
-const mapTypeName = '{}'
-
-/** Source: the kubernetes.io reference of well-known labels, and capabilities(7). */
-const commonValuesByField: ReadonlyMap<string, readonly string[]> = new Map([
-  ['PodAffinityTerm.topologyKey', ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']],
-  ['TopologySpreadConstraint.topologyKey', ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']],
-  ['EmptyDirVolumeSource.medium', ['Memory']],
-  ['PodDNSConfigOption.name', ['ndots']],
-])
 
 /** Returns null if the chart version has no setting at the path. */
 export function findTypedSetting(chartData: EditorChartData, path: Path): TypedSetting | null {
@@ -112,10 +91,11 @@ export function findTypedChildSetting(
   const schemaNode = getChildSchemaNode(chartData.catalog, parent.chartSchemaNode, segment)
   if (!schemaNode) return null
   const typeTreeNode = parent.typeTreeNode && findChildForSegment(parent.typeTreeNode, segment)
+  // `tolerations` itself has its type in the tree. Everything inside it gets its type from its parent.
   const isInsideKubernetesType = parent.kubernetesType !== null
   const typeWithStruct = isInsideKubernetesType
-    ? findTypeOfFieldOrItem(parent, segment)
-    : findTypeOfPassedSetting(typeTreeNode)
+    ? findTypeFromParent(parent, segment)
+    : findTypeInTree(typeTreeNode)
   if (isInsideKubernetesType && !typeWithStruct) return null
   // Kubernetes can require a field of a struct, but not a setting of the chart.
   const isRequiredByKubernetes = isInsideKubernetesType && typeWithStruct?.type.isRequiredField === true
@@ -129,28 +109,35 @@ export function findTypedChildSetting(
   }
 }
 
-/** Returns null if the parent's Kubernetes type has no such field or item. */
-function findTypeOfFieldOrItem(parent: TypedSetting, segment: string): TypeWithStruct | null {
+/**
+ * Returns the type of a field or item. Returns null if the parent's Kubernetes type has no such field or
+ * item.
+ */
+function findTypeFromParent(parent: TypedSetting, segment: string): TypeWithStruct | null {
   if (!parent.kubernetesType) return null
+  // Kubernetes types are stored as text, such as `[]Toleration` for a list or `{}string` for a map.
   const typeText = getChildTypeText(parent.kubernetesType, segment)
   if (typeText === undefined) return null
   const type = parseKubernetesType(typeText)
   return { type, nearestStructName: getStructName(type) ?? parent.nearestStructName }
 }
 
-/** Returns null if the chart does not pass the setting on to Kubernetes. */
-function findTypeOfPassedSetting(typeTreeNode: PathTreeNode<string> | undefined): TypeWithStruct | null {
-  const typeReference = typeTreeNode?.data ?? null
-  if (typeReference === null) return null
-  const typeText = resolveReferenceToTypeText(typeReference)
+/**
+ * Returns the type of a setting that the chart copies into a Kubernetes object; null for any other setting.
+ */
+function findTypeInTree(typeTreeNode: PathTreeNode<string> | undefined): TypeWithStruct | null {
+  // The tree refers to a type either directly (`[]Toleration`), or by a field that has the type
+  // (`PodSpec.dnsPolicy`).
+  const reference = typeTreeNode?.data ?? null
+  if (reference === null) return null
+  const typeText = resolveReferenceToTypeText(reference)
   if (typeText === undefined) return null
-  return { type: parseKubernetesType(typeText), nearestStructName: findStructInReference(typeReference) }
-}
-
-/** Returns `Toleration` for `[]Toleration`, `PodSpec` for `PodSpec.dnsPolicy`, and null for `{}string`. */
-function findStructInReference(typeReference: string): string | null {
-  const [typeName = ''] = removeListOrMapMark(typeReference).split('.')
-  return getStructName(parseKubernetesType(typeName))
+  // The first name in the reference is `Toleration` or `PodSpec` in these examples.
+  const [firstName = ''] = removeListOrMapMark(reference).split('.')
+  return {
+    type: parseKubernetesType(typeText),
+    nearestStructName: getStructName(parseKubernetesType(firstName)),
+  }
 }
 
 function getStructName(type: KubernetesType): string | null {
@@ -171,8 +158,8 @@ export function getSettingValueType(setting: TypedSetting): SettingValueType {
 }
 
 /**
- * Lists the keys that both the chart and Kubernetes define for a map, in schema order. A map that takes any
- * key has none.
+ * Lists the keys that the chart's schema or the Kubernetes type defines for a map. If both define keys, only
+ * the keys that they share are listed, in schema order. A map that takes any key has no defined keys.
  */
 export function listDefinedMapKeys(setting: TypedSetting): readonly string[] {
   const chartProperties = setting.chartSchemaNode.schema['properties']
@@ -209,6 +196,9 @@ export function listCommonMapKeys(chartData: EditorChartData, setting: TypedSett
   return [...new Set([...listCommonResourceNames(setting), ...defaultKeys])]
 }
 
+/** The name that every Kubernetes map type has, whatever the type of its entries. */
+const mapTypeName = '{}'
+
 function listCommonResourceNames(setting: TypedSetting): readonly string[] {
   const { kubernetesType } = setting
   const isMap = kubernetesType?.name === mapTypeName
@@ -218,6 +208,14 @@ function listCommonResourceNames(setting: TypedSetting): readonly string[] {
     ? ['storage']
     : ['cpu', 'memory', 'ephemeral-storage']
 }
+
+/** Source: the kubernetes.io reference of well-known labels, and capabilities(7). */
+const commonValuesByField: ReadonlyMap<string, readonly string[]> = new Map([
+  ['PodAffinityTerm.topologyKey', ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']],
+  ['TopologySpreadConstraint.topologyKey', ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']],
+  ['EmptyDirVolumeSource.medium', ['Memory']],
+  ['PodDNSConfigOption.name', ['ndots']],
+])
 
 /** Suggests common values for a Kubernetes field that takes any string. */
 export function listCommonFieldValues(setting: TypedSetting): readonly string[] {

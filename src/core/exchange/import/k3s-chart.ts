@@ -5,7 +5,7 @@ import { getAtPath, read } from '../../text/values/tree.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
-import { mergeReferencedValues, type ReferencedValues } from './references.ts'
+import { mergeReferencedValues } from './references.ts'
 import type { ImportNote } from './result.ts'
 import { sortSetOptions, buildSetOption } from './set-options.ts'
 import { readTemplatedValues } from './templates.ts'
@@ -18,11 +18,6 @@ import {
 
 // Reads releases from the objects of the Helm controller that is built into K3s and RKE2. A HelmChart
 // installs a chart. A HelmChartConfig with the same name and namespace overrides its values.
-//
-// The values of a release are described as layers. From the lowest priority to the highest, these are the
-// base values, the main values, the overriding values and the `--set` options. The main values are given as
-// the path of a field, so that findings can point to the lines of that field. `buildRelease` merges the
-// layers.
 
 const isKindInGroup = (object: JsonObject, kind: string, apiGroup: string): boolean =>
   object['kind'] === kind && readNonEmptyText(object, ['apiVersion'])?.startsWith(`${apiGroup}/`) === true
@@ -39,6 +34,122 @@ const readName = (object: JsonObject): string | null => readNonEmptyText(object,
 const readNamespace = (object: JsonObject): string | null =>
   readNonEmptyText(object, ['metadata', 'namespace'])
 
+/** The three fields of `spec` that hold values, from the lowest priority to the highest. */
+interface ValueFields {
+  /** The parsed YAML text of `valuesContent`; null if there is no text. */
+  readonly valuesContent: JsonObject | null
+  /** The map in `values`; null if the field is missing or is not a map. */
+  readonly values: JsonObject | null
+  /** The merged values of the Secrets that `valuesSecrets` names. */
+  readonly valuesSecrets: JsonObject
+  /** Notes for the user about those Secrets. */
+  readonly notes: readonly ImportNote[]
+  /** The Secrets from which values were taken. */
+  readonly usedObjects: readonly JsonObject[]
+}
+
+interface Unreadable {
+  readonly problem: string
+}
+
+const valuesContentPath = ['spec', 'valuesContent']
+const valuesPath = ['spec', 'values']
+const valuesSecretsPath = ['spec', 'valuesSecrets']
+
+function readValueFields(object: JsonObject, allObjects: readonly JsonObject[]): ValueFields | Unreadable {
+  const contentText = readNonEmptyText(object, valuesContentPath)
+  const parsedContent = contentText === null ? null : readTemplatedValues(contentText)
+  if (parsedContent?.ok === false)
+    return { problem: t`The text in ${valuesContentPath.join('.')}: ${getYamlErrorReason(parsedContent)}` }
+  const values = getAtPath(object, valuesPath)
+  const secretReferences = read.list(object, valuesSecretsPath)
+  const secrets = mergeReferencedValues(
+    secretReferences,
+    valuesSecretsPath,
+    readNamespace(object),
+    allObjects,
+  )
+  return {
+    valuesContent: parsedContent ? parsedContent.values : null,
+    values: isObject(values) ? values : null,
+    valuesSecrets: secrets.values,
+    notes: secrets.notes,
+    usedObjects: secrets.usedObjects,
+  }
+}
+
+function mergeValueFields({ valuesContent, values, valuesSecrets }: ValueFields): JsonObject {
+  const valuesInObject = values ? mergeValues(valuesContent ?? {}, values) : (valuesContent ?? {})
+  return mergeValues(valuesInObject, valuesSecrets)
+}
+
+/**
+ * Arranges the fields as the layers from which a release is built.
+ *
+ * Findings can point to the lines of only one field, the "main" field, which is given by its path. What has a
+ * lower priority than the main field becomes `baseValues`. What has a higher priority becomes
+ * `overridingValues`.
+ */
+function toLayers({ valuesContent, values, valuesSecrets }: ValueFields): ValueLayers {
+  // We prefer `values` as the main field.
+  if (values)
+    return {
+      baseValues: valuesContent ?? {},
+      mainValuesSource: { path: valuesPath },
+      overridingValues: valuesSecrets,
+    }
+  if (valuesContent) return { mainValuesSource: { path: valuesContentPath }, overridingValues: valuesSecrets }
+  // `values` may still hold something other than a map. As the main field, a YAML string gets parsed, and a
+  // list gets reported.
+  return { mainValuesSource: { path: valuesPath }, overridingValues: valuesSecrets }
+}
+
+interface ReleaseValues {
+  readonly layers: ValueLayers
+  readonly notes: readonly ImportNote[]
+  /** The other objects from which values were taken. */
+  readonly usedObjects: readonly JsonObject[]
+}
+
+/** Reads the values of a single object. */
+function readOwnValues(object: JsonObject, allObjects: readonly JsonObject[]): ReleaseValues | Unreadable {
+  const fields = readValueFields(object, allObjects)
+  if ('problem' in fields) return fields
+  return { layers: toLayers(fields), notes: fields.notes, usedObjects: fields.usedObjects }
+}
+
+const findHelmChartConfig = (
+  helmChart: JsonObject,
+  allObjects: readonly JsonObject[],
+): JsonObject | undefined =>
+  allObjects.find(
+    (object) =>
+      isHelmChartConfig(object) &&
+      readName(object) === readName(helmChart) &&
+      readNamespace(object) === readNamespace(helmChart),
+  )
+
+/** Reads the values of a HelmChart. If it has a HelmChartConfig, all values of that object override them. */
+function readHelmChartValues(
+  helmChart: JsonObject,
+  allObjects: readonly JsonObject[],
+): ReleaseValues | Unreadable {
+  const ownValues = readOwnValues(helmChart, allObjects)
+  const helmChartConfig = findHelmChartConfig(helmChart, allObjects)
+  if ('problem' in ownValues || !helmChartConfig) return ownValues
+  const overridingFields = readValueFields(helmChartConfig, allObjects)
+  if ('problem' in overridingFields) return overridingFields
+  const overridingValues = mergeValues(
+    ownValues.layers.overridingValues ?? {},
+    mergeValueFields(overridingFields),
+  )
+  return {
+    layers: { ...ownValues.layers, overridingValues },
+    notes: [...ownValues.notes, ...overridingFields.notes],
+    usedObjects: [...ownValues.usedObjects, ...overridingFields.usedObjects, helmChartConfig],
+  }
+}
+
 /**
  * Reads a HelmChart, or an Addon of Harvester. Harvester creates a HelmChart from each Addon.
  *
@@ -49,13 +160,14 @@ export const readK3sHelmChart: ReleaseReader = (objectInDocument, allObjects) =>
   const { object } = objectInDocument
   const isAddon = isHarvesterAddon(object)
   if (!isAddon && !isHelmChart(object)) return null
-  const specValues = isAddon ? readSpecValues(object, allObjects) : readValuesWithConfig(object, allObjects)
-  if ('problem' in specValues) return createUnreadableObjectFailure(objectInDocument, specValues.problem)
+  const releaseValues = isAddon ? readOwnValues(object, allObjects) : readHelmChartValues(object, allObjects)
+  if ('problem' in releaseValues)
+    return createUnreadableObjectFailure(objectInDocument, releaseValues.problem)
   const name = readName(object)
   const namespace = readNonEmptyText(object, ['spec', 'targetNamespace']) ?? readNamespace(object)
   const objectKind = readNonEmptyText(object, ['kind']) ?? ''
   return buildRelease(objectInDocument, {
-    layers: { ...specValues.layers, setOptions: readSetOptions(object) },
+    layers: { ...releaseValues.layers, setOptions: readSetOptions(object) },
     kind: 'helm-chart',
     title: `${isAddon ? 'Harvester Addon' : 'HelmChart'} ${name ?? ''}`.trim(),
     chart: {
@@ -64,8 +176,8 @@ export const readK3sHelmChart: ReleaseReader = (objectInDocument, allObjects) =>
       versionSource: t`spec.version of the ${objectKind}`,
     },
     release: toNameAndNamespace(name, namespace),
-    notes: specValues.notes,
-    valuesSourceObjects: specValues.usedObjects,
+    notes: releaseValues.notes,
+    valuesSourceObjects: releaseValues.usedObjects,
   })
 }
 
@@ -80,110 +192,23 @@ export const readK3sHelmChartConfig: ReleaseReader = (objectInDocument, allObjec
     (object) => object['kind'] === 'HelmChart' && findHelmChartConfig(object, allObjects) === helmChartConfig,
   )
   if (hasHelmChart) return null
-  const specValues = readSpecValues(helmChartConfig, allObjects)
-  if ('problem' in specValues) return createUnreadableObjectFailure(objectInDocument, specValues.problem)
+  const releaseValues = readOwnValues(helmChartConfig, allObjects)
+  if ('problem' in releaseValues)
+    return createUnreadableObjectFailure(objectInDocument, releaseValues.problem)
   const name = readName(helmChartConfig)
   return buildRelease(objectInDocument, {
-    layers: specValues.layers,
+    layers: releaseValues.layers,
     kind: 'helm-chart',
     title: `HelmChartConfig ${name ?? ''}`.trim(),
     // A HelmChartConfig names no chart, so there is no version and no field that it comes from.
     chart: { name: null, version: null, versionSource: '' },
     release: toNameAndNamespace(name, null),
-    notes: specValues.notes,
-    valuesSourceObjects: specValues.usedObjects,
+    notes: releaseValues.notes,
+    valuesSourceObjects: releaseValues.usedObjects,
   })
 }
 
-const findHelmChartConfig = (
-  helmChart: JsonObject,
-  allObjects: readonly JsonObject[],
-): JsonObject | undefined =>
-  allObjects.find(
-    (object) =>
-      isHelmChartConfig(object) &&
-      readName(object) === readName(helmChart) &&
-      readNamespace(object) === readNamespace(helmChart),
-  )
-
-/** The values that the `spec` of an object defines. */
-interface SpecValues {
-  readonly layers: ValueLayers
-  /**
-   * The same values merged into one map. A HelmChartConfig adds this map to the overriding values of its
-   * HelmChart.
-   */
-  readonly mergedValues: JsonObject
-  readonly notes: readonly ImportNote[]
-  /** The Secrets and the HelmChartConfig from which values were taken. */
-  readonly usedObjects: readonly JsonObject[]
-}
-
-type SpecValuesOrProblem = SpecValues | { readonly problem: string }
-
-/** Reads the values of a HelmChart, overridden by those of its HelmChartConfig if it has one. */
-function readValuesWithConfig(helmChart: JsonObject, allObjects: readonly JsonObject[]): SpecValuesOrProblem {
-  const helmChartValues = readSpecValues(helmChart, allObjects)
-  const helmChartConfig = findHelmChartConfig(helmChart, allObjects)
-  if ('problem' in helmChartValues || !helmChartConfig) return helmChartValues
-  const configValues = readSpecValues(helmChartConfig, allObjects)
-  if ('problem' in configValues) return configValues
-  const overridingValues = mergeValues(
-    helmChartValues.layers.overridingValues ?? {},
-    configValues.mergedValues,
-  )
-  return {
-    layers: { ...helmChartValues.layers, overridingValues },
-    mergedValues: mergeValues(helmChartValues.mergedValues, configValues.mergedValues),
-    notes: [...helmChartValues.notes, ...configValues.notes],
-    usedObjects: [...helmChartValues.usedObjects, ...configValues.usedObjects, helmChartConfig],
-  }
-}
-
-/**
- * Reads the three fields with values. From the lowest priority to the highest, they are the YAML text
- * `valuesContent`, the map `values`, and the references in `valuesSecrets`.
- */
-function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): SpecValuesOrProblem {
-  const contentPath = ['spec', 'valuesContent']
-  const contentText = readNonEmptyText(object, contentPath)
-  const parsedContent = contentText === null ? null : readTemplatedValues(contentText)
-  if (parsedContent?.ok === false)
-    return { problem: t`The text in ${contentPath.join('.')}: ${getYamlErrorReason(parsedContent)}` }
-  const contentValues = parsedContent?.values ?? {}
-  const { values: secretValues, notes, usedObjects } = readValuesSecrets(object, allObjects)
-
-  const valuesMapPath = ['spec', 'values']
-  const valuesMap = getAtPath(object, valuesMapPath)
-  // If `values` is a map, each of the three fields is one layer.
-  if (isObject(valuesMap))
-    return {
-      layers: {
-        baseValues: contentValues,
-        mainValuesSource: { path: valuesMapPath },
-        overridingValues: secretValues,
-      },
-      mergedValues: mergeValues(mergeValues(contentValues, valuesMap), secretValues),
-      notes,
-      usedObjects,
-    }
-  // Otherwise, `valuesContent` holds the main values. If it is missing too, `buildRelease` gets the path of
-  // `values`: it reads a string there as YAML, and reports a list as an error.
-  const hasValuesContent = contentText !== null
-  const mainValuesPath = hasValuesContent ? contentPath : valuesMapPath
-  return {
-    layers: { mainValuesSource: { path: mainValuesPath }, overridingValues: secretValues },
-    mergedValues: mergeValues(contentValues, secretValues),
-    notes,
-    usedObjects,
-  }
-}
-
-function readValuesSecrets(object: JsonObject, allObjects: readonly JsonObject[]): ReferencedValues {
-  const secretsPath = ['spec', 'valuesSecrets']
-  return mergeReferencedValues(read.list(object, secretsPath), secretsPath, readNamespace(object), allObjects)
-}
-
+/** Converts the map `spec.set` to the `--set` options that the controller passes to Helm. */
 function readSetOptions(object: JsonObject): readonly SetOption[] {
   const entries = Object.entries(read.object(object, ['spec', 'set']))
   return sortSetOptions(entries.map(([name, value]) => toSetOption(name, value)))

@@ -1,30 +1,22 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
-import { type FoundRelease, readNonEmptyText } from './found-release.ts'
-import { type HclBody, parseHclBody, blankHclBlockComments } from './hcl.ts'
+import type { FoundRelease } from './found-release.ts'
+import { parseHclBody, blankHclBlockComments } from './hcl.ts'
 import { isVclusterChart } from './vcluster-chart-name.ts'
-import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
-import { stringifyValue } from './set-options.ts'
+import { createImportFailure, type ImportFailure } from './result.ts'
+import { type InstanceOptions, listBlockInstances } from './terraform-block-instances.ts'
 import { type TerraformValuesByName, collectVariablesAndLocals } from './terraform-defaults.ts'
-import { expandBlockInstances } from './terraform-each.ts'
-import { createTerraformScope } from './terraform-scope.ts'
 import { findReleasesInTerraformManifests } from './terraform-objects.ts'
 import { buildTerraformRelease, type ReleaseBlock } from './terraform-release.ts'
 import type { TerraformFile } from './terraform-values.ts'
-import { mapHclAttributes } from './hcl-positions.ts'
 
 // Finds the Helm releases in a Terraform file, without running Terraform. What Terraform calls the arguments
 // of a block, such as `chart = "vcluster"`, is called `attributes` in the parsed block.
 
-export interface TerraformOptions extends Pick<ImportOptions, 'path' | 'objectsFromOtherFiles'> {
+export interface TerraformOptions extends InstanceOptions {
   /** If the file belongs to a module: the values that the module's caller gives to its variables. */
   readonly inputs?: JsonObject
-  /**
-   * Whether to return a release for each item of `for_each` or `count`. These releases have their item filled
-   * in, so they are only fit for reading, not for writing values back to the file.
-   */
-  readonly expandsLoops?: boolean
 }
 
 type TerraformResult = { readonly ok: true; readonly releases: readonly FoundRelease[] } | ImportFailure
@@ -62,6 +54,10 @@ export function readTerraform(text: string, options: TerraformOptions = {}): Ter
   return blockResults.skippedFailures[0] ?? readArgumentsWithoutBlock(file)
 }
 
+/**
+ * Wraps the text with what is needed to read it. Variables may also be defined in the files next to `path`,
+ * which are among `objectsFromOtherFiles`.
+ */
 function createTerraformFile(
   text: string,
   { path, objectsFromOtherFiles = [], inputs = {} }: TerraformOptions,
@@ -86,17 +82,23 @@ function readReleaseBlocks(file: TerraformFile, options: TerraformOptions): Bloc
   const skippedFailures: ImportFailure[] = []
   for (const header of findBlockHeaders(file.text)) {
     const block = parseReleaseBlock(header, file)
-    // A module with invalid HCL may have nothing to do with Helm.
-    if (!block && header.type === 'module') continue
-    // For invalid HCL, we report the first failure in the file, even if it belongs to a skipped block.
-    const results = block
-      ? buildBlockReleases(block, file, options)
-      : [skippedFailures[0] ?? createInvalidHclFailure(header, file)]
-    for (const result of results) {
-      if (result.ok) releases.push(result)
-      else if (mayInstallVcluster(header, file.text)) return result
-      else skippedFailures.push(result)
+    if (block) {
+      // A block with a loop, or a module with several charts, has an instance for each release.
+      for (const instance of listBlockInstances(block, file, options)) {
+        const result = buildTerraformRelease(instance, file)
+        if (result.ok) releases.push(result)
+        else if (mayInstallVcluster(header, file.text)) return result
+        else skippedFailures.push(result)
+      }
+      continue
     }
+
+    // The block is not valid HCL. We ignore such a module, because it may have nothing to do with Helm.
+    if (header.type === 'module') continue
+    const failure = createInvalidHclFailure(header, file)
+    const firstFailureInFile = skippedFailures[0] ?? failure
+    if (mayInstallVcluster(header, file.text)) return firstFailureInFile
+    skippedFailures.push(failure)
   }
   return { ok: true, releases, skippedFailures }
 }
@@ -167,74 +169,6 @@ function mayInstallVcluster({ type, startOffset }: BlockHeader, text: string): b
   const blockText = text.slice(startOffset, startOffset + maxChartSearchLength)
   const chart = chartArgumentPattern.exec(blockText)?.groups?.['chart']
   return chart === undefined || isVclusterChart(chart)
-}
-
-function buildBlockReleases(
-  block: ReleaseBlock,
-  file: TerraformFile,
-  options: TerraformOptions,
-): readonly (FoundRelease | ImportFailure)[] {
-  const instances = options.expandsLoops ? expandLoop(block, file, options) : [ignoreLoop(block)]
-  return instances.flatMap(toHelmReleaseBlocks).map((instance) => buildTerraformRelease(instance, file))
-}
-
-/** Marks a block as having no loop, so that it counts as one instance even with `for_each` or `count`. */
-function ignoreLoop(block: ReleaseBlock): ReleaseBlock {
-  return { ...block, iteration: { loopState: 'none', loopItem: null } }
-}
-
-/** Returns a copy of a block for each item of its `for_each` or `count`, with the item filled in. */
-function expandLoop(
-  block: ReleaseBlock,
-  file: TerraformFile,
-  { path = '', objectsFromOtherFiles = [] }: TerraformOptions,
-): readonly ReleaseBlock[] {
-  const getScope = () => createTerraformScope(file.getVariablesAndLocals(), path, objectsFromOtherFiles)
-  return expandBlockInstances(block.body, getScope).map(
-    ({ loopState, loopItem, resolveItemExpressions }) => ({
-      ...block,
-      body: mapAttributesDeeply(block.body, resolveItemExpressions),
-      heredocs: block.heredocs.map((heredoc) => ({
-        ...heredoc,
-        text: stringifyValue(resolveItemExpressions(heredoc.text)),
-      })),
-      iteration: { loopState, loopItem },
-    }),
-  )
-}
-
-/** Transforms the value of each attribute, also in nested blocks. */
-function mapAttributesDeeply({ attributes, blocks }: HclBody, transform: (value: Json) => Json): HclBody {
-  return {
-    attributes: mapHclAttributes(attributes, transform),
-    blocks: blocks.map((block) => ({ ...block, body: mapAttributesDeeply(block.body, transform) })),
-  }
-}
-
-/**
- * Returns a copy of a module's block for each vCluster chart in its attributes. The body of each copy looks
- * like that of a `helm_release`. A real `helm_release` stays as it is.
- */
-function toHelmReleaseBlocks(block: ReleaseBlock): readonly ReleaseBlock[] {
-  if (block.type === 'helm_release') return [block]
-  return findHelmReleaseBodies(block.body.attributes).map((body) => ({ ...block, body }))
-}
-
-/**
- * Searches a value for maps that name the vCluster chart, and returns each as the body of a `helm_release`. A
- * module may say `chart_name` and `chart_version` instead of `chart` and `version`.
- * @param parentMap the map that directly contains the value; empty for the item of a list
- */
-function findHelmReleaseBodies(value: Json, parentMap: JsonObject = {}): readonly HclBody[] {
-  if (Array.isArray(value)) return (value as readonly Json[]).flatMap((item) => findHelmReleaseBodies(item))
-  if (!isObject(value)) return []
-  const chart = readNonEmptyText(value, ['chart']) ?? readNonEmptyText(value, ['chart_name'])
-  const namesVclusterChart = chart !== null && isVclusterChart(chart)
-  if (!namesVclusterChart) return Object.values(value).flatMap((child) => findHelmReleaseBodies(child, value))
-  const version = value['version'] ?? value['chart_version'] ?? null
-  // The module terraform-module/release/helm has its `values` outside the map with the chart, so the
-  // attributes of the parent map count too.
-  return [{ attributes: { ...parentMap, ...value, chart, version }, blocks: [] }]
 }
 
 /** Reads a text that has only the arguments of a `helm_release`, copied without the block around them. */
