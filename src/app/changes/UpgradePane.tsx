@@ -25,70 +25,48 @@ import type { Config, RunningReleaseState } from '../../core/index.ts'
 import { doCommandsUseGeneratedValues, buildPagePlanInput } from './plan-input.ts'
 
 // The content of "Apply", the last page of the wizard when the user changes a running virtual cluster. It
-// shows the plan that takes the running release to the configuration in the form.
+// shows the "plan": the steps that take the running release to the configuration in the form.
+//
+// If the user has opened their own files, the wizard also works out the "file change": the edit of these
+// files. The edit can affect several virtual clusters, so a file change contains one plan for each of them.
 
 interface UpgradePaneProps {
   /** The controls and steps for the secrets in the values file that the page generates. */
   readonly secretsPanel: React.ReactNode
 }
 
+/** Waits until the change is computed, and then shows it. */
 export default function UpgradePane({ secretsPanel }: UpgradePaneProps): React.JSX.Element {
   // The analysis compares the running values with the new ones.
   const analysis = useWizard(({ view }) => view.runningChanges)
   const config = useWizard((state) => state.config)
-  // The planned edit of the user's own files. It is null if no files are open, and undefined while it is
-  // still being computed.
   const fileChange = useUserFileChangePlan()
-  const isFileChangePending = fileChange === undefined
-  const hasFileChange = Boolean(fileChange)
   const installerReport = useInstallerReport()
-  useYourFilesTab(hasFileChange)
-  const plan = useMemo(() => {
-    if (!analysis || analysis.hasMissingValues || isFileChangePending) return null
-    return planSelectedCluster(analysis, config, fileChange)
-  }, [analysis, config, fileChange, isFileChangePending])
+  useYourFilesTab({ hasFileChange: Boolean(fileChange) })
 
-  const runningRelease = config.cluster.previous
-  if (!analysis || !runningRelease || isFileChangePending) {
+  const { previous } = config.cluster
+  const isFileChangePending = fileChange === undefined
+  if (!analysis || !previous || isFileChangePending) {
     return <p aria-busy="true">{messages.calculatingChanges()}</p>
   }
   if (analysis.hasMissingValues) return <MissingValuesPanel />
-
-  // The first plan is that of the selected virtual cluster. The edit may affect other virtual clusters too.
-  const otherPlans = fileChange?.clusterPlans.slice(1).map((clusterPlan) => clusterPlan.plan) ?? []
-  const areFilesEditedAutomatically = fileChange !== null && fileChange.manualInstructions.length === 0
-  // This panel is shown if the user has opened no files. If the commands can use the values file that the
-  // page generates, no files are needed. Otherwise the panel asks for them.
-  const panelWithoutUserFiles = doCommandsUseGeneratedValues(config) ? (
-    secretsPanel
-  ) : (
-    <AskForFiles runningRelease={runningRelease} />
-  )
   return (
-    <div className={styles['pane']}>
-      {plan && !isUpgradeImpossible(analysis, plan) && <UpgradeSummary plan={plan} otherPlans={otherPlans} />}
-      <InstallerFieldTable report={installerReport} />
-      {!hasFileChange && panelWithoutUserFiles}
-      {/* A user who has to edit or save the values by hand is offered to move the passwords to a Secret. */}
-      {!areFilesEditedAutomatically && <SecretReferenceOffer />}
-      <FleetScopePanel fileChange={fileChange} />
-      {plan && (
-        <PlanSection
-          analysis={analysis}
-          plan={plan}
-          fileChange={fileChange}
-          runningRelease={runningRelease}
-        />
-      )}
-    </div>
+    <ComputedChange
+      analysis={analysis}
+      config={config}
+      previous={previous}
+      fileChange={fileChange}
+      installerReport={installerReport}
+      secretsPanel={secretsPanel}
+    />
   )
 }
 
 /** The output tab "Your files" shows the diff of the user's files. The output pane knows it as `tool`. */
 const yourFilesTabId = 'tool'
 
-/** Switches the output from the values to the tab "Your files" while this page shows an edit of files. */
-function useYourFilesTab(hasFileChange: boolean): void {
+/** Switches the output from the values to the tab "Your files" while this page shows a file change. */
+function useYourFilesTab({ hasFileChange }: { readonly hasFileChange: boolean }): void {
   useEffect(() => {
     if (!hasFileChange || getOutputTab() !== 'values') return undefined
     openOutputTab(yourFilesTabId)
@@ -96,6 +74,51 @@ function useYourFilesTab(hasFileChange: boolean): void {
       if (getOutputTab() === yourFilesTabId) openOutputTab('values')
     }
   }, [hasFileChange])
+}
+
+interface ComputedChangeProps extends UpgradePaneProps {
+  readonly analysis: ChangeAnalysis
+  readonly config: Config
+  /** What the user has told us about the running release. */
+  readonly previous: RunningReleaseState
+  /** Null if the user has opened no files. */
+  readonly fileChange: FileChangePlan | null
+  readonly installerReport: ReturnType<typeof useInstallerReport>
+}
+
+function ComputedChange({
+  analysis,
+  config,
+  previous,
+  fileChange,
+  installerReport,
+  secretsPanel,
+}: ComputedChangeProps): React.JSX.Element {
+  const plan = useMemo(
+    () => planSelectedCluster(analysis, config, fileChange),
+    [analysis, config, fileChange],
+  )
+  // In a file change, the selected virtual cluster comes first.
+  const otherPlans = fileChange?.clusterPlans.slice(1).map((clusterPlan) => clusterPlan.plan) ?? []
+  const areFilesOpen = fileChange !== null
+  const mustEditByHand = !areFilesOpen || fileChange.manualInstructions.length > 0
+  // No files are needed if the commands can use the values file that the page generates.
+  const panelWithoutFiles = doCommandsUseGeneratedValues(config) ? (
+    secretsPanel
+  ) : (
+    <AskForFiles runningRelease={previous} />
+  )
+  return (
+    <div className={styles['pane']}>
+      {plan && !isUpgradeImpossible(analysis, plan) && <UpgradeSummary plan={plan} otherPlans={otherPlans} />}
+      <InstallerFieldTable report={installerReport} />
+      {!areFilesOpen && panelWithoutFiles}
+      {/* A user who has to edit or save the values by hand is offered to move the passwords to a Secret. */}
+      {mustEditByHand && <SecretReferenceOffer />}
+      <FleetScopePanel fileChange={fileChange} />
+      {plan && <PlanSection analysis={analysis} plan={plan} fileChange={fileChange} previous={previous} />}
+    </div>
+  )
 }
 
 /**
@@ -111,10 +134,11 @@ function planSelectedCluster(
   const isReleaseFromFolder = config.cluster.previous?.label !== undefined
   if (isReleaseFromFolder && !fileChange) return null
 
-  const selectedClusterPlan = fileChange?.clusterPlans[0]
-  if (fileChange && selectedClusterPlan) {
-    // The user sees the merged steps of all virtual clusters that the edit affects.
-    return { ...selectedClusterPlan.plan, stepsForDisplay: fileChange.steps }
+  const planInFileChange = fileChange?.clusterPlans[0]?.plan
+  if (fileChange && planInFileChange) {
+    // A plan has its own `steps`, and the `stepsForDisplay` that the page shows. For a file change, the page
+    // shows the merged steps of all affected virtual clusters.
+    return { ...planInFileChange, stepsForDisplay: fileChange.steps }
   }
   const planInput = buildPagePlanInput(analysis, config)
   if (doCommandsUseGeneratedValues(config)) return buildPlan(planInput)
@@ -140,22 +164,24 @@ interface PlanBodyProps {
 }
 
 interface PlanSectionProps extends PlanBodyProps {
-  readonly runningRelease: RunningReleaseState
+  readonly previous: RunningReleaseState
 }
 
 /** Shows the questions on which the plan depends, and then the plan, or the reason why there is none. */
-function PlanSection({ analysis, plan, fileChange, runningRelease }: PlanSectionProps): React.JSX.Element {
+function PlanSection({ analysis, plan, fileChange, previous }: PlanSectionProps): React.JSX.Element {
   // The effect `store-perhaps-unchecked` means that the backing store changes. What happens then depends on
   // the chart version with which the virtual cluster was first installed.
   const needsInstallVersion = analysis.effects.some(({ name }) => name === 'store-perhaps-unchecked')
   const canUpgrade = !isUpgradeImpossible(analysis, plan)
   const hasIntermediateVersions = plan.intermediateUpgrades.length > 0
+  // Unlike `previous`, the analysis has loaded the catalog of the running chart.
+  const runningVersion = analysis.runningRelease.catalog.chartVersion
   return (
     <>
-      {needsInstallVersion && <InstallVersionQuestion runningRelease={runningRelease} />}
+      {needsInstallVersion && <InstallVersionQuestion runningRelease={previous} />}
       {plan.dependsOnHostVersion && <HostVersionQuestion />}
       {canUpgrade && hasIntermediateVersions && (
-        <UpgradeVersionSequence runningVersion={analysis.runningRelease.catalog.chartVersion} plan={plan} />
+        <UpgradeVersionSequence runningVersion={runningVersion} plan={plan} />
       )}
       {canUpgrade ? (
         <PlanBody analysis={analysis} plan={plan} fileChange={fileChange} />

@@ -10,8 +10,9 @@ import { setImportAnswers, findStatedMinor } from '../import/import-session.ts'
 import type { ParsedImport, EnteredReleaseDetails } from '../import/open-release.ts'
 import { messages } from './messages.ts'
 
-// Holds and validates the answers of the form that asks for what an imported text does not say about its
-// release: the chart version, the name, the namespace and the installer.
+// Holds and validates the fields of the form that asks for what an imported text does not say about its
+// release: the chart version, the name, the namespace and the installer. The user can then open the text as a
+// running release, or as a new virtual cluster.
 
 export type ReleaseDetailsState = ReturnType<typeof useReleaseDetailsForm>
 
@@ -27,7 +28,7 @@ interface EnteredVersion {
 const chartVersionPattern =
   /^(?:vcluster-|v)?(?<chartMinor>\d+\.\d+)(?<patchSuffix>\.\d{1,4}(?:-[\w.]{1,40})?)?$/
 
-const emptyAnswers = {
+const emptyFields = {
   version: '',
   name: '',
   namespace: '',
@@ -41,21 +42,21 @@ const optionalNameSchema = createParserSchema<string>((text) =>
 
 export function useReleaseDetailsForm(parsedImport: ParsedImport) {
   const { imported } = parsedImport
-  const prefilledAnswers = useMemo(() => readAnswersFromComments(imported), [imported])
-  const schema = createAnswersSchema(imported)
+  const prefilledFields = useMemo(() => readFieldsFromComments(imported), [imported])
+  const schema = createFormSchema(imported)
   const { control, register, handleSubmit, formState } = useForm({
     resolver: createSchemaResolver(schema),
-    values: { ...emptyAnswers, ...prefilledAnswers },
+    values: { ...emptyFields, ...prefilledFields },
     resetOptions: { keepDirtyValues: true, keepIsSubmitted: true },
   })
-  const answers = { ...emptyAnswers, ...useWatch({ control }) }
-  const enteredVersion = parseChartVersion(answers.version)
+  const fields = { ...emptyFields, ...useWatch({ control }) }
+  const enteredVersion = parseChartVersion(fields.version)
   const isParsedForEnteredVersion = useReparseForMinor(parsedImport, enteredVersion?.chartMinor)
 
-  // react-hook-form does not validate again when the user imports another text, although the answers and the
+  // react-hook-form does not validate again when the user imports another text, although the fields and the
   // schema then change. So the errors are computed on each render.
   const findError = (fieldName: 'version' | 'name' | 'namespace'): string | null =>
-    findFirstIssue(schema.shape[fieldName], answers[fieldName])?.message ?? null
+    findFirstIssue(schema.shape[fieldName], fields[fieldName])?.message ?? null
   const errors = {
     // The required version starts empty, so its error is shown only after the user has submitted the form.
     version: formState.isSubmitted ? findError('version') : null,
@@ -63,21 +64,23 @@ export function useReleaseDetailsForm(parsedImport: ParsedImport) {
     namespace: findError('namespace'),
   }
   const enteredDetails: EnteredReleaseDetails = {
-    name: answers.name.trim(),
-    namespace: answers.namespace.trim(),
+    name: fields.name.trim(),
+    namespace: fields.namespace.trim(),
     exactChartVersion: enteredVersion?.exactChartVersion,
-    installerId: installerIds.find((id) => id === answers.tool),
+    installerId: installerIds.find((id) => id === fields.tool),
   }
   // The name and the namespace each come from the imported text, or else from the form.
-  const releaseName = imported.release.name ?? answers.name
-  const releaseNamespace = imported.release.namespace ?? answers.namespace
+  const releaseName = imported.release.name ?? fields.name
+  const releaseNamespace = imported.release.namespace ?? fields.namespace
   return {
     register,
     handleSubmit,
     errors,
     enteredDetails,
-    isPrefilled: prefilledAnswers !== null,
+    isPrefilled: prefilledFields !== null,
     hasNameAndNamespace: Boolean(releaseName && releaseNamespace),
+    // Only a running release needs the version, and `handleSubmit` checks it for that case. A new virtual
+    // cluster can be opened without a version.
     canOpen: !errors.name && !errors.namespace && isParsedForEnteredVersion,
   }
 }
@@ -96,14 +99,19 @@ function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | u
 }
 
 /**
- * Returns the answers with which the form starts, or null if there are none. A file from this wizard records
- * its version and names in comments. Comments may be outdated, so the user must confirm them in the form.
+ * Returns the fields with which the form starts, or null if there are none. A values file that was downloaded
+ * from this wizard describes its release in comments. Comments may be outdated, so the user must confirm them
+ * in the form.
  */
-function readAnswersFromComments(imported: ImportedRelease) {
+function readFieldsFromComments(imported: ImportedRelease) {
+  // A version outside of comments wins over all comments.
   if (hasReliableVersion(imported)) return null
-  const isVersionFromHeaderComment = imported.declaredChart?.isFromHeader
-  if (isVersionFromHeaderComment) return { version: imported.exactChartVersion ?? '' }
-  // Older versions of the wizard wrote comments in another format, which the import does not read.
+  // The import may already have read the comment at the top of the file. It then stores the comment's version
+  // in `exactChartVersion`, and only the version is prefilled.
+  const hasImportReadComment = imported.declaredChart?.isFromHeader
+  if (hasImportReadComment) return { version: imported.exactChartVersion ?? '' }
+  // Otherwise, the version and the names are read here. For example, older versions of the wizard wrote their
+  // comments in a format that the import does not read.
   return parseDownloadComments(imported.valuesFileText ?? '')
 }
 
@@ -115,7 +123,7 @@ function hasReliableVersion(imported: ImportedRelease): boolean {
   return Boolean(findStatedMinor(imported))
 }
 
-function createAnswersSchema(imported: ImportedRelease) {
+function createFormSchema(imported: ImportedRelease) {
   const isVersionKnown = hasReliableVersion(imported)
   const isAcceptedVersion = (text: string): boolean => isVersionKnown || parseChartVersion(text) !== null
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''

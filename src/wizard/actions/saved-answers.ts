@@ -1,30 +1,28 @@
 import { applyPatch, isSameJson, type JsonObject, type SavedAnswer, type Config } from '../../core/index.ts'
 
-// When the user changes the answer to a question, the old answer is saved in the config, with the values to
-// restore if the user switches back. The wizard reads and writes that list (`config.aside`) only through this
-// module. The newest entry comes first, and the entries of one question are adjacent.
+// When the user changes the answer to a question, the old answer is saved, with the values to restore if the
+// user switches back. The wizard reads and writes the saved answers only through this module.
+//
+// The saved answers are in the list `config.aside`. The newest comes first, and the answers to one question
+// are adjacent. The names of their fields are stored in drafts, so they cannot change:
+// - `choice` is the ID of the question.
+// - `plain` has the values that the answer plainly writes, such as 3 replicas.
+// - `wanted` has the values that the user wanted instead, such as 5 replicas.
 
-/** In the stored form of an answer, the field `choice` has the ID of the question. */
 const getQuestionId = (savedAnswer: SavedAnswer): string => savedAnswer.choice
 
-const belongsToQuestion = (savedAnswer: SavedAnswer, questionId: string): boolean =>
-  getQuestionId(savedAnswer) === questionId
-
 /** Lists the saved answers to a question, the newest first. */
-export function listSavedAnswers(
-  { aside: savedAnswers }: Config,
-  questionId: string,
-): readonly SavedAnswer[] {
-  return savedAnswers.filter((savedAnswer) => belongsToQuestion(savedAnswer, questionId))
+export function listSavedAnswers(config: Config, questionId: string): readonly SavedAnswer[] {
+  return config.aside.filter((savedAnswer) => getQuestionId(savedAnswer) === questionId)
 }
 
-/** Replaces the saved answers to a question, and marks that question as the one that was answered last. */
+/** Replaces the saved answers to a question. They go to the front, so the question counts as changed last. */
 export function withSavedAnswers(
   config: Config,
   questionId: string,
   newAnswers: readonly SavedAnswer[],
 ): Config {
-  const otherAnswers = config.aside.filter((savedAnswer) => !belongsToQuestion(savedAnswer, questionId))
+  const otherAnswers = config.aside.filter((savedAnswer) => getQuestionId(savedAnswer) !== questionId)
   return applyPatch(config, { aside: [...newAnswers, ...otherAnswers] })
 }
 
@@ -33,34 +31,22 @@ export function withSavedAnswers(
  * user changed question A, then B from "off" to "on", then C from "1" to "3", the result for A is C's "1" and
  * B's "off".
  */
-export function listNewerSavedAnswers(
-  { aside: savedAnswers }: Config,
-  questionId: string,
-): readonly SavedAnswer[] {
-  const newerAnswers: SavedAnswer[] = []
-  for (const savedAnswer of savedAnswers) {
-    if (belongsToQuestion(savedAnswer, questionId)) return newerAnswers
-    // The entries of one question are adjacent, and its newest one comes first.
-    const lastListedAnswer = newerAnswers.at(-1)
-    const isNewestOfItsQuestion =
-      !lastListedAnswer || getQuestionId(lastListedAnswer) !== getQuestionId(savedAnswer)
-    if (isNewestOfItsQuestion) newerAnswers.push(savedAnswer)
-  }
-  // The given question has never been changed.
-  return []
+export function listNewerSavedAnswers(config: Config, questionId: string): readonly SavedAnswer[] {
+  const questionIds = config.aside.map(getQuestionId)
+  const questionIndex = questionIds.indexOf(questionId)
+  const wasNeverChanged = questionIndex === -1
+  if (wasNeverChanged) return []
+  // The list starts with the newest answer, so everything before the question is newer.
+  const newerAnswers = config.aside.slice(0, questionIndex)
+  const isFirstOfItsQuestion = (index: number): boolean => questionIds[index] !== questionIds[index - 1]
+  return newerAnswers.filter((_answer, index) => isFirstOfItsQuestion(index))
 }
 
 /**
- * Checks whether a saved answer has anything to restore: facts about the host cluster, or values that the
- * user had customised. `plain` has the values that the answer itself writes, such as 3 replicas. `wanted` has
- * those that the user really had, such as 5 replicas.
+ * Checks whether a saved answer has anything to restore: host facts, or values that the user had customised.
  */
-export function hasSavedValues({
-  plain: writtenValues,
-  wanted: userValues,
-  facts: hostFacts,
-}: SavedAnswer): boolean {
-  return hostFacts !== undefined || !isSameJson(writtenValues, userValues)
+export function hasSavedValues({ plain, wanted, facts }: SavedAnswer): boolean {
+  return facts !== undefined || !isSameJson(plain, wanted)
 }
 
 /** Applies `rewrite` to the values of all saved answers, so that they still fit when they are restored. */
@@ -72,8 +58,7 @@ export function rewriteSavedValues(
   const rewrittenAnswers = config.aside.map((savedAnswer) => {
     const isExcepted = getQuestionId(savedAnswer) === exceptQuestionId
     if (isExcepted || !hasSavedValues(savedAnswer)) return savedAnswer
-    const { plain: writtenValues, wanted: userValues } = savedAnswer
-    return { ...savedAnswer, plain: rewrite(writtenValues), wanted: rewrite(userValues) }
+    return { ...savedAnswer, plain: rewrite(savedAnswer.plain), wanted: rewrite(savedAnswer.wanted) }
   })
   return applyPatch(config, { aside: rewrittenAnswers })
 }

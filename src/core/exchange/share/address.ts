@@ -15,119 +15,105 @@ import { getAtPath } from '../../text/values/tree.ts'
 import { unwrapComments } from '../../text/values/wrap-comment.ts'
 import { omittablePartNames } from './config-schema.ts'
 
-// The page keeps the config in the URL of the address bar. Free text could be a secret, so the URL omits it.
-// This file works out what a URL omits, and tells whoever opens that URL.
-//
-// The URL names each omitted setting by its path. For anything else, it only names the affected "part" of the
-// config, such as the comments.
-//
-// A config that is opened from such a URL remembers what it lacks, so that later URLs report it too.
-// `recordOmittedContent` writes two kinds of records, and `findStillOmittedContent` reads them:
-// - Each omitted setting gets a comment in the values file.
-// - If values of the running release are omitted, a marker is added to the list `config.confirmedChecks`.
-//   That list is used only because editing the values file does not reset it.
+// The page keeps the config in the URL of the address bar. That URL omits every text that could be a secret.
+// (The texts for users call a possible secret "free text".) This file handles the omissions in three steps:
+// 1. When the page writes a URL, `omitPossibleSecretsForUrl` works out what the URL omits.
+// 2. When somebody opens the URL, they get warnings, and `recordOmittedContent` records the omissions in the
+//    opened config.
+// 3. `findStillOmittedContent` reads these records, so that the next URL reports the same omissions.
 
-/** The ID of a part. URLs store these IDs; `titlesByPart` says what each means. */
-type PartName = (typeof omittablePartNames)[number]
+/**
+ * A URL names each omitted setting by its path. Everything else that a URL can omit belongs to one of six
+ * "parts" of the config. The URL only stores the ID of such a part.
+ */
+type PartId = (typeof omittablePartNames)[number]
+
+const unknownSettingsPart = 'unknown'
+const runningValuesPart = 'running'
+const namesAndVersionsPart = 'release'
+const invalidYamlPart = 'unread'
+const muteReasonsPart = 'mutes'
+const commentsPart = 'comments'
 
 /** Names what a URL omits. It contains no text of the user. */
 export interface OmittedContent {
   /** The dotted paths of the settings whose value is omitted, entirely or partly. */
   readonly settings: readonly string[]
-  readonly parts: readonly PartName[]
+  readonly parts: readonly PartId[]
 }
 
 interface ConfigForUrl {
-  /** The config without its free text. */
+  /** The config without its possible secrets. */
   readonly safeConfig: Config
   /** Null if the URL omits nothing. */
   readonly omittedContent: OmittedContent | null
 }
 
-const titlesByPart: Readonly<Record<PartName, () => string>> = {
-  unknown: () => t`unknown settings`,
-  running: () => t`a part of the running values`,
-  release: () => t`a name or version of the cluster`,
-  unread: () => t`text with errors`,
-  mutes: () => t`reasons for silenced rules`,
-  comments: () => t`comments`,
-}
-
-/**
- * This comment ends a values file that came from an incomplete URL. It stays with drafts, downloads and later
- * links.
- */
-const incompleteFileComment =
-  '# Incomplete: opened from an address without free text.\n# Ask for a link from Share.\n'
-
-/** The same comment on one line and without `#` signs, to find it however its lines are wrapped. */
-const unwrappedIncompleteFileComment = unwrapComments(`\n${incompleteFileComment}`).trim()
-
-/**
- * At most this many settings are named in a warning, because a longer list would not help. The same limit
- * applies to to-do comments, because adding one means parsing the whole file again.
- */
-const maxNamedSettings = 20
-
 /** Returns the config as it may appear in the address bar, and what is omitted from it. */
 export function omitFreeTextForUrl(config: Config): ConfigForUrl {
-  const {
-    safeConfig,
-    possibleSecrets: freeTexts,
-    omittedSettings: newlyOmittedSettings,
-  } = separatePossibleSecrets(config)
-  const earlierOmittedContent = findStillOmittedContent(config)
-  if (freeTexts.length === 0) return { safeConfig, omittedContent: earlierOmittedContent }
+  const { safeConfig, possibleSecrets, omittedSettings } = separatePossibleSecrets(config)
+  // The config itself may have been opened from a URL that omitted something.
+  const omittedEarlier = findStillOmittedContent(config)
+  if (possibleSecrets.length === 0) return { safeConfig, omittedContent: omittedEarlier }
 
-  const newlyOmittedParts = new Set(freeTexts.map(({ path }) => findPartOfFreeText(path)))
+  const partsWithSecrets = new Set(possibleSecrets.map(({ path }) => findPartOfPossibleSecret(path)))
   const parts = omittablePartNames.filter(
-    (part) => newlyOmittedParts.has(part) || earlierOmittedContent?.parts.includes(part),
+    (part) => partsWithSecrets.has(part) || omittedEarlier?.parts.includes(part),
   )
-  const settings = [...newlyOmittedSettings, ...(earlierOmittedContent?.settings ?? [])]
+  const settings = [...omittedSettings, ...(omittedEarlier?.settings ?? [])]
   return { safeConfig, omittedContent: normalizeOmittedContent({ settings, parts }) }
 }
 
 /**
- * Returns the part to which a free text belongs, or undefined if it belongs to a setting. Outside the
- * settings, the path of a free text starts with `cluster` or with the ID of its part, as in
- * `mutes.some-rule`.
+ * Returns the part to which the path of a possible secret belongs, or undefined for the path of a setting.
  */
-function findPartOfFreeText([firstKey, secondKey]: Path): PartName | undefined {
-  // `cluster.previous` describes the running release.
-  if (secondKey === 'previous') return 'running'
-  // The other facts about the cluster, such as its version, count as the part `release`.
-  if (firstKey === 'cluster') return 'release'
+function findPartOfPossibleSecret([firstKey, secondKey]: Path): PartId | undefined {
+  // For example, `cluster.previous.values.foo`. No setting of the chart has `previous` as its second key.
+  if (secondKey === 'previous') return runningValuesPart
+  // For example, `cluster.kubeVersion`.
+  if (firstKey === 'cluster') return namesAndVersionsPart
+  // In the remaining parts, a path starts with the ID of the part, as in `comments.sync` or `release.name`.
   return omittablePartNames.find((part) => part === firstKey)
 }
 
-/**
- * Reads what `recordOmittedContent` has recorded in a config, except for the settings that the user has
- * filled in since. Returns null if nothing is missing.
- */
-export function findStillOmittedContent({
-  text,
-  overrides,
-  confirmedChecks,
-  cluster,
-}: Config): OmittedContent | null {
-  const settings = listLeftOutSettings(text, overrides).map(({ path }) => path.join('.'))
-  const hasRunningRelease = cluster.previous !== null
-  const areRunningValuesIncomplete =
-    hasRunningRelease && confirmedChecks.includes(incompletePreviousValuesMarker)
-  if (areRunningValuesIncomplete) return normalizeOmittedContent({ settings, parts: ['running'] })
-  if (settings.length > 0) return normalizeOmittedContent({ settings, parts: [] })
-  return null
-}
-
-/** Removes duplicates, and replaces the settings that no chart version has with the part `unknown`. */
+/** Removes duplicates. Replaces the settings that no chart version has with the part for unknown settings. */
 export function normalizeOmittedContent({ settings, parts }: OmittedContent): OmittedContent {
   const hasUnknownSetting = !settings.every(isKnownSetting)
   return {
     settings: [...new Set(settings.filter(isKnownSetting))],
     parts: omittablePartNames.filter(
-      (part) => parts.includes(part) || (part === 'unknown' && hasUnknownSetting),
+      (part) => parts.includes(part) || (part === unknownSettingsPart && hasUnknownSetting),
     ),
   }
+}
+
+/** Checks whether any of the parts consists of Helm values. */
+function includesPartWithValues(parts: readonly PartId[]): boolean {
+  return parts.includes(unknownSettingsPart) || parts.includes(runningValuesPart)
+}
+
+/**
+ * Returns the warnings for whoever opens a URL with omissions. The URL may be their own or somebody else's.
+ */
+export function listIncompleteUrlWarnings(omitted: OmittedContent, { cluster }: Config): readonly string[] {
+  const warnings = [
+    t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${formatOmittedContentList(omitted)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
+  ]
+  const areValuesOmitted = omitted.settings.length > 0 || includesPartWithValues(omitted.parts)
+  if (cluster.previous && areValuesOmitted) warnings.push(t`The effect on the running cluster is unknown.`)
+  return warnings
+}
+
+/** A warning names at most this many settings, because a longer list would not help. */
+const maxNamedSettings = 20
+
+const titlesByPart: Readonly<Record<PartId, () => string>> = {
+  [unknownSettingsPart]: () => t`unknown settings`,
+  [runningValuesPart]: () => t`a part of the running values`,
+  [namesAndVersionsPart]: () => t`a name or version of the cluster`,
+  [invalidYamlPart]: () => t`text with errors`,
+  [muteReasonsPart]: () => t`reasons for silenced rules`,
+  [commentsPart]: () => t`comments`,
 }
 
 /** Names everything that a URL omits, separated by commas. */
@@ -138,49 +124,63 @@ export function formatOmittedContentList({ settings, parts }: OmittedContent): s
   return names.join(', ')
 }
 
-/** Returns the warnings for whoever opens an incomplete URL, which may be their own or somebody else's. */
-export function listIncompleteUrlWarnings(omitted: OmittedContent, { cluster }: Config): readonly string[] {
-  const warnings = [
-    t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${formatOmittedContentList(omitted)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
-  ]
-  const areValuesOmitted = omitted.settings.length > 0 || includesPartWithValues(omitted.parts)
-  if (cluster.previous && areValuesOmitted) warnings.push(t`The effect on the running cluster is unknown.`)
-  return warnings
-}
-
 /**
- * Checks whether any of the parts consists of Helm values. Only unknown settings and the running values do.
- */
-function includesPartWithValues(parts: readonly PartName[]): boolean {
-  return parts.includes('unknown') || parts.includes('running')
-}
-
-/**
- * Records in the config what its URL omitted. The page then asks for the omitted settings, and shows the
- * effect on a running release as unknown.
+ * Records in a config what its URL omitted. The page then asks for the omitted settings, and shows the effect
+ * on a running release as unknown.
  */
 export function recordOmittedContent(config: Config, { settings, parts }: OmittedContent): Config {
-  const areOnlyCommentsOrReasonsOmitted =
-    settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')
-  if (areOnlyCommentsOrReasonsOmitted) return config
+  const areOnlyRemarksOmitted =
+    settings.length === 0 && parts.every((part) => part === commentsPart || part === muteReasonsPart)
+  if (areOnlyRemarksOmitted) return config
 
-  const { cluster, confirmedChecks } = config
-  // The URL does not name the single values of a part, so they cannot get comments. Instead, the running
-  // values as a whole count as incomplete until the user provides them again.
-  const shouldMarkRunningValues = cluster.previous !== null && includesPartWithValues(parts)
+  // Each omitted setting gets a comment in the values file.
+  const configWithComments = { ...config, text: addOmissionComments(config, settings) }
+  // The URL does not name the single values of a part, so they cannot get comments. Instead, one marker says
+  // that the running values cannot be trusted until the user provides them again.
+  const needsMarker = config.cluster.previous !== null && includesPartWithValues(parts)
+  if (!needsMarker) return configWithComments
+  // The marker is not a check. It is stored in the list `confirmedChecks` only because editing the values
+  // file does not reset that list.
   return {
-    ...config,
-    text: addOmissionComments(config, settings),
-    confirmedChecks: shouldMarkRunningValues
-      ? [...confirmedChecks, incompletePreviousValuesMarker]
-      : confirmedChecks,
+    ...configWithComments,
+    confirmedChecks: [...config.confirmedChecks, incompletePreviousValuesMarker],
   }
 }
 
 /**
- * Returns the values file with a comment for each omitted setting. A setting that is missing entirely gets a
- * to-do comment in its place. A setting that is missing partly gets a comment at the end of the file, and so
- * does each setting beyond `maxNamedSettings`.
+ * Reads the comments and the marker that `recordOmittedContent` has written. Skips the settings that the user
+ * has filled in since. Returns null if nothing is missing.
+ */
+export function findStillOmittedContent({
+  text,
+  overrides,
+  confirmedChecks,
+  cluster,
+}: Config): OmittedContent | null {
+  const settings = listLeftOutSettings(text, overrides).map(({ path }) => path.join('.'))
+  const areRunningValuesOmitted =
+    cluster.previous !== null && confirmedChecks.includes(incompletePreviousValuesMarker)
+  if (areRunningValuesOmitted) return normalizeOmittedContent({ settings, parts: [runningValuesPart] })
+  if (settings.length > 0) return normalizeOmittedContent({ settings, parts: [] })
+  return null
+}
+
+/**
+ * This comment ends a values file that came from a URL with omissions. It stays with drafts, downloads and
+ * later links.
+ */
+const fileComment = '# Incomplete: opened from an address without free text.\n# Ask for a link from Share.\n'
+
+/** The same comment on one line and without `#` signs, to find it however its lines are wrapped. */
+const unwrappedFileComment = unwrapComments(`\n${fileComment}`).trim()
+
+/** The number of to-do comments is limited, because adding one means parsing the whole file again. */
+const maxTodoComments = 20
+
+/**
+ * Returns the values file with a comment for each omitted setting. A setting that is omitted entirely gets a
+ * to-do comment in its place. A setting that is omitted partly gets a comment at the end of the file. So does
+ * each setting beyond `maxTodoComments`.
  */
 function addOmissionComments({ text, overrides }: Config, omittedSettings: readonly string[]): string {
   // The comments go between the settings, so the overrides, if there are any, are written into the text
@@ -191,7 +191,7 @@ function addOmissionComments({ text, overrides }: Config, omittedSettings: reado
   const omittedPaths = listUncommentedPaths(omittedSettings, valuesText, overrides)
   const todoPaths = omittedPaths
     .filter((path) => getAtPath(overrides, path) === undefined)
-    .slice(0, maxNamedSettings)
+    .slice(0, maxTodoComments)
   for (const path of todoPaths) {
     valuesText = addTodoComment(valuesText, path, leftOutTodoText)
   }
@@ -199,8 +199,8 @@ function addOmissionComments({ text, overrides }: Config, omittedSettings: reado
   const endComments = omittedPaths
     .filter((path) => !todoPaths.includes(path))
     .map((path) => buildIncompleteSettingComment(path.join('.')))
-  const hasFileComment = unwrapComments(valuesText).includes(unwrappedIncompleteFileComment)
-  if (!hasFileComment) endComments.push(incompleteFileComment)
+  const hasFileComment = unwrapComments(valuesText).includes(unwrappedFileComment)
+  if (!hasFileComment) endComments.push(fileComment)
   return ensureFinalNewline(valuesText) + endComments.join('')
 }
 

@@ -1,33 +1,20 @@
 import { t } from '../../../i18n/index.ts'
 import { isGitOps } from '../../exchange/installers/tools.ts'
-import { buildHelmInstallOrUpgrade } from '../../exchange/installers/shared/commands.ts'
-import { toChartWithRepositoryUrl } from '../../exchange/installers/shared/own-registry.ts'
-import { requiredShellVariable } from '../../text/shell/command.ts'
-import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { buildDataRestoreBlocks } from '../runbook/back-up.ts'
-import { addWrongClusterGuards } from '../runbook/host-guard.ts'
-import { buildRolloutWaits } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { needsBackupBeforeUpgrade } from './backups.ts'
-import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
+import { dependsOnCliVersion } from './cli-version.ts'
 import { buildRecreatedObjectsWarning } from './effect-steps.ts'
-import { doesCommandTakeValuesFile } from './files.ts'
-import {
-  findRunbookContextOfRelease,
-  type PlanInput,
-  type PlannedUpgrade,
-  type PlanStep,
-  getReleaseForCommands,
-} from './input.ts'
+import { findRunbookContextOfRelease, type PlanInput, type PlannedUpgrade, type PlanStep } from './input.ts'
 import { buildReversePatchBlocks } from './patch-steps.ts'
 import {
   buildApplyPreviousBlocks,
   buildPreviousVersionCheck,
-  buildValuesVariableBlock,
   formatUpgradeTargets,
   summariseUndoEffects,
 } from './previous-release.ts'
+import { explainSecondInstallation } from './second-installation.ts'
 import { buildHostlessRestoreBlocks } from './without-host.ts'
 
 // Writes the step of an upgrade plan that restores the last backup after a failed upgrade. A "block" is one
@@ -51,7 +38,7 @@ export function buildRestoreSteps(
   // An upgrade that changes only values has no target version.
   const changesOnlyValues = upgrades.every(({ targetVersionLabel }) => targetVersionLabel === '')
   if (canRollBackAll && changesOnlyValues) return []
-  const blocks = explainAllRestores(input, listUpgradesWithBackup(input, upgrades))
+  const blocks = buildStepBlocks(input, listUpgradesWithBackup(input, upgrades))
   if (blocks.length === 0) return []
   const title = canRollBackAll
     ? t`Only if the rollback does not help: restore the backup`
@@ -74,67 +61,76 @@ function listUpgradesWithBackup(
 }
 
 /** Returns the instructions for all backups: first those that need a second installation, then the rest. */
-function explainAllRestores(
+function buildStepBlocks(
   input: PlanInput,
   upgradesWithBackup: readonly PlannedUpgrade[],
 ): readonly RunbookBlock[] {
   const hasSeveralBackups = upgradesWithBackup.length > 1
   const upgradesToReinstall = upgradesWithBackup.filter(({ undoMethod }) => undoMethod.kind === 'reinstall')
-  const upgradesToRestoreInPlace = upgradesWithBackup.filter((upgrade) =>
-    shouldRestoreInPlace(input, upgrade),
-  )
+  const inPlaceBackups = listInPlaceBackups(input, upgradesWithBackup)
   const blocks: RunbookBlock[] = []
   for (const upgrade of upgradesToReinstall) {
     if (hasSeveralBackups) blocks.push(buildWhichBackupIntroduction([upgrade]))
     blocks.push(...explainSecondInstallation(input, upgrade))
   }
-  if (upgradesToRestoreInPlace.length === 0) return blocks
+  if (inPlaceBackups.length === 0) return blocks
   if (upgradesToReinstall.length > 0)
     blocks.push(runbookBlock.warning(t`The rest of this step is only for the other backups.`))
-  return [...blocks, ...explainRestoreInPlace(input, upgradesToRestoreInPlace)]
-}
-
-function shouldRestoreInPlace(input: PlanInput, upgrade: PlannedUpgrade): boolean {
-  switch (upgrade.undoMethod.kind) {
-    case 'restore':
-      return true
-    case 'reinstall':
-      return false
-    case 'roll-back':
-      // A rollback is normally enough, so the restore is mentioned only if there are instructions for it.
-      return explainLoadingBackup(input, upgrade).length > 0
-  }
-}
-
-/**
- * Returns the instructions that load the backup from before an upgrade into the backing store. The list is
- * empty if the data cannot be restored, as with an `emptyDir`.
- */
-function explainLoadingBackup(
-  input: PlanInput,
-  { from: previousRelease }: PlannedUpgrade,
-): readonly RunbookBlock[] {
-  const runbookContext = findRunbookContextOfRelease(input, previousRelease)
-  // Only a virtual cluster on a host cluster has a runbook context.
-  return runbookContext
-    ? buildDataRestoreBlocks(runbookContext)
-    : buildHostlessRestoreBlocks(input, previousRelease)
+  return [...blocks, ...explainRestoreInPlace(input, inPlaceBackups)]
 }
 
 function buildWhichBackupIntroduction(upgrades: readonly PlannedUpgrade[]): RunbookBlock {
   return runbookBlock.introduction(t`If the last backup was taken before ${formatUpgradeTargets(upgrades)}:`)
 }
 
+/** A backup that is restored in the existing installation. */
+interface InPlaceBackup {
+  /** The backup is taken before this upgrade. */
+  readonly upgrade: PlannedUpgrade
+  /** The instructions that load the backup into the backing store, or a warning that this is impossible. */
+  readonly loadBlocks: readonly RunbookBlock[]
+}
+
+function listInPlaceBackups(
+  input: PlanInput,
+  upgradesWithBackup: readonly PlannedUpgrade[],
+): readonly InPlaceBackup[] {
+  const backups: InPlaceBackup[] = []
+  for (const upgrade of upgradesWithBackup) {
+    if (upgrade.undoMethod.kind === 'reinstall') continue
+    // A runbook context has what commands need to know, such as object names. A hostless virtual cluster has
+    // no runbook context.
+    const runbookContext = findRunbookContextOfRelease(input, upgrade.from)
+    const loadBlocks = runbookContext
+      ? buildDataRestoreBlocks(runbookContext)
+      : buildHostlessRestoreBlocks(input, upgrade.from)
+    // Some data cannot be restored, such as the data in an `emptyDir`.
+    const isDataRestorable = loadBlocks.length > 0
+    if (isDataRestorable) {
+      backups.push({ upgrade, loadBlocks })
+    } else if (upgrade.undoMethod.kind === 'restore') {
+      // The user is warned only if a restore is the only way back. For `roll-back`, the step omits the
+      // backup.
+      backups.push({ upgrade, loadBlocks: [buildNoBackupWarning()] })
+    }
+  }
+  return backups
+}
+
+function buildNoBackupWarning(): RunbookBlock {
+  return runbookBlock.warning(
+    t`This virtual cluster has no backup that can be restored. Install it again, and apply your manifests.`,
+  )
+}
+
 /**
- * Returns the instructions to go back to the older chart, and then restore the data. The chart must come
+ * Returns the instructions to go back to the older chart, and then to load the backup. The chart must come
  * first, because the restore runs with the installed image. Otherwise, the newer version would start on the
  * restored data.
  */
-function explainRestoreInPlace(
-  input: PlanInput,
-  upgrades: readonly PlannedUpgrade[],
-): readonly RunbookBlock[] {
-  const dataBlocks = explainLoadingEachBackup(input, upgrades)
+function explainRestoreInPlace(input: PlanInput, backups: readonly InPlaceBackup[]): readonly RunbookBlock[] {
+  const upgrades = backups.map(({ upgrade }) => upgrade)
+  const loadBlocks = mergeLoadBlocks(backups)
   const blocks: RunbookBlock[] = []
   const upgradesNeedingRestore = upgrades.filter(({ undoMethod }) => undoMethod.kind === 'restore')
   if (upgradesNeedingRestore.length > 0) {
@@ -142,17 +138,32 @@ function explainRestoreInPlace(
     blocks.push(runbookBlock.warning(`${t`A rollback alone cannot undo a point of no return.`} ${reasons}`))
   }
   blocks.push(
-    ...explainReturnToOlderChart(input, upgrades, { needsOlderCli: dependsOnCliVersion(dataBlocks) }),
+    ...explainReturnToOlderChart(input, upgrades, { needsOlderCli: dependsOnCliVersion(loadBlocks) }),
   )
-  const hasRestoreCommands = dataBlocks.some(({ kind }) => kind === 'command')
-  if (hasRestoreCommands) {
+  const hasLoadCommands = loadBlocks.some(({ kind }) => kind === 'command')
+  if (hasLoadCommands) {
     blocks.push(
       runbookBlock.warning(
         t`Then restore that backup at once. This replaces all data of the virtual cluster.`,
       ),
     )
   }
-  return [...blocks, ...dataBlocks]
+  return [...blocks, ...loadBlocks]
+}
+
+/**
+ * Joins the `loadBlocks` of all backups. Backups with equal instructions share one copy. If several different
+ * instructions remain, each starts with a line that names its upgrades.
+ */
+function mergeLoadBlocks(backups: readonly InPlaceBackup[]): readonly RunbookBlock[] {
+  const backupsByInstructions = groupItems(backups, ({ loadBlocks }) => JSON.stringify(loadBlocks))
+  const blocks: RunbookBlock[] = []
+  for (const group of backupsByInstructions.values()) {
+    if (backupsByInstructions.size > 1)
+      blocks.push(buildWhichBackupIntroduction(group.map(({ upgrade }) => upgrade)))
+    blocks.push(...(group[0]?.loadBlocks ?? []))
+  }
+  return blocks
 }
 
 function explainReturnToOlderChart(
@@ -163,6 +174,8 @@ function explainReturnToOlderChart(
   const undoSentence = isGitOps(input.installer)
     ? t`Revert the commits since that backup, in Git and in your copy.`
     : t`Undo the changes of your files since that backup.`
+  // A plan may change the user's files with one patch file for each upgrade, which `git apply` applies. These
+  // blocks undo such patch files.
   const reversePatchBlocks = buildReversePatchBlocks(
     input,
     upgrades,
@@ -176,83 +189,4 @@ function explainReturnToOlderChart(
     ...buildApplyPreviousBlocks(input, upgrades, { undoSentence, reversePatchBlocks, needsOlderCli }),
     ...buildPreviousVersionCheck(input, upgrades, { shouldWaitForPods: false }),
   ]
-}
-
-/**
- * Returns the instructions that load the backup of each upgrade. Upgrades with equal instructions share one
- * copy. If several different instructions remain, each starts with a line that names its upgrades.
- */
-function explainLoadingEachBackup(
-  input: PlanInput,
-  upgrades: readonly PlannedUpgrade[],
-): readonly RunbookBlock[] {
-  const restores = upgrades.map((upgrade) => {
-    const instructions = explainLoadingBackup(input, upgrade)
-    return { upgrade, blocks: instructions.length > 0 ? instructions : [buildNoBackupWarning()] }
-  })
-  const restoresByContent = groupItems(restores, (restore) => JSON.stringify(restore.blocks))
-  const blocks: RunbookBlock[] = []
-  for (const equalRestores of restoresByContent.values()) {
-    if (restoresByContent.size > 1)
-      blocks.push(buildWhichBackupIntroduction(equalRestores.map(({ upgrade }) => upgrade)))
-    blocks.push(...(equalRestores[0]?.blocks ?? []))
-  }
-  return blocks
-}
-
-function buildNoBackupWarning(): RunbookBlock {
-  return runbookBlock.warning(
-    t`This virtual cluster has no backup that can be restored. Install it again, and apply your manifests.`,
-  )
-}
-
-/**
- * Returns the instructions to install a second release with Helm in a new namespace, and restore the backup
- * there. The first release and its workloads stay as they are. If we have no safe commands for that, only a
- * warning describes the task.
- */
-function explainSecondInstallation(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
-  const warning = runbookBlock.warning(
-    t`After the upgrade to ${formatUpgradeTargets([upgrade])}, this virtual cluster cannot run its previous store or distribution. Restore the backup in a second one, and move the volumes of the workloads there.`,
-  )
-  const previousRelease = upgrade.from
-  const secondRelease = { ...getReleaseForCommands(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
-  // The commands for the second release always use Helm, whichever installer manages the first release.
-  const inputWithHelm = { ...input, installer: { tool: 'helm', ...secondRelease } } as const
-  // The context describes the previous chart and values, installed under the name and namespace of
-  // `secondRelease`.
-  const runbookContext = findRunbookContextOfRelease(inputWithHelm, previousRelease, secondRelease)
-  // Without a host cluster, there is no runbook context, and no namespace to install into.
-  if (!runbookContext) return [warning]
-  // With the same values, the second release would use the same external store as the first.
-  const { store } = runbookContext.topology
-  const hasExternalStore = store === 'external-database' || store === 'external-etcd'
-  if (hasExternalStore) return [warning]
-  // The guards make the commands stop unless kubectl points to the host cluster.
-  const dataBlocks = addWrongClusterGuards(runbookContext, buildDataRestoreBlocks(runbookContext))
-  const isDataRestorable = dataBlocks.length > 0
-  if (!isDataRestorable) return [warning]
-
-  const previousChart = toChartWithRepositoryUrl(previousRelease, previousRelease.catalog)
-  const installCommand = buildHelmInstallOrUpgrade(
-    secondRelease,
-    previousChart,
-    requiredShellVariable('VALUES'),
-  )
-  const installBlock = runbookBlock.titledCommand(
-    t`Install a second virtual cluster`,
-    [installCommand, ...buildRolloutWaits(runbookContext)],
-    t`Replace NEW-NAMESPACE, here and below.`,
-  )
-  const cliBlocks = dependsOnCliVersion(dataBlocks) ? buildCliSwitchBlocks(previousRelease) : []
-  return [warning, buildPreviousValuesBlock(input), installBlock, ...cliBlocks, ...dataBlocks]
-}
-
-/** Helm needs a plain values file. With other installers, the user must first copy the values into one. */
-function buildPreviousValuesBlock(input: PlanInput): RunbookBlock {
-  if (doesCommandTakeValuesFile(input)) return buildValuesVariableBlock()
-  return runbookBlock.command(
-    declarePlaceholderVariable('VALUES', 'FILE'),
-    t`Save the previous values by themselves, and replace FILE with their name.`,
-  )
 }
