@@ -7,7 +7,7 @@ import styles from '../../ui/Cards.module.css'
 // The question "Where will it run?" on the first step, with one card for each answer. The platform decides
 // about storage and warnings. Two platforms lead to a second question, about running without a host cluster.
 
-/** The card "This computer" is stored as the platform kind, a tool for local clusters. */
+/** The card "This computer" stands for a local cluster made with the tool "kind" (Kubernetes in Docker). */
 const thisComputer = 'kind'
 const bareMetal = 'bare-metal'
 /** The answer of a user who has not chosen a platform. */
@@ -24,14 +24,12 @@ const platformAnswers = [
   undecidedPlatform,
 ] as const
 
-/** The answer to the second question if vCluster runs as usual: as pods in a host cluster. */
-const hostClusterAnswer = ''
-
 export function PlatformQuestion({ config }: { readonly config: Config }): React.JSX.Element {
-  const platform = findPlatformAnswer(config)
-  // The user's click is shown at once, even if it still waits to be applied to the config.
-  const checkedPlatform = useQueuedAnswer('platform') ?? platform
-  const canRunWithoutHost = platform === thisComputer || platform === bareMetal
+  const platformInConfig = findPlatformAnswer(config)
+  // A click waits in a queue while code loads, and reaches the config only afterwards. The radio buttons show
+  // the waiting click at once. The second question depends on the config alone.
+  const queuedPlatform = useQueuedAnswer('platform')
+  const canRunWithoutHost = platformInConfig === thisComputer || platformInConfig === bareMetal
   return (
     <>
       <fieldset className={styles['places']}>
@@ -44,7 +42,7 @@ export function PlatformQuestion({ config }: { readonly config: Config }): React
                 type="radio"
                 name="start-platform"
                 value={answer}
-                checked={answer === checkedPlatform}
+                checked={answer === (queuedPlatform ?? platformInConfig)}
                 onChange={() => dispatchAnswer('platform', answer)}
               />
               <b>{title}</b> <small>{examples}</small>
@@ -52,7 +50,7 @@ export function PlatformQuestion({ config }: { readonly config: Config }): React
           )
         })}
       </fieldset>
-      {canRunWithoutHost && <DeploymentModeQuestion config={config} platform={platform} />}
+      {canRunWithoutHost && <DeploymentModeQuestion config={config} platform={platformInConfig} />}
     </>
   )
 }
@@ -67,40 +65,50 @@ function findPlatformAnswer(config: Config): Platform | typeof undecidedPlatform
   return hasOwnCard ? platform : bareMetal
 }
 
+/** The second question has two cards: one for a host cluster, and one for a hostless deployment mode. */
+const modeCardsByPlatform = {
+  [thisComputer]: {
+    hostlessMode: 'docker',
+    getHostClusterTexts: messages.deploymentAnswers.kind,
+    getHostlessTexts: messages.deploymentAnswers.docker,
+  },
+  [bareMetal]: {
+    hostlessMode: 'standalone',
+    getHostClusterTexts: messages.deploymentAnswers['bare-metal'],
+    getHostlessTexts: messages.deploymentAnswers.standalone,
+  },
+} as const
+
 interface DeploymentModeQuestionProps {
   readonly config: Config
   readonly platform: typeof thisComputer | typeof bareMetal
 }
 
-/**
- * Asks whether vCluster runs in a host cluster or without one: in Docker on this computer, or Standalone on
- * bare metal.
- */
+/** Asks whether vCluster runs in a host cluster or without one. */
 function DeploymentModeQuestion({ config, platform }: DeploymentModeQuestionProps): React.JSX.Element {
   const currentMode = resolveDeploymentMode(config)
-  const offeredMode = platform === thisComputer ? 'docker' : 'standalone'
-  const hostlessPreset = hostlessPresets.find(({ deploymentMode }) => deploymentMode === offeredMode)
+  const { hostlessMode, getHostClusterTexts, getHostlessTexts } = modeCardsByPlatform[platform]
+  const hostlessPreset = hostlessPresets.find(({ deploymentMode }) => deploymentMode === hostlessMode)
   const minChartMinor = hostlessPreset?.minChartMinor ?? ''
   const isChartTooOld = !isMinorAtLeast(config.chart, minChartMinor)
-  // The texts of the host cluster's card are stored under the platform, and those of the second card under
-  // its deployment mode.
-  const hostClusterTexts = messages.deploymentAnswers[platform]()
-  const hostlessTexts = messages.deploymentAnswers[offeredMode]()
+  const hostClusterTexts = getHostClusterTexts()
+  const hostlessTexts = getHostlessTexts()
   return (
     <fieldset className={styles['cards']}>
       <legend>{messages.deploymentQuestion()}</legend>
       <DeploymentModeCard
-        answer={hostClusterAnswer}
+        mode={null}
         title={hostClusterTexts.title}
         note={hostClusterTexts.note}
         isChosen={currentMode === null}
       />
+      {/* The key makes React create a new card when Docker replaces Standalone, or the reverse. */}
       <DeploymentModeCard
-        key={offeredMode}
-        answer={offeredMode}
+        key={hostlessMode}
+        mode={hostlessMode}
         title={hostlessTexts.title}
         note={isChartTooOld ? messages.needsChartVersion(minChartMinor) : hostlessTexts.note}
-        isChosen={currentMode === offeredMode}
+        isChosen={currentMode === hostlessMode}
         isDisabled={isChartTooOld}
       />
     </fieldset>
@@ -108,25 +116,31 @@ function DeploymentModeQuestion({ config, platform }: DeploymentModeQuestionProp
 }
 
 interface DeploymentModeCardProps {
-  readonly answer: string
+  /** Null means that vCluster runs in a host cluster. */
+  readonly mode: 'docker' | 'standalone' | null
   readonly title: string
   readonly note: string
   readonly isChosen: boolean
   readonly isDisabled?: boolean
 }
 
+/** `scripts/bench/clicks.ts` recognises the radio buttons of the second question by this name. */
+const modeRadioGroupName = 'start-way'
+
 function DeploymentModeCard({
-  answer,
+  mode,
   title,
   note,
   isChosen,
   isDisabled = false,
 }: DeploymentModeCardProps): React.JSX.Element {
+  // An answer must be a string, so null is sent as an empty string.
+  const answer = mode ?? ''
   return (
     <label className={styles['card']}>
       <input
         type="radio"
-        name="start-way"
+        name={modeRadioGroupName}
         checked={isChosen}
         disabled={isDisabled}
         onChange={() => dispatchAnswer('mode', answer)}

@@ -16,9 +16,12 @@ interface RenderValuesInput {
   readonly textOrValues: string | JsonObject
   readonly release: Release
   readonly kubeVersion: string
-  /** The chart version to show in labels and image tags, if it is not that of the loaded chart. */
+  /**
+   * The version to write into labels and image tags. The default is the version of the loaded chart. This
+   * field never changes which templates run.
+   */
   readonly chartVersion?: string
-  /** Faster encoding and hash functions, such as those of Node.js. */
+  /** Faster encoders for base64 and SHA-256, such as those of Node.js. */
   readonly encodings?: ChartRenderEncoders
 }
 
@@ -55,6 +58,7 @@ export type RenderValuesResult = RenderedValues | RejectedValues
  */
 export function renderValues(loadedChart: LoadedChart, input: RenderValuesInput): RenderValuesResult {
   const { catalog, chart } = loadedChart
+  const loadedVersion = catalog.chartVersion
   const parseResult =
     typeof input.textOrValues === 'string'
       ? readValues(input.textOrValues)
@@ -63,13 +67,14 @@ export function renderValues(loadedChart: LoadedChart, input: RenderValuesInput)
 
   const mergeWithDefaults = createValuesMerger(loadedChart)
   const effectiveValues = mergeWithDefaults(parseResult.values)
-  const [firstRejection, ...otherRejections] = chart.validate(effectiveValues, catalog.chartVersion)
+  const [firstRejection, ...otherRejections] = chart.validate(effectiveValues, loadedVersion)
   if (firstRejection) return toRejectedValues(firstRejection, otherRejections)
 
+  // A chart that the user supplied needs no version from us: it takes the one in its Chart.yaml.
+  const defaultVersionInLabels = catalog.userChart ? undefined : loadedVersion
   const renderResult = chart.render({
-    // `chartVersion` is only shown in labels and image tags. `templatesVersion` selects the templates to run.
-    chartVersion: input.chartVersion ?? getDefaultShownVersion(loadedChart),
-    templatesVersion: catalog.chartVersion,
+    chartVersion: input.chartVersion ?? defaultVersionInLabels,
+    templatesVersion: loadedVersion,
     values: effectiveValues,
     release: input.release,
     kubeVersion: input.kubeVersion,
@@ -88,17 +93,11 @@ function toRejectedValues(
   return { ok: false, ...firstRejection, more: otherRejections }
 }
 
-/** Returns undefined for a chart that the user supplied, so that it shows the version in its Chart.yaml. */
-function getDefaultShownVersion({ catalog }: LoadedChart): string | undefined {
-  return catalog.userChart ? undefined : catalog.chartVersion
-}
-
 /** Returns the plain text of `config.yaml`, or an empty string if there is none. */
 function readConfigYaml(manifests: readonly Manifest[]): string {
   const secret = findRenderedObject(manifests, 'config-secret.yaml')
   if (!secret) return ''
-  // The Secret has the text in base64. The renderer records the plain text in this map while it builds the
-  // Secret.
+  // The Secret has the text only in base64. `chart.render` has stored the plain text in this map.
   return decodedConfigYamlCache.get(secret) ?? ''
 }
 

@@ -14,8 +14,9 @@ import type { RepairStep, Symptom } from './symptom.ts'
 // - `$POD`, `$PVC` and `$NODE`: the affected pod, volume claim and node
 //
 // The user fills in SIZE and REVISION.
-
-const maxAddressLength = 60
+//
+// In a list of commands, `applyValuesCommandMarker` stands for the command that applies the values file, such
+// as `helm upgrade`.
 
 const membersStartInOrderCondition = settingEquals(
   'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',
@@ -29,6 +30,12 @@ const replaceMemberSteps: readonly RepairStep[] = [
     etcdMemberProcedure: 'replace-one',
   },
 ]
+
+/** This cause applies only to Standalone. It needs no evidence other than the error message. */
+const staleMembersCause = standaloneCauses.staleEtcdMembersAfterRestore
+
+/** The same cause, but it is listed only if the pasted text also mentions a restore. */
+const staleMembersCauseIfRestoreMentioned = markLikelyAfterRestore(staleMembersCause)
 
 /**
  * Patterns for the field `proofPatternForRepairCommands` of a cause. The repair commands that change
@@ -51,17 +58,27 @@ const severalMembersPattern = combineAlternatives([
   /-etcd +\d\/[2-9]/, // a StatefulSet with several replicas: `dev-etcd  2/3`
 ])
 
-/** Matches a log in which etcd reports two different peers as unhealthy. */
-const twoUnhealthyPeersPattern = new RegExp(
-  [
-    // Look ahead to the first report. Group 1 is all text up to there, and group 2 is the ID of the peer.
-    String.raw`^(?=([^]*?unhealthy status.*?"remote-peer-id":"(\w+)"))`,
-    // Skip that text. A lookahead is never tried again, which keeps the search from taking quadratic time.
-    String.raw`\1`,
-    // Find a later report with a different ID.
-    String.raw`[^]*unhealthy status.*"remote-peer-id":"(?!\2")`,
-  ].join(''),
-)
+/**
+ * Wraps a pattern so that it keeps its first match and never backtracks. Other languages write this as
+ * `(?>…)`. JavaScript has no such syntax, so this is the usual substitute.
+ */
+function buildAtomicGroup(source: string): string {
+  return String.raw`(?=(?<atomicMatch>${source}))\k<atomicMatch>`
+}
+
+/** Matches all text up to etcd's first report of an unhealthy peer, and captures the ID of that peer. */
+const upToFirstReport = String.raw`[^]*?unhealthy status.*?"remote-peer-id":"(?<firstPeerId>\w+)"`
+
+/** Matches all text up to a report whose ID differs from the captured one. */
+const upToReportOfOtherPeer = String.raw`[^]*unhealthy status.*"remote-peer-id":"(?!\k<firstPeerId>")`
+
+/**
+ * Matches a log in which etcd reports two different peers as unhealthy. The atomic group makes sure that only
+ * the first report is compared with the later ones. Comparing every pair would take quadratic time.
+ */
+const twoUnhealthyPeersPattern = new RegExp(`^${buildAtomicGroup(upToFirstReport)}${upToReportOfOtherPeer}`)
+
+const maxAddressLength = 60
 
 /**
  * Matches a rejected certificate, except in a server's line `TLS handshake error from 10.0.0.5:4711: remote
@@ -132,7 +149,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Do not delete the volumes of the other members: they hold the only copy.',
         steps: replaceMemberSteps,
       },
-      markLikelyAfterRestore(standaloneCauses.staleEtcdMembersAfterRestore),
+      staleMembersCauseIfRestoreMentioned,
     ],
   },
   // Source: etcd rafthttp.
@@ -187,7 +204,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'controlPlane.backingStore.etcd.external has the endpoint of another cluster.',
         steps: [{ text: 'Use a separate etcd for each virtual cluster.' }],
       },
-      standaloneCauses.staleEtcdMembersAfterRestore,
+      staleMembersCause,
     ],
   },
   // Source: etcd.
@@ -317,7 +334,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Do not delete volume claims of etcd.',
         steps: [{ text: 'Set the number of etcd members back to the old value.', editsValuesFile: true }],
       },
-      markLikelyAfterRestore(standaloneCauses.staleEtcdMembersAfterRestore),
+      staleMembersCauseIfRestoreMentioned,
     ],
   },
   // Source: etcd.
@@ -358,7 +375,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Delete nothing before a majority is healthy.',
         steps: replaceMemberSteps,
       },
-      markLikelyAfterRestore(standaloneCauses.staleEtcdMembersAfterRestore),
+      staleMembersCauseIfRestoreMentioned,
     ],
   },
   // Source: vcluster-docs, corporate-proxy.
@@ -448,6 +465,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The etcd database is full',
+        // This cause is for an etcd that belongs to no virtual cluster, such as the etcd of the host cluster.
         appliesToComponents: [componentOutsideVcluster],
         checkCommand: 'etcdctl endpoint status --cluster --write-out=table',
         outputIfConfirmed: 'ERRORS shows NOSPACE.',

@@ -25,23 +25,14 @@ import {
 } from './installer-report.ts'
 
 // Reports the fields of Flux that make an ordinary change dangerous, such as one that uninstalls the release
-// when the chart is renamed. A change has two sides, `before` and `after`. The `definition` of each side is
-// its installer: the Flux objects, with the HelmRelease first.
+// when the chart is renamed. A change has two sides, `before` and `after`. The `definition` of each side
+// holds its Flux objects, with the HelmRelease first.
+//
+// The user may give a plain values file for one side, instead of Flux objects. The Flux objects are then
+// assumed not to change: an `InstallerComparison` has the very same `definition` object on both sides.
 //
 // Sources: fluxcd/helm-controller 1.6, internal/action/verify.go and upgrade.go, and
 // internal/reconcile/atomic_release.go; kustomize-controller 1.9.
-
-const remediationPath = ['spec', 'upgrade', 'remediation']
-const preserveValuesPath = ['spec', 'upgrade', 'preserveValues']
-
-/** Matches the `-k8s` of `vcluster-k8s`. Before 0.20, there was one chart for each distribution. */
-const distroSuffixPattern = /(?<=\bvcluster(?:-pro)?)-(?:k8s|k0s|eks)$/
-
-/** The field that names the vCluster chart. */
-interface ChartField extends FluxField {
-  /** The name of the chart, or a path or URL that ends with the name. */
-  readonly chartAddress: string
-}
 
 export function reportDangerousFluxFields(comparison: InstallerComparison): readonly InstallerChange[] {
   const changes = [
@@ -53,34 +44,18 @@ export function reportDangerousFluxFields(comparison: InstallerComparison): read
   return changes.filter((change) => change !== null)
 }
 
-/**
- * Checks whether the chart of one distribution becomes today's chart, as `loft/vcluster-k8s` becomes
- * `loft/vcluster`.
- */
-export function isChartRenamed(oldAddress: string, newAddress: string): boolean {
-  return oldAddress !== newAddress && oldAddress.replace(distroSuffixPattern, '') === newAddress
+/** Matches the `-k8s` of `vcluster-k8s`. Before 0.20, there was one chart for each distribution. */
+const distroSuffixPattern = /(?<=\bvcluster(?:-pro)?)-(?:k8s|k0s|eks)$/
+
+/** The field that names the vCluster chart. */
+interface ChartField extends FluxField {
+  /** The name of the chart, or a path or URL that ends with the name. */
+  readonly chartAddress: string
 }
 
 /**
- * Returns the values that the release has after the change. With Flux's `preserveValues`, the new values are
- * merged over the old ones.
- */
-export function mergeValuesThatFluxPreserves(before: ReleaseSide, after: ReleaseSide): JsonObject {
-  // The user may give only values for one side. That side has no definition, so the definition of the other
-  // side applies.
-  const definition = after.definition ?? before.definition
-  return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values
-}
-
-interface ChartRename {
-  readonly oldName: string
-  readonly newName: string
-  /** True for the usual rename, such as `vcluster-k8s` to `vcluster`. */
-  readonly dropsDistroSuffix: boolean
-}
-
-/**
- * Flux uninstalls a release whose chart gets another name, unless the HelmRelease asks for `InPlaceUpdate`.
+ * Reports a chart that gets another name. Flux then uninstalls the release, unless the HelmRelease asks for
+ * `InPlaceUpdate`.
  */
 function checkChartName(comparison: InstallerComparison): InstallerChange | null {
   const { before, after } = comparison
@@ -88,54 +63,23 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   const newField = findChartField(after.definition)
   if (!oldField || !newField) return null
 
-  // If the user gave only new values or a new version, both sides share one definition.
-  const isUpgradeWithoutNewFiles = before.definition === after.definition && triggersHelmUpgrade(comparison)
-  const rename = isUpgradeWithoutNewFiles
-    ? predictRename(oldField.chartAddress)
-    : findRename(oldField.chartAddress, newField.chartAddress)
-  if (!rename) return null
+  const oldAddress = oldField.chartAddress
+  const hasOneDefinition = before.definition === after.definition
+  // With only one definition, we do not see the new address. But no supported chart has a name like
+  // `vcluster-k8s`, so the user will have to drop that suffix in order to upgrade.
+  const mustInferNewAddress = hasOneDefinition && triggersHelmUpgrade(comparison)
+  const newAddress = mustInferNewAddress ? oldAddress.replace(distroSuffixPattern, '') : newField.chartAddress
 
-  const verdict = judgeRename(rename, after.definition)
+  if (!doesChartNameChange(oldAddress, newAddress)) return null
+  const verdict = judgeRename(oldAddress, newAddress, after.definition)
   if (!verdict) return null
   return reportFluxField({
     field: newField,
     installer: after.definition,
-    oldText: rename.oldName,
-    newText: rename.newName,
+    oldText: getBaseName(oldAddress),
+    newText: getBaseName(newAddress),
     verdict,
   })
-}
-
-/**
- * Returns the rename that the user must make before an upgrade, because no supported chart has a name like
- * `vcluster-k8s`.
- */
-function predictRename(chartAddress: string): ChartRename | null {
-  const oldName = getBaseName(chartAddress)
-  const newName = oldName.replace(distroSuffixPattern, '')
-  return oldName === newName ? null : { oldName, newName, dropsDistroSuffix: true }
-}
-
-function findRename(oldAddress: string, newAddress: string): ChartRename | null {
-  const oldName = getBaseName(oldAddress)
-  const newName = getBaseName(newAddress)
-  if (oldName === newName) return null
-  // A name is empty if its address ends in a slash.
-  const nonEmptyName = newName === '' ? oldName : newName
-  // The name of an archive changes with each version, although its chart stays the same.
-  if (nonEmptyName.endsWith('.tgz')) return null
-  return { oldName, newName, dropsDistroSuffix: isChartRenamed(oldAddress, newAddress) }
-}
-
-function judgeRename(rename: ChartRename, definition: InstallerDefinition): Verdict | null {
-  const strategy = readHelmReleaseField(definition, ['spec', 'upgrade', 'chartNameChangeStrategy'])
-  if (strategy !== 'InPlaceUpdate') return createEffectVerdict('chart-renamed')
-  // The release stays. But only the usual rename is known to be harmless, so any other rename gets no
-  // verdict.
-  if (!rename.dropsDistroSuffix) return null
-  return createHarmlessVerdict(
-    t`With InPlaceUpdate, helm-controller 1.6 keeps the release. Older versions uninstall it.`,
-  )
 }
 
 function findChartField({ objects }: InstallerDefinition): ChartField | null {
@@ -149,17 +93,61 @@ function findChartField({ objects }: InstallerDefinition): ChartField | null {
 }
 
 /**
- * Returns the path at which an object can name the chart, or null if it has no such field. The chart is named
- * by the HelmRelease itself, or by the HelmChart or OCIRepository that the HelmRelease refers to.
+ * The `pairingKey` of an object finds the same object on the other side of the change. These three objects
+ * always have the same keys, whatever their names are.
  */
-function findPathOfChartAddress({ pairingKey, kind }: InstallerObject): Path | null {
-  // These three objects have fixed pairing keys, whatever their names are.
-  if (pairingKey === 'HelmRelease') return ['spec', 'chart', 'spec', 'chart']
-  const isHelmChartOfRelease = pairingKey === 'HelmRelease chart'
-  if (isHelmChartOfRelease) return ['spec', 'chart']
-  const isSourceOfRelease = pairingKey === 'HelmRelease source'
-  return isSourceOfRelease && kind === 'OCIRepository' ? ['spec', 'url'] : null
+const pairingKeys = {
+  helmRelease: 'HelmRelease',
+  /** The HelmChart object that the HelmRelease refers to. */
+  helmChart: 'HelmRelease chart',
+  /** The repository that has the chart, such as a HelmRepository or an OCIRepository. */
+  chartRepository: 'HelmRelease source',
 }
+
+/** Returns the path at which an object can name the chart, or null if the object has no such field. */
+function findPathOfChartAddress({ pairingKey, kind }: InstallerObject): Path | null {
+  if (pairingKey === pairingKeys.helmRelease) return ['spec', 'chart', 'spec', 'chart']
+  if (pairingKey === pairingKeys.helmChart) return ['spec', 'chart']
+  if (pairingKey === pairingKeys.chartRepository && kind === 'OCIRepository') return ['spec', 'url']
+  return null
+}
+
+function doesChartNameChange(oldAddress: string, newAddress: string): boolean {
+  // The file name of an archive, such as `vcluster-0.36.1.tgz`, changes with each version. So a new archive
+  // is no sign of another chart.
+  if (newAddress.endsWith('.tgz')) return false
+  const oldName = getBaseName(oldAddress)
+  const newName = getBaseName(newAddress)
+  // Nor is an archive that is replaced by a folder. An address such as `./vcluster/` has an empty base name.
+  const isArchiveReplacedByFolder = oldAddress.endsWith('.tgz') && newName === ''
+  if (isArchiveReplacedByFolder) return false
+  return oldName !== newName
+}
+
+function judgeRename(
+  oldAddress: string,
+  newAddress: string,
+  definition: InstallerDefinition,
+): Verdict | null {
+  const strategy = readHelmReleaseField(definition, ['spec', 'upgrade', 'chartNameChangeStrategy'])
+  if (strategy !== 'InPlaceUpdate') return createEffectVerdict('chart-renamed')
+  // The release stays. But only dropping the suffix is known to be harmless, so any other rename gets no
+  // verdict.
+  if (!isChartRenamed(oldAddress, newAddress)) return null
+  return createHarmlessVerdict(
+    t`With InPlaceUpdate, helm-controller 1.6 keeps the release. Older versions uninstall it.`,
+  )
+}
+
+/**
+ * Checks whether the chart of one distribution becomes today's chart, as `loft/vcluster-k8s` becomes
+ * `loft/vcluster`.
+ */
+export function isChartRenamed(oldAddress: string, newAddress: string): boolean {
+  return oldAddress !== newAddress && oldAddress.replace(distroSuffixPattern, '') === newAddress
+}
+
+const remediationPath = ['spec', 'upgrade', 'remediation']
 
 /**
  * Reports that a failed upgrade uninstalls the release, if that setting is new or an upgrade is about to run.
@@ -188,7 +176,12 @@ function uninstallsAfterFailure(definition: InstallerDefinition): boolean {
   return hasRetries || remediatesLastFailure
 }
 
-/** With `preserveValues`, a setting that is removed from the files stays in effect. */
+const preserveValuesPath = ['spec', 'upgrade', 'preserveValues']
+
+/**
+ * Reports the effects of `preserveValues`. With that field, a setting that is removed from the files stays in
+ * effect.
+ */
 function checkPreservedValues(comparison: InstallerComparison): InstallerChange | null {
   const verdict = judgePreservedValues(comparison)
   return verdict ? reportHelmReleaseField(comparison, preserveValuesPath, verdict) : null
@@ -224,4 +217,15 @@ function judgePreservedValues(comparison: InstallerComparison): Verdict | null {
 
 function preservesValues({ tool, objects }: InstallerDefinition): boolean {
   return tool === 'Flux' && isTracedTrue(objects[0].content, preserveValuesPath)
+}
+
+/**
+ * Returns the values that the release has after the change. With Flux's `preserveValues`, the new values are
+ * merged over the old ones.
+ */
+export function mergeValuesThatFluxPreserves(before: ReleaseSide, after: ReleaseSide): JsonObject {
+  // Outside an `InstallerComparison`, a side that is a plain values file has no definition. The definition of
+  // the other side then applies.
+  const definition = after.definition ?? before.definition
+  return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values
 }

@@ -9,16 +9,11 @@ import type { InstallerDetails } from '../../core/index.ts'
 // file derives the details that these commands need from the user's files:
 // - `valuesFiles`: the values files, for an installer whose command takes them, such as Helm.
 // - `fileName`: the file that defines the installation, such as that of an Argo CD Application.
-// - `areInputsKnown`: whether the command needs nothing but these files. It is set only where it differs from
-//   what a plan assumes. A plan assumes that values files are complete, and that the file of an Application
-//   is not.
 // - `isAutomatic`: whether the installer syncs or rolls back on its own.
+// - `areInputsKnown`: whether we know everything that the command needs, so that the plan may print it.
 //
-// Two facts about a virtual cluster in a repository are used below:
-// - Its "owners" are the chain of Flux or Argo CD objects that install it. The nearest owner is its
-//   HelmRelease or Application. Each further owner applies the one before.
-// - Its `comparisonKey` is the path of the file in which the installation starts. If an owner installs into a
-//   remote host cluster, the key also has the name of that cluster.
+// With Flux or Argo CD, a virtual cluster has a chain of "owners": the objects that install it. The nearest
+// owner is its HelmRelease or Application. Each further owner applies the one before.
 
 /**
  * Returns the details that the files of a virtual cluster reveal. All other details are left out.
@@ -45,6 +40,7 @@ export function deriveInstallerDetailsFromFiles(
     details = { ...details, ...findTerraformInputs(details.fileName ?? '', openedFiles) }
   }
 
+  // The plan prints `kubectl apply` for an Argo CD file only if we confirm here that this command is enough.
   // A pasted text is not a file, so no command can apply it.
   const isArgoInOpenedFiles = tracedCluster?.tool === 'argo-cd' && openedFiles.length > 0
   if (isArgoInOpenedFiles && isAppliedAsWritten(tracedCluster)) details = { ...details, areInputsKnown: true }
@@ -57,23 +53,23 @@ function deriveFromSingleFile(
 ): Partial<InstallerDetails> {
   if (isValuesFile) return { valuesFiles: [file.name], fileName: file.name }
   if (!installer) return {}
-  // A command such as `helm upgrade` needs a values file, and this file is none.
-  if (getInstallerOperations(installer).takesValuesFile) return {}
-  return { fileName: file.name }
+  // The file is not a values file, so it is of no use to a command such as `helm upgrade`.
+  return getInstallerOperations(installer).takesValuesFile ? {} : { fileName: file.name }
 }
 
 function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<InstallerDetails> {
   // `cluster` refers to files by their path in the repository. Commands need the names under which the user
   // opened them.
   const getFileName = (filePath: string): string => cluster.getFile(filePath).name
-  const fileName = getFileName(findStartingFilePath(cluster))
+  const fileName = getFileName(findStartFilePath(cluster))
   const [nearestOwner] = cluster.gitOpsOwners ?? []
   if (nearestOwner)
     return syncsOrRollsBackAutomatically(nearestOwner) ? { fileName, isAutomatic: true } : { fileName }
   // If Kustomize renders the chart, no single file is applied.
   const isRenderedByKustomize = cluster.installerObject?.isRendered
   if (isRenderedByKustomize) return {}
-  if (!getInstallerOperations(cluster).takesValuesFile) return { fileName }
+  const installer = { tool: cluster.tool }
+  if (!getInstallerOperations(installer).takesValuesFile) return { fileName }
 
   // The command takes values files, so it is complete only if we know all of them.
   if (!cluster.commandValuesFiles || cluster.hasUnknownInputs) return { areInputsKnown: false }
@@ -81,13 +77,15 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
 }
 
 /**
- * Returns the file in which the installation starts: that of the outermost Flux or Argo CD object, or else
- * the script or Terraform module.
+ * Returns the file in which the installation starts: that of the outermost owner, or else the script or
+ * Terraform module.
  */
-function findStartingFilePath(cluster: TracedClusterWithFiles): string {
+function findStartFilePath(cluster: TracedClusterWithFiles): string {
   const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (outermostOwner) return outermostOwner.file
-  // Without an owner, the key is just the path.
+  // `startFileAndRemoteHost` is a path such as `apps/lab.yaml`. If an owner installs into a remote host
+  // cluster, the name of that cluster follows: `apps/lab.yaml production`. Here there is no owner, so the
+  // text is just the path.
   return cluster.comparisonKey ?? cluster.file
 }
 
@@ -115,17 +113,18 @@ const variableOrHelmPlaceholderPattern = /\$\{|\.(?:Values|Release)\b/
  * Checks whether the outermost Argo CD object can be updated with a plain `kubectl apply` of its file,
  * because no other tool changes that file on its way to the cluster.
  */
-function isAppliedAsWritten({ gitOpsOwners, comparisonKey, getFile }: TracedClusterWithFiles): boolean {
-  const outermostOwner = gitOpsOwners?.at(-1)
+function isAppliedAsWritten(cluster: TracedClusterWithFiles): boolean {
+  const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (!outermostOwner) return false
-  // The key differs from the path in two cases, and `kubectl apply` fits neither:
-  // - The installation starts in a kustomization, which may change the file.
-  // - The host cluster is remote, so we know no kubectl context for the cluster of Argo CD.
-  if (comparisonKey !== outermostOwner.file) return false
+  // The installation must start in the owner's own file, because a kustomization that lists the file may
+  // change it. The host cluster must not be remote, because we would then know no kubectl context for the
+  // cluster of Argo CD.
+  const startsInOwnerFileWithoutRemoteHost = cluster.comparisonKey === outermostOwner.file
+  if (!startsInOwnerFileWithoutRemoteHost) return false
   // kubectl would put an object without a namespace into the namespace of the current context.
   if (!outermostOwner.fields.hasField('metadata', 'namespace')) return false
 
-  const { name, text } = getFile(outermostOwner.file)
+  const { name, text } = cluster.getFile(outermostOwner.file)
   if (chartTemplateFilePattern.test(name)) return false
   const placeholderPattern =
     outermostOwner.kind === 'ApplicationSet' ? variableOrHelmPlaceholderPattern : anyPlaceholderPattern

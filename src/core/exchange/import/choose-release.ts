@@ -10,8 +10,14 @@ import { findVclusterSubchartValues } from './subchart-values.ts'
 import { detectValuesFormat } from './values-format.ts'
 
 // An imported text can install several Helm releases, of any chart. This file selects the one to import.
+//
+// Every found release has a `title`, which says where it was found, such as "Argo CD Application dev". Its
+// field `release` holds the name and the namespace, as far as the text states them.
 
-/** A label tells the user which release is meant, such as `team-a/dev`. */
+/**
+ * When the user must choose a release, each one is listed under a label. The label is the namespace and name,
+ * such as `team-a/dev`. A release without a name has its title as its label.
+ */
 type ReleasesByLabel = ReadonlyMap<string, FoundRelease>
 
 /** How sure we are that a release installs vCluster. */
@@ -59,9 +65,10 @@ function rateCertainty(release: FoundRelease, knownSettings: KnownSettingsTree):
 function isLikelyVcluster({ chart, values }: FoundRelease, knownSettings: KnownSettingsTree): boolean {
   const hasVclusterSubchart = findVclusterSubchartValues(values, knownSettings) !== null
   if (hasVclusterSubchart) return true
-  const isUnknownLoftChart =
-    hasExternalPlaceholder(chart.name ?? '') && isLoftChartRepository(chart.repository ?? '')
-  if (isUnknownLoftChart) return true
+  // If the chart's name is a placeholder such as `${CHART}`, another tool fills it in. In the repository of
+  // Loft, the maker of vCluster, that name probably stands for vCluster.
+  const hasPlaceholderName = hasExternalPlaceholder(chart.name ?? '')
+  if (hasPlaceholderName && isLoftChartRepository(chart.repository ?? '')) return true
 
   // The format is `unrelated` if no key is a vCluster setting, and `current` for the settings since 0.20.
   const format = detectValuesFormat(values, knownSettings)
@@ -69,18 +76,18 @@ function isLikelyVcluster({ chart, values }: FoundRelease, knownSettings: KnownS
   return format === 'current' && vclusterOnlySections.some((key) => isObject(values[key]))
 }
 
-/**
- * Labels the releases, and keeps only the newest revision of each. If two different releases have the same
- * label, the later one gets its position in the list as a suffix: `dev`, `prod`, `dev (3)`.
- */
+/** Labels the releases. A release that the text describes several times gets only one entry. */
 function labelDistinctReleases(releases: readonly FoundRelease[]): ReleasesByLabel {
   const releasesByLabel = new Map<string, FoundRelease>()
   for (const release of releases) {
     const label = formatLabel(release)
     const earlierRelease = releasesByLabel.get(label)
-    if (!earlierRelease || hasNewerRevision(release, earlierRelease)) {
+    if (!earlierRelease) {
       releasesByLabel.set(label, release)
-    } else if (isDistinctRelease(release, earlierRelease)) {
+    } else if (isSameRelease(release, earlierRelease)) {
+      releasesByLabel.set(label, pickNewerRevision(release, earlierRelease))
+    } else {
+      // Another release has this label already, so add the position in the list: `dev`, `prod`, `dev (3)`.
       releasesByLabel.set(`${label} (${releasesByLabel.size + 1})`, release)
     }
   }
@@ -92,39 +99,34 @@ function formatLabel({ release: { name, namespace }, title }: FoundRelease): str
   return namespace === undefined ? name : `${namespace}/${name}`
 }
 
-function hasNewerRevision(release: FoundRelease, earlierRelease: FoundRelease): boolean {
-  return (release.revision ?? 0) > (earlierRelease.revision ?? 0)
+/** Checks whether two entries with the same label are just two descriptions or revisions of one release. */
+function isSameRelease(release: FoundRelease, earlierRelease: FoundRelease): boolean {
+  // Entries of different kinds, such as an install command and a config Secret, count as descriptions of one
+  // release, even if their values differ.
+  if (release.kind !== earlierRelease.kind) return true
+  const hasRevisions = release.revision !== undefined || earlierRelease.revision !== undefined
+  return hasRevisions || isSameJson(release.values, earlierRelease.values)
 }
 
-/**
- * Checks whether two releases with the same label really differ, and are not two descriptions or revisions of
- * one.
- */
-function isDistinctRelease(release: FoundRelease, earlierRelease: FoundRelease): boolean {
-  // Releases of different kinds, such as an install command and a config Secret, count as descriptions of one
-  // release, even if their values differ.
-  if (release.kind !== earlierRelease.kind) return false
-  const hasRevisions = release.revision !== undefined || earlierRelease.revision !== undefined
-  return !hasRevisions && !isSameJson(release.values, earlierRelease.values)
+/** Returns the entry with the higher Helm revision. In a tie, the entry that is earlier in the text wins. */
+function pickNewerRevision(release: FoundRelease, earlierRelease: FoundRelease): FoundRelease {
+  return (release.revision ?? 0) > (earlierRelease.revision ?? 0) ? release : earlierRelease
 }
 
 function findSoleRelease(releases: readonly FoundRelease[]): FoundRelease | undefined {
   return releases.length === 1 ? releases[0] : undefined
 }
 
-/** Returns the only release that has the requested text as its label, name or title. */
+/** Returns the only release that the user's choice fits. The user may give a label, a name or a title. */
 function findRequestedRelease(
   releasesByLabel: ReleasesByLabel,
-  requestedName: string | undefined,
+  userChoice: string | undefined,
 ): FoundRelease | undefined {
-  if (requestedName === undefined) return undefined
-  const matchingReleases: FoundRelease[] = []
-  for (const [label, candidate] of releasesByLabel) {
-    const { name } = candidate.release
-    const acceptedNames = [label, name, candidate.title]
-    if (acceptedNames.includes(requestedName)) matchingReleases.push(candidate)
-  }
-  return findSoleRelease(matchingReleases)
+  if (userChoice === undefined) return undefined
+  const matchingEntries = [...releasesByLabel].filter(([label, { release, title }]) =>
+    [label, release.name, title].includes(userChoice),
+  )
+  return findSoleRelease(matchingEntries.map(([, foundRelease]) => foundRelease))
 }
 
 function createSeveralReleasesFailure(releasesByLabel: ReleasesByLabel): ImportFailure {
