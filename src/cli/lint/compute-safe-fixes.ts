@@ -23,17 +23,16 @@ import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './assu
 export interface FixInputs extends TeamAndValuesFiles {
   readonly chart: LoadedChart
   readonly importResult: ImportedRelease
+  /** The result of the first check: the configuration and its findings. */
   readonly verdict: LintVerdict & { readonly config: Config }
   /** Which of the release's name and namespace the user did not give. */
   readonly assumedNames: AssumedReleaseNames
+  /** The lowest severity that makes `lint` fail, from `--fail-on`. With `info`, all findings are printed. */
   readonly failOn: FailOn | undefined
 }
 
 /** The fixed configuration, the findings that were fixed, and those that remain. */
 export type SafeFixesResult = ReturnType<typeof applyAllSafeFixes>
-
-/** Matches a key of a path that is an index in a list, such as `0`. */
-const listIndexPattern = /^\d+$/
 
 /** Applies the safe fixes of the findings that `lint` prints with these options. */
 export function computeSafeFixes(inputs: FixInputs, options: FindingFilterOptions): SafeFixesResult {
@@ -41,6 +40,8 @@ export function computeSafeFixes(inputs: FixInputs, options: FindingFilterOption
   const deriveOptions = buildFixDeriveOptions(inputs)
   const isPrinted = createFindingFilter({ verdict, failOn, locateValue: importResult.locateValue }, options)
   const printedFindingIds = new Set(verdict.findings.filter(isPrinted).map(formatIdWithoutListIndices))
+  // If the user gave no namespace, `lint` makes one up. This check keeps the made-up namespace out of the
+  // messages, and offers no fix that would write it into the file.
   const runRules = (config: Config) =>
     runRulesHidingAssumedNamespace(config, chart, deriveOptions, inputs.assumedNames)
 
@@ -76,15 +77,20 @@ function applyFixLikeWebPage(config: Config, patch: Fix['patch'], chart: LoadedC
     getCatalog: () => chart.catalog,
     renderManifests: (configToRender: Config) => deriveManifests(configToRender, chart),
   }
-  // Values from a file are not based on one of the form's ready-made configurations.
-  const configFromFile = { ...config, start: emptyStartingPoint }
-  const configWithSideEffects = performAction(configFromFile, { type: 'fix', patch }, charts)
-  // One side effect must be left out. The form infers the purpose (such as production) before the fix, and
-  // stores it in `cluster`. But the next run of `lint` will infer the purpose from the fixed file. So
-  // `cluster` comes from the plain patch.
-  const { cluster } = applyPatch(config, patch)
-  return { ...configWithSideEffects, cluster }
+  // The form would adapt the values to their starting point, such as "Highly available". Values from a file
+  // have no starting point.
+  const configWithoutStartingPoint = { ...config, start: emptyStartingPoint }
+  const fixedWithSideEffects = performAction(configWithoutStartingPoint, { type: 'fix', patch }, charts)
+
+  // One side effect is unwanted. The form keeps the purpose from before the fix, such as production, and
+  // stores it in `config.cluster`. But the next run of `lint` will infer the purpose anew from the fixed
+  // file. So we apply the fix once more without side effects, and take `cluster` from that result.
+  const fixedWithoutSideEffects = applyPatch(config, patch)
+  return { ...fixedWithSideEffects, cluster: fixedWithoutSideEffects.cluster }
 }
+
+/** Matches a key of a path that is an index in a list, such as `0`. */
+const listIndexPattern = /^\d+$/
 
 /**
  * Identifies a finding by its rule and first path. List indices are left out, because they shift when a fix

@@ -3,6 +3,7 @@ import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { importText } from './import-text.ts'
 import type { ImportedRelease } from './result.ts'
+import { writeChartVersion } from './write-chart-version.ts'
 import { addsExpandableSyntax, replaceWholeValuesText, patchChangedValues } from './write-values-back.ts'
 
 // Updates the values and the chart version in an installer's file: a Flux HelmRelease, an Argo CD Application
@@ -41,27 +42,8 @@ interface InstallerFile {
 interface NewValues {
   readonly values: JsonObject
   /** The same values as YAML with comments, if the request has them in that form. */
-  readonly valuesText: string | null
+  readonly yaml: string | null
 }
-
-interface ValuesUpdate {
-  /** The file with the new values, or the unchanged file if nothing was written. */
-  readonly fileText: string
-  readonly valuesInFile: JsonObject
-  /** Whether `fileText` has the new values, because they were written or were already there. */
-  readonly hasNewValues: boolean
-}
-
-/**
- * Matches a field that may contain a chart version: `version: 0.36.1`, `tag = "0.36.1"` or
- * `"targetRevision": "0.36.1"`.
- */
-const versionFieldPattern =
-  /\b(?<keyAndSeparator>(?:version|tag|targetRevision)["']?[ \t]*[:=][ \t]*)(?<oldValue>"[^"\n]*"|'[^'\n]*'|[^\s,{}#\]]+)/g
-const openingQuotePattern = /^["']/
-const digitPattern = /\d/
-/** Each field that is tried takes another import of the whole file, so their number is limited. */
-const maxVersionFields = 30
 
 /**
  * Updates the values and the chart version, and keeps everything else as written. Returns null if the file or
@@ -74,18 +56,24 @@ export async function updateInstallerFile(
   const file = await importInstallerFile(fileText, request)
   const newValues = parseNewValues(request.values)
   if (!file || !newValues) return null
-  const { importedRelease } = file
+  const { importedRelease, importEditedText } = file
+  // The import names a distribution, such as `k3s`, only if it had to convert values from before 0.20.
   const hasLegacyValuesFormat = importedRelease.convertedFromDistro !== null
   if (hasLegacyValuesFormat) return null
   const unwrittenParts: UpdatablePart[] = []
 
-  const valuesUpdate = await updateValues(file, newValues)
-  if (!valuesUpdate.hasNewValues) unwrittenParts.push('values')
-  let updatedText = valuesUpdate.fileText
+  const textWithNewValues = await updateValues(file, newValues)
+  if (textWithNewValues === null) unwrittenParts.push('values')
+  let updatedText = textWithNewValues ?? fileText
 
   const { version } = request
   if (version !== null && !hasChartVersion(importedRelease, version)) {
-    const textWithNewVersion = await writeVersion(updatedText, version, valuesUpdate.valuesInFile, file)
+    const expectedValues = textWithNewValues === null ? importedRelease.values : newValues.values
+    const textWithNewVersion = await writeChartVersion(updatedText, {
+      version,
+      expectedValues,
+      importEditedText,
+    })
     if (textWithNewVersion === null) unwrittenParts.push('version')
     else updatedText = textWithNewVersion
   }
@@ -107,42 +95,39 @@ async function importInstallerFile(
 }
 
 function parseNewValues(valuesOrText: string | JsonObject): NewValues | null {
-  if (typeof valuesOrText !== 'string') return { values: valuesOrText, valuesText: null }
+  if (typeof valuesOrText !== 'string') return { values: valuesOrText, yaml: null }
   const parsed = readValues(valuesOrText)
-  return parsed.ok ? { values: parsed.values, valuesText: valuesOrText } : null
+  return parsed.ok ? { values: parsed.values, yaml: valuesOrText } : null
 }
 
-async function updateValues(file: InstallerFile, newValues: NewValues): Promise<ValuesUpdate> {
-  if (!isUpToDate(file.importedRelease, newValues)) {
-    const fileText = await writeValues(file, newValues)
-    if (fileText !== null) return { fileText, valuesInFile: newValues.values, hasNewValues: true }
-  }
-  const oldValues = file.importedRelease.values
-  return {
-    fileText: file.text,
-    valuesInFile: oldValues,
-    hasNewValues: isSameJson(oldValues, newValues.values),
-  }
-}
+/** Returns the text of the file with the new values, or null if they cannot be written. */
+async function updateValues(file: InstallerFile, newValues: NewValues): Promise<string | null> {
+  const hasSameValues = isSameJson(file.importedRelease.values, newValues.values)
+  if (!hasSameValues) return writeValues(file, newValues)
 
-/** Checks whether a release already has the new values and, if both sides have a YAML text, the same text. */
-function isUpToDate({ values, valuesFileText }: ImportedRelease, newValues: NewValues): boolean {
-  if (!isSameJson(values, newValues.values)) return false
-  if (valuesFileText === null || newValues.valuesText === null) return true
-  return valuesFileText.trim() === newValues.valuesText.trim()
+  // The values are the same, but their comments or layout may differ. If we cannot write those, the file
+  // still has the right values.
+  const oldYaml = file.importedRelease.valuesFileText
+  const newYaml = newValues.yaml
+  const hasYamlChanged = oldYaml !== null && newYaml !== null && oldYaml.trim() !== newYaml.trim()
+  if (!hasYamlChanged) return file.text
+  return (await writeValues(file, newValues)) ?? file.text
 }
 
 /**
- * Tries to replace the whole text of the values, then to change only the differences. Returns the first
+ * Tries to replace the whole YAML of the values, then to change only the differences. Returns the first
  * edited text that imports as the new values, or null if neither does.
  */
-async function writeValues(file: InstallerFile, { values, valuesText }: NewValues): Promise<string | null> {
-  // The YAML of the old values, and its position in the file. Each is null if the file has no such text.
-  const { valuesFileText, valuesOrigin } = file.importedRelease
-  const hasNewText = valuesText !== null && valuesText.trim() !== ''
-  const canSwapText = hasNewText && valuesFileText !== null && valuesOrigin !== null
+async function writeValues(
+  file: InstallerFile,
+  { values, yaml: newYaml }: NewValues,
+): Promise<string | null> {
+  // Both are null if the file does not have the values as YAML.
+  const { valuesFileText: oldYaml, valuesOrigin: oldYamlPosition } = file.importedRelease
+  const hasNewYaml = newYaml !== null && newYaml.trim() !== ''
+  const canReplaceYaml = hasNewYaml && oldYaml !== null && oldYamlPosition !== null
   const editedTexts = [
-    canSwapText ? replaceWholeValuesText(file.text, valuesOrigin, valuesText) : null,
+    canReplaceYaml ? replaceWholeValuesText(file.text, oldYamlPosition, newYaml) : null,
     patchChangedValues(file.text, file.importedRelease, values),
   ]
   for (const editedText of editedTexts) {
@@ -160,38 +145,4 @@ function hasChartVersion({ exactChartVersion, declaredChart }: ImportedRelease, 
   if (exactChartVersion !== null) return exactChartVersion === version
   const minor = version.split('.', 2).join('.')
   return declaredChart?.minor === minor
-}
-
-/**
- * We do not know which field holds the chart version, so this tries each candidate. It returns the first
- * edited text that has the new version and unchanged values, or null if there is none.
- */
-async function writeVersion(
-  text: string,
-  version: string,
-  expectedValues: JsonObject,
-  file: InstallerFile,
-): Promise<string | null> {
-  for (const editedText of generateVersionEdits(text, version)) {
-    const editedRelease = await file.importEditedText(editedText)
-    const hasNewVersion = editedRelease?.exactChartVersion === version
-    if (hasNewVersion && isSameJson(editedRelease.values, expectedValues)) return editedText
-  }
-  return null
-}
-
-/**
- * Yields a copy of the text for each version field with a digit. In each copy, only that field has the new
- * version.
- */
-function* generateVersionEdits(text: string, version: string): Generator<string> {
-  const fields = [...text.matchAll(versionFieldPattern)].slice(0, maxVersionFields)
-  for (const field of fields) {
-    const { keyAndSeparator = '', oldValue = '' } = field.groups ?? {}
-    if (!digitPattern.test(oldValue)) continue
-    const quote = openingQuotePattern.exec(oldValue)?.[0] ?? ''
-    const valueStart = field.index + keyAndSeparator.length
-    const valueEnd = valueStart + oldValue.length
-    yield text.slice(0, valueStart) + quote + version + quote + text.slice(valueEnd)
-  }
 }

@@ -21,7 +21,10 @@ import { formatPlanEdit } from './upgrades.ts'
 // - The printed command takes a values file and a version, as `helm upgrade` does.
 // - The user edits their own file, such as a HelmRelease, by hand.
 
-/** The ID of the upgrade that leads to the new chart and values, and not to an intermediate version. */
+/**
+ * Each upgrade has an ID. An upgrade to an intermediate version has one like `to-0.31`. This ID belongs to
+ * the upgrade that reaches the new chart and values.
+ */
 export const lastChartUpgradeId = 'upgrade'
 
 /**
@@ -96,8 +99,9 @@ function buildImageChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): read
 function buildValueChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const valueChanges = upgrade.changes
   if (valueChanges.length === 0 || hasGitPatches(input)) return []
-  // The plan adds a file if none of the user's files has the values of this upgrade, as for an intermediate
-  // version. `upgrade.file` is the file that the commands apply.
+  // If the user's files do not have the values of this upgrade, as for an intermediate version, the plan adds
+  // a file with these values. The changes are then in the added file, and otherwise in the file that the
+  // commands apply.
   const changedFileName = upgrade.addedFileName ?? upgrade.file
   return [
     runbookBlock.introduction(t`${changedFileName} has these changes:`),
@@ -130,12 +134,17 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
 
 /** Returns how the instructions refer to the file that the user must edit: by its name, or as "your file". */
 function getFileLabel(input: PlanInput, upgrade: PlannedUpgrade): string {
-  if (doesCommandTakeValuesFile(input)) return upgrade.file
-  // The user must edit the file that sets the chart version. We can name that file only if the user gave it
-  // to us. With an installer such as Helm, the user gave us only a values file, which has no chart version.
-  const hasUserFile = input.files?.newStateFile !== undefined
-  const isOnlyValuesFile = getInstallerOperations(input.installer).takesValuesFile
-  return hasUserFile && !isOnlyValuesFile ? upgrade.file : t`your file`
+  const { installer, files } = input
+  if (getInstallerOperations(installer).takesValuesFile) {
+    // An installer such as Helm takes a values file. If the user deploys with further inputs that we do not
+    // know, we cannot tell which file to edit.
+    const hasUnknownInputs = installer.areInputsKnown === false
+    return hasUnknownInputs ? t`your file` : upgrade.file
+  }
+  // Any other installer has a file of its own, such as a HelmRelease. We know its name only if the user gave
+  // us the changed file.
+  const isChangedFileGiven = files?.newStateFile !== undefined
+  return isChangedFileGiven ? upgrade.file : t`your file`
 }
 
 /** Returns an empty text if the values stay the same. */

@@ -19,12 +19,16 @@ import { editValue, fix } from '../../engine/fixes.ts'
 /** The storage class that a volume claim gets. */
 interface EffectiveStorageClass {
   /**
-   * The path of the claim's setting, and the name of the class that the claim gets. If the values name no
-   * class, `className` is the name of the default class, or empty if the default is not known.
+   * The setting that chooses the class, with its `path` and `className`. If the values name no class,
+   * `className` is the name of the default class, or empty if the default is not known.
    */
   readonly claimClass: StorageClassSetting
+  /** The storage behind the class, such as `ssd`, `hdd` or `local`. Null if that is unknown. */
   readonly kind: StorageKind | null
-  /** False only if the kind is a weak guess from the name of the class. */
+  /**
+   * False if the storage kind is only a weak guess from the name of the class. A message should then say
+   * "appears to". An unknown storage kind is no guess, so the flag is true for it.
+   */
   readonly isSure: boolean
   /** The class as the host cluster has it, or null if that is not known or it does not exist. */
   readonly hostClass: HostStorageClass | null
@@ -44,7 +48,8 @@ export function resolveEffectiveStorageClasses(context: RuleContext): readonly E
 /** Returns the usual default class of the platform, or an empty string if none should be assumed. */
 function getAssumedDefaultClassName({ host, cluster }: RuleContext): string {
   const areRealClassesKnown = Boolean(host?.storageClasses)
-  // The tool "kind" runs a cluster on one computer, so its default class needs no advice.
+  // This platform is Kubernetes in Docker (KinD). It runs on one computer, so its default class needs no
+  // advice.
   const isLocalTestCluster = cluster.platform === 'kind'
   if (areRealClassesKnown || isLocalTestCluster) return ''
   return getPlatformFacts(cluster.platform).defaultStorageClass ?? ''
@@ -61,7 +66,7 @@ function resolveClass(
   const className = hostClass ? hostClass.name : expectedClassName
   const isClassNameKnown = className !== ''
 
-  // The host facts give the kind of storage as `disk`. Without them, the kind is guessed from the name.
+  // The host facts may say which storage is behind the class. Otherwise, we guess it from the class name.
   const kindOnHost: StorageKind | null | undefined = hostClass?.disk
   const guessFromName = isClassNameKnown ? classifyStorageClass(className, cluster.platform) : null
   const isWeakGuess = !kindOnHost && guessFromName?.confidence === 'low'

@@ -26,34 +26,34 @@ import type { ValuesDelivery } from './values-delivery.ts'
 /** The files to install, and how the commands get the values. */
 export interface FilesToInstall extends Pick<InstallContext, 'config' | 'files' | 'manifests'> {
   /**
-   * How a command such as `helm install` gets the values. It is unset if the values are part of the files, as
-   * in a HelmRelease.
+   * How a command such as `helm install` gets the values: on its standard input, or from a values file. It is
+   * unset if the values are part of the installer's files, as in a HelmRelease.
    */
   readonly delivery?: ValuesDelivery
   /** Whether the files contain passwords, so that they must not be committed. */
   readonly hasSecrets: boolean
 }
 
-/**
- * Returns a step for each stage and, if the files are meant for Git, the commit, in the order in which the
- * user runs them.
- */
+/** Returns the steps that the user runs, in their order. */
 export function buildCommitAndStageSteps(
   format: DownloadFormat,
   filesToInstall: FilesToInstall,
   stages: readonly InstallStage[],
   shell: Shell,
 ): readonly InstallStep[] {
-  const stageSteps = buildStageSteps(format, filesToInstall, stages, shell)
   const canCommitFiles = isMeantForGit(format) && !filesToInstall.hasSecrets
-  if (!canCommitFiles) return stageSteps
+  if (!canCommitFiles) return buildStageSteps(format, filesToInstall, stages, shell)
+
   const commitStep = buildCommitStep(filesToInstall, shell)
-  const hasJoinStage = stageSteps.length > 1
-  // The committed files have all etcd members. If the commit came first, Flux or Argo CD would start them
-  // together.
-  if (canInstallFromGit(format) && hasJoinStage) return [...stageSteps, commitStep]
-  const isCommitEnough = format.commitEffect === 'installs'
-  return isCommitEnough ? [commitStep] : [commitStep, ...stageSteps]
+  const hasJoinStage = stages.length > 1
+  // If the commit installs the release and one stage is enough, the user has nothing else to run.
+  if (format.commitEffect === 'installs' && !hasJoinStage) return [commitStep]
+
+  const stageSteps = buildStageSteps(format, filesToInstall, stages, shell)
+  // The commit usually comes first. But the committed files have all etcd members, and Flux or Argo CD would
+  // start them together. With a join stage, the commit must therefore come last.
+  const mustCommitLast = hasJoinStage && canInstallFromGit(format)
+  return mustCommitLast ? [...stageSteps, commitStep] : [commitStep, ...stageSteps]
 }
 
 export function canInstallFromGit({ commitEffect }: DownloadFormat): boolean {
@@ -96,9 +96,12 @@ function buildStageSteps(
 }
 
 function doCommandsReadFiles({ delivery, files }: FilesToInstall): boolean {
-  if (!delivery) return files.length > 0
-  // `reasonForFile` is null if the command contains the values, and so needs no file.
-  return delivery.reasonForFile !== null
+  const areValuesPartOfFiles = !delivery
+  if (areValuesPartOfFiles) return files.length > 0
+  // A command gets the values on its standard input, unless there is a reason for a values file, such as a
+  // password in the values.
+  const needsValuesFile = delivery.reasonForFile !== null
+  return needsValuesFile
 }
 
 /** Returns the note of the step "Install", which may be empty. */
@@ -108,10 +111,10 @@ function chooseInstallNote(
   firstStage: InstallStage,
   { isOnlyStage }: { readonly isOnlyStage: boolean },
 ): string {
-  // If a single command such as `helm install` installs the release, the note of its stage is only about the
-  // pods. The guide's next step shows the pods anyway, so the note is left out.
-  const passesValuesToCommand = filesToInstall.delivery !== undefined
-  if (passesValuesToCommand && isOnlyStage) return ''
+  // A single command such as `helm install` needs no note. Its stage has a note on which pods to expect, but
+  // the user checks the pods in the next step anyway.
+  const isSingleInstallCommand = isOnlyStage && filesToInstall.delivery !== undefined
+  if (isSingleInstallCommand) return ''
   const canCommitLeakSecrets = isMeantForGit(format) && filesToInstall.hasSecrets
   if (canCommitLeakSecrets)
     return t`The values contain a password. Encrypt the file that has it before you commit it.`
