@@ -17,17 +17,11 @@ export const replicaCountPaths = {
 
 /** Matches the settings below `controlPlane` that configure the pods of tenants. */
 const workloadSettingPattern = /^controlPlane\.(?:advanced\.workloadServiceAccount|coredns|hostPathMapper)\b/
-const statefulSetSettingPattern = /controlPlane\.statefulSet(?:\.\w+)+/g
-/**
- * Matches a section whose objects exist only if it is enabled, such as `policies.resourceQuota` in
- * `policies.resourceQuota.quota`. The lookahead requires a whole key, and excludes the switch itself, such as
- * `policies.resourceQuota.enabled`.
- */
-const optionalSectionPattern = /^(?:policies\.\w+|controlPlane\.backingStore\.etcd\.deploy)(?!\w|\.enabled$)/
 
 /**
- * Returns the equivalent of a setting for the component at fault, or null if it applies only to other
- * components.
+ * Returns the equivalent of a setting for the component at fault, or null if the setting applies only to
+ * other components.
+ * @param findSettingVersions returns the chart versions that have a setting, or null if no version has it
  */
 export function adaptSettingPath(
   dottedPath: string,
@@ -46,8 +40,16 @@ export function adaptSettingPath(
 
   // These settings affect neither CoreDNS nor an object that does not belong to vCluster (`other`).
   if (component === 'coredns' || component === 'other') return null
+  if (isServiceSetting) return dottedPath
   if (hasEmbeddedEtcd) return adaptToEmbeddedEtcd(dottedPath)
-  return component === 'etcd' ? adaptToDeployedEtcd(dottedPath, findSettingVersions) : dottedPath
+  if (component !== 'etcd') return dottedPath
+
+  // Deployed etcd has most settings of the control plane's StatefulSet, but not all.
+  const existsInAnyChart = (candidatePath: string): boolean =>
+    Boolean(findSettingVersions(splitDottedPath(candidatePath)))
+  const etcdPath = dottedPath.replace(controlPlanePrefix, etcdPrefix)
+  const isOnlyForControlPlane = !existsInAnyChart(etcdPath) && existsInAnyChart(dottedPath)
+  return isOnlyForControlPlane ? null : etcdPath
 }
 
 /** Embedded etcd uses the pod and the volume of the control plane. Only its arguments are its own. */
@@ -56,13 +58,10 @@ function adaptToEmbeddedEtcd(dottedPath: string): string {
   return dottedPath.replace(etcdPrefix, controlPlanePrefix)
 }
 
-function adaptToDeployedEtcd(dottedPath: string, findSettingVersions: SettingVersionsLookup): string | null {
-  const isKnownSetting = (candidatePath: string): boolean =>
-    Boolean(findSettingVersions(splitDottedPath(candidatePath)))
-  const etcdPath = dottedPath.replace(controlPlanePrefix, etcdPrefix)
-  const isOnlyForControlPlane = !isKnownSetting(etcdPath) && isKnownSetting(dottedPath)
-  return isOnlyForControlPlane ? null : etcdPath
-}
+/**
+ * Matches a section that can be disabled, such as `policies.resourceQuota` in `policies.resourceQuota.quota`.
+ */
+const optionalSectionPattern = /^(?:policies\.\w+|controlPlane\.backingStore\.etcd\.deploy)\b/
 
 /**
  * Checks whether a setting is in a section with `enabled: false`, so that the chart creates no object for it.
@@ -70,7 +69,10 @@ function adaptToDeployedEtcd(dottedPath: string, findSettingVersions: SettingVer
 export function isInDisabledSection(dottedPath: string, effectiveValues: JsonObject | null): boolean {
   const section = optionalSectionPattern.exec(dottedPath)?.[0]
   if (section === undefined || effectiveValues === null) return false
-  return getAtPath(effectiveValues, splitDottedPath(`${section}.enabled`)) === false
+  const switchPath = `${section}.enabled`
+  // The switch itself still has an effect while its section is disabled.
+  if (dottedPath === switchPath) return false
+  return getAtPath(effectiveValues, splitDottedPath(switchPath)) === false
 }
 
 /** If the control plane is at fault, drops the settings of etcd from a list that has settings of both. */
@@ -83,6 +85,8 @@ export function preferControlPlaneSettings(
     dottedPaths.some((dottedPath) => dottedPath.startsWith(controlPlanePrefix))
   return shouldDropEtcd ? dottedPaths.filter((dottedPath) => !dottedPath.startsWith(etcdPrefix)) : dottedPaths
 }
+
+const statefulSetSettingPattern = /controlPlane\.statefulSet(?:\.\w+)+/g
 
 /** Adapts the control plane's settings in a text. A text that already names those of etcd stays as it is. */
 export function adaptSettingPathsInText(

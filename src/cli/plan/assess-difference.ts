@@ -49,6 +49,7 @@ const titlesByUnknownReason: Readonly<Record<UnknownReason, string>> = {
   'old-state': 'Unknown: the old state cannot be evaluated completely',
   'new-state': 'Unknown: the new state cannot be evaluated completely',
   encrypted: 'The effect cannot be determined, because encrypted text changes',
+  // An input is, for example, a variable of the script that installs the cluster.
   inputs: 'Unknown: an input that is not evaluated changes, or its key in a loop',
   references: 'Unknown: it refers to other values that cannot be read',
 }
@@ -86,10 +87,11 @@ async function assessReplacement(
 ): Promise<AffectedCluster> {
   const { latestSnapshot, identityChanges } = difference
   const renderedRelease = await renderSingleRelease(latestSnapshot.importedRelease, fallbackChartVersion)
-  // Renaming a HelmRelease or Application removes the old object, so its deletion protection applies and may
-  // keep the release running.
+  // To Flux and Argo CD, a renamed HelmRelease or Application is one removed object and one new object. They
+  // usually uninstall the release of a removed object, but a setting can tell them to keep it.
   const isObjectRenamed = identityChanges.some(({ field }) => installerObjectFields.has(field))
-  const isOldReleaseKept = isObjectRenamed && difference.removal?.kind === 'kept'
+  const doesInstallerKeepRemovedRelease = difference.removal?.kind === 'kept'
+  const isOldReleaseKept = isObjectRenamed && doesInstallerKeepRemovedRelease
   const consequences = isOldReleaseKept
     ? [`${describeRemoval(difference)}.`]
     : describeReplacement(latestSnapshot.identity.tool, identityChanges, renderedRelease)
@@ -117,13 +119,22 @@ function assessAdditionOrRemoval(difference: ClusterDifference): AffectedCluster
   return { ...assessment, change: 'added', title }
 }
 
+/** Returns a title for the worst change of the installer's fields, or null if there is no title for it. */
+function findTitleOfAnyInstallerChange({ installerReport }: ClusterDifference): string | null {
+  const skipsHarmlessChange = false
+  return findInstallerHeadline(installerReport, skipsHarmlessChange)
+}
+
+/** Does the same, but also returns null if the change is harmless. */
+function findTitleOfHarmfulInstallerChange({ installerReport }: ClusterDifference): string | null {
+  const skipsHarmlessChange = true
+  return findInstallerHeadline(installerReport, skipsHarmlessChange)
+}
+
 /** Without the chart, only the fields of the installer can be compared. */
 function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCluster {
-  const { installerReport } = difference
-  const installerEffects = listInstallerFieldEffects(installerReport)
-  // Only a harmful change of the installer matters more than the unknown version.
-  const requiresHarmfulChange = true
-  const installerTitle = findInstallerHeadline(installerReport, requiresHarmfulChange)
+  const installerEffects = listInstallerFieldEffects(difference.installerReport)
+  const installerTitle = findTitleOfHarmfulInstallerChange(difference)
   return {
     ...createEmptyAssessment(difference),
     change: getUpdateKind(installerEffects),
@@ -174,9 +185,10 @@ function chooseUpdateTitle(
   // If something is unknown, the title says so, unless a harmful effect is certain anyway.
   const [unknownTitle] = listUnknownTitles(difference)
   if (unknownTitle !== undefined && !hasHarmfulEffect(update.allEffects)) return unknownTitle
-  // If the release itself is harmed, a change of the installer gives the title only if it is harmful too.
-  const requiresHarmfulChange = hasHarmfulEffect(update.releaseEffects)
-  const installerTitle = findInstallerHeadline(difference.installerReport, requiresHarmfulChange)
+  // A harmless change of the installer must not hide a harmful effect on the release.
+  const installerTitle = hasHarmfulEffect(update.releaseEffects)
+    ? findTitleOfHarmfulInstallerChange(difference)
+    : findTitleOfAnyInstallerChange(difference)
   return installerTitle ?? buildChangeHeadline(update.rows, update.releaseEffects).title
 }
 
@@ -247,11 +259,14 @@ async function renderChange(
     newRelease.values,
     nodeJsEncodings,
   )
+  // Lint both renderings, to find the errors and warnings that the change adds. The linter takes the values
+  // from each rendering, and all else, including the release name, from the default config.
+  const newAndOldChart = { ...newChart, runningChart: oldChart }
   const { errors, warnings } = collectFindingsForReport(
     {
       config: defaultConfig,
       runningRelease: oldRendering,
-      chart: { ...newChart, runningChart: oldChart },
+      chart: newAndOldChart,
       getLintEnvironment: createCliDeriveOptions,
     },
     newRendering,

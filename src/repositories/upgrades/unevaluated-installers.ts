@@ -3,9 +3,8 @@ import { textDefinesVcluster } from '../evaluate/about-vcluster.ts'
 import type { NamedFile } from './identify.ts'
 import { isScriptOrModuleFile } from './installer-files.ts'
 
-// Recognises files that install vCluster in a way that we cannot evaluate, such as a Pulumi program or a
-// Jinja template, so that reports can name them. It also finds the lines that show that a YAML file is a
-// template.
+// Recognises files with a virtual cluster that we cannot evaluate, so that reports can name them. Such a file
+// can be a template, a program (for example for Pulumi), a script or a manifest of an unknown tool.
 
 /** Matches `values.yaml.j2`. */
 const templateFilePattern = /\.(?:j2|jinja2?|tmpl)$/i
@@ -27,13 +26,17 @@ export function findUnevaluatedInstaller(
     if (!isProgramAboutVcluster(text)) return null
     return { message: t`This program installs vCluster, and is not evaluated.`, line: 1 }
   }
+  // Commands can occur in a script, a CI workflow, a Helmfile or a Terraform module.
   if (!isScriptOrModuleFile(name, text)) return null
   const line = findCreateCommandLine(text, hasFile)
   if (line === null) return null
   return { message: t`This command creates a virtual cluster, and is not evaluated.`, line }
 }
 
-/** Matches an assignment such as `chart: "vcluster"` or `chartName = "loft/vcluster"`. */
+/**
+ * Matches an assignment such as `chart: "vcluster"` or `chartName = "loft/vcluster"`. Up to four characters
+ * may follow `chart`, such as `Name`.
+ */
 const chartAssignmentPattern =
   /\bchart\w{0,4}["']?\s*[:=]\s*(?:pulumi\.String\()?["'](?:[\w./:-]{1,200}\/)?vcluster(?:-(?:k8s|k0s|eks))?["']/i
 /** Matches an image such as `loft-sh/vcluster-pro:0.34.1`. */
@@ -47,38 +50,49 @@ function isProgramAboutVcluster(code: string): boolean {
   return /[([]["']vcluster["'],/.test(code) && /["']create["'],/.test(code)
 }
 
-/** Matches an argument that names vCluster, such as `--helm-chart vcluster` or `loft create vcluster`. */
-const vclusterArgumentPattern =
-  /(?:--infrastructure|-i|--helm-chart|--chart)[ =]["']?vcluster(?![\w/-])|\b(?:loft|devspace) create (?:vcluster|virtualcluster)\b|\bloft-sh\/create-vcluster@/
+/** Matches an argument that selects vCluster, such as `--helm-chart vcluster`. */
+const vclusterArgumentPattern = /(?:--infrastructure|-i|--helm-chart|--chart)[ =]["']?vcluster(?![\w/-])/
 /**
- * Matches the start of a command that creates something, such as `clusterctl generate cluster`,
- * `argocd app create` or `flux create helmrelease`.
+ * Matches a tool that is made for vCluster: `loft create vcluster`, or the GitHub Action
+ * `loft-sh/create-vcluster@main`.
  */
-const createCommandPattern =
+const vclusterToolPattern =
+  /\b(?:loft|devspace) create (?:vcluster|virtualcluster)\b|\bloft-sh\/create-vcluster@/
+
+const mentionsVcluster = (text: string): boolean =>
+  vclusterArgumentPattern.test(text) || vclusterToolPattern.test(text)
+
+/**
+ * Matches the words with which a command creates something, as in `clusterctl generate cluster`,
+ * `argocd app create` or `flux create helmrelease`. The tools that are made for vCluster match too.
+ */
+const createWordsPattern =
   /\b(?:generate cluster|app create|create (?:hr|helmrelease|vcluster|virtualcluster))\b|create-vcluster@/
 const commentOrEchoPattern = /^\s*(?:#|echo\b)/
 /** Matches `> clusters/team.yaml`. */
 const outputRedirectionPattern = /> *(?<outputPath>[\w./-]+\.ya?ml)/
+/** A command may span several lines, so the lines around a mention of vCluster are searched too. */
 const commandSearchRange = { linesAbove: 10, linesBelow: 5 }
 
 /**
  * Finds the line (from 1) on which a script creates a virtual cluster with another tool than Helm or the
  * vCluster CLI.
  *
- * It looks for a line with an argument that names vCluster. A command may span lines. So the lines below are
- * searched for the command's output file, and the lines above for words such as `app create`.
+ * The command must both mention vCluster and create something. For example,
+ * `argocd app create dev --helm-chart vcluster` counts, but `argocd app set dev --helm-chart vcluster` does
+ * not.
  */
 function findCreateCommandLine(script: string, hasFile: (relativePath: string) => boolean): number | null {
-  if (!vclusterArgumentPattern.test(script)) return null
+  if (!mentionsVcluster(script)) return null
   const lines = script.split('\n')
   for (const [index, line] of lines.entries()) {
-    if (!vclusterArgumentPattern.test(line) || commentOrEchoPattern.test(line)) continue
-    const textFromLineOn = lines.slice(index, index + commandSearchRange.linesBelow).join(' ')
-    const outputPath = outputRedirectionPattern.exec(textFromLineOn)?.groups?.['outputPath']
+    if (!mentionsVcluster(line) || commentOrEchoPattern.test(line)) continue
+    const commandEnd = lines.slice(index, index + commandSearchRange.linesBelow).join(' ')
+    const outputPath = outputRedirectionPattern.exec(commandEnd)?.groups?.['outputPath']
     // If the command writes a file that is in the repository, we check that file instead.
     if (outputPath !== undefined && hasFile(outputPath)) continue
-    const textUpToLine = lines.slice(Math.max(0, index - commandSearchRange.linesAbove), index + 1).join(' ')
-    if (createCommandPattern.test(textUpToLine)) return index + 1
+    const commandStart = lines.slice(Math.max(0, index - commandSearchRange.linesAbove), index + 1).join(' ')
+    if (createWordsPattern.test(commandStart)) return index + 1
   }
   return null
 }
@@ -108,22 +122,27 @@ export function describeUnknownManifest({ name, text }: NamedFile): string | nul
   return null
 }
 
+/** Matches a line that consists of a placeholder, such as `<ANNOTATIONS>` or `__NODES__`. */
+const placeholderLinePattern = /^(?:<[A-Z][A-Z\d_]*>|__[A-Z][A-Z\d_]*__)$/
 /**
- * Matches a placeholder that a project generator replaces: a line `<ANNOTATIONS>` or `__NODES__`, or
- * `{TEAM_NAME}` at the start of a value.
+ * Matches `name: {TEAM_NAME}-dev`. Text must follow the placeholder, because `{TEAM_NAME}` alone is a valid
+ * YAML map.
  */
-const generatorPlaceholderPattern = /^(?:<[A-Z][A-Z\d_]*>|__[A-Z][A-Z\d_]*__)$|: \{[A-Z][A-Z\d_]*\}\S/
+const placeholderInValuePattern = /: \{[A-Z][A-Z\d_]*\}\S/
 
 /**
- * Returns the lines (from 1) with a placeholder of a project generator, or with a `{{ … }}` that vCluster
- * Platform fills in before it reads the YAML.
+ * Returns the lines (from 1) which show that a YAML file is really a template. Such a line has a placeholder
+ * that some tool replaces before the YAML is read. For example, vCluster Platform replaces `{{ … }}` in a
+ * VirtualClusterTemplate.
  */
 export function findTemplatePlaceholderLines(text: string): ReadonlySet<number> {
   const isPlatformTemplate = /^kind: VirtualClusterTemplate\b/m.test(text)
   const lineNumbers = new Set<number>()
   for (const [index, line] of text.split('\n').entries()) {
     const hasPlatformPlaceholder = isPlatformTemplate && line.includes('{{')
-    if (hasPlatformPlaceholder || generatorPlaceholderPattern.test(line.trim())) lineNumbers.add(index + 1)
+    const hasOtherPlaceholder =
+      placeholderLinePattern.test(line.trim()) || placeholderInValuePattern.test(line)
+    if (hasPlatformPlaceholder || hasOtherPlaceholder) lineNumbers.add(index + 1)
   }
   return lineNumbers
 }

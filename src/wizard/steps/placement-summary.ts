@@ -27,8 +27,8 @@ interface Spread {
   readonly differsForEtcd: boolean
   /** Whether CoreDNS pods may share a node, although those of the control plane do not. */
   readonly mayDnsShareNode: boolean
-  /** Whether any component has more than one pod. */
-  readonly hasReplicatedComponent: boolean
+  /** Whether each component is known to have at most one pod. */
+  readonly hasOnlySinglePods: boolean
 }
 
 /** Describes the node selectors and how the pods are spread, such as `disk=ssd, one per node`. */
@@ -39,7 +39,7 @@ export function summarisePodPlacement(view: DerivedView, config: Config): string
     : ['controlPlane']
   const selectorTexts = listNodeSelectorTexts(view.effectiveValues, components)
   const spread = analyseSpread(view, config, components)
-  if (selectorTexts.length === 0) return summariseWithoutNodeSelector(spread, view)
+  if (selectorTexts.length === 0) return summariseWithoutNodeSelector(spread)
 
   // `spread.text` describes only the control plane. It would mislead if etcd or CoreDNS is spread
   // differently.
@@ -72,57 +72,66 @@ function describeNodeLabel(key: string, value: Json): string {
   return valueText === '' ? t`A node pool` : t`Pool ${valueText}`
 }
 
+/** For each component with more than one pod: the most pods that the scheduler may put on one node. */
+type MaxPodsPerNode = ReadonlyMap<string, number>
+
+function countMaxPodsPerNode(view: DerivedView, config: Config): MaxPodsPerNode {
+  // There is no model if no manifests are rendered.
+  const { workloads = [], nodes = [] } = buildInstallationModel(config, view) ?? {}
+  const maxPodsPerNode = new Map<string, number>()
+  for (const workload of workloads) {
+    if (workload.replicaCount > 1) {
+      // In the worst case, the scheduler puts the pods on as few nodes as it may.
+      const worstPlacement = packWorkloadTightly(workload, nodes)
+      maxPodsPerNode.set(workload.component, worstPlacement.maxPodsOnOneNode)
+    }
+  }
+  return maxPodsPerNode
+}
+
+/**
+ * Returns one of the translated texts "one per node", "one per node if possible", "any node" and "custom
+ * rules".
+ */
+function describeComponentSpread(
+  view: DerivedView,
+  component: MainComponent,
+  maxPodsPerNode: MaxPodsPerNode,
+): string {
+  const maxPods = maxPodsPerNode.get(component)
+  const areReplicasAlwaysApart = maxPods !== undefined && maxPods <= 1
+  if (areReplicasAlwaysApart) return t`one per node`
+  // Otherwise, the text follows from the affinity setting of the component.
+  return describeNodeSpread(view.effectiveValues, component)
+}
+
 function analyseSpread(view: DerivedView, config: Config, components: readonly MainComponent[]): Spread {
-  const replicatedComponents = findReplicatedComponents(view, config)
-  const controlPlaneText = describeComponentSpread(view, 'controlPlane', replicatedComponents)
-  // A spread is only available as a translated text, so the texts are compared.
+  const maxPodsPerNode = countMaxPodsPerNode(view, config)
+  const hasReplicatedComponent = maxPodsPerNode.size > 0
+  // The numbers of pods are read from the rendered manifests.
+  const arePodCountsKnown = view.manifests.length > 0
+
+  // Each kind of spread has its own text, so the text identifies the kind.
+  const controlPlaneText = describeComponentSpread(view, 'controlPlane', maxPodsPerNode)
   const isOnePerNode = controlPlaneText === t`one per node`
   const isUnrestricted = controlPlaneText === t`any node`
   const differsForEtcd =
-    components.includes('etcd') &&
-    describeComponentSpread(view, 'etcd', replicatedComponents) !== controlPlaneText
-  const dns = replicatedComponents.get('coredns')
+    components.includes('etcd') && describeComponentSpread(view, 'etcd', maxPodsPerNode) !== controlPlaneText
+  const maxDnsPods = maxPodsPerNode.get('coredns')
   return {
     text: controlPlaneText,
     isOnePerNode,
     isUnrestricted,
     differsForEtcd,
-    mayDnsShareNode: isOnePerNode && dns !== undefined && dns.maxPodsOnOneNode > 1,
-    hasReplicatedComponent: replicatedComponents.size > 0,
+    mayDnsShareNode: isOnePerNode && maxDnsPods !== undefined && maxDnsPods > 1,
+    hasOnlySinglePods: arePodCountsKnown && !hasReplicatedComponent,
   }
 }
 
-/** The components that have more than one pod, by ID. `maxPodsOnOneNode` is for the worst placement. */
-type ReplicatedComponents = ReadonlyMap<string, { readonly maxPodsOnOneNode: number }>
-
-/** Returns an empty map if no manifests are rendered. */
-function findReplicatedComponents(view: DerivedView, config: Config): ReplicatedComponents {
-  const { workloads = [], nodes = [] } = buildInstallationModel(config, view) ?? {}
-  const replicatedWorkloads = workloads.filter(({ replicaCount }) => replicaCount > 1)
-  return new Map(
-    replicatedWorkloads.map((workload) => [workload.component, packWorkloadTightly(workload, nodes)]),
-  )
-}
-
-/**
- * Returns "one per node" if the replicas can never share a node. Otherwise, describes the affinity setting.
- */
-function describeComponentSpread(
-  view: DerivedView,
-  component: MainComponent,
-  replicatedComponents: ReplicatedComponents,
-): string {
-  const placement = replicatedComponents.get(component)
-  const areReplicasAlwaysApart = placement !== undefined && placement.maxPodsOnOneNode <= 1
-  return areReplicasAlwaysApart ? t`one per node` : describeNodeSpread(view.effectiveValues, component)
-}
-
-function summariseWithoutNodeSelector(spread: Spread, view: DerivedView): string {
+function summariseWithoutNodeSelector(spread: Spread): string {
   if (spread.differsForEtcd) {
-    const areReplicaCountsKnown = view.manifests.length > 0
-    const hasOnlySinglePods = areReplicaCountsKnown && !spread.hasReplicatedComponent
     // A spread only keeps replicas apart. With one pod for each component, the difference has no effect.
-    return hasOnlySinglePods ? t`Any node` : t`Varies by component`
+    return spread.hasOnlySinglePods ? t`Any node` : t`Varies by component`
   }
   if (spread.mayDnsShareNode) return t`DNS may share a node`
   if (spread.isOnePerNode) return t`One replica per node`

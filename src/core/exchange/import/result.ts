@@ -32,13 +32,22 @@ export interface ReleaseNameAndNamespace {
   readonly namespace?: string
 }
 
-/** The tool that installs the chart, with the name and namespace of its HelmRelease or Application. */
+/**
+ * The tool that installs the chart, with the name and namespace of its HelmRelease or Application. Three
+ * fields are shared with `InstallerDetails`:
+ * - `owners`: the objects that create the Application, such as an ApplicationSet.
+ * - `isRendered`: Kustomize renders the chart, so Helm has no release.
+ * - `timeoutMinutes`: how long Flux waits for an upgrade, if that is longer than we recommend.
+ */
 export interface InstalledBy
   extends ReleaseNameAndNamespace, Pick<InstallerDetails, 'owners' | 'isRendered' | 'timeoutMinutes'> {
   readonly tool: InstallerId
   /** Where Flux keeps the Helm release, if the HelmRelease says so. */
   readonly storageNamespace?: string | undefined
-  /** The tool acts on its own: Argo CD's automated sync, Flux's remediation, or `atomic` in Terraform. */
+  /**
+   * The tool may change the release without being asked. Argo CD does so with automated sync. Flux and
+   * Terraform do so if they roll back a failed upgrade.
+   */
   readonly isAutomatic?: true | undefined
   /** The `helm_release` block in Terraform has `prevent_destroy`. */
   readonly isProtected?: true | undefined
@@ -73,21 +82,21 @@ export type ReleaseDefinition = {
   readonly file?: string
 } & (TerraformDefinition | YamlDefinition)
 
-/** The kind of object that contains the values. */
+/** The kind of text or object that contains the values. */
 export type ImportKind =
-  | 'values'
+  | 'values' // A values file.
   | 'legacy-values' // A values file for a chart before 0.20.
-  | 'helm-output'
-  | 'helm-release' // A release as Helm stores it.
-  | 'helm-chart'
-  | 'cluster-api'
-  | 'terraform'
-  | 'command'
+  | 'helm-output' // The output of a command such as `helm get values`.
+  | 'helm-release' // A release as Helm itself stores it. This is not Flux's HelmRelease.
+  | 'helm-chart' // The release of another tool, such as Helmfile or the HelmChart of k3s.
+  | 'cluster-api' // An object of Cluster API, such as a VCluster.
+  | 'terraform' // A block in a Terraform file.
+  | 'command' // A shell command, such as `helm install`.
   | 'flux' // A HelmRelease of Flux.
-  | 'argo-cd'
+  | 'argo-cd' // An Application of Argo CD.
   | 'platform' // An object of vCluster Platform.
-  | 'config-secret'
-  | 'config-text'
+  | 'config-secret' // The Secret in which the chart stores the configuration of vCluster.
+  | 'config-text' // Only the `config.yaml` of that Secret, in base64.
 
 /** The charts before 0.20, one per distribution. */
 export type LegacyDistro = 'k3s' | 'k8s' | 'k0s' | 'eks'
@@ -97,8 +106,8 @@ export type LegacyDistro = 'k3s' | 'k8s' | 'k0s' | 'eks'
  * - `not-included`: the text only refers to these values.
  * - `converted`: the setting was moved to its current path.
  * - `not-converted`: the setting was dropped, because there is no equivalent.
- * - `changed`: a caution. Nothing was moved or dropped, but the text may be read differently than the user
- *   expects.
+ * - `changed`: the meaning of the text may differ from what the user expects. Such a note is called a
+ *   caution.
  */
 export type ImportNoteKind = 'unknown' | 'not-included' | 'converted' | 'not-converted' | 'changed'
 
@@ -125,7 +134,7 @@ export interface ImportNote {
   readonly file?: string
 }
 
-/** Creates a caution that something may be read differently than expected. Its stored kind is `changed`. */
+/** Creates a caution: the meaning of the text may differ from what the user expects. */
 export const createCautionNote = (message: string, path: Path = []): ImportNote => ({
   kind: 'changed',
   path,

@@ -1,8 +1,13 @@
-// Reads a shell command without running anything, in two steps:
+// Reads a shell command without running anything. Each step uses the next one where it needs it:
 // 1. `readShellWords` splits the command into words, which still have their quotes.
-// 2. `expandShellArguments` and `unquoteShellWord` remove the quotes of a word and expand its variables.
+// 2. `expandShellArguments` turns one word into the arguments that the program gets.
+// 3. `unquoteShellWord` removes the quotes of a word.
+// 4. `expandShellVariables` fills in the variables of a text.
 //
 // A value that is only known at run time becomes a placeholder, `${NAME}`.
+//
+// Commands also come from Makefiles, PowerShell, batch files and CI workflows, so their syntax is accepted
+// too. Some of these tools fill in "template tags", such as `${{ env.NAME }}`, before the shell runs.
 
 /** Words of a command as they are written, with their quotes. */
 export interface RawWords {
@@ -17,16 +22,6 @@ export interface RawWords {
    */
   readonly missingBackslashOffset: number | null
 }
-
-/**
- * Matches the space between words. A line continues after a backslash, a backtick (PowerShell) or a caret
- * (cmd). A backslash within a line counts too, because some web pages leave it behind from a line break.
- */
-const wordSeparatorPattern = /(?:[ \t]|[\\`^][ \t]*\r?\n|\\(?=[ \t]+-))*/y
-/** Matches the space between the items of an array, which may include line breaks and comments. */
-const arrayItemSeparatorPattern = /(?:\s|\\\r?\n|#.*)*/y
-/** Matches a line break that is followed by an option, such as `--set` or `-f`. */
-const optionLinePattern = /\r?\n[ \t]*(?=--[a-z]|-[a-z][ \t])/y
 
 /**
  * The sources of the regular expressions for the parts of a word, in the order in which they are tried. The
@@ -51,49 +46,82 @@ const wordPartSources = {
 /** Matches one word, such as `--set=name="$(whoami)"`. */
 export const shellWordPattern = new RegExp(`(?:${Object.values(wordPartSources).join('|')})+`, 'sy')
 
-/** Matches the start of a here-document, such as `<<EOF` or `<<-'EOF'`. */
-const hereDocumentPattern = /<<-?[ \t]*["'\\]?[\w-]+["']?/y
-/** Matches the operator `<` or `<<<`, without the word after it. */
-const inputRedirectionPattern = /<{3}[ \t]*|<(?![<(])[ \t]*/y
 /** Matches a redirection with its destination, such as `> out.yaml` or `2>&1`. */
 const outputRedirectionPattern = /(?:\d|&)?>>?(?:&[\d-]|[ \t]*[^\s(;&|]+)/y
-/** A file that another command prints: `<(envsubst < values.yaml)`. */
+/** Matches the start of a here-document, such as `<<EOF` or `<<-'EOF'`. */
+const hereDocumentPattern = /<<-?[ \t]*["'\\]?[\w-]+["']?/y
+/** Matches a file that another command prints: `<(envsubst < values.yaml)`. */
 const processSubstitutionPattern = /<\((?:[^()]|\([^()]*\))*\)/y
+/** Matches the operator `<` or `<<<`, without the word after it. */
+const inputRedirectionPattern = /<{3}[ \t]*|<(?![<(])[ \t]*/y
+/** Matches a line break that is followed by an option, such as `--set` or `-f`. */
+const lineBreakBeforeOptionPattern = /\r?\n[ \t]*(?=--[a-z]|-[a-z][ \t])/y
+
+type TokenKind = 'ignored-redirection' | 'word' | 'input-operator' | 'line-break-before-option'
+
+/**
+ * The pieces of which a command consists. The first pattern that matches wins. For example, `<name>` is a
+ * word, although `<` alone is an input operator.
+ */
+const tokenPatterns: readonly { readonly kind: TokenKind; readonly pattern: RegExp }[] = [
+  { kind: 'ignored-redirection', pattern: outputRedirectionPattern },
+  { kind: 'ignored-redirection', pattern: hereDocumentPattern },
+  { kind: 'word', pattern: shellWordPattern },
+  { kind: 'word', pattern: processSubstitutionPattern },
+  { kind: 'input-operator', pattern: inputRedirectionPattern },
+  { kind: 'line-break-before-option', pattern: lineBreakBeforeOptionPattern },
+]
+
+/** Returns the text that a sticky pattern (flag `y`) matches exactly at an offset, or null. */
+function matchAtOffset(pattern: RegExp, text: string, offset: number): string | null {
+  pattern.lastIndex = offset
+  return pattern.exec(text)?.[0] ?? null
+}
+
+/**
+ * Returns the token at an offset. Returns null if the command ends there, for example at `;` or a comment.
+ */
+function readToken(text: string, offset: number): { readonly kind: TokenKind; readonly text: string } | null {
+  const startsComment = text.charAt(offset) === '#'
+  if (startsComment) return null
+  for (const { kind, pattern } of tokenPatterns) {
+    const tokenText = matchAtOffset(pattern, text, offset)
+    if (tokenText !== null) return { kind, text: tokenText }
+  }
+  return null
+}
+
+/**
+ * Matches the space between words. A line continues after a backslash, a backtick (PowerShell) or a caret
+ * (cmd). A backslash within a line counts too, because some web pages leave it behind from a line break.
+ */
+const wordSeparatorPattern = /(?:[ \t]|[\\`^][ \t]*\r?\n|\\(?=[ \t]+-))*/y
+/** Matches the space between the items of an array, which may include line breaks and comments. */
+const arrayItemSeparatorPattern = /(?:\s|\\\r?\n|#.*)*/y
 
 /**
  * Reads the words from an offset to the end of the command. The items of an array continue over line breaks.
  */
 export function readShellWords(text: string, start: number, { isArray = false } = {}): RawWords {
+  const separatorPattern = isArray ? arrayItemSeparatorPattern : wordSeparatorPattern
   const words: string[] = []
   let offset = start
   let stdinWord: string | null = null
   let missingBackslashOffset: number | null = null
-  // Returns the text that a pattern matches at the current offset, and moves past it.
-  const consume = (pattern: RegExp): string | null => {
-    pattern.lastIndex = offset
-    const matchedText = pattern.exec(text)?.[0] ?? null
-    offset += matchedText?.length ?? 0
-    return matchedText
-  }
   for (;;) {
-    consume(isArray ? arrayItemSeparatorPattern : wordSeparatorPattern)
-    // The rest of the line is a comment.
-    if (text.charAt(offset) === '#') break
-    const redirection = consume(outputRedirectionPattern) ?? consume(hereDocumentPattern)
-    if (redirection !== null) continue
-    const nextWord = consume(shellWordPattern) ?? consume(processSubstitutionPattern)
-    if (nextWord !== null) {
-      words.push(nextWord)
-      continue
+    offset += matchAtOffset(separatorPattern, text, offset)?.length ?? 0
+    const token = readToken(text, offset)
+    if (!token) break
+    offset += token.text.length
+
+    if (token.kind === 'word') {
+      words.push(token.text)
+    } else if (token.kind === 'input-operator') {
+      stdinWord = matchAtOffset(shellWordPattern, text, offset)
+      offset += stdinWord?.length ?? 0
+    } else if (token.kind === 'line-break-before-option') {
+      missingBackslashOffset ??= offset
     }
-    const inputOperator = consume(inputRedirectionPattern)
-    if (inputOperator !== null) {
-      stdinWord = consume(shellWordPattern)
-      continue
-    }
-    const lineBreakBeforeOption = consume(optionLinePattern)
-    if (lineBreakBeforeOption === null) break
-    missingBackslashOffset ??= offset
   }
   return { words, stdinWord, end: offset, missingBackslashOffset }
 }
@@ -109,6 +137,26 @@ export interface ShellVariable {
 
 /** Looks up a variable among those that are known at one place of a text. */
 export type ShellVariableLookup = (name: string) => ShellVariable | undefined
+
+/** Matches a word that is only a variable: `$A`, `"${A[@]}"` or `$(A)`. */
+const soleVariablePattern = /^"?\$[{(]?(?<name>\w+)(?:\[[@*]\])?[)}]?"?$/
+
+/**
+ * Returns the arguments that a word expands to. An array, or a variable without quotes, can expand to
+ * several.
+ */
+export function expandShellArguments(text: string, findVariable: ShellVariableLookup): readonly string[] {
+  const name = soleVariablePattern.exec(text)?.groups?.['name']
+  const items = name === undefined ? undefined : findVariable(name)?.words
+  if (items) return items
+  const value = unquoteShellWord(text, findVariable)
+  const isUnquotedVariable = name !== undefined && !text.startsWith('"')
+  if (!isUnquotedVariable) return [value]
+  // A shell splits the value of an unquoted variable into words. The value is already expanded, so no
+  // variable is looked up again.
+  const { words } = readShellWords(value, 0, { isArray: true })
+  return words.map((word) => unquoteShellWord(word, () => undefined))
+}
 
 /** Matches `(text)`, with one level of nesting. */
 const parenthesesSource = /\((?:[^()\n]|\([^()\n]*\))*\)/.source
@@ -131,7 +179,10 @@ export const scriptFolderPlaceholder = '${script_dir}'
 export const replaceScriptFolderCommands = (text: string): string =>
   text.replaceAll(scriptFolderCommandPattern, () => scriptFolderPlaceholder)
 
-/** Matches a stretch of a word with one kind of quoting: `"a"`, `'a'`, `\a`, or text without quotes. */
+/**
+ * Matches a stretch of a word with one kind of quoting: `"a"`, `'a'`, `\a`, or text without quotes. A part
+ * such as `${NAME:-"a"}` is matched as a whole, so that the quotes inside the part do not end the stretch.
+ */
 const quotingSegmentPattern = new RegExp(
   [
     String.raw`"(?<doubleQuoted>(?:\\.|${wordPartSources.bracedVariable}|[^"\\])*)"`,
@@ -166,26 +217,6 @@ export const unquoteShellWord = (text: string, findVariable: ShellVariableLookup
     return expandShellVariables(doubleQuoted ?? unquoted ?? '', findVariable)
   })
 
-/** Matches a word that is only a variable: `$A`, `"${A[@]}"` or `$(A)`. */
-const soleVariablePattern = /^"?\$[{(]?(?<name>\w+)(?:\[[@*]\])?[)}]?"?$/
-
-/**
- * Returns the arguments that a word expands to. An array, or a variable without quotes, can expand to
- * several.
- */
-export function expandShellArguments(text: string, findVariable: ShellVariableLookup): readonly string[] {
-  const name = soleVariablePattern.exec(text)?.groups?.['name']
-  const items = name === undefined ? undefined : findVariable(name)?.words
-  if (items) return items
-  const value = unquoteShellWord(text, findVariable)
-  const isUnquotedVariable = name !== undefined && !text.startsWith('"')
-  if (!isUnquotedVariable) return [value]
-  // A shell splits the value of an unquoted variable into words. The value is already expanded, so no
-  // variable is looked up again.
-  const { words } = readShellWords(value, 0, { isArray: true })
-  return words.map((word) => unquoteShellWord(word, () => undefined))
-}
-
 /** Matches `${{ env.NAME }}`, `{{ name }}` and `{{.NAME}}`, and captures the name. */
 const ciTemplateVariablePattern = /\$?\{\{ *(?:env\.|variables\.|\.)?([\w-]+) *\}\}/g
 
@@ -199,14 +230,21 @@ export const fillCiTemplateVariables = (text: string, findVariable: ShellVariabl
     return variable?.isSetBeforeShellRuns ? variable.text : match
   })
 
-/** Matches what a shell expands. A Makefile doubles the dollar sign, so a second one is allowed. */
+/** Matches the additional dollar sign that a Makefile needs, as in `$$(whoami)` or `$${NAME}`. */
+const optionalMakefileDollar = /\$?/.source
+/** Matches the `$` of `$NAME`, or the `$$` of `$$NAME` in a Makefile. */
+const variablePrefix = /\$(?:\$(?=[A-Za-z]))?/.source
+/** Matches the `env:` in PowerShell's `$env:NAME`. */
+const optionalPowerShellScope = /(?:env:)?/.source
+
+/** Matches what a shell expands. */
 const expansionPattern = new RegExp(
   [
     /\\(?<escapedCharacter>["\\`$])/.source,
     /\$\{\{.{0,500}?\}\}/.source, // `${{ tag }}`, which stays as it is.
-    String.raw`\$?(?<substitution>${wordPartSources.commandSubstitution})`,
-    String.raw`\$?(?<bracedVariable>${wordPartSources.bracedVariable})`,
-    /\$(?:\$(?=[A-Za-z]))?(?:env:)?(?<variableName>[A-Za-z_]\w*|[\d@*])/.source, // `$NAME`, `$1`, PowerShell's `$env:NAME`.
+    `${optionalMakefileDollar}(?<substitution>${wordPartSources.commandSubstitution})`, // `$(whoami)`
+    `${optionalMakefileDollar}(?<bracedVariable>${wordPartSources.bracedVariable})`, // `${NAME}`
+    variablePrefix + optionalPowerShellScope + /(?<variableName>[A-Za-z_]\w*|[\d@*])/.source, // `$NAME`, `$1`
     /%(?<batchVariableName>[A-Z_][A-Z\d_]{2,})%/.source, // `%NAME%` in a batch file.
     /`(?<backtickText>[^`]{1,200})`/.source, // A command in backticks.
   ].join('|'),
@@ -238,7 +276,8 @@ export const expandShellVariables = (
       const keepsBackslash = isFileContent && escapedCharacter === '"'
       return keepsBackslash ? match : escapedCharacter
     }
-    if (bracedVariable !== undefined) return expandParameter(removeBrackets(bracedVariable), findVariable)
+    if (bracedVariable !== undefined)
+      return expandBracedVariable(removeBrackets(bracedVariable), findVariable)
     if (substitution !== undefined) return expandSubstitution(removeBrackets(substitution), findVariable)
     const name = variableName ?? batchVariableName
     if (name !== undefined) return findVariable(name)?.text ?? createShellPlaceholder(name)
@@ -272,7 +311,7 @@ const parameterPattern = /^(?<name>\w+)(?:(?<operator>:?[-=?]|##?|%%?)(?<operand
 const quotedTextPattern = /^(?<quote>["'])(?<content>.*)\k<quote>$/
 
 /** Expands the content of `${...}`. Source: POSIX, Shell Command Language, 2.6.2. */
-function expandParameter(expression: string, findVariable: ShellVariableLookup): string {
+function expandBracedVariable(expression: string, findVariable: ShellVariableLookup): string {
   const { name = '', operator, operand = '' } = parameterPattern.exec(expression)?.groups ?? {}
   const value = findVariable(name)?.text
   // `${NAME}` and `${NAME:?message}`.

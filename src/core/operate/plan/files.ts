@@ -14,6 +14,9 @@ import { type PlanFile, type PlanInput, type PlannedUpgrade, getInstallerForComm
 // - The "new-state file" has the values of the new state.
 // - The "running-state file" has the values that run now. It can be the same file as the new-state file.
 //
+// Each of these files is either a values file or an "installer file". An installer file defines the whole
+// release and contains its values, as a HelmRelease or a Terraform file does.
+//
 // If a state needs values that are in neither file, the plan creates a file.
 
 /**
@@ -31,7 +34,7 @@ export interface StateFiles {
 type FileWithState = Pick<PlanFile, 'name' | 'state'>
 
 interface FileOptions {
-  /** Whether the plan starts with steps in which the user corrects the new-state file. */
+  /** Whether the plan starts with steps that tell the user to edit the new-state file. */
   readonly hasCorrections: boolean
 }
 
@@ -91,25 +94,29 @@ function listUsableUserFiles(
 
   const runningFileName = input.files?.runningStateFile
   if (runningFileName === undefined) return userFiles
-  // Values in the format of charts before 0.20 must be converted before they can be applied.
+  // A file in the format of charts before 0.20 cannot be applied to a newer chart.
   if (input.hasLegacyValuesFormat) return userFiles
-  // If the user has only one file and corrects it, that file no longer has the running values.
+  // If the user has only one file and edits it first, that file no longer has the running values.
   const isOverwritten = hasCorrections && runningFileName === input.files?.newStateFile
   if (!isOverwritten) userFiles.push({ name: runningFileName, state: input.runningRelease })
   return userFiles
 }
 
 /**
- * Checks whether the last upgrade can apply the new-state file. If the new chart rejects the values in that
- * file, they need a migration. Only a plan with a single upgrade has the user migrate the file itself.
+ * Checks whether the last upgrade can apply the new-state file.
+ *
+ * The file may have outdated settings that the new chart rejects. A plan with a single upgrade tells the user
+ * to update those settings in the file, so the file can still be applied. A plan with several upgrades leaves
+ * the outdated file alone.
  */
 function isNewStateFileUsable(
   { migrationMessages = [] }: PlanInput,
   states: readonly RenderedRelease[],
 ): boolean {
-  const needsMigration = migrationMessages.length > 0
+  // There is a message for each outdated setting.
+  const hasOutdatedSettings = migrationMessages.length > 0
   const hasSingleUpgrade = states.length === 1
-  return !needsMigration || hasSingleUpgrade
+  return !hasOutdatedSettings || hasSingleUpgrade
 }
 
 /**
@@ -123,10 +130,11 @@ function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[])
   const filesToCreate: PlanFile[] = []
   let previousState = input.runningRelease
   for (const [index, state] of states.entries()) {
-    const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
+    // The first upgrade must replace values in the format before 0.20, even if their meaning stays the same.
+    const replacesLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
     if (state === newState && isNewStateFileUsable(input, states)) {
       perUpgrade.push({ file: getNewStateFile(input) })
-    } else if (convertsLegacyFormat || haveValuesChanged(previousState, state)) {
+    } else if (replacesLegacyFormat || haveValuesChanged(previousState, state)) {
       const fileToCreate = planFileForState(input, state)
       filesToCreate.push(fileToCreate)
       perUpgrade.push({ file: getRunningStateFile(input), addedFileName: fileToCreate.name })
@@ -142,14 +150,22 @@ function haveValuesChanged(previousState: RenderedRelease, state: RenderedReleas
   return !isSameJson(previousState.overrides, state.overrides)
 }
 
-/** Describes a new file for a state, such as `values-0.31.yaml` or `helmrelease-0.31.yaml`. */
+/**
+ * Describes a new file for a state. If we have the user's installer file, the new file is a changed copy,
+ * such as `helmrelease-0.31.yaml`. Otherwise, the new file is a values file, such as `values-0.31.yaml`.
+ */
 function planFileForState(input: PlanInput, state: RenderedRelease): PlanFile {
-  const installerFile = input.hasInstallerFile
-    ? getInstallerOperations(input.installer).definitionFile
-    : undefined
-  const [stem = 'values', extension = 'yaml'] = installerFile?.usualName.split('.') ?? []
+  const installerFileName = input.hasInstallerFile ? getUsualInstallerFileName(input.installer) : undefined
+  const [stem = 'values', extension = 'yaml'] = installerFileName?.split('.') ?? []
   const name = chooseUnusedFilePath(input, `${stem}-${state.catalog.minor}`, extension)
-  return { name, state, isWholeInstallerFile: installerFile !== undefined }
+  return { name, state, isWholeInstallerFile: installerFileName !== undefined }
+}
+
+/** Returns a name such as `helmrelease.yaml`, or undefined if the installer has no installer file. */
+function getUsualInstallerFileName(
+  installer: Pick<PlanInput['installer'], 'tool' | 'wrapper' | 'isRendered'>,
+): string | undefined {
+  return getInstallerOperations(installer).definitionFile?.usualName
 }
 
 /**
@@ -174,12 +190,13 @@ export function getNewStateFile(input: PlanInput): string {
   const { files, installer } = input
   const knownName = files?.newStateFile ?? installer.fileName
   if (knownName !== undefined) return knownName
-  // Some installers deploy a whole folder. The values are then in the `kustomization.yaml` of a
-  // kustomization, or in the `values.yaml` of the user's own chart.
-  const { valuesFileInSourceFolder } = getInstallerOperations(installer)
-  if (valuesFileInSourceFolder === 'kustomization.yaml') return valuesFileInSourceFolder
-  const usesValuesFile = doesCommandTakeValuesFile(input) || valuesFileInSourceFolder === 'values.yaml'
-  if (usesValuesFile) return chooseUnusedFilePath(input, 'values', 'yaml')
+  // Some installers deploy a whole folder, in which the file with the values has a fixed name. That name is
+  // `kustomization.yaml` for a kustomization, and `values.yaml` for the user's own chart.
+  const fixedName = getInstallerOperations(installer).valuesFileInSourceFolder
+  if (fixedName === 'kustomization.yaml') return fixedName
+  // The user has yet to save the new values, and must not overwrite another file with them.
+  const needsValuesFile = doesCommandTakeValuesFile(input) || fixedName === 'values.yaml'
+  if (needsValuesFile) return chooseUnusedFilePath(input, 'values', 'yaml')
   // Otherwise, the file is named after the installer's object, such as a HelmRelease.
   return toYamlFileName(getInstallerForCommands(input))
 }
@@ -198,7 +215,7 @@ export function getRunningStateFile(input: PlanInput): string {
  * `helmrelease.yaml` or `values.yaml`.
  */
 export function getDefaultInstallerFileName(tool: InstallerId): string {
-  return getInstallerOperations({ tool }).definitionFile?.usualName ?? 'values.yaml'
+  return getUsualInstallerFileName({ tool }) ?? 'values.yaml'
 }
 
 /**
