@@ -21,13 +21,10 @@ interface TextFile {
   readonly text: string
 }
 
-/** Matches the extension of a name such as `a.patch`. */
-const patchExtensionPattern = /\.patch$/
-
 /** Downloads a ZIP archive with a values file for each version whose values change. */
-export async function downloadUpgradeValues(plan: Plan): Promise<void> {
+export async function downloadUpgradeValues(upgradePlan: Plan): Promise<void> {
   const files = await Promise.all(
-    plan.files.map(async (file) => ({ name: file.name, text: await buildValuesFile(file.state) })),
+    upgradePlan.files.map(async (file) => ({ name: file.name, text: await buildValuesFile(file.state) })),
   )
   await downloadZip(`${buildDownloadBaseName()}-upgrade.zip`, files)
   // Invalid text in a form field is missing from the download, so the user is warned.
@@ -47,30 +44,41 @@ export async function downloadUserFilePatches(): Promise<void> {
 export async function downloadChangedUserFiles(): Promise<void> {
   const patches = await waitForPatches()
   const files = patches.flatMap((patch) => {
-    const folder = patches.length > 1 ? patch.name.replace(patchExtensionPattern, '/') : ''
+    const folder = patches.length > 1 ? patch.name.replace(/\.patch$/, '/') : ''
     return patch.files.map(({ name, after }) => ({ name: folder + name, text: after }))
   })
   await downloadFileOrZip(files, 'files')
   warnIfExportOmitsInputs()
 }
 
+/** A file before and after the change. */
+interface ChangedFile {
+  readonly name: string
+  readonly before: string
+  readonly after: string
+  /** If set, the description of the pull request leaves out the lines of the file. */
+  readonly hasValuesFromSecret?: true | undefined
+}
+
+interface ChangedFilesOfReleases {
+  readonly releaseNames: readonly string[]
+  readonly files: readonly ChangedFile[]
+}
+
 /**
- * Describes the change in Markdown: its effects, the changed lines and the plan, without secrets.
- * @param fileChangePlan the edit of the user's files; if it is null, generated values files are compared
- *   instead
+ * Describes the change in Markdown, without secrets: its effects, the changed lines and the steps of the
+ * upgrade.
+ * @param userFileChange how the user's own files are edited; null if the user has opened no files
  */
 export async function buildPullRequestText(
   analysis: ChangeAnalysis,
-  plan: Plan,
-  fileChangePlan: FileChangePlan | null,
+  upgradePlan: Plan,
+  userFileChange: FileChangePlan | null,
 ): Promise<string> {
   const { formatPullRequestComment } = await import('../../repositories/upgrades/markdown.ts')
-  const changedFiles = fileChangePlan
-    ? listPublishableFiles(fileChangePlan)
-    : [await compareValuesFiles(analysis)]
-  const releaseNames = fileChangePlan
-    ? fileChangePlan.clusterPlans.map(({ planInput }) => planInput.config.release.name)
-    : [getWizardState().config.release.name]
+  const { releaseNames, files } = userFileChange
+    ? describeUserFiles(userFileChange)
+    : await describeGeneratedFile(analysis)
   const installerReport = (await buildCurrentInstallerReport()) ?? emptyInstallerReport
   return formatPullRequestComment(
     {
@@ -78,43 +86,57 @@ export async function buildPullRequestText(
       from: analysis.runningRelease,
       to: analysis.newRelease,
       effects: analysis.effects,
-      plan,
+      plan: upgradePlan,
       unreadableValuesNotes: [],
       installerReport,
     },
-    changedFiles,
+    files,
   )
 }
 
 /**
- * Lists the changed files, without those that exist to hold secrets. If any values come from a Secret, the
- * files are marked, so that the Markdown leaves out their lines.
+ * Describes the user's changed files, except those that exist to hold secrets. The files may be shared by
+ * several virtual clusters, each of which has an entry in `clusterPlans`.
  */
-function listPublishableFiles({ files, clusterPlans }: FileChangePlan) {
+function describeUserFiles({ files, clusterPlans }: FileChangePlan): ChangedFilesOfReleases {
   const publicFiles = files.filter(({ name }) => !isInSecretsFolder(name))
   const isSecretInvolved = clusterPlans.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
-  // The Markdown formatter takes this mark as true or undefined, but not as false.
-  return publicFiles.map((file) => ({ ...file, hasValuesFromSecret: isSecretInvolved || undefined }))
-}
-
-async function compareValuesFiles({ runningRelease, newRelease }: ChangeAnalysis) {
   return {
-    name: 'values.yaml',
-    before: await buildValuesFile(runningRelease),
-    after: await buildValuesFile(newRelease),
+    releaseNames: clusterPlans.map(({ planInput }) => planInput.config.release.name),
+    files: publicFiles.map((file): ChangedFile => ({
+      ...file,
+      hasValuesFromSecret: isSecretInvolved ? true : undefined,
+    })),
   }
 }
 
-/** Returns the text of the values file for one version of the release, with the user's comments. */
+/**
+ * Describes the change as that of a single values file, which we generate for the old and the new release.
+ */
+async function describeGeneratedFile({
+  runningRelease,
+  newRelease,
+}: ChangeAnalysis): Promise<ChangedFilesOfReleases> {
+  const before = await buildValuesFile(runningRelease)
+  const after = await buildValuesFile(newRelease)
+  return {
+    releaseNames: [getWizardState().config.release.name],
+    files: [{ name: 'values.yaml', before, after }],
+  }
+}
+
+/** Returns the text of the values file for one version of the release. */
 async function buildValuesFile({ catalog, overrides }: RenderedRelease): Promise<string> {
   const { config } = getWizardState()
   const { createUpgradedFile } = await import('../../repositories/upgrades/step-file.ts')
-  // If a wrapper chart installs vCluster as a subchart, the values must be nested below a key such as
-  // `vcluster`. `createUpgradedFile` adds that key only when it gets no text to start from, so the user's
-  // text is not reused then.
+  // If vCluster is a subchart of a wrapper chart, this is the key below which its values go, such as
+  // `vcluster`.
   const wrapperChartKey = config.cluster.previous?.installer?.wrapper
-  const canReuseUserText = wrapperChartKey === undefined && config.text !== ''
-  const file = await createUpgradedFile(canReuseUserText ? config.text : null, {
+  // Editing the user's text keeps their comments. But the text lacks the key of a wrapper chart, so that case
+  // needs a new file.
+  const needsNewFile = wrapperChartKey !== undefined || config.text === ''
+  const textToEdit = needsNewFile ? null : config.text
+  const file = await createUpgradedFile(textToEdit, {
     releaseName: config.release.name,
     catalog,
     values: overrides,

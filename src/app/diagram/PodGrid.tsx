@@ -61,9 +61,6 @@ const componentsByExternalStore: Partial<Record<BackingStore, GridRow['component
   'external-etcd': 'etcd',
 }
 
-/** At least this many nodes are shown, so that the user sees the empty nodes beside a crowded one. */
-const minShownNodes = 3
-
 export function PodGrid(props: PodGridProps): React.JSX.Element {
   const { installation, failure, isLarge } = props
   const { nodes, workloads } = installation
@@ -92,8 +89,9 @@ function buildRows({ store, workloads }: InstallationModel): readonly GridRow[] 
 /** Builds a column for each node that is shown, and one for all the others. */
 function buildNodeColumns(context: GridContext): readonly GridColumn[] {
   const { installation, pods, isLarge } = context
-  // With nothing to spread and no known number of nodes, further columns would tell the user nothing.
+  // The user may state the number of nodes and of zones. A number that they have not stated is only assumed.
   const isNodeCountUnknown = installation.unstatedCountNames.includes('nodes')
+  // With nothing to spread and no known number of nodes, further columns would tell the user nothing.
   const hasOnlySingleReplicas = installation.workloads.every(({ replicaCount }) => replicaCount <= 1)
   const isOneNodeEnough = !isLarge && isNodeCountUnknown && hasOnlySingleReplicas
   if (isOneNodeEnough) return installation.nodes.slice(0, 1).map((node) => buildNodeColumn(node, context))
@@ -114,20 +112,27 @@ function buildNodeColumns(context: GridContext): readonly GridColumn[] {
   return columns
 }
 
+/** Returns how many columns are left for nodes, beside those for pending pods and for an external store. */
+function countColumnsForNodes(store: BackingStore, pods: readonly Pod[]): number {
+  const hasPendingPods = pods.some(({ node }) => node === null)
+  const hasExternalStore = store in componentsByExternalStore
+  return maxGridColumns - Number(hasPendingPods) - Number(hasExternalStore)
+}
+
+/** At least this many nodes are shown, so that the user sees the empty nodes beside a crowded one. */
+const minShownNodes = 3
+
 /** Returns all nodes if they fit. Otherwise it prefers those with pods, and leaves a column for the rest. */
 function chooseShownNodes(
   { nodes, totalNodeCount, store }: InstallationModel,
   pods: readonly Pod[],
 ): readonly SchedulableNode[] {
-  const pendingColumnCount = pods.some(({ node }) => node === null) ? 1 : 0
-  const storeColumnCount = store in componentsByExternalStore ? 1 : 0
-  const freeColumnCount = maxGridColumns - pendingColumnCount - storeColumnCount
-  if (totalNodeCount <= freeColumnCount) return nodes
+  const columnCount = countColumnsForNodes(store, pods)
+  if (totalNodeCount <= columnCount) return nodes
 
   const usedNodes = new Set(pods.map(({ node }) => node).filter((node) => node !== null))
-  const wantedCount = Math.max(usedNodes.size, minShownNodes)
-  const maxShownCount = freeColumnCount - 1 // One column stands for the hidden nodes.
-  const shownCount = Math.min(maxShownCount, wantedCount)
+  // One column stands for the hidden nodes.
+  const shownCount = Math.min(Math.max(usedNodes.size, minShownNodes), columnCount - 1)
   const usedNodesFirst = [
     ...nodes.filter((node) => usedNodes.has(node)),
     ...nodes.filter((node) => !usedNodes.has(node)),
@@ -222,14 +227,12 @@ function describeRecovery(pods: readonly Pod[], installation: InstallationModel,
   const labels = messages.podAfterFailure
   if ('disks' in failure) return labels.volumeLost()
   if ('restart' in failure) return labels.restarts()
-  const { back: recoveriesByPodName } = predictFailureOutcome(installation, failure)
-  // `until` says what a failed pod waits for: `itself` if it needs no help, `hand` if it needs a manual step.
-  // Any other value means that something else must be available again.
-  const waysOfRecovery = pods.map(({ name }) =>
-    Object.hasOwn(recoveriesByPodName, name) ? recoveriesByPodName[name]?.until : undefined,
-  )
-  const recoversAutomatically = waysOfRecovery.every((way) => way === 'itself')
-  if (recoversAutomatically) return labels.moves()
-  const needsManualStep = waysOfRecovery.includes('hand')
-  return needsManualStep ? labels.stuck() : labels.pending()
+  const recoveriesByPodName = new Map(Object.entries(predictFailureOutcome(installation, failure).back))
+  const recoveries = pods.map(({ name }) => recoveriesByPodName.get(name))
+  const allRecoverByThemselves = recoveries.every((recovery) => recovery?.until === 'itself')
+  if (allRecoverByThemselves) return labels.moves()
+  const anyMustBeRepairedByHand = recoveries.some((recovery) => recovery?.until === 'hand')
+  if (anyMustBeRepairedByHand) return labels.stuck()
+  // The pods wait for something else to come back, such as a node.
+  return labels.pending()
 }

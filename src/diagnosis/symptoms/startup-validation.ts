@@ -5,8 +5,14 @@ import type { Symptom } from './symptom.ts'
 // causes and their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version
 // of the virtual cluster, and `$SETTING` by the setting that the message is about.
 //
-// If several symptoms match, `rankedAs` orders them: faults as they would occur while a cluster starts and
-// runs, then vague messages.
+// If a log shows several symptoms, `rankedAs` decides which is taken for the cause. All symptoms here have
+// the same rank. A cause is ruled out if the log matches one of its `excludingPatterns`.
+
+/**
+ * Matches the prefix with which the vCluster CLI rejects values. The image of the control plane plays no part
+ * in that.
+ */
+const writtenByCliPattern = /merge values: /
 
 /** Matches the signs that the control plane wrote a message, and not the vCluster CLI. */
 const writtenByControlPlanePattern = /parsing config bytes|"component": "vcluster"/
@@ -45,8 +51,10 @@ export const startupValidationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The image tag does not match the chart version',
-        excludingPatterns: [/merge values: /],
+        excludingPatterns: [writtenByCliPattern],
         requiredConditions: [settingIsSet('controlPlane.statefulSet.image.tag')],
+        // A mismatch of versions explains the message only if some chart versions know the key and others do
+        // not.
         isVersionMismatch: true,
         lintRuleId: 'image-tag-chart-skew',
         checkCommand:
@@ -222,8 +230,9 @@ export const startupValidationSymptoms: readonly Symptom[] = [
   {
     id: 'private-nodes-conflict',
     rankedAs: 'startup-failure',
-    // The second pattern looks redundant, but is needed for a message that wraps over several lines. Only a
-    // pattern of plain text is certain to be tried on such a message.
+    // The second pattern is a plain-text copy of a part of the first. It finds the message if a terminal has
+    // wrapped it over several lines. Across lines, the diagnosis may search only for plain text, because
+    // other patterns could connect unrelated lines.
     patterns: [/is (not|only) supported in private nodes mode/, /is not supported in private nodes mode/],
     meaning: 'This setting does not work together with private nodes.',
     causes: [

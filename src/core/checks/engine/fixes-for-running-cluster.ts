@@ -5,53 +5,31 @@ import { changeEffectRuleIds } from '../rules/release/running-cluster.ts'
 import { createUpgradeSimulator, type SimulateUpgrade, type UpgradeOutcome } from './simulate-upgrade.ts'
 
 // A fix that is right for a new installation can harm a virtual cluster that is already running. This file
-// simulates the upgrade that each fix would cause. The outcome decides what happens to the fix:
+// simulates the upgrade that a fix would cause. The outcome decides what happens to the fix:
 // - `harmless`: the fix stays as it is.
 // - `needs-manual-steps`: the user must confirm the fix.
 // - `harmful`: the fix is removed. If the running values are unknown, the user must confirm it instead.
 // - `unknown`: the user must confirm the fix, unless the finding is an error.
+//
+// Which fixes are simulated depends on what we know about the virtual cluster:
+// - It is new, because the user is creating it: none.
+// - It may be running, as when a file is linted: only the safe fixes, because nobody confirms them.
+// - It is known to be running, with or without the running values: all fixes.
 
-interface FixWithOutcome {
-  readonly fix: Fix
-  readonly outcome: UpgradeOutcome
+function areRunningValuesKnown(context: RuleContext): boolean {
+  return context.runningCluster !== null
 }
 
-/** The fixes of these rules can at most restart pods. */
-const ruleIdsWithoutSimulation = new Set(rules.filter((rule) => rule.skipsFixSimulation).map(({ id }) => id))
+/**
+ * Checks whether the user has given the running values, or has said that this is an upgrade, as with
+ * `--upgrade`.
+ */
+function isKnownToBeRunning(context: RuleContext): boolean {
+  return areRunningValuesKnown(context) || context.release.isUpgrade
+}
 
-/** Returns the findings with their fixes adapted to a virtual cluster that is running, or may be running. */
-export function adaptFixesToRunningCluster(
-  findings: readonly Finding[],
-  context: RuleContext,
-): readonly Finding[] {
-  const findingsOfSimulatedRules = findings.filter(({ rule }) => !ruleIdsWithoutSimulation.has(rule))
-  const hasFixToSimulate = findingsOfSimulatedRules.some((finding) =>
-    listFixes(finding).some((fix) => needsSimulation(fix, context)),
-  )
-  if (!hasFixToSimulate) return findings
-  // There is no simulator if the user is creating a new virtual cluster, which no fix can harm.
-  const simulateUpgrade = createUpgradeSimulator(context)
-  const isNewInstallation = simulateUpgrade === null
-  if (isNewInstallation) return findings
-
-  // To save renders, the main fixes of each rule are first simulated together. Usually they are harmless, and
-  // need no simulation of their own.
-  const jointlyHarmlessRuleIds = findRulesWithJointlyHarmlessFixes(
-    findingsOfSimulatedRules,
-    simulateUpgrade,
-    context,
-  )
-  const predictOutcome = (finding: Finding, fix: Fix): UpgradeOutcome => {
-    const isMainFix = fix === finding.fix
-    if (isMainFix && jointlyHarmlessRuleIds.has(finding.rule)) return 'harmless'
-    if (!needsSimulation(fix, context)) return 'harmless'
-    return simulateUpgrade(fix.patch.edits ?? [])
-  }
-  return findings.map((finding) => {
-    if (!shouldAdaptFixes(finding, context)) return finding
-    const fixes = listFixes(finding).map((fix) => ({ fix, outcome: predictOutcome(finding, fix) }))
-    return applyOutcomes(finding, fixes, context)
-  })
+function needsSimulation(fix: Fix, context: RuleContext): boolean {
+  return isKnownToBeRunning(context) || fix.kind === 'safe'
 }
 
 /** Lists the main fix of a finding, and then its alternatives. */
@@ -59,32 +37,50 @@ function listFixes({ fix, alternatives = [] }: Finding): readonly Fix[] {
   return fix ? [fix, ...alternatives] : []
 }
 
-/**
- * Checks whether the user has given the running values, or has said that this is an upgrade, as with
- * `--upgrade`. Otherwise the virtual cluster may or may not be running.
- */
-function isKnownToBeRunning(context: RuleContext): boolean {
-  const areRunningValuesKnown = context.runningCluster !== null
-  return areRunningValuesKnown || context.release.isUpgrade
-}
+/** The fixes of these rules can at most restart pods. */
+const ruleIdsWithMildFixes = new Set(rules.filter((rule) => rule.skipsFixSimulation).map(({ id }) => id))
 
-/**
- * If the virtual cluster is known to be running, every fix needs a simulation. Otherwise only safe fixes need
- * one, because they are applied without confirmation.
- */
-function needsSimulation(fix: Fix, context: RuleContext): boolean {
-  return isKnownToBeRunning(context) || fix.kind === 'safe'
-}
-
-/** Returns false for a finding that keeps its fixes unchanged, whatever a simulation would say. */
-function shouldAdaptFixes({ rule, fix }: Finding, context: RuleContext): boolean {
-  if (!fix || ruleIdsWithoutSimulation.has(rule)) return false
+/** Checks whether the fixes of a finding could harm a running virtual cluster at all. */
+function mayFixesDoHarm({ rule, fix }: Finding, context: RuleContext): boolean {
+  if (!fix || ruleIdsWithMildFixes.has(rule)) return false
   // These rules are about the upgrade itself, so their fixes are already meant for a running virtual cluster.
   if (changeEffectRuleIds.has(rule)) return false
   // Helm rejects unknown keys, so a file with such a key was never installed. The fix moves the key to its
   // right place, which cannot harm anything that runs.
   const wasFileNeverInstalled = !isKnownToBeRunning(context) && rule === 'value-key-unknown'
   return !wasFileNeverInstalled
+}
+
+interface FixWithOutcome {
+  readonly fix: Fix
+  readonly outcome: UpgradeOutcome
+}
+
+/** Returns the findings with their fixes adapted to a virtual cluster that is running, or may be running. */
+export function adaptFixesToRunningCluster(
+  findings: readonly Finding[],
+  context: RuleContext,
+): readonly Finding[] {
+  const riskyFindings = findings.filter((finding) => mayFixesDoHarm(finding, context))
+  // Creating the simulator renders the chart, so we first check that it is needed.
+  if (!riskyFindings.flatMap(listFixes).some((fix) => needsSimulation(fix, context))) return findings
+  const simulateUpgrade = createUpgradeSimulator(context)
+  const isNewVirtualCluster = simulateUpgrade === null
+  if (isNewVirtualCluster) return findings
+
+  // To save renders, the main fixes of each rule are first simulated together. Usually they are harmless, and
+  // need no simulation of their own.
+  const jointlyHarmlessRuleIds = findRulesWithJointlyHarmlessFixes(riskyFindings, simulateUpgrade, context)
+  const predictOutcome = (finding: Finding, fix: Fix): UpgradeOutcome => {
+    const isMainFix = fix === finding.fix
+    if (isMainFix && jointlyHarmlessRuleIds.has(finding.rule)) return 'harmless'
+    return needsSimulation(fix, context) ? simulateUpgrade(fix.patch.edits ?? []) : 'harmless'
+  }
+  return findings.map((finding) => {
+    if (!mayFixesDoHarm(finding, context)) return finding
+    const fixes = listFixes(finding).map((fix) => ({ fix, outcome: predictOutcome(finding, fix) }))
+    return applyOutcomes(finding, fixes, context)
+  })
 }
 
 /**
@@ -116,8 +112,9 @@ function findRulesWithJointlyHarmlessFixes(
  */
 function applyOutcomes(finding: Finding, fixes: readonly FixWithOutcome[], context: RuleContext): Finding {
   // Without the running values, the outcome `harmful` is only a guess, so harmful fixes are not removed.
-  const areRunningValuesKnown = context.runningCluster !== null
-  const remainingFixes = areRunningValuesKnown ? fixes.filter(({ outcome }) => outcome !== 'harmful') : fixes
+  const remainingFixes = areRunningValuesKnown(context)
+    ? fixes.filter(({ outcome }) => outcome !== 'harmful')
+    : fixes
   const [mainFix, ...alternatives] = remainingFixes.map((remainingFix): Fix =>
     needsConfirmation(remainingFix, finding, context)
       ? { ...remainingFix.fix, kind: 'confirm' }
@@ -139,8 +136,8 @@ function needsConfirmation(
   // Under another name, Helm would install a second release.
   const renamesRelease = Boolean(fix.patch.release)
   if (renamesRelease && isKnownToBeRunning(context)) return true
-  // If Helm rejects the values, the upgrade cannot be simulated, and the outcome is unknown. The fixes of
-  // errors must then stay safe, or `lint --fix` could never repair such values.
+  // The outcome is unknown if Helm rejects the values. The fix of an error then needs no confirmation,
+  // because otherwise `lint --fix` could never repair such values.
   if (outcome === 'unknown') return finding.severity !== 'error'
   return outcome !== 'harmless'
 }

@@ -8,13 +8,17 @@ import {
   type LineSpan,
   toNameAndNamespace,
   readNonEmptyText,
-  readVersionText,
 } from './found-release.ts'
 import { applyHelmfileInheritance } from './helmfile.ts'
 import { readHelmListItem, readHelmStatusOutput } from './helm-json-releases.ts'
 import type { ParsedDocument, ObjectInDocument } from './read-documents.ts'
 import { readReleaseFields, resolveValuesSource } from './release-fields.ts'
-import { isVclusterChart } from './vcluster-chart-name.ts'
+import {
+  findVclusterChart,
+  hasInstallationFields,
+  readNamespace,
+  readReleaseName,
+} from './release-map-identity.ts'
 import { type ImportFailure, type ImportNote, createNotIncludedNote } from './result.ts'
 import { readStoredValuesFile } from './stored-values-file.ts'
 import { buildRelease, type ValueLayers } from './value-layers.ts'
@@ -26,26 +30,6 @@ import { buildRelease, type ValueLayers } from './value-layers.ts'
 // `{ name: dev, chart: loft/vcluster, values: … }`. This file calls it a "release map".
 
 type ReleaseResult = FoundRelease | ImportFailure
-
-// Different tools have different names for the same field; `release-fields.ts` cites their documentation. The
-// field `name` is ambiguous: it names the release if one of `chartFields` is set, and otherwise the chart.
-const chartFields = ['chart', 'chartName', 'chartname', 'chart_ref', 'remoteChart', 'chartPath']
-const versionFields = ['version', 'chartVersion', 'chart_version', 'targetRevision']
-const releaseNameFields = ['releaseName', 'release_name']
-const namespaceFields = ['namespace', 'releaseNamespace', 'release_namespace', 'targetNamespace']
-
-/** With these fields, Helmfile changes the rendered manifests. */
-const manifestPatchFields = ['jsonPatches', 'strategicMergePatches', 'transformers', 'postRenderer']
-
-/** Where Rancher Fleet lists the clusters that can have values of their own. */
-const fleetTargetListPaths: readonly Path[] = [['targetCustomizations'], ['spec', 'targets']]
-
-/**
- * Matches the target of a patch in the JSON text of a Crossplane Composition. For the target
- * `spec.forProvider.values.a.b`, the group `field` is `a.b`. For `spec.forProvider.set[0]`, it is `set[0]`.
- */
-const compositionPatchPattern = /"toFieldPath":"spec\.forProvider\.(?:values\.|(?=set))(?<field>[^"]*)"/g
-const maxShownPatchedFields = 9
 
 /** No real file nests a release more deeply. */
 const maxSearchDepth = 10
@@ -104,12 +88,9 @@ function readReleaseMap(
 
   // `applyHelmfileInheritance` returns the same object if nothing is inherited.
   const hasInheritedFields = releaseMap !== writtenMap
-  const layers = hasInheritedFields
-    ? replacePathWithValues(releaseValues.layers, releaseMap)
-    : releaseValues.layers
   const name = readReleaseName(releaseMap, mapInDocument)
   return buildRelease(mapInDocument, {
-    layers,
+    layers: hasInheritedFields ? detachFromDocument(releaseValues.layers, releaseMap) : releaseValues.layers,
     kind: 'helm-chart',
     title: name ? t`Release ${name} of the chart ${chart.name}` : t`A release of the chart ${chart.name}`,
     chart: { ...chart, versionSource: t`the version next to the chart` },
@@ -126,98 +107,15 @@ function readReleaseMap(
 }
 
 /**
- * The layers are the sources of the values of a release. They normally refer to the inline values by a path
- * in the document, such as `['values']`. Inherited values are written somewhere else, so this puts the values
- * themselves in place of the path.
+ * Makes the layers of values independent of their position in the document.
+ *
+ * A release usually gets only the path of its `values` field, such as `{ path: ['values'] }`, and reads the
+ * field from the document. An inherited field is not at that path. So the release must get the content of the
+ * field instead, as `{ decodedValues: … }`.
  */
-function replacePathWithValues(layers: ValueLayers, releaseMap: JsonObject): ValueLayers {
-  const inlineValues = resolveValuesSource(releaseMap, layers.mainValuesSource)
-  return { ...layers, mainValuesSource: { decodedValues: inlineValues } }
-}
-
-/** Returns the name and version of the chart in a release map, or null if it is not the vCluster chart. */
-function findVclusterChart(
-  releaseMap: JsonObject,
-): { readonly name: string; readonly version: string | null } | null {
-  // The name and version are in one of three places:
-  // - in `chart.metadata`, if Rancher has stored the whole chart next to the values
-  // - in `chart`, if that is a map: `chart: { name: vcluster, version: 0.36.1 }`
-  // - in the release map itself: `{ chart: loft/vcluster, version: 0.36.1 }`
-  const rancherMetadata = getAtPath(releaseMap, ['chart', 'metadata'])
-  const nestedMap = [rancherMetadata ?? null, releaseMap['chart'] ?? null].find(isObject)
-  const mapWithChartName = nestedMap ?? releaseMap
-
-  // In the release map itself, `url` may be the address of a repository that is called vcluster too.
-  const nameFields = nestedMap ? [...chartFields, 'name', 'url'] : [...chartFields, 'name']
-  const name = nameFields
-    .map((field) => readNonEmptyText(mapWithChartName, [field]))
-    .find((text) => text !== null && isVclusterChart(text))
-  if (!name) return null
-
-  const version = readVersion(mapWithChartName)
-  // In Rancher's release map, `version` is the revision of the release, so it cannot serve as a fallback.
-  const isStoredByRancher = rancherMetadata !== undefined
-  return { name, version: isStoredByRancher ? version : (version ?? readVersion(releaseMap)) }
-}
-
-function readVersion(map: JsonObject): string | null {
-  return (
-    versionFields.map((field) => readVersionText(map, [field])).find((version) => version !== null) ?? null
-  )
-}
-
-function readFirstText(map: JsonObject, fields: readonly string[]): string | null {
-  return fields.map((field) => readNonEmptyText(map, [field])).find((text) => text !== null) ?? null
-}
-
-function hasAnyField(map: JsonObject, fields: readonly string[]): boolean {
-  return fields.some((field) => map[field] !== undefined)
-}
-
-/**
- * Checks whether a map without values still describes an installation. The entry of a Helm repository or of a
- * chart dependency can also have the name `vcluster`, but installs nothing.
- */
-function hasInstallationFields(releaseMap: JsonObject): boolean {
-  // Kustomize names the chart in `name`, and its repository in `repo`.
-  if (!hasAnyField(releaseMap, chartFields)) return releaseMap['repo'] !== undefined
-  return hasAnyField(releaseMap, [...versionFields, ...releaseNameFields, 'name', ...namespaceFields])
-}
-
-function readNamespace(releaseMap: JsonObject, documentValue: Json): string | null {
-  return (
-    readFirstText(releaseMap, namespaceFields) ??
-    readNonEmptyText(documentValue, ['namespace']) ??
-    readNonEmptyText(documentValue, ['defaultNamespace']) ??
-    readNonEmptyText(documentValue, ['spec', 'defaultNamespace'])
-  )
-}
-
-function readReleaseName(releaseMap: JsonObject, mapInDocument: ObjectInDocument): string | null {
-  const { documentValue } = mapInDocument
-  const isCrossplane = readNonEmptyText(documentValue, ['kind']) === 'Release'
-  if (isCrossplane) {
-    // The external name is that of an existing release which Crossplane takes over.
-    const externalName = readNonEmptyText(documentValue, [
-      'metadata',
-      'annotations',
-      'crossplane.io/external-name',
-    ])
-    return externalName ?? readNonEmptyText(documentValue, ['metadata', 'name'])
-  }
-  const nameFields = hasAnyField(releaseMap, chartFields) ? [...releaseNameFields, 'name'] : releaseNameFields
-  return readFirstText(releaseMap, nameFields) ?? readDevSpaceDeploymentName(mapInDocument)
-}
-
-/**
- * DevSpace names a release after its deployment: `deployments.NAME.helm`, or in older files
- * `deployments[0].name`.
- */
-function readDevSpaceDeploymentName({ path, documentValue }: ObjectInDocument): string | null {
-  const [section, deploymentKey = '', field] = path
-  if (section !== 'deployments' || field !== 'helm') return null
-  const isDeploymentList = Array.isArray(getAtPath(documentValue, [section]))
-  return isDeploymentList ? readNonEmptyText(documentValue, [section, deploymentKey, 'name']) : deploymentKey
+function detachFromDocument(layers: ValueLayers, releaseMap: JsonObject): ValueLayers {
+  const decodedValues = resolveValuesSource(releaseMap, layers.mainValuesSource)
+  return { ...layers, mainValuesSource: { decodedValues } }
 }
 
 /**
@@ -238,8 +136,8 @@ function isHelmfile(documentValue: Json): boolean {
 }
 
 /**
- * Records the lines of a release in a Helmfile, and what Helmfile passes to Helm: the items of its `values`
- * list, and the `--set` options. The result is empty for other tools.
+ * Records what Helmfile passes to Helm before Helm merges it, and on which lines the release is written. The
+ * result is empty for other tools.
  */
 function getHelmfileInputsField(
   mapInDocument: ObjectInDocument,
@@ -247,10 +145,17 @@ function getHelmfileInputsField(
 ): Pick<FoundRelease, 'unmergedInputs'> {
   if (!isHelmfile(mapInDocument.documentValue)) return {}
   const { firstLine, lastLine } = findKeyLineSpan(mapInDocument)
-  const valuesListItems = releaseValues.valuesListItems ?? []
-  const setOptions = releaseValues.layers.setOptions ?? []
-  // Helmfile leaves the installation to Helm, so the tool is `helm`.
-  return { unmergedInputs: { firstLine, lastLine, tool: 'helm', layers: valuesListItems, setOptions } }
+  return {
+    unmergedInputs: {
+      firstLine,
+      lastLine,
+      // Helmfile leaves the installation to Helm.
+      tool: 'helm',
+      // Each item of Helmfile's `values` list is one layer of values, which overrides the items before it.
+      layers: releaseValues.valuesListItems ?? [],
+      setOptions: releaseValues.layers.setOptions ?? [],
+    },
+  }
 }
 
 /** Returns the lines, from 0, of the first and the last key of a map. */
@@ -264,11 +169,19 @@ function findKeyLineSpan({ object, path, document }: ObjectInDocument): LineSpan
   return { firstLine: sortedIndexes[0] ?? 0, lastLine: sortedIndexes.at(-1) ?? 0 }
 }
 
+/** With these fields, Helmfile changes the rendered manifests. */
+const manifestPatchFields = ['jsonPatches', 'strategicMergePatches', 'transformers', 'postRenderer']
+
 function listManifestPatchNotes(releaseMap: JsonObject): readonly ImportNote[] {
   return manifestPatchFields
     .filter((field) => releaseMap[field] !== undefined)
     .map((field) => buildPostRendererNote([field]))
 }
+
+/** Where Rancher Fleet lists the clusters that can have values of their own. */
+const fleetTargetListPaths: readonly Path[] = [['targetCustomizations'], ['spec', 'targets']]
+
+const maxShownPatchedFields = 9
 
 /**
  * Returns a note if the document changes the values later: Rancher Fleet does so for some clusters, and
@@ -290,6 +203,12 @@ function listLaterOverrideNotes(documentValue: Json): readonly ImportNote[] {
     ),
   ]
 }
+
+/**
+ * Matches the target of a patch in the JSON text of a Crossplane Composition. For the target
+ * `spec.forProvider.values.a.b`, the group `field` is `a.b`. For `spec.forProvider.set[0]`, it is `set[0]`.
+ */
+const compositionPatchPattern = /"toFieldPath":"spec\.forProvider\.(?:values\.|(?=set))(?<field>[^"]*)"/g
 
 function listCompositionPatchedFields(documentValue: Json): readonly string[] {
   if (readNonEmptyText(documentValue, ['kind']) !== 'Composition') return []

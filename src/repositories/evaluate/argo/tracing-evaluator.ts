@@ -34,8 +34,6 @@ import type { TextStatement } from '../../../core/text/go/template/syntax-tree.t
 // A value can carry a marker in two ways:
 // - A scalar is wrapped in a `MarkedValue`, until it is printed.
 // - A printed text contains its markers as characters.
-//
-// "Unwrap" removes the wrapper, "strip" removes the characters, and "unmark" does both.
 
 /** Returns the marker for the line on which an offset of the template is written. */
 type TemplateMarkerLookup = (offset: number) => string
@@ -121,9 +119,9 @@ export class TracingEvaluator extends Evaluator {
   ): GoValue {
     const name = removeMustPrefix(functionName)
     const call: FunctionCall = { name, args, invoke: (newArgs) => goFunction.call(newArgs, this.environment) }
-    if (passThroughFunctions.has(name)) return call.invoke(unwrapTypedArguments(goFunction, args))
-    if (lookupFunctions.has(name)) return callWithUnwrappedArguments(call)
-    if (layoutFunctions.has(name) && isMarkedText(args.at(-1))) return callWithUnwrappedArguments(call)
+    if (passThroughFunctions.has(name)) return callPassThrough(call, goFunction)
+    if (lookupFunctions.has(name)) return callWithoutWrappers(call)
+    if (layoutFunctions.has(name) && isMarkedText(args.at(-1))) return callWithoutWrappers(call)
     if (name === 'include' || name === 'tpl') return callNestedTemplate(call)
     if (name === 'keys') return this.listMarkedKeys(args as readonly GoMap[])
     if (name === 'sortAlpha') return callSortAlpha(call)
@@ -158,7 +156,10 @@ export class TracingEvaluator extends Evaluator {
     const [value] = call.args as readonly GoValue[]
     if (!isGoList(value) && !isGoMap(value)) return callAndMarkResult(call)
     const text = formatGoValue(call.invoke([unmarkDeeply(value)]))
-    return markSerializedValue(text, value, (scalar) => findMarkerInValue(scalar) || this.getActionMarker())
+    return markSerializedValue(text, value, (scalar) => {
+      const ownMarker = findMarkerInValue(scalar)
+      return ownMarker === noMarker ? this.getActionMarker() : ownMarker
+    })
   }
 
   private getActionMarker(): string {
@@ -177,16 +178,20 @@ function isMarkedText(value: unknown): value is string {
 }
 
 /**
- * Unwraps the arguments that must have a certain type. Those for parameters of any type keep their markers.
+ * Calls a function that returns its arguments, such as `default`. An argument of any type keeps its
+ * `MarkedValue`, which so reaches the result. An argument that must have a certain type, such as the string
+ * key of `set`, is taken out of its wrapper.
  */
-function unwrapTypedArguments(goFunction: GoFunction, args: readonly unknown[]): readonly unknown[] {
-  return args.map((argument, index) => {
+function callPassThrough({ args, invoke }: FunctionCall, goFunction: GoFunction): GoValue {
+  const acceptedArgs = args.map((argument, index) => {
     const parameterType = goFunction.parameters[index] ?? goFunction.restParameterType ?? 'any'
     return parameterType === 'any' ? argument : unwrapMarkedValue(argument)
   })
+  return invoke(acceptedArgs)
 }
 
-function callWithUnwrappedArguments({ args, invoke }: FunctionCall): GoValue {
+/** Takes every argument out of its `MarkedValue`. The markers inside texts, lists and maps stay. */
+function callWithoutWrappers({ args, invoke }: FunctionCall): GoValue {
   return invoke(args.map(unwrapMarkedValue))
 }
 
@@ -196,11 +201,14 @@ function callWithUnwrappedArguments({ args, invoke }: FunctionCall): GoValue {
  */
 function callNestedTemplate(call: FunctionCall): GoValue {
   const argumentMarker = findLastArgumentMarker(call.args)
-  const output = formatGoValue(callWithUnwrappedArguments(call))
+  const output = formatGoValue(callWithoutWrappers(call))
   const isSingleLine = !output.trim().includes('\n')
-  if (isSingleLine) return new MarkedValue(stripMarkers(output), findMarkerInText(output) || argumentMarker)
+  if (isSingleLine) {
+    const outputMarker = findMarkerInText(output)
+    return new MarkedValue(stripMarkers(output), outputMarker === noMarker ? argumentMarker : outputMarker)
+  }
   // The template of `tpl` comes from the values, so its literal lines have no markers yet.
-  if (call.name === 'tpl' && argumentMarker) return markUnmarkedLines(output, argumentMarker)
+  if (call.name === 'tpl' && argumentMarker !== noMarker) return markUnmarkedLines(output, argumentMarker)
   return output
 }
 
@@ -217,9 +225,9 @@ function callSortAlpha(call: FunctionCall): GoValue {
  */
 function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
   const marker = findLastArgumentMarker(args)
-  // For a shallow function, the content of lists and maps need not be unmarked.
-  const unmark = shallowFunctions.has(name) ? unmarkScalar : unmarkDeeply
-  const result = invoke(args.map((argument) => unmark(argument)))
+  // A shallow function never sees the markers inside a list or map, so we save the work of removing them.
+  const removeMarkers = shallowFunctions.has(name) ? unmarkScalar : unmarkDeeply
+  const result = invoke(args.map((argument) => removeMarkers(argument)))
   return marker === noMarker ? result : markAllScalars(result, marker)
 }
 

@@ -12,19 +12,58 @@ import { generateStartingPointValues } from './write.ts'
 // purpose, it is derived from the number of replicas. An edit could therefore change the purpose as a side
 // effect.
 //
-// To prevent that, this file "pins" the old purpose. A pinned purpose is stored as if the user had chosen it.
-// A marker in the config tells a pin from a real choice, so that the pin can be removed later.
+// To prevent that, this file "pins" the old purpose. A pinned purpose is stored exactly like a choice of the
+// user, and the config also gets a "pin marker". A purpose with the marker may be removed again. A purpose
+// without the marker is a real choice, and stays.
 
 type Purpose = Config['cluster']['intent']
 
-const pinMarkerId = 'purpose'
+// The config has no field for the marker. So the marker is stored as a saved answer to a question that does
+// not exist.
+const markerQuestionId = 'purpose'
+
+function hasPinMarker(config: Config): boolean {
+  return listSavedAnswers(config, markerQuestionId).length > 0
+}
+
+function addPinMarker(config: Config): Config {
+  // Only the ID matters. The other fields are fillers that every saved answer must have.
+  const fillers = { answer: 'assumed', plain: {}, wanted: {} }
+  return withSavedAnswers(config, markerQuestionId, [{ choice: markerQuestionId, ...fillers }])
+}
+
+function removePinMarker(config: Config): Config {
+  return withSavedAnswers(config, markerQuestionId, [])
+}
 
 /**
- * The marker is a dummy entry in the config's list of saved answers, with `pinMarkerId` as the ID of its
- * question (`choice`). Only its presence matters. Its other fields are required by that list, and mean
- * nothing.
+ * A choice of the user is stored in two places: the purpose in `cluster.intent`, and this entry in
+ * `cluster.confirmed`.
  */
-const buildPinMarker = () => ({ choice: pinMarkerId, answer: 'assumed', plain: {}, wanted: {} })
+const purposeConfirmation = 'purpose'
+
+function pinPurpose(config: Config, purpose: Purpose): Config {
+  const purposePatch = buildConfirmingPatch(config, [purposeConfirmation], { cluster: { intent: purpose } })
+  return addPinMarker(applyPatch(config, purposePatch))
+}
+
+/**
+ * Undoes `pinPurpose`, so that the purpose is derived from the values again. It leaves a real choice alone.
+ */
+function unpinPurpose(config: Config): Config {
+  if (!hasPinMarker(config)) return config
+  const otherConfirmations = config.cluster.confirmed?.filter((id) => id !== purposeConfirmation)
+  const cluster = {
+    intent: defaultConfig.cluster.intent,
+    confirmed: otherConfirmations?.length ? otherConfirmations : undefined,
+  }
+  return applyPatch(removePinMarker(config), { cluster })
+}
+
+/** Turns a pinned purpose into a real choice. */
+export function markPurposeAsUserChosen(config: Config): Config {
+  return hasPinMarker(config) ? removePinMarker(config) : config
+}
 
 /**
  * Returns `newConfig` with the purpose of `oldConfig`. For example, "Highly available" stays production after
@@ -50,48 +89,12 @@ function resolveStartingPointPurpose(config: Config): Purpose {
   return resolvePurpose({ ...unpinPurpose(config), overrides: startingPointValues })
 }
 
-/**
- * Gives the config this purpose, with a pin only if one is needed. The config may still have a pin from an
- * earlier edit.
- */
+/** Gives the config this purpose, with a pin only if one is needed. */
 function ensurePurpose(config: Config, purpose: Purpose): Config {
+  // No pin is needed if the number of replicas or a real choice already gives the purpose.
   const unpinnedConfig = unpinPurpose(config)
-  const isRightWithoutPin = resolvePurpose(unpinnedConfig) === purpose
-  if (isRightWithoutPin) return unpinnedConfig
-  const isRightWithEarlierPin = resolvePurpose(config) === purpose
-  if (isRightWithEarlierPin) return config
+  if (resolvePurpose(unpinnedConfig) === purpose) return unpinnedConfig
+  // The config may still have the right pin from an earlier edit.
+  if (resolvePurpose(config) === purpose) return config
   return pinPurpose(unpinnedConfig, purpose)
-}
-
-/** Removes only the marker, so that the stored purpose counts as the user's choice from now on. */
-export function markPurposeAsUserChosen(config: Config): Config {
-  return hasPinMarker(config) ? removePinMarker(config) : config
-}
-
-/**
- * Stores the purpose like a choice of the user, in `cluster.intent` and `cluster.confirmed`, and adds the
- * marker.
- */
-function pinPurpose(config: Config, purpose: Purpose): Config {
-  const purposePatch = buildConfirmingPatch(config, ['purpose'], { cluster: { intent: purpose } })
-  return withSavedAnswers(applyPatch(config, purposePatch), pinMarkerId, [buildPinMarker()])
-}
-
-/** Undoes `pinPurpose`, so that the purpose is derived from the values again. */
-function unpinPurpose(config: Config): Config {
-  if (!hasPinMarker(config)) return config
-  const otherConfirmations = config.cluster.confirmed?.filter((id) => id !== 'purpose')
-  const cluster = {
-    intent: defaultConfig.cluster.intent,
-    confirmed: otherConfirmations?.length ? otherConfirmations : undefined,
-  }
-  return applyPatch(removePinMarker(config), { cluster })
-}
-
-function hasPinMarker(config: Config): boolean {
-  return listSavedAnswers(config, pinMarkerId).length > 0
-}
-
-function removePinMarker(config: Config): Config {
-  return withSavedAnswers(config, pinMarkerId, [])
 }
