@@ -10,15 +10,19 @@ import { useUserFiles } from '../base/state/user-files.ts'
 // Several virtual clusters can share a values file. These components let the user apply a change to only the
 // selected one or to all of them, and say what it does to the others.
 
+/**
+ * The plan for one virtual cluster: the `cluster`, its old and new release (`planInput`), and the steps
+ * (`plan`).
+ */
 type ClusterPlan = FileChangePlan['clusterPlans'][number]
 
 interface FleetScopeProps {
-  /** The planned change of the user's files. Nothing is shown while there is none. */
+  /**
+   * The planned change of the user's files, with a plan for each virtual cluster that changes. Nothing is
+   * shown while there is none.
+   */
   readonly fileChange: FileChangePlan | null | undefined
 }
-
-/** More names would not fit on a line. */
-const maxShownNames = 4
 
 /** Puts `FleetScopeRows` into a panel of their own, if they have anything to show. */
 export function FleetScopePanel({ fileChange }: FleetScopeProps): React.JSX.Element | null {
@@ -34,15 +38,19 @@ export function FleetScopePanel({ fileChange }: FleetScopeProps): React.JSX.Elem
  * Shows the choice between one and all virtual clusters, and below it the effects on the others that change.
  */
 export function FleetScopeRows({ fileChange }: FleetScopeProps): React.JSX.Element | null {
-  const { shouldChangeWholeFleet } = useUserFiles()
+  const { shouldChangeWholeFleet: hasUserChosenAll } = useUserFiles()
+  // The plan of the selected virtual cluster is always the first. The others have a plan only if they change
+  // too.
   const [selectedPlan, ...otherPlans] = fileChange?.clusterPlans ?? []
   if (!fileChange || !selectedPlan || !isFileShared(fileChange)) return null
+  // These are the labels of all other virtual clusters that share the file, whether they change or not.
   const { otherClusterLabels, reasonAgainstChangingAll } = fileChange
-  const canChangeAll = reasonAgainstChangingAll === null
   const clusterCount = otherClusterLabels.length + 1
-  // The change goes into the shared file. A virtual cluster can also have a file of its own, which stays as
-  // it is.
-  const scopeNote = shouldChangeWholeFleet
+  const canChangeAll = reasonAgainstChangingAll === null
+  const changesAll = hasUserChosenAll && canChangeAll
+  // A change for all goes into the shared file. It leaves alone the file that a virtual cluster has for
+  // itself.
+  const scopeNote = changesAll
     ? t`Each keeps the settings of its own file.`
     : describeUnchangedClusters(otherClusterLabels)
   return (
@@ -55,7 +63,7 @@ export function FleetScopeRows({ fileChange }: FleetScopeProps): React.JSX.Eleme
             { value: 'one', label: t`Only ${selectedPlan.cluster.uniqueLabel}` },
             { value: 'all', label: t`All ${clusterCount}`, disabled: !canChangeAll },
           ]}
-          value={shouldChangeWholeFleet && canChangeAll ? 'all' : 'one'}
+          value={changesAll ? 'all' : 'one'}
           onChange={(scope) => useUserFiles.setState({ shouldChangeWholeFleet: scope === 'all' })}
         />
       </LabelledRow>
@@ -115,6 +123,9 @@ function describeUnchangedClusters(labels: readonly string[]): string {
   const names = formatNameList(labels)
   return labels.length === 1 ? t`${names} stays as it is.` : t`${names} stay as they are.`
 }
+
+/** More names would not fit on a line. */
+const maxShownNames = 4
 
 /** Returns a text such as `a`, `a, b and c`, or `a, b, c, d and 2 more`. */
 function formatNameList(names: readonly string[]): string {

@@ -1,4 +1,4 @@
-import { resolveDeploymentMode, type Json } from '../../core/index.ts'
+import { type Config, resolveDeploymentMode, type Json } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
@@ -44,13 +44,8 @@ const OwnValuesOption = createLazyComponent(() => import('./OwnValuesOption.tsx'
 const SpecialPresetList = createLazyComponent(() => import('./SpecialPresetList.tsx'))
 const Restrictions = createLazyComponent(() => import('./Restrictions.tsx'))
 
-/** The questions whose answers can change further settings, which a note then lists. */
-const questionIdsWithSideEffects = ['platform', 'mode', 'preset']
-
-/**
- * The summary of the special presets names three examples: "Large", "Private nodes" and "External database".
- */
-const examplePresets = specialPresets.slice(1, 4)
+/** An answer to one of these questions can change further settings. One note lists them for all three. */
+const controlIdsWithSideEffects = ['platform', 'mode', 'preset']
 
 export function StartStep(): React.JSX.Element {
   const config = useWizard((state) => state.config)
@@ -72,7 +67,7 @@ export function StartStep(): React.JSX.Element {
       <PresetCards config={config} />
       <OwnValuesAndSpecialPresets hasHostCluster={hasHostCluster} />
       <div className={styles['notes']}>
-        <AlsoChangedSettingsNote controlId={questionIdsWithSideEffects} stepId="start" />
+        <AlsoChangedSettingsNote controlId={controlIdsWithSideEffects} stepId="start" />
       </div>
       {hasHostCluster && <HostRequirements />}
       {deploymentMode === 'standalone' && <MachineCount config={config} />}
@@ -90,7 +85,7 @@ export function StartStep(): React.JSX.Element {
           <PurposeField />
         </Panel>
       </fieldset>
-      {hasHostCluster && <RestrictionsSection checkedRestrictionIds={config.start.presetOptions} />}
+      {hasHostCluster && <RestrictionsSection config={config} />}
       <LazyPart shouldHideInlineError>
         <StartStepFindings />
       </LazyPart>
@@ -98,16 +93,17 @@ export function StartStep(): React.JSX.Element {
   )
 }
 
+/** While no special preset is chosen, the summary of their section names these examples. */
+const examplePresets = specialPresets.filter(({ id }) => ['large', 'own-nodes', 'own-database'].includes(id))
+
 /** Shows the alternatives to the preset cards: the option "Your own values", and the special presets. */
 function OwnValuesAndSpecialPresets({
   hasHostCluster,
 }: {
   readonly hasHostCluster: boolean
 }): React.JSX.Element {
-  // "Your own values" is chosen like a preset, so it has an ID too. That ID is null if the option is not
-  // offered.
   const { chosenId, ownValuesOptionId } = usePresetSelection()
-  // The Start step has one stored open state, which this variant of the step uses for the special presets.
+  const isOwnValuesOptionOffered = ownValuesOptionId !== null
   const isOpen = useStartStepSectionOpen()
   const chosenPreset = specialPresets.find(({ id }) => id === chosenId)
   const summary = chosenPreset
@@ -116,7 +112,7 @@ function OwnValuesAndSpecialPresets({
   return (
     <Panel className={styles['folds']}>
       <LazyPart shouldHideInlineError>
-        {ownValuesOptionId !== null && (
+        {isOwnValuesOptionOffered && (
           <OwnValuesOption answer={ownValuesOptionId} isChosen={ownValuesOptionId === chosenId} />
         )}
       </LazyPart>
@@ -154,16 +150,13 @@ function HostRequirements(): React.JSX.Element {
 }
 
 /** The collapsible section for restrictions such as offline operation. Its summary names those that apply. */
-function RestrictionsSection({
-  checkedRestrictionIds,
-}: {
-  readonly checkedRestrictionIds: readonly string[]
-}): React.JSX.Element {
+function RestrictionsSection({ config: { start } }: { readonly config: Config }): React.JSX.Element {
   const isOpen = useOpenTabAndSections(({ openSectionIds }) => openSectionIds.has(restrictionsSectionId))
   const hasProxy = useWizard(({ config }) => hasProxyVariable(config.overrides['controlPlane']))
-  // The config calls the restrictions "preset options". A proxy is not among them, so it is added separately.
-  const checkedRestrictions = availablePresetOptions.filter(({ id }) => checkedRestrictionIds.includes(id))
+  // The config calls the restrictions "preset options".
+  const checkedRestrictions = availablePresetOptions.filter(({ id }) => start.presetOptions.includes(id))
   const restrictionTitles = translateTitles(checkedRestrictions)
+  // A proxy is no preset option, but the section shows it as a restriction too.
   if (hasProxy) restrictionTitles.push(messages.proxy())
   const hasRestrictions = restrictionTitles.length > 0
   return (

@@ -95,8 +95,9 @@ function buildConfig(importedRelease: ImportedRelease, configWithoutValues: Conf
     release: { ...release, isUpgrade: release.isUpgrade || isProbablyInstalled(importedRelease) },
     cluster: addInstaller(cluster, importedRelease),
     overrides: importedRelease.values,
-    // The page asks about unknown facts of the host cluster, and stores the answers in `confirmedChecks`.
-    // Here nobody can be asked, so all answers are "not sure".
+    // The page asks about unknown facts of the host cluster. `confirmedChecks` lists what the user has dealt
+    // with, which includes a question answered with "not sure". Here nobody can be asked, so every question
+    // gets that answer.
     confirmedChecks: notSureAnswersToAllQuestions,
   }
 }
@@ -124,16 +125,17 @@ const patchNumberPattern = /\.\d+$/
 
 /**
  * Switches to the patch release that the file states, such as `0.36.0`, because some settings and defects
- * depend on it. A version that the user has chosen on the command line wins over the file.
- * @param chart the chart that the user has chosen, or else the latest patch release of the file's minor
+ * depend on it.
+ * @param chart by default, the latest patch release of the file's minor. If the user has chosen another minor
+ *   or an older patch release on the command line, that choice wins over the file. A choice of the latest
+ *   patch release cannot be told from the default, so the file wins then.
  */
 function selectExactChartVersion(chart: LoadedChart, statedVersion: string | null): LoadedChart {
   if (statedVersion === null) return chart
   const statedMinor = statedVersion.replace(patchNumberPattern, '')
-  const isLatestPatchOfStatedMinor =
+  const isDefaultChart =
     chart.catalog.minor === statedMinor && chart.catalog === getLatestPatchCatalog(chart.catalog)
-  // Any other chart can only be the user's choice.
-  if (!isLatestPatchOfStatedMinor) return chart
+  if (!isDefaultChart) return chart
   return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, statedVersion) }
 }
 
@@ -210,25 +212,25 @@ export function sortErrorsFirst(findings: readonly Finding[]): readonly Finding[
 /** The patch is empty because the values stay the same: saving the file again is what repairs it. */
 const resaveFix: Fix = { kind: 'safe', title: 'Save the file in a form that Helm can read', patch: {} }
 
-/** Lists the findings about the text of a file that our import was able to read. */
+/**
+ * Lists the findings about the text of a file that our import was able to read. They come from the "remarks"
+ * of the import, which have three kinds:
+ * - `unreadable`: Helm cannot read the file, although our import can.
+ * - `ignored`: Helm ignores a key, because the key appears twice.
+ * - `note`: anything else. It is only information, and gives no finding.
+ */
 function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] {
   const findings: Finding[] = []
   for (const remark of listFileRemarks(importedRelease)) {
-    const isOnlyInformation = remark.kind === 'note'
-    if (isOnlyInformation) continue
+    if (remark.kind === 'note') continue
     const finding = convertRemarkToFinding(remark)
-    // Our import reads past some syntax defects that Helm rejects. When we save the file, we write it without
-    // these defects.
-    const isUnreadableForHelm = finding.severity === 'error'
-    findings.push(isUnreadableForHelm ? { ...finding, fix: resaveFix } : finding)
+    // When we save the file, we write it without the syntax defects that Helm rejects.
+    findings.push(remark.kind === 'unreadable' ? { ...finding, fix: resaveFix } : finding)
   }
   return findings
 }
 
-/**
- * Converts a remark to a finding. The remark is about unreadable text, or else about a key that Helm ignores
- * because it appears twice.
- */
+/** Converts a remark of the kind `unreadable` or `ignored` to a finding. */
 function convertRemarkToFinding(remark: FileRemark & { readonly column?: number }): Finding {
   const { kind, message, line = 1, column = 1, file, path } = remark
   const rule = kind === 'unreadable' ? fileRules.unreadableFile : fileRules.duplicateKey

@@ -43,11 +43,12 @@ export function changeAnswerWithRebase(
   const rebasedConfig = rebase(config, takeBackStep, undoSteps, environmentForSteps)
   if (rebasedConfig === null) return changeAnswer(config, question, answer, environment)
 
-  const directChange = prepareAnswerChange(config, question, answer, environment)
-  const hadAnswerAlready = directChange === null
-  if (hadAnswerAlready) return config
-  // Save the old answer as if the user had switched directly, without a rebase.
-  return updateSavedAnswers(rebasedConfig, directChange)
+  // Now the saved answers are updated. The history must look as if the user had made only this one change, so
+  // we describe the change from the original config.
+  const answerChange = prepareAnswerChange(config, question, answer, environment)
+  // There is no change to describe if the original config has this answer already.
+  if (answerChange === null) return config
+  return updateSavedAnswers(rebasedConfig, answerChange)
 }
 
 /**
@@ -68,9 +69,10 @@ function listUndoSteps(config: Config, takeBackStep: AnswerStep): readonly Answe
   if (!isSwitchingBack || !findRebasableQuestion(takenBackQuestionId)) return []
 
   const undoSteps: AnswerStep[] = []
-  for (const { choice: questionId, answer } of listNewerSavedAnswers(config, takenBackQuestionId)) {
-    const question = findRebasableQuestion(questionId)
-    if (question) undoSteps.push({ question, answer })
+  for (const savedAnswer of listNewerSavedAnswers(config, takenBackQuestionId)) {
+    // `choice` is the stored name for the ID of the question.
+    const question = findRebasableQuestion(savedAnswer.choice)
+    if (question) undoSteps.push({ question, answer: savedAnswer.answer })
   }
   return undoSteps.slice(0, maxRebasedAnswers)
 }
@@ -160,8 +162,9 @@ function canRunStep(
  */
 const rebasableQuestions: readonly RebasableQuestion[] = questions
   .filter(({ dependsOnPaths, paths }) => dependsOnPaths !== undefined || paths.some(affectsQuestions))
-  // For example, the question about the distribution lets the question about the version write and save its
-  // answers. The question about the version is then the one to rebase.
+  // A question with a `delegation` saves no answers itself. It passes them to a target question, so we rebase
+  // that target. For example, the distribution `k3s` is saved as the answer `k3s@0.32` of the version
+  // question.
   .map((question) => question.delegation?.targetQuestion ?? question)
 
 /** A wrapped setting has an ID such as `setting/sync.toHost.ingresses.enabled`. */

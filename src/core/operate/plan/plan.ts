@@ -1,14 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import type { HostCheck } from '../../checks/host-checks.ts'
-import { isTestedKubernetesVersion } from '../../chart/facts/support.ts'
 import { type ChangeEffect, createEffect } from '../../cluster/changes/effect.ts'
 import { isSameRenderedRelease } from '../../cluster/changes/effects.ts'
 import { analyseUpgrade } from '../../cluster/changes/upgrade.ts'
-import {
-  isKubernetesPinChanged,
-  planKubernetesUpgrades,
-  planUpgradesOfUntestedKubernetes,
-} from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { type IntermediateUpgrade, planIntermediateUpgrades } from '../../cluster/changes/intermediate.ts'
 import {
@@ -16,14 +10,14 @@ import {
   findErrorsNotInRunningRelease,
   collectFindingsForReport,
 } from './findings.ts'
-import { planChartUpgrades, planKubernetesMinorUpgrades } from './upgrades.ts'
+import { planKubernetesAfterChart } from './kubernetes-after-chart.ts'
+import { planChartUpgrades } from './upgrades.ts'
 import {
   type PlanFile,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
   renderChartForPlan,
-  renderWithOverrides,
 } from './input.ts'
 import {
   buildImpossibleUpgradeSteps,
@@ -62,9 +56,10 @@ export { describeVersionChange } from './main-step.ts'
 // 2. The "main upgrade", which applies the new chart and the new values.
 // 3. Upgrades of Kubernetes alone, one for each of its minor versions.
 //
-// A "correction" is an edit of the new values that the plan asks for, because the main upgrade would
-// otherwise fail or do harm. For example, if the new values skip a minor version of Kubernetes, a correction
-// holds Kubernetes back, and the upgrades in 3 catch up.
+// The plan may ask the user for two kinds of edits of the new values:
+// - A "migration" rewrites settings that the new chart no longer accepts, such as a renamed key.
+// - A "correction" keeps the main upgrade from failing or doing harm. For example, if the new values skip a
+//   minor version of Kubernetes, a correction holds Kubernetes back, and the upgrades in 3 catch up.
 
 /** The instructions that take a running virtual cluster to a new configuration or chart version. */
 export interface Plan {
@@ -104,9 +99,9 @@ export function buildPlan(input: PlanInput): Plan {
   if (blockedPlan) return blockedPlan
 
   const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, draft.intermediateUpgrades)
-  const corrections = correctNewValues(input, stateBeforeMainUpgrade)
-  const { correctionSteps, remainingErrors } = corrections
-  const { release: correctedState, effects, unavoidableEffects } = corrections.lastUpgrade
+  const correctedValues = correctNewValues(input, stateBeforeMainUpgrade)
+  const { correctionSteps, remainingErrors } = correctedValues
+  const { release: correctedState, effects, unavoidableEffects } = correctedValues.lastUpgrade
   const correctedDraft = { ...draft, to: correctedState, effects }
   // These steps list the errors in the new values that the user must fix by hand.
   const invalidValuesSteps = buildInvalidValuesSteps(
@@ -125,7 +120,7 @@ export function buildPlan(input: PlanInput): Plan {
       ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, remainingErrors),
     ])
   }
-  return completePlanWithUpgrades(input, correctedDraft, corrections, invalidValuesSteps)
+  return completePlanWithUpgrades(input, correctedDraft, correctedValues, invalidValuesSteps)
 }
 
 /**
@@ -158,93 +153,6 @@ const getStateBeforeMainUpgrade = (
   input: PlanInput,
   intermediateUpgrades: readonly IntermediateUpgrade[],
 ): RenderedRelease => intermediateUpgrades.at(-1)?.to ?? input.runningRelease
-
-/** Completes a plan that nothing blocks, with its upgrades, their files, and all steps. */
-function completePlanWithUpgrades(
-  input: PlanInput,
-  draft: PlanWithoutSteps,
-  corrections: CorrectedValues,
-  invalidValuesSteps: readonly PlanStep[],
-): Plan {
-  const { correctionSteps } = corrections
-  const { upgrades, files, isMainUpgradeEmpty } = planUpgrades(input, draft.intermediateUpgrades, corrections)
-  if (upgrades.length === 0)
-    return completePlanWithoutUpgrades(draft, [...buildMigrationSteps(input), ...correctionSteps])
-
-  const hasHostCluster = !input.runningRelease.deploymentMode
-  const newHostChecks = hasHostCluster ? findNewHostChecks(input, draft.to) : []
-  const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
-  const upgradedStates = upgrades.map((upgrade) => upgrade.to)
-  // If the corrections undo the whole change, the user need not make them. For example, the user changes only
-  // Kubernetes, from 1.31 to 1.34, and a correction sets it back to 1.31. The upgrades of Kubernetes then set
-  // each version anyway.
-  const neededCorrectionSteps = isMainUpgradeEmpty ? [] : correctionSteps
-  const allSteps = [
-    // The files to create are derived from the user's own file, so they are saved before that file changes.
-    ...buildSaveFilesSteps(input, files.filesToCreate),
-    ...buildMigrationSteps(input, migratedFile),
-    ...invalidValuesSteps,
-    ...neededCorrectionSteps,
-    ...buildDigestReplacementSteps(input, upgradedStates),
-    ...buildPreparationSteps(input, upgrades, newHostChecks),
-    ...buildUpgradeAndRecoverySteps(input, upgrades),
-  ]
-  // A table shows one set of commands for several upgrades, which does not work if each has its own Git
-  // patch.
-  const hasPatchForEachUpgrade = input.patchesByUpgradeId !== undefined
-  const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
-  // A "guard" runs before a command, and checks that kubectl points to the right cluster.
-  return {
-    ...draft,
-    upgrades,
-    files: files.filesToCreate,
-    newHostChecks,
-    steps: addGuardsAndRemoveRepeats(input, allSteps),
-    stepsForDisplay: addGuardsAndRemoveRepeats(input, stepsForDisplay),
-  }
-}
-
-interface UpgradesWithFiles {
-  readonly upgrades: readonly PlannedUpgrade[]
-  readonly files: StateFiles
-  /** True if the corrected values change nothing. At most Kubernetes is then left to upgrade. */
-  readonly isMainUpgradeEmpty: boolean
-}
-
-/** Lists the upgrades of the chart and then of Kubernetes, and chooses the file that each one applies. */
-function planUpgrades(
-  input: PlanInput,
-  intermediateUpgrades: readonly IntermediateUpgrade[],
-  corrections: CorrectedValues,
-): UpgradesWithFiles {
-  const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, intermediateUpgrades)
-  const correctedState = corrections.lastUpgrade.release
-  const isMainUpgradeEmpty = isSameRenderedRelease(stateBeforeMainUpgrade, correctedState)
-  const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
-  if (!isMainUpgradeEmpty) statesToApply.push(correctedState)
-  const hasCorrections = corrections.correctionSteps.length > 0
-  const files = chooseStateFiles(input, statesToApply, { hasCorrections })
-
-  const mainUpgrade = isMainUpgradeEmpty ? null : analyseUpgrade(stateBeforeMainUpgrade, correctedState)
-  const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, mainUpgrade, files)
-  const kubernetesUpgrades = planLaterKubernetesUpgrades(
-    input,
-    corrections,
-    isMainUpgradeEmpty,
-    chartUpgrades.at(-1)?.file,
-  )
-  return { upgrades: [...chartUpgrades, ...kubernetesUpgrades], files, isMainUpgradeEmpty }
-}
-
-/**
- * Completes a plan that has no upgrades, so that its steps are the same for display and for machine-readable
- * output.
- */
-const completePlanWithoutUpgrades = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan => ({
-  ...plan,
-  steps,
-  stepsForDisplay: steps,
-})
 
 /**
  * Lists the upgrades before the main upgrade. Charts before 0.20 have another format of values. If such a
@@ -294,39 +202,94 @@ function findPlanBlockedBeforeCorrections(input: PlanInput, draft: PlanWithoutSt
 }
 
 /**
- * Lists the upgrades of Kubernetes that follow those of the chart. They are optional unless the new values
- * ask for them.
- * @param file the file that the last of the chart upgrades applies
+ * Completes a plan that has no upgrades, so that its steps are the same for display and for machine-readable
+ * output.
  */
-function planLaterKubernetesUpgrades(
+const completePlanWithoutUpgrades = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan => ({
+  ...plan,
+  steps,
+  stepsForDisplay: steps,
+})
+
+/** Completes a plan that nothing blocks, with its upgrades, their files, and all steps. */
+function completePlanWithUpgrades(
   input: PlanInput,
+  draft: PlanWithoutSteps,
   correctedValues: CorrectedValues,
-  isMainUpgradeEmpty: boolean,
-  file = getNewStateFile(input),
-): readonly PlannedUpgrade[] {
-  const { runningRelease, newRelease } = input
-  const { release: correctedState, corrections } = correctedValues.lastUpgrade
-  const isHeldBack = corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
-  const changesChartMinor = runningRelease.catalog.minor !== newRelease.catalog.minor
-  let minorUpgrades: ReturnType<typeof planKubernetesUpgrades> = []
-  if (isHeldBack) {
-    // The new values would skip a minor version of Kubernetes, so a correction has held it back. Catch up
-    // now.
-    minorUpgrades = planKubernetesUpgrades(correctedState, newRelease)
-  } else if (changesChartMinor) {
-    // The values may pin a Kubernetes version with which the new chart was not tested.
-    minorUpgrades = planUpgradesOfUntestedKubernetes(
-      correctedState,
-      (overrides) => renderWithOverrides(input, newRelease, overrides),
-      isTestedKubernetesVersion,
-    )
+  invalidValuesSteps: readonly PlanStep[],
+): Plan {
+  const { correctionSteps } = correctedValues
+  const { upgrades, files, isMainUpgradeEmpty } = planUpgrades(
+    input,
+    draft.intermediateUpgrades,
+    correctedValues,
+  )
+  // If nothing is left to upgrade, the plan only lists the edits of the new values.
+  if (upgrades.length === 0)
+    return completePlanWithoutUpgrades(draft, [...buildMigrationSteps(input), ...correctionSteps])
+
+  const hasHostCluster = !input.runningRelease.deploymentMode
+  const newHostChecks = hasHostCluster ? findNewHostChecks(input, draft.to) : []
+  const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
+  const upgradedStates = upgrades.map((upgrade) => upgrade.to)
+  // Suppose that the user changes only Kubernetes, from 1.31 to 1.34. A correction holds it back at 1.31, so
+  // the main upgrade has nothing to apply. The user need not make that correction, because each upgrade of
+  // Kubernetes sets its own version.
+  const neededCorrectionSteps = isMainUpgradeEmpty ? [] : correctionSteps
+  const allSteps = [
+    // The files to create are derived from the user's own file, so they are saved before that file changes.
+    ...buildSaveFilesSteps(input, files.filesToCreate),
+    ...buildMigrationSteps(input, migratedFile),
+    ...invalidValuesSteps,
+    ...neededCorrectionSteps,
+    ...buildDigestReplacementSteps(input, upgradedStates),
+    ...buildPreparationSteps(input, upgrades, newHostChecks),
+    ...buildUpgradeAndRecoverySteps(input, upgrades),
+  ]
+  // A table shows one set of commands for several upgrades, which does not work if each has its own Git
+  // patch.
+  const hasPatchForEachUpgrade = input.patchesByUpgradeId !== undefined
+  const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
+  // A "guard" runs before a command, and checks that kubectl points to the right cluster.
+  return {
+    ...draft,
+    upgrades,
+    files: files.filesToCreate,
+    newHostChecks,
+    steps: addGuardsAndRemoveRepeats(input, allSteps),
+    stepsForDisplay: addGuardsAndRemoveRepeats(input, stepsForDisplay),
   }
-  const upgrades = planKubernetesMinorUpgrades(input, correctedState, minorUpgrades, file)
-  // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
-  // changed its pinned version, or changed nothing else.
-  const didUserAskForUpgrades =
-    isHeldBack && (isMainUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
-  return didUserAskForUpgrades ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
+}
+
+interface UpgradesWithFiles {
+  readonly upgrades: readonly PlannedUpgrade[]
+  readonly files: StateFiles
+  /** True if the corrected values change nothing. At most Kubernetes is then left to upgrade. */
+  readonly isMainUpgradeEmpty: boolean
+}
+
+/** Lists the upgrades of the chart and then of Kubernetes, and chooses the file that each one applies. */
+function planUpgrades(
+  input: PlanInput,
+  intermediateUpgrades: readonly IntermediateUpgrade[],
+  correctedValues: CorrectedValues,
+): UpgradesWithFiles {
+  const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, intermediateUpgrades)
+  const correctedState = correctedValues.lastUpgrade.release
+  const isMainUpgradeEmpty = isSameRenderedRelease(stateBeforeMainUpgrade, correctedState)
+  const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
+  if (!isMainUpgradeEmpty) statesToApply.push(correctedState)
+  const hasCorrections = correctedValues.correctionSteps.length > 0
+  const files = chooseStateFiles(input, statesToApply, { hasCorrections })
+
+  const mainUpgrade = isMainUpgradeEmpty ? null : analyseUpgrade(stateBeforeMainUpgrade, correctedState)
+  const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, mainUpgrade, files)
+  const kubernetesUpgrades = planKubernetesAfterChart(input, {
+    correctedValues,
+    isOnlyKubernetesLeft: isMainUpgradeEmpty,
+    file: chartUpgrades.at(-1)?.file ?? getNewStateFile(input),
+  })
+  return { upgrades: [...chartUpgrades, ...kubernetesUpgrades], files, isMainUpgradeEmpty }
 }
 
 /** Returns the name of the file that has the values of the main upgrade, migrated to the new chart. */

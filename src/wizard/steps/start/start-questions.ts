@@ -34,6 +34,11 @@ import { generateStartingPointValues } from './write.ts'
 // Reads and applies the answers of the form's Start step: the host platform, the deployment mode (host
 // cluster, Standalone or Docker), the preset and its options. A preset is a ready-made configuration such as
 // "Highly available", which users know as a starting point.
+//
+// This file changes the config in two ways:
+// - `changeAnswer` answers a question as the user would. It also saves the settings of the old answer, which
+//   come back if the user returns to that answer.
+// - `applyPatch` and `applyEditsToConfig` only write the given fields or settings.
 
 const unknownPlatformAnswer = ''
 const hostClusterModeAnswer = ''
@@ -43,6 +48,7 @@ export const platformQuestion: Question = {
   read: ({ config }) => config.cluster.platform ?? unknownPlatformAnswer,
   applyAnswer: ({ config }, answer) => {
     const platform = platformIds.find((id) => id === answer) ?? null
+    // This also adapts the preset and the other values to the new platform.
     const configWithPlatform = applyPatchAndAdapt(config, { cluster: { platform } })
     const hasHostCluster = resolveDeploymentMode(configWithPlatform) === null
     if (!hasHostCluster) return configWithPlatform
@@ -115,11 +121,12 @@ function selectPresetOfMode(
   const presetAnswer = findLastPresetAnswer(config, mode) ?? defaultPresetId
   const newConfig = changeAnswer(config, presetQuestion, presetAnswer, environment)
 
-  // `changeAnswer` records that the user has chosen the preset, but the user has chosen only a mode. So if
-  // the wizard had chosen the old preset, the same goes for the new one.
-  const wasPresetChosenByWizard = config.start.isGiven
-  if (!wasPresetChosenByWizard) return newConfig
-  return applyPatch(newConfig, { start: { ...newConfig.start, isGiven: wasPresetChosenByWizard } })
+  // The stored flag `isGiven` marks a preset that the wizard has given to the user as a default.
+  const wasDefaultPreset = config.start.isGiven
+  if (!wasDefaultPreset) return newConfig
+  // `changeAnswer` has cleared the flag. But the user has chosen only a mode, so the new preset is a default
+  // too.
+  return applyPatch(newConfig, { start: { ...newConfig.start, isGiven: wasDefaultPreset } })
 }
 
 /** Selects a platform. A platform implies a host cluster, so this first switches to a host cluster. */
@@ -146,25 +153,29 @@ function selectPreset(config: Config, presetId: string, environment: ActionEnvir
     backingStoreId: readStoreId(generateStartingPointValues({ presetId, presetOptions: [] }, config)),
   }
   const oldState = buildFormState(config, environment)
-  // We learn the number of replicas only by applying the preset. Usually, this first attempt is the result.
-  const firstAttempt = buildFormState(applyPresetChange(config, presetChange, environment), environment)
-  const mustStopSpreading =
-    zoneSwitch.read(oldState) === 'on' &&
-    deriveTopology(firstAttempt.view.effectiveValues, config.chart).controlPlaneReplicas <= 1
-  if (!mustStopSpreading) return firstAttempt.config
+  const newState = buildFormState(applyPresetChange(config, presetChange, environment), environment)
+  if (!leavesZoneSwitchStuck(oldState, newState)) return newState.config
 
-  // Do it as the user would have to: turn the switch off while it is still enabled, and then apply the
-  // preset.
+  // The switch can be turned off only in the old state, where it is still enabled. So we discard the new
+  // state, turn the switch off, and apply the preset again.
   const configWithoutZoneSpread = applyEditsToConfig(oldState, zoneSwitch.applyAnswer(oldState, 'off'))
   return applyPresetChange(configWithoutZoneSpread, presetChange, environment)
+}
+
+type FormState = ReturnType<typeof buildFormState>
+
+/** Checks whether the zone switch was on, and the preset has left only one replica of the control plane. */
+function leavesZoneSwitchStuck(oldState: FormState, newState: FormState): boolean {
+  if (zoneSwitch.read(oldState) !== 'on') return false
+  const { controlPlaneReplicas } = deriveTopology(newState.view.effectiveValues, oldState.config.chart)
+  return controlPlaneReplicas <= 1
 }
 
 function applyPresetChange(config: Config, change: PresetChange, environment: ActionEnvironment): Config {
   // Node count, zones and installer (`tool`) do not carry over between a host cluster, Standalone and Docker.
   const clusterReset = change.keepsDeploymentMode ? {} : { nodes: null, zones: null, tool: undefined }
   const resetConfig = applyPatch(config, { cluster: clusterReset })
-  // We switch the backing store in a step of its own, because `changeAnswer` saves the settings of the old
-  // store. They come back if the user selects that store again.
+  // We switch the backing store in a step of its own, so that the settings of the old store are saved.
   const configWithStore = changeAnswer(resetConfig, backingStoreQuestion, change.backingStoreId, environment)
   return withPreset(configWithStore, change.presetId)
 }

@@ -13,8 +13,17 @@ import { emulateToYamlIfSet, emulateUnquotedValue, indentTwoSpaces } from './hel
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 
 // The chart's `templates/ingress.yaml` and `templates/tlsroute.yaml`, ported to TypeScript. Both make the
-// control plane's API reachable from outside the host cluster. The chart adds only those fields to the spec
-// that the user has not set. In both objects, their own annotations win over the global annotations.
+// control plane's API reachable from outside the host cluster.
+//
+// The spec of each object consists of the user's spec and the "chart fields", which the chart adds if the
+// user has not set them. An annotation in the object's settings wins over a global annotation with the same
+// key.
+//
+// The chart writes a value in one of three ways, and each way has a helper that gives the same result:
+// - `{{ value | quote }}` keeps a string a string: `toGoStringOrNull`.
+// - `{{ value }}` lets YAML decide the type, so "10" becomes a number: `printAndParseUnquoted`.
+//   `emulateUnquotedValue` is the same with a type cast.
+// - `{{ if value }}key: {{ toYaml value }}{{ end }}` copies a list or map if it is set: `emulateToYamlIfSet`.
 
 const ingressSection = 'controlPlane.ingress'
 const tlsRouteSection = 'controlPlane.tlsRoute'
@@ -35,6 +44,7 @@ export const ingressTemplate: Template = (context) => {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'Ingress',
       metadata: ingressMetadata,
+      // This is `renderTemplatedSpec` below, or `mergeSpecWithoutTemplating` for chart 0.21.
       spec: context.versionSpecific.buildIngressSpec(
         context,
         context.getValue(`${ingressSection}.spec`),

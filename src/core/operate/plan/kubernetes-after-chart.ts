@@ -1,0 +1,53 @@
+import { isTestedKubernetesVersion } from '../../chart/facts/support.ts'
+import {
+  isKubernetesPinChanged,
+  planKubernetesUpgrades,
+  planUpgradesOfUntestedKubernetes,
+} from '../../cluster/changes/kubernetes-upgrade-path.ts'
+import type { CorrectedValues } from './correction-steps.ts'
+import { type PlanInput, type PlannedUpgrade, renderWithOverrides } from './input.ts'
+import { planKubernetesMinorUpgrades } from './upgrades.ts'
+
+// A plan first upgrades the chart. This file plans the upgrades of Kubernetes that follow, one for each of
+// its minor versions. There are two reasons for such upgrades:
+// - The new values would skip a minor version of Kubernetes. The plan has therefore "held back" Kubernetes
+//   during the upgrade of the chart, and must catch up.
+// - The values pin a Kubernetes version with which the new chart was not tested.
+
+/** The situation after the upgrades of the chart. */
+interface ChartUpgradeResult {
+  /** The new values, after the edits that the plan asks for. */
+  readonly correctedValues: CorrectedValues
+  /** True if the corrected values change nothing, so that only Kubernetes is left to upgrade. */
+  readonly isOnlyKubernetesLeft: boolean
+  /** The file that the user edits for each upgrade of Kubernetes. */
+  readonly file: string
+}
+
+/** Lists the upgrades of Kubernetes. They are optional unless the user has asked for the newer Kubernetes. */
+export function planKubernetesAfterChart(
+  input: PlanInput,
+  { correctedValues, isOnlyKubernetesLeft, file }: ChartUpgradeResult,
+): readonly PlannedUpgrade[] {
+  const { runningRelease, newRelease } = input
+  const { release: correctedRelease, corrections } = correctedValues.lastUpgrade
+  const isHeldBack = corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
+  const changesChartMinor = runningRelease.catalog.minor !== newRelease.catalog.minor
+  let minorUpgrades: ReturnType<typeof planKubernetesUpgrades> = []
+  if (isHeldBack) {
+    minorUpgrades = planKubernetesUpgrades(correctedRelease, newRelease)
+  } else if (changesChartMinor) {
+    minorUpgrades = planUpgradesOfUntestedKubernetes(
+      correctedRelease,
+      (overrides) => renderWithOverrides(input, newRelease, overrides),
+      isTestedKubernetesVersion,
+    )
+  }
+  const upgrades = planKubernetesMinorUpgrades(input, correctedRelease, minorUpgrades, file)
+
+  // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
+  // changed its pinned version, or changed nothing else.
+  const didUserAskForUpgrades =
+    isHeldBack && (isOnlyKubernetesLeft || isKubernetesPinChanged(runningRelease, newRelease))
+  return didUserAskForUpgrades ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
+}
