@@ -20,8 +20,8 @@ import { downloadWithoutAsking } from './save.ts'
 import styles from './SaveDialog.module.css'
 
 // The dialog that may appear before a download. Its controls for secrets, and the checkbox for the share
-// link, are also used on the Install step. A `Delivery` is the generated files of one download, with the
-// secrets that were found in them.
+// link, are also used on the Install step. A `Delivery` is the result of generating one download: its files,
+// and the secrets that were found in them.
 
 /** A longer list would push the options out of view. */
 const maxListedItems = 4
@@ -36,9 +36,9 @@ interface SaveDialogProps {
  * from the files. It also asks how to handle secrets.
  */
 export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): React.JSX.Element {
-  const delivery = useGeneratedFiles(deliveryKind)
+  const generatedFiles = useGeneratedFiles(deliveryKind)
   const readiness = useReadiness()
-  const errorConsequence = describeErrorConsequence(readiness, delivery.request.config)
+  const errorConsequence = describeErrorConsequence(readiness, generatedFiles.request.config)
   const invalidInputs = useReportedInvalidInputs()
   // This state is never set again, so it keeps the value from the moment at which the dialog opened.
   const [hadInvalidInputs] = useState(invalidInputs.length > 0)
@@ -53,7 +53,7 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
   const isDiscouraged = errorConsequence !== null || invalidInputs.length > 0
   // Several files are saved as a zip, and the dialog lists them. For the kind `everything`, that list would
   // be incomplete, because the zip also gets runbooks.
-  const shouldAnnounceZip = delivery.files.length > 1 && deliveryKind !== 'everything'
+  const shouldAnnounceZip = generatedFiles.files.length > 1 && deliveryKind !== 'everything'
   const saveLabel = shouldAnnounceZip ? messages.saveAsZip() : messages.save()
   const saveAndClose = (): void => {
     void downloadWithoutAsking(deliveryKind)
@@ -85,9 +85,9 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
         )}
         <InvalidInputWarnings inputs={invalidInputs} onLeave={onClose} />
         {wereInputsCorrected && <p>{messages.inputsCorrected()}</p>}
-        <SecretHandlingOptions generatedFiles={delivery} />
+        <SecretHandlingOptions generatedFiles={generatedFiles} />
         {shouldAnnounceZip && (
-          <p className={styles['hint']}>{messages.zipContents(formatFileList(delivery))}</p>
+          <p className={styles['hint']}>{messages.zipContents(formatFileList(generatedFiles))}</p>
         )}
       </div>
     </Dialog>
@@ -96,12 +96,13 @@ export default function SaveDialog({ deliveryKind, onClose }: SaveDialogProps): 
 
 /** Says what the errors in the values mean for the user. Returns null if there are none. */
 function describeErrorConsequence(readiness: Readiness, config: Config): string | null {
-  const isRejectedByHelm = readiness.state === 'refused'
-  if (isRejectedByHelm) return messages.helmWillReject()
-  const hasRuleError = readiness.state === 'broken'
-  if (!hasRuleError) return null
-  const runningRelease = config.cluster.previous
-  return runningRelease ? messages.followStepsFirst() : messages.wouldNotWork()
+  // The state is `refused` if Helm rejects the values. It is `broken` if Helm accepts them, but our checks
+  // find an error.
+  if (readiness.state === 'refused') return messages.helmWillReject()
+  if (readiness.state !== 'broken') return null
+  // For a change of a running virtual cluster, the page shows a plan with steps, such as taking a backup.
+  const changesRunningCluster = Boolean(config.cluster.previous)
+  return changesRunningCluster ? messages.followStepsFirst() : messages.wouldNotWork()
 }
 
 /** Returns a text such as `a.yaml, b.yaml, c.yaml, d.yaml and 2 more`. */
@@ -122,17 +123,16 @@ interface SecretHandlingOptionsProps {
 
 /** Lists the secrets in the files, and asks how to handle them. */
 export function SecretHandlingOptions({
-  generatedFiles: delivery,
+  generatedFiles,
   isBrief = false,
 }: SecretHandlingOptionsProps): React.JSX.Element | null {
-  const { foundSecrets, offeredSecretHandlings, secretHandling: selectedHandling } = delivery
+  const { foundSecrets, offeredSecretHandlings, secretHandling: selectedHandling } = generatedFiles
   const radioGroupId = useId()
   const config = useWizard((state) => state.config)
   const hasHandlingsToOffer = offeredSecretHandlings.length > 0
   if (!hasHandlingsToOffer) {
-    // Values that the user marked as "not a secret" are still listed.
-    const notSecretMarks = foundSecrets.redactedConfig.notSecret
-    return notSecretMarks ? <SecretLocations {...foundSecrets} /> : null
+    // Values that the user marked as "not a secret" are still listed, so that the user can take a mark back.
+    return getNotSecretMarks(foundSecrets) ? <SecretLocations {...foundSecrets} /> : null
   }
   return (
     <fieldset className={styles['group']}>
@@ -151,7 +151,7 @@ export function SecretHandlingOptions({
                 name={radioGroupId}
                 value={handling}
                 checked={handling === selectedHandling}
-                onChange={() => confirmSecretHandling(delivery, handling)}
+                onChange={() => confirmSecretHandling(generatedFiles, handling)}
                 aria-describedby={isBrief ? undefined : descriptionId}
               />
               <label htmlFor={inputId}>{messages.secretHandlingTitles[handling]()}</label>
@@ -169,6 +169,14 @@ export function SecretHandlingOptions({
   )
 }
 
+/**
+ * Returns the user's marks "not a secret", if there are any. The config stores these marks, and
+ * `redactedConfig` is a copy of the config in which only the secrets are replaced.
+ */
+function getNotSecretMarks({ redactedConfig }: FoundSecrets): Config['notSecret'] {
+  return redactedConfig.notSecret
+}
+
 function countSecrets(foundSecrets: FoundSecrets, config: Config): number {
   // All secrets in comments or in unparsable text together count as one.
   let count = foundSecrets.isInText ? 1 : 0
@@ -184,13 +192,10 @@ function countSecrets(foundSecrets: FoundSecrets, config: Config): number {
  * Lists where the secrets are: in values, in values marked as "not a secret", and in comments or unparsable
  * text.
  */
-function SecretLocations({
-  inValues: secretValues,
-  isInText,
-  redactedConfig,
-}: FoundSecrets): React.JSX.Element {
+function SecretLocations(foundSecrets: FoundSecrets): React.JSX.Element {
+  const { inValues: secretValues, isInText } = foundSecrets
   const unlistedCount = secretValues.length - maxListedItems
-  const notSecretMarks = redactedConfig.notSecret ?? []
+  const notSecretMarks = getNotSecretMarks(foundSecrets) ?? []
   const marksNotListedAsSecret = notSecretMarks.filter(
     ({ path }) => !secretValues.some((secret) => isSameJson(secret.path, path)),
   )
@@ -215,9 +220,9 @@ function SecretLocations({
 /** Selects whether each exported file starts with the share link. */
 export function EmbedShareLinkCheckbox(): React.JSX.Element {
   const { shouldEmbedShareLink } = useExportOptions()
-  const selectedInstallerDelivery = useGeneratedFiles('installer-files')
+  const generatedFiles = useGeneratedFiles('installer-files')
   // A link that is wanted is missing only if it would be too long.
-  const isLinkTooLong = shouldEmbedShareLink && selectedInstallerDelivery.request.shareLink === null
+  const isLinkTooLong = shouldEmbedShareLink && generatedFiles.request.shareLink === null
   return (
     <label className={styles['line']}>
       <input

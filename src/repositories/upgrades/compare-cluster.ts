@@ -7,11 +7,17 @@ import type { ClusterSnapshot } from './repository-snapshot.ts'
 
 // Compares one virtual cluster before and after a change of its repository. A "gap" is a part of the
 // repository that we cannot evaluate, and that may hide a virtual cluster or some of its values.
-//
-// A snapshot of a cluster is in one of three states:
-// - It has an installer, such as a HelmRelease.
-// - It lacks an installer. For example, its values file exists, but its HelmRelease is commented out.
-// - It is not fully evaluated, because a gap may contain its installer.
+
+/**
+ * Tells whether the repository has an installer, such as a HelmRelease, for a virtual cluster:
+ * - `found`: it has one.
+ * - `missing`: it has none. For example, the values file exists, but the HelmRelease is commented out.
+ * - `unknown`: a gap may contain the installer. The snapshot is then not fully evaluated.
+ */
+function getInstallerState({ isInstallerFound }: ClusterSnapshot): 'found' | 'missing' | 'unknown' {
+  if (isInstallerFound === null) return 'unknown'
+  return isInstallerFound ? 'found' : 'missing'
+}
 
 /** The reason why the effect of a change on a virtual cluster is unknown. */
 export type UnknownReason =
@@ -58,7 +64,8 @@ export interface GapUncertainty {
 /**
  * Compares a virtual cluster with its successor, which is null if there is none. Returns no change if the
  * cluster stays as it is, and a removal and an addition if it is replaced.
- * @param predictOwnerLoss predicts what happens to the cluster if a Flux Kustomization no longer applies it
+ * @param predictOwnerLoss predicts what happens to the cluster if it loses an "owner": an object that applies
+ *   the cluster's installer, such as a Flux Kustomization
  */
 export function compareClusterSnapshots(
   before: ClusterSnapshot,
@@ -66,17 +73,18 @@ export function compareClusterSnapshots(
   uncertainty: GapUncertainty,
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): readonly ClusterChange[] {
-  const isRemoved = !after || (hasInstaller(before) && lacksInstaller(after))
-  if (isRemoved) return [reportRemovedCluster(before, uncertainty)]
-  const isAdded = lacksInstaller(before) && hasInstaller(after)
-  if (isAdded) return [reportAddedCluster(after, uncertainty)]
+  if (!after) return [reportRemovedCluster(before, uncertainty)]
+  const oldState = getInstallerState(before)
+  const newState = getInstallerState(after)
+  if (oldState === 'found' && newState === 'missing') return [reportRemovedCluster(before, uncertainty)]
+  if (oldState === 'missing' && newState === 'found') return [reportAddedCluster(after, uncertainty)]
 
-  // A snapshot that is not fully evaluated may lack values that a gap sets. Comparing its values would show
-  // changes that nobody made. Only the fully evaluated snapshot is therefore reported, as if a gap hid the
-  // other one.
-  if (isFullyEvaluated(before) && !isFullyEvaluated(after))
+  // If only one snapshot is fully evaluated, comparing the two would show changes that nobody made. So we
+  // ignore the incomplete snapshot, and say that a gap may hide the cluster there. The user then sees a
+  // change with an unknown effect, and not a real removal or addition.
+  if (oldState !== 'unknown' && newState === 'unknown')
     return [reportRemovedCluster(before, { mayBeHiddenAfter: true })]
-  if (!isFullyEvaluated(before) && isFullyEvaluated(after))
+  if (oldState === 'unknown' && newState !== 'unknown')
     return [reportAddedCluster(after, { mayBeHiddenBefore: true })]
 
   // With another name, namespace or host cluster, the tool installs a different release.
@@ -84,9 +92,9 @@ export function compareClusterSnapshots(
   if (identityChanges.length > 0) {
     const removal = reportRemovedCluster(before, { mayBeHiddenAfter: false })
     const addition = reportAddedCluster(after, { mayBeHiddenBefore: false })
-    // At this point, either both snapshots are fully evaluated or neither is. If neither is, the differences
-    // may come from gaps, and are not listed.
-    const certainIdentityChanges = isFullyEvaluated(before) ? identityChanges : []
+    // If the snapshots are not fully evaluated, the differences may come from gaps, and are not listed.
+    const areBothIncomplete = oldState === 'unknown' && newState === 'unknown'
+    const certainIdentityChanges = areBothIncomplete ? [] : identityChanges
     return [{ ...removal, identityChanges: certainIdentityChanges }, addition]
   }
 
@@ -100,7 +108,7 @@ export function reportAddedCluster(
   { mayBeHiddenBefore }: Pick<GapUncertainty, 'mayBeHiddenBefore'>,
 ): ClusterChange {
   const addition: ClusterChange = { ...createEmptyChange(cluster), after: cluster }
-  if (!isFullyEvaluated(cluster)) return { ...addition, unknownReasons: ['new-state'] }
+  if (getInstallerState(cluster) === 'unknown') return { ...addition, unknownReasons: ['new-state'] }
   return { ...addition, unknownReasons: mayBeHiddenBefore ? ['old-state'] : [] }
 }
 
@@ -110,7 +118,7 @@ function reportRemovedCluster(
   { mayBeHiddenAfter }: Pick<GapUncertainty, 'mayBeHiddenAfter'>,
 ): ClusterChange {
   const removal: ClusterChange = { ...createEmptyChange(cluster), before: cluster }
-  if (!isFullyEvaluated(cluster)) return { ...removal, unknownReasons: ['old-state'] }
+  if (getInstallerState(cluster) === 'unknown') return { ...removal, unknownReasons: ['old-state'] }
   return { ...removal, unknownReasons: mayBeHiddenAfter ? ['new-state'] : [] }
 }
 
@@ -150,7 +158,7 @@ function reportUpdate(
     hasSameSettings && unknownReasons.length === 0 && !losesNamespace && installerReport.changes.length === 0
   if (isUnchanged) return null
 
-  if (!isFullyEvaluated(after)) unknownReasons.push('new-state')
+  if (getInstallerState(after) === 'unknown') unknownReasons.push('new-state')
   return {
     latestSnapshot: after,
     before,
@@ -180,15 +188,15 @@ function listChangedEncryptedNames(before: ClusterSnapshot, after: ClusterSnapsh
 function haveSameUnevaluatedInputs(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
   // A change of an evaluated file already shows in the values, so such files are left out here.
   const evaluatedFilePaths = new Set([...before.evaluatedFilePaths, ...after.evaluatedFilePaths])
-  // The `fingerprint` is the text of a script or module that was not evaluated, and is empty if there is
-  // none. The `mentionedFiles` are the paths and texts of the files to which that text may refer.
+  // Each input has the source text of a script or module, which is empty if everything was evaluated. It also
+  // has the paths and texts of the files to which that source text may refer.
   const listUnevaluatedTexts = ({ unevaluatedInputs }: ClusterSnapshot) =>
     unevaluatedInputs
-      .filter(({ fingerprint }) => fingerprint !== '')
-      .map(({ fingerprint, mentionedFiles }) => ({
-        fingerprint,
+      .map(({ fingerprint: sourceText, mentionedFiles }) => ({
+        sourceText,
         unevaluatedFiles: mentionedFiles.filter(([filePath]) => !evaluatedFilePaths.has(filePath)),
       }))
+      .filter(({ sourceText }) => sourceText !== '')
   return isSameJson(listUnevaluatedTexts(before), listUnevaluatedTexts(after))
 }
 
@@ -196,27 +204,12 @@ function haveSameUnevaluatedInputs(before: ClusterSnapshot, after: ClusterSnapsh
  * Checks whether the cluster's Namespace is removed from Git, and Flux or Argo CD will therefore delete it.
  */
 function isNamespacePruned(before: ClusterSnapshot, after: ClusterSnapshot): boolean {
-  const wasPrunable = before.isNamespacePrunable === true
-  return !lacksInstaller(before) && wasPrunable && !isNamespaceInGit(after)
-}
-
-/** `isNamespacePrunable` is undefined if Git does not have the Namespace. */
-function isNamespaceInGit({ isNamespacePrunable }: ClusterSnapshot): boolean {
-  return isNamespacePrunable !== undefined
+  if (getInstallerState(before) === 'missing') return false
+  // `isNamespacePrunable` is undefined if Git does not have the Namespace.
+  const isRemovedFromGit = after.isNamespacePrunable === undefined
+  return before.isNamespacePrunable === true && isRemovedFromGit
 }
 
 function areSetsEqual(first: ReadonlySet<string>, second: ReadonlySet<string>): boolean {
   return first.size === second.size && [...first].every((name) => second.has(name))
-}
-
-function hasInstaller({ isInstallerFound }: ClusterSnapshot): boolean {
-  return isInstallerFound === true
-}
-
-function lacksInstaller({ isInstallerFound }: ClusterSnapshot): boolean {
-  return isInstallerFound === false
-}
-
-function isFullyEvaluated({ isInstallerFound }: ClusterSnapshot): boolean {
-  return isInstallerFound !== null
 }

@@ -30,10 +30,8 @@ type ReplayChange = (replayState: FormState) => Config
 
 /** One question or field to replay: its row in the summary, and the changes that reproduce its value. */
 interface ReplayItem {
-  /** Null for a field that never gets a row of its own. */
+  /** Null if the input is replayed without getting a row. */
   readonly row: SummaryRow | null
-  /** Whether the step row shows the same value as `row`. */
-  readonly repeatsStepRow: boolean
   readonly changes: readonly ReplayChange[]
 }
 
@@ -51,11 +49,11 @@ export function replayAnswers(
   let replayState = buildFormState(resetToStartingPoint(userState.config), environment)
   const rows: SummaryRow[] = []
   const items = [...listAnswerItems(userState, environment), ...listLensFieldItems(userState)]
-  for (const { row, repeatsStepRow, changes } of items) {
+  for (const { row, changes } of items) {
     const nextState = applyChanges(replayState, changes, environment)
     const hasChangedNothing = nextState === replayState
     // An implied row says nothing new. The summary does not list it, but keeps it to compare two configs.
-    if (row) rows.push({ ...row, isImplied: hasChangedNothing || repeatsStepRow })
+    if (row) rows.push({ ...row, isImplied: hasChangedNothing || row.isImplied === true })
     replayState = nextState
   }
   return { result: replayState, rows }
@@ -63,9 +61,9 @@ export function replayAnswers(
 
 function resetToStartingPoint(config: Config): Config {
   const { text, values } = generateStartingPointFile(config.start, config)
-  // `start.text` is the values file as the starting point wrote it, and `text` is the current file.
-  const start = { ...config.start, text }
-  return { ...config, overrides: values, text, start }
+  // The config has the current values file, and also remembers in `start` the file that the starting point
+  // wrote. After a reset, the two files are the same.
+  return { ...config, overrides: values, text, start: { ...config.start, text } }
 }
 
 /** Applies the changes in order. Returns `initialState` itself if they change nothing. */
@@ -89,7 +87,6 @@ function listAnswerItems(userState: FormState, environment: ActionEnvironment): 
   )
   return askedQuestions.map((question) => ({
     row: buildAnswerRow(question, userState),
-    repeatsStepRow: question.summary?.isShownInStepRow === true,
     changes: listAnswerChanges(question, userState, environment),
   }))
 }
@@ -103,6 +100,8 @@ function buildAnswerRow(question: Question, userState: FormState): SummaryRow {
     title: withComponentPrefix(translate(title), onlyPath?.split('.') ?? []),
     valueText: summaryOptions?.formatAnswer?.(userState) ?? describe(userState),
     summaryOptions,
+    // The row says nothing new if the step row shows the answer anyway.
+    isImplied: summaryOptions?.isShownInStepRow === true,
   }
 }
 
@@ -138,17 +137,30 @@ function buildTextChange(textInput: QuestionTextInput, userState: FormState): Re
   }
 }
 
-/** All fields of the form. Each field gets the `summaryOptions` of the question to which it belongs. */
-const formFields = allFieldSets.flatMap(({ step: stepId, entries, conditions }) => {
+type FieldSet = (typeof allFieldSets)[number]
+
+/**
+ * Returns the question that a field belongs to, if there is one. That is the question in the same field set,
+ * or else the question of the same step that writes the field's setting.
+ */
+function findQuestionOfField(fieldPath: string, fieldSet: FieldSet) {
+  const questionInSameSet = fieldSet.entries.find((entry) => 'questionId' in entry)
+  return (
+    questionInSameSet ??
+    questions.find(({ step, paths }) => step === fieldSet.step && paths.includes(fieldPath))
+  )
+}
+
+/** All fields of the form. */
+const formFields = allFieldSets.flatMap((fieldSet) => {
   // An entry of a field set is either a field, which has a path, or a question.
-  const fields = entries.filter((entry) => 'path' in entry)
-  const adjacentQuestion = entries.find((entry) => 'questionId' in entry)
-  return fields.map((field) => {
-    // A field belongs to the question beside it, or else to the question that writes its setting.
-    const question =
-      adjacentQuestion ?? questions.find(({ step, paths }) => step === stepId && paths.includes(field.path))
-    return { stepId, field, summaryOptions: question?.summary, conditions: [...conditions, field.when] }
-  })
+  const fields = fieldSet.entries.filter((entry) => 'path' in entry)
+  return fields.map((field) => ({
+    field,
+    stepId: fieldSet.step,
+    question: findQuestionOfField(field.path, fieldSet),
+    conditions: [...fieldSet.conditions, field.when],
+  }))
 })
 
 function listLensFieldItems(userState: FormState): readonly ReplayItem[] {
@@ -159,7 +171,7 @@ function listLensFieldItems(userState: FormState): readonly ReplayItem[] {
 
 /** Returns null if the field has no lens, has no value, or is hidden. */
 function buildLensFieldItem(
-  { stepId, field, summaryOptions, conditions }: (typeof formFields)[number],
+  { stepId, field, question, conditions }: (typeof formFields)[number],
   userState: FormState,
 ): ReplayItem | null {
   const { lens, path, title } = field
@@ -174,6 +186,12 @@ function buildLensFieldItem(
     if (isSameJson(replayedValue, fieldValue)) return replayState.config
     return applyEditsToConfig(replayState, buildLensOverrideEdits(field, replayState, fieldValue))
   }
+  const changes = [repeatFieldValue]
+
+  // Only questions say how the summary shows them, so a field follows its question. For example, the answer
+  // about backups includes the schedule, so that question hides the field for the schedule.
+  const summaryOptions = question?.summary
+  if (summaryOptions?.hiddenLensNames?.includes(lens.partName)) return { row: null, changes }
   const row = {
     id: getEntryElementId(field),
     stepId,
@@ -182,9 +200,7 @@ function buildLensFieldItem(
     isCode: true,
     summaryOptions,
   }
-  // The question lists the fields whose value is already a part of its answer or of the step row.
-  const isShownInAnotherRow = summaryOptions?.hiddenLensNames?.includes(lens.partName)
-  return { row: isShownInAnotherRow ? null : row, repeatsStepRow: false, changes: [repeatFieldValue] }
+  return { row, changes }
 }
 
 /** A missing condition counts as met. */

@@ -1,7 +1,7 @@
 import type { JsonObject, Path } from '../../text/json.ts'
-import { PathSet } from '../../text/values/path-set.ts'
-import { read, unsetAtPath } from '../../text/values/tree.ts'
+import { read } from '../../text/values/tree.ts'
 import type { RunTrial, TrialDifference } from './compare.ts'
+import { isAlteration, resetSettings, ResetTrials } from './reset-trials.ts'
 
 // Finds the fields of the manifests that have several causes. For example, if two settings each add the same
 // RBAC rule, resetting only one of them to the chart default changes nothing.
@@ -30,12 +30,11 @@ export interface JointCause {
  */
 export const maxJointTrials = 150
 
-/** A computation that yields null after each render, so that the page can respond in between. */
-type Pausable<Result> = Generator<null, Result>
+/** Yielded after each render. The caller can then let the page respond before it asks for more. */
+type Pause = null
 
 /**
- * Finds the causes of each field that changes or disappears when all of the user's settings are reset. It
- * also yields null after each render, so that the page can respond in between.
+ * Yields the causes of each field that changes or disappears when all of the user's settings are reset.
  * @param isExplained tells whether a single setting is already known to alter a field
  */
 export function* findJointCauses(
@@ -43,24 +42,16 @@ export function* findJointCauses(
   overrides: JsonObject,
   userSettings: readonly Path[],
   isExplained: (fieldPath: Path) => boolean,
-): Generator<JointCause | null> {
+): Generator<JointCause | Pause> {
   if (userSettings.length === 0) return
   const allDifferences = runTrial(resetSettings(overrides, userSettings)) ?? []
   const alterations = allDifferences.filter(isAlteration)
-  const trials = new CachedTrials(runTrial, overrides)
+  const trials = new ResetTrials(runTrial, overrides, maxJointTrials)
   for (const difference of [...alterations, ...alterations.flatMap(splitIntoRbacRules)]) {
     if (isExplained(difference.path)) continue
     const settings = yield* findMinimalGroup(trials, difference.path, userSettings)
     yield { difference, settings: settings ?? [] }
   }
-}
-
-function resetSettings(overrides: JsonObject, settings: readonly Path[]): JsonObject {
-  return settings.reduce((values, setting) => unsetAtPath(values, setting), overrides)
-}
-
-function isAlteration({ kind }: TrialDifference): boolean {
-  return kind === 'changed' || kind === 'gone'
 }
 
 /**
@@ -77,100 +68,35 @@ function splitIntoRbacRules(difference: TrialDifference): readonly TrialDifferen
   }))
 }
 
-/** What a trial did to a field. */
-type Outcome = 'altered' | 'same' | 'unknown' | 'no-trials-left'
-
 /**
- * Runs trials. Each group is rendered only once, because the searches for different fields try the same
- * groups.
- */
-class CachedTrials {
-  private readonly runTrial: RunTrial
-  private readonly overrides: JsonObject
-  private readonly resultByGroup = new Map<string, TrialResult>()
-
-  constructor(runTrial: RunTrial, overrides: JsonObject) {
-    this.runTrial = runTrial
-    this.overrides = overrides
-  }
-
-  /** Tells what resetting a group of settings does to a field. */
-  *tryReset(group: readonly Path[], fieldPath: Path): Pausable<Outcome> {
-    if (group.length === 0) return 'same'
-    const groupKey = JSON.stringify(group)
-    const cachedResult = this.resultByGroup.get(groupKey)
-    if (cachedResult) return findOutcome(cachedResult, fieldPath)
-    if (this.resultByGroup.size >= maxJointTrials) return 'no-trials-left'
-
-    const differences = this.runTrial(resetSettings(this.overrides, group))
-    const result = differences === null ? 'rejected-by-chart' : indexDifferences(differences)
-    this.resultByGroup.set(groupKey, result)
-    yield null
-    return findOutcome(result, fieldPath)
-  }
-}
-
-type TrialResult = DifferenceIndex | 'rejected-by-chart'
-
-/** The differences of one trial, prepared for looking up many fields. */
-interface DifferenceIndex {
-  readonly alteredFields: PathSet
-  /** List items that have an equal twin. The trial has removed one of the twins, but we cannot tell which. */
-  readonly ambiguousItems: PathSet
-  /** List items that contain a difference. Each path is stored as JSON text. */
-  readonly itemsWithDifference: ReadonlySet<string>
-}
-
-function indexDifferences(differences: readonly TrialDifference[]): DifferenceIndex {
-  const ambiguousDifferences = differences.filter(({ kind }) => kind === 'ambiguous')
-  const itemPaths = differences.flatMap(({ path }) => listEnclosingItemPaths(path))
-  return {
-    alteredFields: new PathSet(differences.filter(isAlteration).map(({ path }) => path)),
-    ambiguousItems: new PathSet(ambiguousDifferences.map(({ path }) => path)),
-    itemsWithDifference: new Set(itemPaths.map((path) => JSON.stringify(path))),
-  }
-}
-
-const listIndexPattern = /^\d+$/
-
-/** Lists the list items along a path: `3.rules.0.verbs.1` gives `3.rules.0` and `3.rules.0.verbs.1`. */
-function listEnclosingItemPaths(fieldPath: Path): readonly Path[] {
-  const itemPaths: Path[] = []
-  for (const [depth, key] of fieldPath.entries()) {
-    const isManifestIndex = depth === 0
-    if (!isManifestIndex && listIndexPattern.test(key)) itemPaths.push(fieldPath.slice(0, depth + 1))
-  }
-  return itemPaths
-}
-
-function findOutcome(result: TrialResult, fieldPath: Path): Outcome {
-  if (result === 'rejected-by-chart') return 'unknown'
-  if (result.alteredFields.hasPathOrAncestor(fieldPath)) return 'altered'
-  if (result.ambiguousItems.hasPathOrAncestor(fieldPath)) return 'unknown'
-  // If the verbs of `rules.0` differ, that rule may have changed. But it may also be gone, with the next rule
-  // in its place. So the outcome for `rules.0` as a whole is unknown.
-  return result.itemsWithDifference.has(JSON.stringify(fieldPath)) ? 'unknown' : 'same'
-}
-
-/**
- * Shrinks a group of settings whose reset alters a field. It tries to drop each half of the group, then each
- * quarter, and so on. Returns null unless each remaining setting is proven to be needed.
+ * Shrinks a group of settings whose reset alters a field. Returns null unless each remaining setting is
+ * proven to be needed.
  */
 function* findMinimalGroup(
-  trials: CachedTrials,
+  trials: ResetTrials,
   fieldPath: Path,
   userSettings: readonly Path[],
-): Pausable<readonly Path[] | null> {
+): Generator<Pause, readonly Path[] | null> {
   let group = userSettings
-  let chunkSize = group.length
-  // Dropping one setting can make another one needless, even if an earlier round had to keep it. So the
-  // rounds go on until one of them has tried each single setting and dropped none.
-  while (true) {
-    chunkSize = Math.ceil(Math.min(chunkSize, group.length) / 2)
+
+  // First drop large chunks, which takes few trials: halves of the group, then quarters, and so on.
+  let chunkSize = Math.ceil(group.length / 2)
+  while (chunkSize > 1) {
     const round = yield* dropNeedlessChunks(trials, fieldPath, group, chunkSize)
     if (!round) return null
-    const isMinimal = chunkSize === 1 && round.keptSettings.length === group.length
-    if (isMinimal) return round.hasUnknownOutcome ? null : group
+    group = round.keptSettings
+    // The group may have become smaller than a chunk.
+    chunkSize = Math.min(chunkSize, group.length)
+    chunkSize = Math.ceil(chunkSize / 2)
+  }
+
+  // Then drop single settings. Dropping one setting can make another one needless, so repeat this until a
+  // round drops nothing.
+  for (;;) {
+    const round = yield* dropNeedlessChunks(trials, fieldPath, group, 1)
+    if (!round) return null
+    const hasDroppedNothing = round.keptSettings.length === group.length
+    if (hasDroppedNothing) return round.hasUnknownOutcome ? null : group
     group = round.keptSettings
   }
 }
@@ -180,11 +106,11 @@ function* findMinimalGroup(
  * group still alters the field, the chunk is needless and is dropped. Returns null if no trials are left.
  */
 function* dropNeedlessChunks(
-  trials: CachedTrials,
+  trials: ResetTrials,
   fieldPath: Path,
   group: readonly Path[],
   chunkSize: number,
-): Pausable<{ keptSettings: readonly Path[]; hasUnknownOutcome: boolean } | null> {
+): Generator<Pause, { keptSettings: readonly Path[]; hasUnknownOutcome: boolean } | null> {
   const keptSettings: Path[] = []
   let hasUnknownOutcome = false
   for (let start = 0; start < group.length; start += chunkSize) {

@@ -7,23 +7,32 @@ import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
 import { isSameJson, getAtPath, isPathPrefix } from '../../text/values/tree.ts'
-import { findUnmatchedValues, pickEditedBranches, type UnmatchedValue } from './edited-values.ts'
+import { findUnmatchedValues, pickEditedBranches } from './edited-values.ts'
 import type { RuleContext, Fix, Finding } from './rule.ts'
 
 // Checks that a fix which a rule offers as `safe` really is. A safe fix is applied with one click or by
 // `lint --fix`, so it must not lose input, write an assumed name or tighten a limit.
 
-/**
- * What a fix does to the overrides. Each entry of the two lists is a value with its path. A replaced value
- * appears in both lists.
- */
+/** A value that the overrides have only before the fix. */
+interface Removal {
+  readonly path: Path
+  readonly value: Json
+  /** What the fix writes at the same path instead, if anything. */
+  readonly newValue: Json | undefined
+}
+
+/** A value that the overrides have only after the fix. */
+interface Addition {
+  readonly path: Path
+  readonly value: Json
+}
+
+/** What a fix does to the overrides. For example, changing 1 to 2 is a removal of 1 and an addition of 2. */
 interface FixDiff {
   /** The branches of the overrides that the fix edits, before the fix. */
   readonly oldOverrides: JsonObject
-  /** The values that exist only before the fix. `otherValue` is what the path has after the fix. */
-  readonly removals: readonly UnmatchedValue[]
-  /** The values that exist only after the fix. */
-  readonly additions: readonly UnmatchedValue[]
+  readonly removals: readonly Removal[]
+  readonly additions: readonly Addition[]
 }
 
 /** Changes the kind of a fix from `safe` to `confirm` unless it is safe to apply. */
@@ -51,21 +60,21 @@ function isSafeToApply({ patch }: Fix, finding: Finding, context: RuleContext): 
 }
 
 function computeFixDiff(edits: readonly Edit[], context: RuleContext): FixDiff {
+  // `overridesAsWritten` also has the values that only repeat a chart default. They are the user's input too.
   const oldOverrides = pickEditedBranches(context.overridesAsWritten ?? context.overrides, edits)
   const newOverrides = edits.reduce(applyEditToValues, oldOverrides)
   return {
     oldOverrides,
-    removals: findUnmatchedValues(oldOverrides, newOverrides),
+    removals: findUnmatchedValues(oldOverrides, newOverrides).map(({ path, value, otherValue }) => ({
+      path,
+      value,
+      newValue: otherValue,
+    })),
     additions: findUnmatchedValues(newOverrides, oldOverrides),
   }
 }
 
-function isHarmlessRemoval(
-  removal: UnmatchedValue,
-  diff: FixDiff,
-  finding: Finding,
-  context: RuleContext,
-): boolean {
+function isHarmlessRemoval(removal: Removal, diff: FixDiff, finding: Finding, context: RuleContext): boolean {
   // The real value behind a placeholder is filled in elsewhere, so we cannot tell what would be lost.
   if (hasExternalPlaceholder(removal.value)) return false
   return (
@@ -78,7 +87,7 @@ function isHarmlessRemoval(
 }
 
 /** Examples: `1 Gi` becomes `1Gi`, `v0.36.1` becomes `0.36.1`, or 30 becomes `"30"`. */
-function changesOnlySpelling({ value, otherValue: newValue }: UnmatchedValue): boolean {
+function changesOnlySpelling({ value, newValue }: Removal): boolean {
   return newValue !== undefined && differOnlyInSpelling(value, newValue)
 }
 
@@ -99,10 +108,7 @@ function normaliseSpelling(value: string | number | boolean): string {
 }
 
 /** Checks whether the fix quotes a value as it is spelt in the file: `1.10` becomes `"1.10"`. */
-function addsOnlyQuotes(
-  { path, value, otherValue: newValue }: UnmatchedValue,
-  context: RuleContext,
-): boolean {
+function addsOnlyQuotes({ path, value, newValue }: Removal, context: RuleContext): boolean {
   return typeof newValue === 'string' && context.findScalarSpelling?.(path, value) === newValue
 }
 
@@ -111,14 +117,14 @@ function addsOnlyQuotes(
  * Equal values are counted, so that one added `true` cannot account for two removed ones.
  */
 function isMovedFromObsoleteKey(
-  removal: UnmatchedValue,
+  removal: Removal,
   { removals, additions }: FixDiff,
   { catalog }: RuleContext,
 ): boolean {
   const isCurrentKey =
     supportsSetting(catalog, removal.path) && !findChartSetting(catalog, removal.path)?.isDeprecated
   if (isCurrentKey) return false
-  const hasSameValue = ({ value }: UnmatchedValue): boolean =>
+  const hasSameValue = ({ value }: Removal | Addition): boolean =>
     isSameJson(value, removal.value) || differOnlyInSpelling(value, removal.value)
   const additionCount = additions.filter(hasSameValue).length
   return additionCount > 0 && additionCount >= removals.filter(hasSameValue).length
@@ -135,7 +141,7 @@ const deliberateKeyPattern =
  * The result is false for a boolean or another deliberate choice. For example, if 3 replicas conflict with
  * SQLite, only the user knows whether to give up the replicas or SQLite.
  */
-function isCauseOfError({ path, value }: UnmatchedValue, finding: Finding): boolean {
+function isCauseOfError({ path, value }: Removal, finding: Finding): boolean {
   if (finding.severity !== 'error') return false
   const isDeliberateChoice = typeof value === 'boolean' || path.some((key) => deliberateKeyPattern.test(key))
   return !isDeliberateChoice && finding.paths.some((errorPath) => isPathPrefix(errorPath, path))
@@ -143,16 +149,17 @@ function isCauseOfError({ path, value }: UnmatchedValue, finding: Finding): bool
 
 /** Checks whether the value belongs to a setting that the chart no longer has, and that had no effect. */
 function isObsoleteWithoutEffect(
-  { path }: UnmatchedValue,
+  { path }: Removal,
   { oldOverrides }: FixDiff,
   { catalog }: RuleContext,
 ): boolean {
   if (supportsSetting(catalog, path)) return false
-  return migrateValues(oldOverrides, catalog).moves.some((move) => {
-    // The migration gives a setting no new path only if the setting was switched off or had no effect.
-    const hadNoEffect = move.newPaths.length === 0
-    return hadNoEffect && move.edits.some((edit) => isPathPrefix(edit.path, path))
-  })
+  // A migration to the current chart has one "move" for each obsolete setting. The move's `edits` remove the
+  // old setting, and its `newPaths` name the settings that take over. Nothing takes over from a setting that
+  // was switched off or had no effect.
+  const { moves } = migrateValues(oldOverrides, catalog)
+  const movesWithoutSuccessor = moves.filter(({ newPaths }) => newPaths.length === 0)
+  return movesWithoutSuccessor.some(({ edits }) => edits.some((edit) => isPathPrefix(edit.path, path)))
 }
 
 /**
@@ -168,9 +175,9 @@ function scalesOrDisables(edit: Edit, { values }: RuleContext): boolean {
 }
 
 /** Checks whether a fix newly writes the release name into the values, although that name is only assumed. */
-function writesAssumedName(addition: UnmatchedValue, { removals }: FixDiff, context: RuleContext): boolean {
+function writesAssumedName(addition: Addition, { removals }: FixDiff, context: RuleContext): boolean {
   if (!isReleaseNameOnlyDefault(context)) return false
-  const containsName = ({ value }: UnmatchedValue): boolean =>
+  const containsName = ({ value }: Removal | Addition): boolean =>
     JSON.stringify(value).includes(context.release.name)
   return containsName(addition) && !removals.some(containsName)
 }
@@ -193,20 +200,20 @@ export function isReleaseNameOnlyDefault({
  * Checks whether a fix lowers a container's resource limit, or sets the first one. That is unsafe, because
  * the real usage is unknown.
  */
-function tightensLimit(
-  { path, value }: UnmatchedValue,
-  { removals }: FixDiff,
-  context: RuleContext,
-): boolean {
+function tightensLimit({ path, value }: Addition, { removals }: FixDiff, context: RuleContext): boolean {
   const newAmount = isResourceLimitPath(path) ? quantityToNumber(value) : null
   if (newAmount === null) return false
   const isMovedFromOtherPath = removals.some((removal) => isSameJson(removal.value, value))
   if (isMovedFromOtherPath) return false
-  const currentLimit = getAtPath(context.values, path) ?? findLimitRangeDefault(path, context)
-  // Having no limit counts as an infinite limit.
-  if (currentLimit === undefined) return newAmount < Infinity
-  // A current limit that is not a valid quantity counts as 0, so the fix may replace it.
-  return newAmount < (quantityToNumber(currentLimit) ?? 0)
+  return newAmount < readCurrentLimitAmount(path, context)
+}
+
+/** Returns the limit that applies before the fix, or Infinity if there is no limit. */
+function readCurrentLimitAmount(limitPath: Path, context: RuleContext): number {
+  const limit = getAtPath(context.values, limitPath) ?? findLimitRangeDefault(limitPath, context)
+  if (limit === undefined) return Infinity
+  // A limit that is not a valid quantity counts as 0, so a fix may replace it.
+  return quantityToNumber(limit) ?? 0
 }
 
 /** Checks for a path that ends like `resources.limits.memory`. */

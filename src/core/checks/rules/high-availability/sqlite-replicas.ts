@@ -8,19 +8,31 @@ import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
 // This rule reports several control-plane replicas on SQLite, the default store, whose file they cannot
 // share.
 //
-// A special case is an "undeclared" external store: `backingStore` selects SQLite, but a data source or a k3s
-// flag points to an external store. Whether several replicas can use such a store depends on the chart:
-// - Before 0.20, they can. We convert the values of such an old chart, and warn that an upgrade will fail.
-// - In 0.20, they can, and there is no finding.
-// - Since 0.21, they exit at startup, because the control plane looks only at `backingStore`.
+// The rule looks at the store that `backingStore` declares. The real store can differ: `backingStore` may
+// declare SQLite, while a data source or a k3s flag points to an external store.
 
 /** Later charts exit at startup if there are several replicas and `backingStore` selects SQLite. */
 const lastMinorWithoutReplicaCheck = 20
 
+function isRealStoreSqlite({ topology }: RuleContext): boolean {
+  const realStore = topology.store
+  return realStore === 'sqlite'
+}
+
+/**
+ * Checks for a release with a chart before 0.20 whose replicas share a store other than SQLite. That works
+ * today, and fails only after an upgrade.
+ */
+function failsOnlyAfterUpgrade(context: RuleContext): boolean {
+  // We check the values of such an old chart in a converted form, and record the chart's distribution.
+  const hasChartBefore020 = Boolean(context.convertedFromDistro)
+  return hasChartBefore020 && !isRealStoreSqlite(context)
+}
+
 export const sqliteReplicasRule: Rule = {
   id: 'ha-sqlite-replicas',
   alsoInDeploymentModes: ['standalone', 'docker'],
-  severity: (context) => (hasUndeclaredStoreBefore020(context) ? 'warning' : 'error'),
+  severity: (context) => (failsOnlyAfterUpgrade(context) ? 'warning' : 'error'),
   // If several backing stores are enabled, it is unclear which is used, so the rule does not apply.
   hiddenIfSeveralEnabled: 'backing-stores',
   hidesAllFindingsOf: [
@@ -44,10 +56,9 @@ export const sqliteReplicasRule: Rule = {
     const { topology, chartMinor, deploymentMode } = context
     const { declaredStore, controlPlaneReplicas } = topology
     if (declaredStore !== 'sqlite' || controlPlaneReplicas <= 1) return []
-    const canShareExternalStore =
-      hasUndeclaredExternalStore(context) && chartMinor === lastMinorWithoutReplicaCheck
-    if (canShareExternalStore) return []
-    if (hasUndeclaredStoreBefore020(context)) return [reportUndeclaredStoreBefore020(controlPlaneReplicas)]
+    // Chart 0.20 does not check the declared store, so its replicas can share an external one.
+    if (chartMinor === lastMinorWithoutReplicaCheck && !isRealStoreSqlite(context)) return []
+    if (failsOnlyAfterUpgrade(context)) return [reportFailureAfterUpgrade(controlPlaneReplicas)]
     const isHostless = Boolean(deploymentMode)
     if (isHostless) return [reportReplicasWithoutPods(controlPlaneReplicas)]
     const message = describeSqliteReplicas(context)
@@ -82,20 +93,7 @@ export const sqliteReplicasRule: Rule = {
   },
 }
 
-/**
- * Checks whether the store that is really used is not SQLite. Call this only if `backingStore` selects
- * SQLite.
- */
-function hasUndeclaredExternalStore({ topology }: RuleContext): boolean {
-  return topology.store !== 'sqlite'
-}
-
-/** Checks for an undeclared external store in values that were converted from a chart before 0.20. */
-function hasUndeclaredStoreBefore020(context: RuleContext): boolean {
-  return Boolean(context.convertedFromDistro) && hasUndeclaredExternalStore(context)
-}
-
-function reportUndeclaredStoreBefore020(replicas: number): RawFinding {
+function reportFailureAfterUpgrade(replicas: number): RawFinding {
   return {
     paths: [valuePaths.controlPlaneReplicas],
     message: t`Before an upgrade to 0.21, the store of k3s must be in backingStore. Otherwise, all ${replicas} replicas exit at startup.`,
@@ -116,7 +114,7 @@ function describeSqliteReplicas(context: RuleContext): string {
   if (context.chartMinor === lastMinorWithoutReplicaCheck) {
     return t`Each of the ${replicas} replicas would have its own SQLite file with different data.`
   }
-  if (hasUndeclaredExternalStore(context)) {
+  if (!isRealStoreSqlite(context)) {
     return t`${replicas} replicas need a store in backingStore: every pod exits at startup.`
   }
   return t`${replicas} replicas cannot share one SQLite file: every pod exits at startup.`
@@ -125,7 +123,9 @@ function describeSqliteReplicas(context: RuleContext): string {
 /** Offers three fixes, the most likely one as the main fix: deployed etcd, embedded etcd, or one replica. */
 function buildStoreOrReplicaFixes(context: RuleContext): Pick<RawFinding, 'fix' | 'alternatives'> {
   const { topology, runningCluster, values } = context
-  // The rule has found SQLite as the store. So `enabledStores` is either empty, or has only SQLite.
+  // SQLite is the declared store either by default, or because the user has turned on its `enabled` switch.
+  // `enabledStores` lists the stores whose switch is on, so here it is empty or has only SQLite.
+  const isSqliteExplicit = topology.enabledStores.length > 0
   const unsetExplicitSqliteEdits = topology.enabledStores.map((store) =>
     editValue.unset(storeEnabledPaths[store]),
   )
@@ -146,7 +146,6 @@ function buildStoreOrReplicaFixes(context: RuleContext): Pick<RawFinding, 'fix' 
 
   // A running virtual cluster has its data in SQLite, and a user who has enabled SQLite has chosen it on
   // purpose.
-  const isSqliteExplicit = topology.enabledStores.length > 0
   const shouldKeepSqlite = runningCluster !== null || isSqliteExplicit
   if (shouldKeepSqlite) return { fix: oneReplicaFix, alternatives: [embeddedEtcdFix, deployedEtcdFix] }
   return { fix: deployedEtcdFix, alternatives: [embeddedEtcdFix, oneReplicaFix] }
