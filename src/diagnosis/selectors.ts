@@ -9,6 +9,7 @@ import { hasKnownPodName, hasKnownReleaseName } from './template-words.ts'
 // - `$ETCD` is the StatefulSet that runs etcd.
 // - `$VC-0` is any pod of the control plane, and `$ETCD-0` any pod of etcd.
 // - `$POD` is the faulty pod.
+// - `$MEMBER` is the pod of the control plane or of etcd on which a repair works.
 
 /**
  * A template about one pod, in parts: `kubectl logs $POD --tail=50` has the verb `logs`, the placeholder
@@ -56,7 +57,7 @@ const releaseSelectorPattern = /(?<selectorWithoutValue>--selector=(?:release|\S
  * --selector=app=vcluster,release=$VC --tail=50`, unless a pod of the control plane is known by name.
  */
 export function replaceUnknownNamesWithSelectors(template: string, names: PlaceholderValues): string {
-  const templateWithSelectors = selectStatefulSetOrDeployment(selectPod(template, names))
+  const templateWithSelectors = rewriteStatefulSetCommand(rewritePodCommand(template, names))
   // A command that only reads can do without the release name, because a namespace holds one virtual cluster.
   const canOmitReleaseName = !hasKnownReleaseName(names) && readOnlyCommandPattern.test(templateWithSelectors)
   if (canOmitReleaseName) return removeReleaseNameFromSelector(templateWithSelectors)
@@ -67,7 +68,7 @@ export function replaceUnknownNamesWithSelectors(template: string, names: Placeh
  * Rewrites a template about one pod. The result uses `$POD` if the faulty pod is known and suits the command.
  * Otherwise, it selects all pods of the component, such as all etcd pods.
  */
-function selectPod(template: string, names: PlaceholderValues): string {
+function rewritePodCommand(template: string, names: PlaceholderValues): string {
   const podCommand = parsePodCommand(template)
   if (podCommand === null) return template
   const { podPlaceholder } = podCommand
@@ -78,10 +79,8 @@ function selectPod(template: string, names: PlaceholderValues): string {
     // The replacement is a function, because `$` has a special meaning in a replacement string.
     return template.replace(podPlaceholder, () => '$POD')
   }
-  if (podCommand.verb !== 'exec') return formatSelectorCommand(podCommand, selectorsByComponent[component])
-  // `kubectl exec` takes no selector, but finds a pod of a Service. `$ETCD-0` can stay, because etcd always
-  // is a StatefulSet.
-  return component === 'control-plane' ? `kubectl exec service/$VC${podCommand.rest}` : template
+  if (podCommand.verb === 'exec') return rewriteExecCommand(template, podCommand, component)
+  return formatSelectorCommand(podCommand, selectorsByComponent[component])
 }
 
 function parsePodCommand(template: string): PodCommand | null {
@@ -109,9 +108,18 @@ function canUseFaultyPod(
 ): boolean {
   if (!hasKnownPodName(names)) return false
   if (podPlaceholder === '$POD') return true
-  // `names.MEMBER` always names a pod of the control plane or of etcd, and prefers the faulty pod.
+  // If the faulty pod belongs to the control plane or to etcd, it is also the pod on which a repair works.
+  // Otherwise, `$MEMBER` is some other pod.
   const isFaultInControlPlaneOrEtcd = names.MEMBER === names.POD
   return isFaultInControlPlaneOrEtcd && names.podComponent === component
+}
+
+/** `kubectl exec` takes no selector. But it does take a Service, and then picks one of its pods. */
+function rewriteExecCommand(template: string, { rest }: PodCommand, component: FaultyComponent): string {
+  if (component === 'control-plane') return `kubectl exec service/$VC${rest}`
+  // Deployed etcd always is a StatefulSet, so the pod `$ETCD-0` exists. For CoreDNS and workloads, `$POD`
+  // stays for the user to fill in.
+  return template
 }
 
 function formatSelectorCommand({ verb, rest }: PodCommand, selector: string): string {
@@ -126,10 +134,10 @@ function formatSelectorCommand({ verb, rest }: PodCommand, selector: string): st
 }
 
 /**
- * The templates assume that the control plane is a StatefulSet, but it may be a Deployment. A selector finds
- * either.
+ * Rewrites a template about the StatefulSet of the control plane. The control plane may be a Deployment
+ * instead, and a selector finds either.
  */
-function selectStatefulSetOrDeployment(template: string): string {
+function rewriteStatefulSetCommand(template: string): string {
   const { verb } = statefulSetCommandPattern.exec(template)?.groups ?? {}
   if (verb === undefined) return template
   const rest = template.replace(statefulSetCommandPattern, '')

@@ -16,6 +16,7 @@ import { describeVersionsFromComments } from '../plan/header-comments.ts'
 //
 // A change has two sides: the running side is read from `--from`, and the new side from `--to`. Each file is
 // either a plain values file or an installer file, such as a HelmRelease.
+// In a side, the field `file` holds the text of the installer file, and not its name.
 
 export interface PlanSuccess {
   readonly ok: true
@@ -126,22 +127,19 @@ async function rewriteRunningFile(
   step: UpgradeStep,
   io: ReadingIo,
 ): Promise<FileResult> {
-  const { runningSide } = change
-  const newFile = await createStepFile(change, step, { originalText: runningSide.file })
+  const { file: runningFileText, installer: installerInRunningFile, sources } = change.runningSide
+  const newFile = await createStepFile(change, step, { originalText: runningFileText })
   const { text } = newFile
-  const isInstallerFile = runningSide.installer !== null
-  if (!isInstallerFile) return { ok: true, text }
+  const isPlainValuesFile = installerInRunningFile === null
+  if (isPlainValuesFile) return { ok: true, text }
 
   const fellBackToValuesFile = newFile.kind === 'values'
   if (fellBackToValuesFile) {
     io.err('The values cannot be changed where they are in the file, so only the values are printed.\n')
     return { ok: true, text }
   }
-  // The user will commit the new text, so it must not reveal a secret. A secret is allowed only if the user
-  // has already written it into an installer file.
-  const fileName = runningSide.sources[0]?.name ?? ''
-  const comparison = { name: fileName, before: joinInstallerFileTexts(change), after: text }
-  if (addsSecretToCommittableFile(comparison, listSecrets(step.values))) {
+  const fileName = sources[0]?.name ?? ''
+  if (revealsSecret({ fileName, text }, step, change)) {
     io.err(
       `The new values have a secret that ${fileName} does not. Refer to a Secret instead, or print only the values with --only-values.\n`,
     )
@@ -162,17 +160,31 @@ function createStepFile(
   step: UpgradeStep,
   { originalText }: { readonly originalText: string | null },
 ) {
+  // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
+  const wrapperChartKey = change.installer.wrapper
   return createUpgradedFile(originalText, {
     releaseName: change.config.release.name,
     ...step,
-    // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
-    wrapperChartKey: change.installer.wrapper,
+    wrapperChartKey,
   })
 }
 
-/** Joins the text of the `--from` file with that of the `--to` file, if that is an installer file too. */
-function joinInstallerFileTexts({ runningSide, newSideAsWritten }: LoadedChange): string {
-  const runningText = runningSide.file ?? ''
-  const newText = newSideAsWritten.installer ? (newSideAsWritten.file ?? '') : ''
-  return [runningText, newText].join('\n')
+/**
+ * Checks whether a rewritten installer file has a secret that the user has not put into an installer file
+ * themselves. The user will commit the file, and would reveal that secret.
+ */
+function revealsSecret(
+  { fileName, text }: { readonly fileName: string; readonly text: string },
+  step: UpgradeStep,
+  change: LoadedChange,
+): boolean {
+  // `newSideAsWritten` is the new side without the `--set` options of the command line.
+  const { file: newFileText, installer: installerInNewFile } = change.newSideAsWritten
+  const { file: runningFileText } = change.runningSide
+  // A secret in either of the user's installer files counts as already revealed.
+  const alreadyRevealedText = `${runningFileText ?? ''}\n${installerInNewFile ? (newFileText ?? '') : ''}`
+  return addsSecretToCommittableFile(
+    { name: fileName, before: alreadyRevealedText, after: text },
+    listSecrets(step.values),
+  )
 }

@@ -17,63 +17,78 @@ import type * as Api from '../api.d.ts'
 import type { NodeFailure } from './node-failure.ts'
 import type { Release } from '../../core/index.ts'
 
-// Builds the result of `whatif` for a virtual cluster whose pods run on a host cluster. It is printed as
-// JSON, so its field names are published and cannot change.
+// Builds the result of `whatif` for a virtual cluster whose pods run on a host cluster. The result is printed
+// as JSON. So its short field names are published, and cannot change.
 
-/** The result of `whatif` that the library declares. The command line prints more fields. */
-type LibraryReport = Omit<Api.Outlook, 'ok'>
-/** A pod with its node and zone. */
-type PodPlacement = LibraryReport['pods'][number]
-/** Whether the API survives the failure of any one node, and of any one zone. */
-type ApiSurvival = LibraryReport['outlives']
-/** The effects of a failure in words. Each key is the title of something affected, such as the API. */
-type EffectsByTitle = Api.Answers
-/** The effects of a failure for programs, in the format of `whatif --batch`. */
-type FailureOutcome = ReturnType<typeof predictFailureOutcome>
-/** What the user has to do: texts, some with a command. */
-type RecoverySteps = ReturnType<typeof listRecoverySteps>
-
-export interface PodsReport extends LibraryReport {
+/**
+ * The whole result. `Api.Outlook` is the type that our library publishes for the same result. That type has
+ * only some of these fields.
+ */
+export interface PodsReport extends Omit<Api.Outlook, 'ok'> {
+  /** Says in words which failures the virtual cluster survives. */
+  readonly verdict: string
+  readonly outlives: ApiServerSurvival
+  readonly pods: readonly PodPlacement[]
   /**
-   * The failure that the user asked for. It is null if the command-line options name no node to fail or
-   * drain.
+   * What happens if the nodes that the user named are switched off or drained. Null if the user named none.
    */
   readonly off: RequestedFailureReport | null
   readonly upgrade: NodeUpgradeReport
-  /**
-   * The usual failures, such as that of each node and each zone. They are reported whatever the user asked
-   * for.
-   */
+  /** The usual failures, such as that of each node and each zone. They are always reported. */
   readonly failures: readonly UsualFailureReport[]
 }
+
+/** Whether the API server outlives the failure of any one node, and of any one zone. */
+interface ApiServerSurvival {
+  readonly node: Api.Assurance
+  readonly zone: Api.Assurance
+}
+
+interface PodPlacement {
+  readonly pod: string
+  /** Null if the pod is Pending. */
+  readonly node: string | null
+  readonly zone: string | null
+}
+
+/** The effects of a failure, each under the title of what is affected: `{ API: 'Available', DNS: … }`. */
+type EffectsByTitle = Readonly<Record<string, string>>
+type FailureOutcome = ReturnType<typeof predictFailureOutcome>
+type RecoverySteps = ReturnType<typeof listRecoverySteps>
 
 interface RequestedFailureReport {
   /** The nodes that fail or are drained. */
   readonly nodes: readonly string[]
+  /** The effects, as texts for people. */
   readonly answers: EffectsByTitle
   readonly toDo: RecoverySteps
+  /** The failure itself, in the input format of `whatif --batch`. */
   readonly event: Failure
+  /** The effects as data, in the output format of `whatif --batch`. */
   readonly outcome: FailureOutcome
 }
 
 /** The state after all nodes have been drained in turn, as for an upgrade of the host cluster. */
 interface NodeUpgradeReport {
   readonly pods: readonly PodPlacement[]
-  readonly outlives: ApiSurvival
+  readonly outlives: ApiServerSurvival
   /** Evictions that a disruption budget rejects, so that a drain hangs. */
   readonly refused: FailureOutcome['refused']
   /** Pods to delete afterwards, so that they start on another node or in another zone. */
   readonly evict: readonly string[]
+  /** The effects, as texts for people. */
   readonly answers: EffectsByTitle
   readonly toDo: RecoverySteps
 }
 
-interface UsualFailureReport {
-  /** The title of the failure. */
+interface UsualFailureReport extends Pick<RequestedFailureReport, 'event' | 'outcome'> {
+  /** Says in words what fails. */
   readonly what: string
+  /**
+   * The effects, as short fixed texts such as `some fail, up to 75 s`. Programs may compare these texts, so
+   * they are not the texts for people.
+   */
   readonly answers: EffectsByTitle
-  readonly event: Failure
-  readonly outcome: FailureOutcome
 }
 
 /**
@@ -130,7 +145,6 @@ function reportNodeUpgrade(
   }
 }
 
-/** Reports each effect by its `jsonValue`, a short text such as `some fail, up to 75 s`. */
 function reportUsualFailure(
   installation: InstallationModel,
   { title, effects, failure }: FailureTableRow,
@@ -148,7 +162,7 @@ function describeEffectsByTitle(installation: InstallationModel, failure: Failur
   return Object.fromEntries(effects.map((effect) => [effect.title, effect.text]))
 }
 
-function judgeSurvivalOfPlacement(installation: InstallationModel, pods: readonly Pod[]): ApiSurvival {
+function judgeSurvivalOfPlacement(installation: InstallationModel, pods: readonly Pod[]): ApiServerSurvival {
   return {
     node: judgeApiSurvival('node', installation, pods),
     zone: judgeApiSurvival('zone', installation, pods),

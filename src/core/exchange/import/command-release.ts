@@ -23,9 +23,11 @@ import type { InlineFileContent } from './inline-files.ts'
 import type { InstallCommand } from './install-command.ts'
 
 // Works out which values a `helm` or `vcluster` command in a pasted script installs, by merging its values
-// files and `--set` options. A file can only be read if the pasted text contains it. A script may write the
-// file, as in `cat > values.yaml <<EOF`, and append to it with `>>`. A guide may show the file in a code
-// block, which also counts as a write.
+// files and `--set` options.
+//
+// A file can only be read if the script writes it, as in `cat > values.yaml <<EOF`. One file may take several
+// writes, because `>>` appends. A code block that shows the file in a guide also counts as a write. The type
+// of a write is `InlineFileContent`.
 
 /** A command that installs vCluster, with its position in the text. */
 export type FoundCommand = ShellCommand & InstallCommand
@@ -37,9 +39,13 @@ interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
 }
 
 export interface CommandRelease extends FoundRelease {
-  /** The texts that the script writes into the command's values files. */
+  /** The writes that make up the command's values files. */
   readonly usedInlineFiles: readonly InlineFileContent[]
-  /** The failure to report if all of the command's values are in files outside the text. */
+  /**
+   * Set if all of the command's values are in files that the script does not write. This alone does not fail
+   * the import, because another command of the script may have values. The caller reports this failure only
+   * if every command has one.
+   */
   readonly externalValuesFailure: ImportFailure | null
 }
 
@@ -47,9 +53,8 @@ export interface CommandRelease extends FoundRelease {
 interface MergedFiles {
   readonly ok: true
   readonly values: JsonObject
-  /** What was merged, in order. */
+  /** The values of each file on their own, in the order of merging. */
   readonly layers: readonly ValuesLayerSource[]
-  /** The texts that the script writes into the merged files. */
   readonly usedWrites: readonly InlineFileContent[]
   readonly notes: readonly ImportNote[]
 }
@@ -86,6 +91,8 @@ export function buildCommandRelease(
     hasOtherOptions: command.hasUnreproducibleOptions,
     notes: [...listCommandNotes(command, script, previousValues), ...mergedFiles.notes, ...setOptionNotes],
     document: script.document,
+    // The inputs are also kept one by one. A caller that has the whole repository can then read the missing
+    // files, and merge again.
     unmergedInputs: {
       tool: command.words[0] === 'vcluster' ? 'vcluster' : 'helm',
       rawReleaseName: command.rawReleaseName,

@@ -17,6 +17,12 @@ import { toShortText } from '../../engine/wording.ts'
 
 // At startup, the control plane applies the "init manifests" of the values in the virtual cluster. This rule
 // reports objects in them that its API server rejects, because of a removed API version or an invalid field.
+//
+// A manifest may contain placeholders that another tool fills in later, such as `${NAME}` or `{{ if … }}`. We
+// do not know the result, so the rule holds back in three ways:
+// - If the rejected field itself is a placeholder, the field is not reported.
+// - If a placeholder is anywhere in the manifest (`hasPlaceholders`), only a wrong type is reported.
+// - If placeholders stand for whole lines (`mayBeChangedByTemplate`), a finding is only a warning.
 
 interface RemovedApi {
   readonly apiVersion: string
@@ -28,7 +34,8 @@ interface RemovedApi {
 const flowControlKinds = ['FlowSchema', 'PriorityLevelConfiguration']
 
 /**
- * The removed beta versions in the API groups that `isKindPossiblyServed` does not cover.
+ * The removed beta versions of less common API groups. The common groups, such as `apps`, are not listed
+ * here, because `isKindPossiblyServed` knows their versions.
  * Source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
  * @checked 2026-12-26
  */
@@ -130,11 +137,12 @@ function reportMissingApi(
 /** Reports the first field of an object that the API server rejects. */
 function checkFields(context: RuleContext, initObject: InitObject, kubeMinor: number): RawFinding | null {
   const rejection = validateObjects([initObject.object], kubeMinor).find(
-    (candidate) => !isFieldFilledLater(initObject.object, candidate) && blocksApply(candidate, initObject),
+    (candidate) => !isFieldPlaceholder(initObject.object, candidate) && blocksApply(candidate, initObject),
   )
   if (!rejection) return null
-  // For an object that exists, the manifest is only a patch. It must be readable, but may be incomplete.
-  const mayBeValidPatch = rejection.stage !== 'decode' && mayAlreadyExist(context, initObject)
+  // For an object that exists, the manifest is only a patch. A patch needs the right types, but may be
+  // incomplete.
+  const mayBeValidPatch = !hasWrongType(rejection) && mayAlreadyExist(context, initObject)
   const mayWork = mayBeValidPatch || initObject.mayBeChangedByTemplate
   return {
     paths: [initObject.path],
@@ -143,27 +151,34 @@ function checkFields(context: RuleContext, initObject: InitObject, kubeMinor: nu
   }
 }
 
-/** Checks whether the key or the value of the rejected field is a placeholder that another tool fills in. */
-function isFieldFilledLater(object: JsonObject, { path: fieldPath }: ApiServerRejection): boolean {
+/** Checks whether the key or the value of the rejected field contains a placeholder. */
+function isFieldPlaceholder(object: JsonObject, { path: fieldPath }: ApiServerRejection): boolean {
   const fieldValue = getAtPath(object, fieldPath) ?? null
-  // To get valid YAML, the parser has replaced some placeholders, such as `${NAME}`, with a stand-in text.
-  const hasStandInText = containsTextFilledLater(fieldValue) || containsTextFilledLater(fieldPath)
-  if (hasStandInText) return true
-  // Other placeholders are still there as the user wrote them.
-  return findPlaceholderPaths(fieldValue, fieldPath).length > 0
+  // To get valid YAML, our parser has masked most placeholders with a fixed word.
+  const hasMaskedPlaceholder = containsTextFilledLater(fieldValue) || containsTextFilledLater(fieldPath)
+  if (hasMaskedPlaceholder) return true
+  const hasUnmaskedPlaceholder = findPlaceholderPaths(fieldValue, fieldPath).length > 0
+  return hasUnmaskedPlaceholder
 }
 
-/**
- * The control plane uses client-side apply, which ignores unknown fields and starts no pods. So it fails only
- * if the object cannot be decoded, or is invalid.
- */
+/** The `stage` of a rejection tells which step fails. Decoding fails if a value has the wrong type. */
+function hasWrongType({ stage }: ApiServerRejection): boolean {
+  return stage === 'decode'
+}
+
+/** Checks whether a rejection makes the control plane fail when it applies the object. */
 function blocksApply(
-  { stage }: ApiServerRejection,
+  rejection: ApiServerRejection,
   { apiVersion, kind, hasPlaceholders }: InitObject,
 ): boolean {
-  if (stage === 'decode') return true
-  if (stage !== 'invalid') return false
-  // A placeholder anywhere in the manifest, as in `name: ${NAME}`, may make it valid once it is filled in.
+  if (hasWrongType(rejection)) return true
+  // The control plane uses client-side apply, which ignores unknown fields. It does not wait for pods either.
+  const failsOnlyInServerSideApply = rejection.stage === 'apply'
+  const failsOnlyWhenPodsAreCreated = rejection.stage === 'pod'
+  if (failsOnlyInServerSideApply || failsOnlyWhenPodsAreCreated) return false
+
+  // What remains is an invalid field. A placeholder, as in `name: ${NAME}`, may make the object valid once it
+  // is filled in.
   if (hasPlaceholders) return false
   // Our validation also checks the object's name, but a custom kind may allow names that we would reject.
   return isKnownKind(apiVersion, kind)
