@@ -12,32 +12,34 @@ import { FieldLayoutContext } from './field-layout.ts'
 
 // The form control that selects one of the values that Kubernetes or the chart accepts for a setting. It is a
 // row of buttons, or a drop-down if there are many options or the field is in a table.
+//
+// Values with the same label mean the same, and share one option. For example, "not set" and
+// `IfHealthyBudget` both have the label "within budget".
 
 interface Option {
   readonly value: string
   readonly label: string
 }
 
-/**
- * The values that must have an option, even if the field does not list them. An empty string means "not set".
- */
-interface RequiredValues {
-  readonly defaultValue: string
-  readonly currentValue: string
-}
-
-/** The options of a setting that takes a boolean or a string, if its field names no others. */
-const booleanOrAutoValues = ['auto', 'true', 'false']
-
-const maxButtonCount = 4
+/** The value that stands for "not set". */
+const notSet = ''
 
 export function OptionField({ setting, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => createOptionCodec(setting), [setting])
   const { content: currentValue, error, onChange, onBlur, onReset } = useSettingInput(setting, codec, entry)
   const { tableCell } = use(FieldLayoutContext)
   const defaultValue = codec.toContent(setting.default)
-  const { usesButtons, options } = planControl(entry, { defaultValue, currentValue }, Boolean(tableCell))
-  const selectedOptionValue = findOptionValue(options, currentValue, entry)
+  const usesButtons = !tableCell && fitsInButtons(entry, defaultValue)
+
+  // The default and the current value need an option, even if the field does not list them. The exception is
+  // a current value of "not set", which buttons show by having nothing selected.
+  const isShownByEmptySelection = usesButtons && currentValue === notSet
+  const neededValues = isShownByEmptySelection ? [defaultValue] : [defaultValue, currentValue]
+  const options = buildOptions(entry, neededValues)
+
+  const currentLabel = formatOptionLabel(currentValue, entry)
+  const selectedOptionValue = options.find(({ label }) => label === currentLabel)?.value ?? currentValue
+  // Every option is valid input, so the control never has to refer to an error message.
   const descriptionIds = ids.describedBy({ hasError: false })
   return (
     <SettingFrame
@@ -73,44 +75,29 @@ export function OptionField({ setting, entry, ids }: ControlProps): React.JSX.El
   )
 }
 
-/** Decides between buttons and a drop-down, and lists the options to show. */
-function planControl(
-  entry: FieldEntry,
-  { defaultValue, currentValue }: RequiredValues,
-  isInTable: boolean,
-): { readonly usesButtons: boolean; readonly options: readonly Option[] } {
-  // The kind of control must not change when the user selects a value. So we count the options that the field
-  // has while its default is selected.
-  const optionsAtDefault = buildOptions(entry, { defaultValue, currentValue: defaultValue })
-  const usesButtons = !isInTable && optionsAtDefault.length <= maxButtonCount
-  // Buttons need no option for "not set", because they show it by having nothing selected.
-  const isUnset = currentValue === ''
-  if (usesButtons && isUnset) return { usesButtons, options: optionsAtDefault }
-  return { usesButtons, options: buildOptions(entry, { defaultValue, currentValue }) }
-}
+const maxButtonCount = 4
 
 /**
- * Returns the value of the option that stands for `value`. It can differ, because values with the same label
- * share one option.
+ * The current value does not count here, because the kind of control must not change when the user selects a
+ * value.
  */
-function findOptionValue(options: readonly Option[], value: string, entry: FieldEntry): string {
-  const label = formatOptionLabel(value, entry)
-  return options.find((option) => option.label === label)?.value ?? value
+function fitsInButtons(entry: FieldEntry, defaultValue: string): boolean {
+  return buildOptions(entry, [defaultValue]).length <= maxButtonCount
 }
 
-/**
- * Lists the options of a field. If the default or the current value is not among them, such as an unknown
- * value from a link or file, it is added at the end.
- */
-function buildOptions(entry: FieldEntry, { defaultValue, currentValue }: RequiredValues): readonly Option[] {
-  const values = new Set([...(entry.options ?? booleanOrAutoValues), defaultValue, currentValue])
-  // A field may list "not set" as an option. If the setting has a default, "not set" means the same as that
-  // default, so it is offered only while it is selected.
-  const hasDefault = defaultValue !== ''
-  const isSet = currentValue !== ''
-  if (hasDefault && isSet) values.delete('')
+/** The options of a setting that takes a boolean or a string, if its field lists no others. */
+const booleanOrAutoValues = ['auto', 'true', 'false']
 
-  // Values with the same label mean the same, so the first one stands for all of them.
+/**
+ * Builds the options that the field lists, followed by those for the needed values that the field does not
+ * list.
+ */
+function buildOptions(entry: FieldEntry, neededValues: readonly string[]): readonly Option[] {
+  const values = new Set([...(entry.options ?? booleanOrAutoValues), ...neededValues])
+  // Choosing "not set" has the same effect as choosing the default. So it gets no option unless it is needed.
+  if (!neededValues.includes(notSet)) values.delete(notSet)
+
+  // Of the values with the same label, the first stands for all.
   const optionsByLabel = new Map<string, Option>()
   for (const value of values) {
     const label = formatOptionLabel(value, entry)
@@ -119,8 +106,8 @@ function buildOptions(entry: FieldEntry, { defaultValue, currentValue }: Require
   return [...optionsByLabel.values()]
 }
 
-/** Adds "(default)" to the label of the default. The label of the empty option says so already. */
+/** Adds "(default)" to the label of the default. The label for "not set" says so already. */
 function markIfDefault(option: Option, defaultValue: string): Option {
-  if (option.value !== defaultValue || option.value === '') return option
+  if (option.value !== defaultValue || option.value === notSet) return option
   return { ...option, label: controlMessages.markAsDefault(option.label) }
 }

@@ -15,32 +15,121 @@ import type { InstallerDefinition, InstallerObject } from './installer-object.ts
 import { convertToInstallerObjects, readInstallerObjectsInDocument } from './kubernetes-objects.ts'
 import { collectTerraformBlocks, type TerraformCall } from './terraform-blocks.ts'
 
-// Finds out how a release is installed, in two steps:
-// 1. Take the declaration of the release: a Terraform block, a Helmfile entry, or a Kubernetes object such as
-//    a HelmRelease.
-// 2. Collect the objects that belong to the declaration, such as the HelmRepository of a HelmRelease.
+// Finds out how a release is installed.
 //
-// The resulting "installer" has the name of the tool and all these objects.
+// We begin with the "release definition": the Terraform block, Helmfile entry or Kubernetes object that
+// defines the release, such as a HelmRelease. From there, we collect the objects that belong to it, such as
+// the HelmRepository of the HelmRelease. The result is the "installer": the name of the tool, and all these
+// objects.
+//
+// Files are read in one of two ways. Either we evaluate a whole folder, as Flux or Terraform would, or we
+// only import the given files. A "traced" value is one that knows its file and line.
 
-/** Where a release is declared, and which other files may belong to its installer. */
+/** The part of an installer that does not depend on the way in which the files were read. */
+type ToolAndObjects = Omit<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>
+
+/** The files that may belong to the installer of a release. */
 interface ReleaseFiles {
-  /** The file with the block, entry or object that declares the release. */
-  readonly declaringFile: NamedFile
+  /** The file with the release definition. */
+  readonly definingFile: NamedFile
   /** All opened files. Terraform reads the rest of its module from them, and Helmfile its bases. */
   readonly allFiles: readonly NamedFile[]
-  /** The files in which the sources of a HelmRelease are searched. */
+  /** The files in which the sources of a HelmRelease, such as its HelmRepository, are searched. */
   readonly fluxSourceFiles: readonly NamedFile[]
   /** Set if the release is in a Terraform module that another module calls. */
   readonly moduleCall?: TerraformCall | null
 }
 
-const indexFilesByPath = memoizePerObject(
-  (files: readonly NamedFile[]) => new Map(files.map((file) => [toNormalizedPath(file.name), file])),
-)
+/**
+ * Finds the installer of one of the many virtual clusters in a repository. Returns null unless the tool is
+ * Flux, Argo CD, Terraform or Helmfile.
+ */
+export function findInstallerOfCluster(
+  {
+    file,
+    importedRelease,
+    tracedCluster,
+  }: Pick<ImportedCluster, 'file' | 'importedRelease' | 'tracedCluster'>,
+  allFiles: readonly NamedFile[],
+): InstallerDefinition | null {
+  // `tracedCluster` is the result of evaluating the cluster's folder.
+  if (tracedCluster) return findInstallerInEvaluatedFolder(tracedCluster, allFiles)
+  // Without it, the cluster was imported from a single file, so only that file can have its Flux sources.
+  if (!importedRelease.definition) return null
+  return findInstallerInImportedFiles(importedRelease.definition, {
+    definingFile: file,
+    allFiles,
+    fluxSourceFiles: [file],
+  })
+}
+
+/**
+ * Finds the installer of a release if all given files belong to this one release, as in the `plan` command.
+ * Any of the files can then have its Flux sources.
+ */
+export function findInstallerOfImportedRelease(
+  { definition }: Pick<ImportedRelease, 'definition'>,
+  allFiles: readonly NamedFile[],
+): InstallerDefinition | null {
+  if (!definition) return null
+  // The release definition names its file only if several files were imported.
+  const definingFile = allFiles.find(({ name }) => name === definition.file) ?? allFiles[0]
+  if (!definingFile) return null
+  return findInstallerInImportedFiles(definition, { definingFile, allFiles, fluxSourceFiles: allFiles })
+}
+
+/** The `getFileName` for objects that already refer to their files by the names that messages show. */
+const keepFileName = (fileName: string): string => fileName
+
+function findInstallerInImportedFiles(
+  definition: ReleaseDefinition,
+  releaseFiles: ReleaseFiles,
+): InstallerDefinition | null {
+  const toolAndObjects = readToolAndObjects(definition, releaseFiles)
+  return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated: false, getFileName: keepFileName }
+}
+
+function findInstallerInEvaluatedFolder(
+  { installingBlock, tracedOwnerObjects = [], getFile }: TracedClusterWithFiles,
+  allFiles: readonly NamedFile[],
+): InstallerDefinition | null {
+  // Terraform and Helmfile install a release with a block.
+  if (installingBlock) {
+    const moduleCall = installingBlock.call
+    const toolAndObjects = readToolAndObjects(installingBlock.definition, {
+      definingFile: getFile(installingBlock.file),
+      allFiles,
+      fluxSourceFiles: [],
+      moduleCall: moduleCall && { ...moduleCall, file: getFile(moduleCall.file) },
+    })
+    return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated: true, getFileName: keepFileName }
+  }
+
+  // For Flux and Argo CD, the evaluation has already collected the objects, as `tracedOwnerObjects`. An
+  // example is a HelmRelease, followed by the Kustomization that applies the HelmRelease.
+  const toolAndObjects = identifyFluxOrArgoCd(convertToInstallerObjects(tracedOwnerObjects))
+  // These objects refer to files by their path in the repository, but messages show the name of the opened
+  // file.
+  const getFileName = (filePath: string): string => getFile(filePath).name
+  return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated: true, getFileName }
+}
+
+/**
+ * Tells the tool by the kind of the first object, which defines the release. Returns null if there are no
+ * objects.
+ */
+function identifyFluxOrArgoCd([
+  releaseObject,
+  ...relatedObjects
+]: readonly InstallerObject[]): ToolAndObjects | null {
+  if (!releaseObject) return null
+  const tool = releaseObject.kind.startsWith('Application') ? 'Argo CD' : 'Flux'
+  return { tool, objects: [releaseObject, ...relatedObjects] }
+}
 
 /**
  * Parses one YAML document of a file. Returns a list with the map, or an empty list if the document is not a
- * valid map.
+ * valid map. The result is cached by the document alone, because a document always belongs to the same file.
  */
 const parseDocumentIfMap = memoizePerObject(
   ({ text, linesBefore }: SourceDocument, fileName: string): readonly TracedMap[] => {
@@ -61,105 +150,36 @@ const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly T
   return parsedDocuments.flatMap(({ document }) => parseDocumentIfMap(document, name))
 })
 
-/**
- * Finds the installer of a virtual cluster among the opened files. Returns null unless it is Flux, Argo CD,
- * Terraform or Helmfile.
- */
-export function findInstallerOfCluster(
-  {
-    file,
-    importedRelease,
-    tracedCluster,
-  }: Pick<ImportedCluster, 'file' | 'importedRelease' | 'tracedCluster'>,
-  allFiles: readonly NamedFile[],
-): InstallerDefinition | null {
-  // `tracedCluster` is set if the whole folder of the cluster was evaluated, as Flux or Terraform would do
-  // it.
-  if (tracedCluster) return findInstallerInEvaluatedFolder(tracedCluster, allFiles)
-  // Otherwise, the cluster was read from a single file, so only that file can have its Flux sources.
-  const declaration = importedRelease.definition
-  if (!declaration) return null
-  return readInstaller(declaration, { declaringFile: file, allFiles, fluxSourceFiles: [file] })
-}
-
-/**
- * Finds the installer of a release that was imported from one or more files, without evaluating their folder.
- */
-export function findInstallerOfImportedRelease(
-  importedRelease: Pick<ImportedRelease, 'definition'>,
-  allFiles: readonly NamedFile[],
-): InstallerDefinition | null {
-  const declaration = importedRelease.definition
-  if (!declaration) return null
-  // The declaration names its file only if several files were imported.
-  const declaringFile = allFiles.find(({ name }) => name === declaration.file) ?? allFiles[0]
-  if (!declaringFile) return null
-  return readInstaller(declaration, { declaringFile, allFiles, fluxSourceFiles: allFiles })
-}
-
-function findInstallerInEvaluatedFolder(
-  tracedCluster: TracedClusterWithFiles,
-  allFiles: readonly NamedFile[],
-): InstallerDefinition | null {
-  const { installingBlock, getFile } = tracedCluster
-  // Only Terraform and Helmfile install a release with a block.
-  const isFluxOrArgoCd = !installingBlock
-  if (isFluxOrArgoCd) {
-    // The evaluation has already collected the object that declares the release, and the objects that apply
-    // it.
-    const objects = convertToInstallerObjects(tracedCluster.tracedOwnerObjects ?? [])
-    return createGitOpsInstaller(objects, {
-      isWholeFolderEvaluated: true,
-      // These objects refer to files by their path in the repository. Messages show the name of the opened
-      // file.
-      getFileName: (filePath) => getFile(filePath).name,
-    })
-  }
-  const moduleCall = installingBlock.call
-  const installer = readInstaller(installingBlock.definition, {
-    declaringFile: getFile(installingBlock.file),
-    allFiles,
-    fluxSourceFiles: [],
-    moduleCall: moduleCall && { ...moduleCall, file: getFile(moduleCall.file) },
-  })
-  // `readInstaller` reads the files one by one, and does not know that their folder was evaluated.
-  return installer && { ...installer, isWholeFolderEvaluated: true }
-}
-
-/** The fields that all installers get whose files are read one by one. */
-const fieldsForSeparateFiles = {
-  isWholeFolderEvaluated: false,
-  // The objects already refer to their files by the names that messages show.
-  getFileName: (fileName: string): string => fileName,
-}
-
-/** Reads an installer, starting from the declaration of its release. */
-function readInstaller(
-  declaration: ReleaseDefinition,
+/** Reads the objects that belong to a release definition from the files. */
+function readToolAndObjects(
+  definition: ReleaseDefinition,
   releaseFiles: ReleaseFiles,
-): InstallerDefinition | null {
-  const { declaringFile, allFiles, fluxSourceFiles, moduleCall = null } = releaseFiles
-  if (declaration.format === 'hcl') {
-    const blocks = collectTerraformBlocks(declaration, declaringFile, moduleCall, allFiles)
-    return { ...blocks, tool: 'Terraform', ...fieldsForSeparateFiles }
+): ToolAndObjects | null {
+  const { definingFile, allFiles, fluxSourceFiles, moduleCall = null } = releaseFiles
+  if (definition.format === 'hcl') {
+    const blocks = collectTerraformBlocks(definition, definingFile, moduleCall, allFiles)
+    return { ...blocks, tool: 'Terraform' }
   }
 
-  const [document] = parseDocumentIfMap(declaration.source, declaringFile.name)
+  const [document] = parseDocumentIfMap(definition.source, definingFile.name)
   if (!document) return null
-  const releasePath = declaration.objectPath
+  const releasePath = definition.objectPath
   const isHelmfile = !document.entries.has('kind') && releasePath[0] === 'releases'
-  if (isHelmfile) return readHelmfileInstaller(document, releasePath, allFiles)
+  if (isHelmfile) return readHelmfileObjects(document, releasePath, allFiles)
 
   const possibleFluxSources = fluxSourceFiles.flatMap(parseFileAsMaps)
-  const objects = readInstallerObjectsInDocument(document, releasePath, possibleFluxSources)
-  return createGitOpsInstaller(objects, fieldsForSeparateFiles)
+  return identifyFluxOrArgoCd(readInstallerObjectsInDocument(document, releasePath, possibleFluxSources))
 }
 
-function readHelmfileInstaller(
+const indexFilesByPath = memoizePerObject(
+  (files: readonly NamedFile[]) => new Map(files.map((file) => [toNormalizedPath(file.name), file])),
+)
+
+function readHelmfileObjects(
   document: TracedMap,
   releasePath: Path,
   allFiles: readonly NamedFile[],
-): InstallerDefinition | null {
+): ToolAndObjects | null {
   const filesByPath = indexFilesByPath(allFiles)
   const readMapsOfFile = (filePath: string): readonly TracedMap[] => {
     const file = filesByPath.get(filePath)
@@ -167,18 +187,5 @@ function readHelmfileInstaller(
   }
   const [release, ...otherSections] = collectHelmfileSections(document, releasePath, readMapsOfFile)
   if (!release) return null
-  return { tool: 'Helmfile', objects: [release, ...otherSections], ...fieldsForSeparateFiles }
-}
-
-/**
- * Creates a Flux or Argo CD installer, depending on the kind of the first object. Returns null if there are
- * no objects.
- */
-function createGitOpsInstaller(
-  [releaseObject, ...relatedObjects]: readonly InstallerObject[],
-  fileFields: Pick<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>,
-): InstallerDefinition | null {
-  if (!releaseObject) return null
-  const tool = releaseObject.kind.startsWith('Application') ? 'Argo CD' : 'Flux'
-  return { tool, objects: [releaseObject, ...relatedObjects], ...fileFields }
+  return { tool: 'Helmfile', objects: [release, ...otherSections] }
 }

@@ -55,16 +55,26 @@ export let loadedActionsModule: typeof import('../../../wizard/actions/perform.t
 const otherChartsById = new Map<string, LoadedChart | null>()
 const manifestsByConfig = new WeakMap<Config, ReturnType<ActionEnvironment['renderManifests']>>()
 
-/** The unfinished requests. There is more than one only while something loads. */
-let queue: readonly ChangeRequest[] = []
-/**
- * A copy of `queue` that components can subscribe to. The copy stays empty unless something loads, so that
- * most requests cause no extra rendering.
- */
-const useWaitingRequests = create<readonly ChangeRequest[]>()(() => [])
 /** The undo group of the last request that changed the config. */
 let lastUndoGroup: string | undefined
+
+/**
+ * The unfinished requests, the oldest first. A request normally finishes at once, and stays here only while
+ * something loads.
+ */
+let queue: readonly ChangeRequest[] = []
+/** True while `processQueue` runs, including the time in which it waits for a load. */
 let isProcessingQueue = false
+
+/** Gives components the queue, as it was when it was last published. */
+const usePublishedQueue = create<readonly ChangeRequest[]>()(() => [])
+
+/**
+ * Shows the current queue to components. This renders them, so it is done only if requests have had to wait.
+ */
+function publishQueue(): void {
+  usePublishedQueue.setState(queue, /* replace */ true)
+}
 
 /** Gives actions the catalogs and manifests of the charts that the page has loaded. */
 export const loadedChartAccess: ActionEnvironment = {
@@ -101,7 +111,7 @@ export const hasPendingActions = (): boolean => queue.length > 0
  * selected, so that the user can click the old answer to change back.
  */
 export const useQueuedAnswer = (question: AnswerAction['question']): string | null =>
-  useWaitingRequests((requests) => {
+  usePublishedQueue((requests) => {
     const answerActions = requests.flatMap(listActions).filter((action) => action.type === 'answer')
     const lastAction = answerActions.findLast(
       (action) => getQuestionId(action.question) === getQuestionId(question),
@@ -168,50 +178,55 @@ function enqueueRequest(request: ChangeRequest): void {
   const repeatsLastControl = request.controlId !== undefined && queue.at(-1)?.controlId === request.controlId
   const earlierRequests = repeatsLastControl ? queue.slice(0, -1) : queue
   queue = [...earlierRequests, request]
-  if (isProcessingQueue) useWaitingRequests.setState(queue, true)
+  // If the queue is already being processed, the request waits for its turn.
+  if (isProcessingQueue) publishQueue()
   else void processQueue()
 }
 
 /**
- * Performs the queued requests in order. It is synchronous unless something must be loaded. Each request
- * takes four steps.
+ * Performs the queued requests in order. It is synchronous unless something must be loaded.
+ *
+ * A request can leave the queue while it waits for a load: the load may fail, or a newer request for the same
+ * control may replace it. So each round of the loop takes whichever request is first by then.
  */
 async function processQueue(): Promise<void> {
   isProcessingQueue = true
   try {
-    // The queue can change during each `await`. A failed load drops its request, and a newer request for the
-    // same control replaces it.
     while (queue[0]) {
       const request = queue[0]
 
-      // 1. Load what the actions need in order to run: their code, and the charts that they read.
+      // The actions need their code, and the charts that they read. The request gets a new round after the
+      // load.
       const loadForActions = startLoadForActions(request)
       if (loadForActions) {
         await awaitLoadOrDropRequest(request, loadForActions)
         continue
       }
 
-      // 2. Compute the next config.
       const outcome = computeOutcome(request)
-
-      // 3. If the next config uses other charts than the current config, load them and switch the page to
-      //    them.
-      let catalog = getWizardState().catalog
-      const loadForNextConfig = outcome.nextConfig ? loadConfigCharts(outcome.nextConfig) : null
-      if (loadForNextConfig) {
-        const switchToLoadedChart = await awaitLoadOrDropRequest(request, loadForNextConfig)
-        const isStillQueued = queue[0] === request
-        if (!switchToLoadedChart || !isStillQueued) continue
-        catalog = switchToLoadedChart()
+      // The next config may need another chart than the page shows, for example after a change of the
+      // version.
+      const chartLoad = outcome.nextConfig ? loadConfigCharts(outcome.nextConfig) : null
+      if (!chartLoad) {
+        finishRequest(request, outcome, getWizardState().catalog)
+        continue
       }
 
-      // 4. Remove the request from the queue, and show the next config.
-      finishRequest(request, outcome, catalog)
+      // Loading alone does not switch the page to the chart, because the user may choose another version in
+      // the meantime. So the load yields a function that makes the switch.
+      const switchToLoadedChart = await awaitLoadOrDropRequest(request, chartLoad)
+      const hasLoadFailed = switchToLoadedChart === null
+      const wasRequestReplaced = queue[0] !== request
+      if (hasLoadFailed || wasRequestReplaced) continue
+      const catalogOfLoadedChart = switchToLoadedChart()
+      finishRequest(request, outcome, catalogOfLoadedChart)
     }
   } finally {
+    // The queue still has requests here only if one of them has thrown an error.
     queue = []
     isProcessingQueue = false
-    if (useWaitingRequests.getState().length > 0) useWaitingRequests.setState([], true)
+    const haveRequestsWaited = usePublishedQueue.getState().length > 0
+    if (haveRequestsWaited) publishQueue()
   }
 }
 
@@ -236,7 +251,7 @@ async function awaitLoadOrDropRequest<Result>(
   request: ChangeRequest,
   load: Promise<Result>,
 ): Promise<Result | null> {
-  useWaitingRequests.setState(queue, true)
+  publishQueue()
   return holdExportsDuringLoad(load).catch((error: unknown) => {
     reportLoadFailure(error)
     queue = queue.filter((queuedRequest) => queuedRequest !== request)
@@ -278,6 +293,7 @@ function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome,
     // `viewBeforeEdit`. Null turns the marks off: while there are undone steps, and after the user has
     // written the file by hand.
     const hasUndoneSteps = history.redoStack.length > 0
+    // `text` is the values file as the user last typed or pasted it. Edits in the form do not change it.
     const isFileRewritten = nextConfig.text !== stateBefore.config.text
     const viewBeforeEdit = hasUndoneSteps || isFileRewritten ? null : stateBefore.view
     // To keep typing fast, an edit in a field first updates only the field and the values file. The findings
@@ -315,7 +331,8 @@ function getConfigManifests(config: Config): ReturnType<ActionEnvironment['rende
   // A chart package of the user renders asynchronously in a worker, so the manifests that are shown now are
   // used instead.
   if (isChartPackageId(config.chart)) return state.view.manifests
-  // An edit in a field is "pending" for one frame, during which the view still has the old manifests.
+  // For one frame after an edit in a field, the view still has the old manifests. The state keeps its
+  // predecessor only during that frame.
   const areShownManifestsOutdated = Boolean(state.stateBeforePendingEdit)
   if (config === state.config && !areShownManifestsOutdated) return state.view.manifests
 

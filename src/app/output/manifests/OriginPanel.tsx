@@ -30,21 +30,26 @@ import { describeObjectPurpose } from './object-descriptions.ts'
 import styles from './OriginPanel.module.css'
 
 // The panel below the manifests that says where the selected line comes from. It shows the line's origins, or
-// else the template of the chart. An origin (a `SettingTrace`) is a setting that affects the line. Its `role`
-// says how:
+// else the template of the chart.
+//
+// An origin is a setting that affects a line. Its `role` says how:
 // - `value`: the setting supplies the value.
 // - `presence`: the line exists because of the setting.
 // - `extension`: the setting is empty, and its items would be added to the block of the line.
 // - `absence`: another value of the setting would add lines.
+//
+// A setting can affect the manifests in several places. Each place is a group of consecutive lines.
 
 interface OriginPanelProps {
+  /** Describes all manifests. Its `traces` are the origins of all lines. */
   readonly explanation: ManifestExplanation
+  /** The selected line. It has its own `origins`, and the Kubernetes `object` to which it belongs. */
   readonly line: ExplainedLine
   /** The setting whose lines the user asked to see, if any. */
   readonly requestedSettingPath: Path | undefined
   readonly finding: Finding | undefined
-  /** Scrolls to a run, which is a group of consecutive lines that the same setting affects. */
-  readonly onGoToLineRun: (settingPath: Path, runIndex: number) => void
+  /** Scrolls to one of the places that a setting affects. */
+  readonly onGoToLineRun: (settingPath: Path, placeIndex: number) => void
 }
 
 /** The frame of the panel. Its height does not depend on the content. */
@@ -62,11 +67,11 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
   const origin = origins[originIndex]
   if (!origin) return <ChartTemplateOrigin line={line} finding={finding} />
 
-  // The user may have asked for `resources`, and the first origin is then a setting in it, such as
-  // `resources.limits.cpu`. The button for the next run should still visit all lines of `resources`.
-  const isFirstOrigin = originIndex === 0
-  const settingPathForJumps =
-    isFirstOrigin && requestedSettingPath ? requestedSettingPath : origin.settingPath
+  // A button steps through the places of the shown setting. But if the user has asked for all of `resources`,
+  // the first origin may be only `resources.limits.cpu`. The button then steps through the places of
+  // `resources`.
+  const standsForRequestedSetting = requestedSettingPath !== undefined && originIndex === 0
+  const settingPathForButton = standsForRequestedSetting ? requestedSettingPath : origin.settingPath
   return (
     <>
       <SettingHeadline settingPath={origin.settingPath} />
@@ -74,7 +79,7 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
         <code className={styles['path']} title={formatPath(origin.settingPath)}>
           <bdi>{formatPath(origin.settingPath)}</bdi>
         </code>
-        <NextLineRunButton {...props} settingPath={settingPathForJumps} />
+        <NextPlaceButton {...props} settingPath={settingPathForButton} />
       </p>
       <p className={styles['remark']}>
         <span>{finding ? <FindingTitle finding={finding} /> : describeOriginRole(line, origin)}</span>
@@ -110,8 +115,9 @@ function listOriginsToShow({
   const isRequested = (origin: SettingTrace): boolean =>
     requestedSettingPath !== undefined && isPathPrefix(requestedSettingPath, origin.settingPath)
   if (requestedSettingPath && !line.origins.some(isRequested)) {
-    // The requested setting does not affect this line now, so the panel says that another value would add
-    // lines.
+    // The requested setting does not affect this line now. So we make up an origin which says that another
+    // value would add lines. The type demands a `source` (who has set the value), but the panel does not read
+    // it.
     return [{ settingPath: requestedSettingPath, manifestPath: line.path, role: 'absence', source: 'unset' }]
   }
   if (line.origins.length > 0) {
@@ -128,7 +134,7 @@ function ChartTemplateOrigin({
   line,
   finding,
 }: Pick<OriginPanelProps, 'line' | 'finding'>): React.JSX.Element {
-  const templatePath = line.object.source
+  const { source: templatePath } = line.object
   return (
     <>
       <p>
@@ -165,20 +171,20 @@ function SettingHeadline({ settingPath }: { readonly settingPath: Path }): React
   )
 }
 
-/** If a setting affects several runs of consecutive lines, this button jumps to the next run. */
-function NextLineRunButton({
+/** If a setting affects several places, this button jumps to the next place. */
+function NextPlaceButton({
   explanation,
   line,
   settingPath,
   onGoToLineRun,
 }: OriginPanelProps & { readonly settingPath: Path }): React.JSX.Element | null {
-  const lineRuns = findSettingLines(explanation, settingPath)
-  const runIndex = lineRuns.findIndex((lineNumbers) => lineNumbers.includes(line.number))
-  if (lineRuns.length <= 1 || runIndex < 0) return null
-  const nextRunIndex = (runIndex + 1) % lineRuns.length
+  const places = findSettingLines(explanation, settingPath)
+  const placeIndex = places.findIndex((lineNumbers) => lineNumbers.includes(line.number))
+  if (places.length <= 1 || placeIndex < 0) return null
+  const nextPlaceIndex = (placeIndex + 1) % places.length
   return (
-    <Button variant="link" onClick={() => onGoToLineRun(settingPath, nextRunIndex)}>
-      {t`${runIndex + 1} of ${lineRuns.length} places`} ›
+    <Button variant="link" onClick={() => onGoToLineRun(settingPath, nextPlaceIndex)}>
+      {t`${placeIndex + 1} of ${places.length} places`} ›
     </Button>
   )
 }
@@ -225,6 +231,7 @@ function describeRelationToDefault(userValue: Json | undefined, chartDefault: Js
 
 /** Says how a setting affects a line. A setting that simply supplies the value needs no remark. */
 function describeOriginRole(line: ExplainedLine, { role, manifestPath }: SettingTrace): string {
+  // The chart copies all values into a Secret, as the file `config.yaml`.
   const isInConfigYaml = findConfigYamlSetting(line) !== null
   if (isInConfigYaml)
     return t`vCluster reads this file at startup. It contains your values and the chart defaults.`

@@ -17,18 +17,11 @@ import type { SecretSpan } from './spans.ts'
 // The search has three steps: find a name that suggests a secret, read the value after the name, and judge
 // whether that value is a secret.
 
-/**
- * After a suspicious name, a value of at least this length always counts as a secret. This is for speed: the
- * search skips a secret, but looks for more names inside a harmless value. In a long value such as
- * `token=token=…`, that would take quadratic time.
- */
-const alwaysSecretValueLength = 500
-
-/**
- * Matches the names whose value can be a login with a password: `auth` in a Docker config, and
- * `ETCDCTL_USER=root:abc`.
- */
-const loginNamePattern = /^auth$|[-_]user$/i
+/** Combines patterns into alternatives, of which the first that matches wins. The keys only describe them. */
+function matchAnyPattern(patterns: Readonly<Record<string, RegExp>>): RegExp {
+  const sources = Object.values(patterns).map(({ source }) => source)
+  return new RegExp(sources.join('|'))
+}
 
 const separatorPattern = matchAnyPattern({
   /** The operators `==`, `=~` and `=>` assign nothing. */
@@ -83,16 +76,19 @@ interface Assignment {
 }
 
 interface AssignedValue {
-  /** The value without quotes or punctuation. `start` and `end` are its position. */
+  /** The value without quotes, and without punctuation after it: `abc` for both `"abc"` and `abc;`. */
   readonly content: string
+  /** `start` and `end` are the position of `content`. */
   readonly start: number
   readonly end: number
-  /** The end including the punctuation after the value. */
+  /** Where reading has stopped. For `abc;`, that is after the `;`. For a quoted value, it equals `end`. */
   readonly matchEnd: number
   readonly isQuoted: boolean
   /** Whether the value is the last thing on its line, or in its map entry. */
   readonly endsEntry: boolean
 }
+
+const longValueLength = 500
 
 /** Returns the positions of all secrets that are assigned to a name. */
 export function findAssignedSecrets(text: string): SecretSpan[] {
@@ -102,17 +98,17 @@ export function findAssignedSecrets(text: string): SecretSpan[] {
     const isInsideLastSecret = nameMatch.index < lastSecretEnd
     if (isInsideLastSecret) continue
     const { dashes, name = '', separator = '' } = nameMatch.groups ?? {}
-    const isNameSuspicious =
-      loginNamePattern.test(name) || doesNameSuggestSecret(name) || mayNameHoldGeneratedKey(name)
-    if (!isNameSuspicious) continue
+    if (!isSuspiciousName(name)) continue
 
     const valueStart = nameMatch.index + nameMatch[0].length
     const value = readValue(text, valueStart)
     if (!value) continue
 
+    // A long value always counts as a secret, so that the names inside it are skipped. Otherwise, a text such
+    // as `token=token=token=…` would be read again for each of its names, which takes quadratic time.
+    const isLongValue = value.matchEnd - valueStart >= longValueLength
     const isFlag = dashes !== undefined
-    const isVeryLong = value.matchEnd - valueStart >= alwaysSecretValueLength
-    if (isVeryLong || assignsSecret({ name, isFlag, separator, value })) {
+    if (isLongValue || assignsSecret({ name, isFlag, separator, value })) {
       spans.push({ start: value.start, end: value.end, reason: isFlag ? 'flag' : 'name says secret' })
       lastSecretEnd = value.matchEnd
     }
@@ -120,10 +116,21 @@ export function findAssignedSecrets(text: string): SecretSpan[] {
   return spans
 }
 
-/** Combines patterns into alternatives, of which the first that matches wins. The keys only describe them. */
-function matchAnyPattern(patterns: Readonly<Record<string, RegExp>>): RegExp {
-  const sources = Object.values(patterns).map(({ source }) => source)
-  return new RegExp(sources.join('|'))
+/**
+ * Matches the names whose value can be a login with a password: `auth` in a Docker config, and
+ * `ETCDCTL_USER=root:abc`.
+ */
+const loginNamePattern = /^auth$|[-_]user$/i
+
+/** Checks whether the value after a name is worth reading. */
+function isSuspiciousName(name: string): boolean {
+  return (
+    loginNamePattern.test(name) ||
+    // Names that clearly stand for a secret, such as `DB_PASSWORD` or `apiKey`.
+    doesNameSuggestSecret(name) ||
+    // Ambiguous names, such as `routing_key` or `salt`. Their value is a secret only if it looks generated.
+    mayNameHoldGeneratedKey(name)
+  )
 }
 
 /**
@@ -185,14 +192,26 @@ function assignsSecret(assignment: Assignment): boolean {
   return separator.startsWith(':') ? hasSecretAfterColon(assignment) : hasSecretAfterSpace(assignment)
 }
 
-/** Matches a command substitution, the header of a YAML block scalar, or the start of a list or map. */
-const shellOrYamlSyntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
+/** Matches the start of something that is not a plain value. */
+const shellOrYamlSyntaxPattern = matchAnyPattern({
+  /** `$(cat token.txt)` */
+  commandSubstitution: /^\$\(/,
+  /** `|` or `>-`, with which YAML starts a text of several lines. */
+  blockScalarHeader: /^[|>][-+]?$/,
+  /** `[`, `{`, `[]` or `{}` */
+  onlyBrackets: /^[[{][\]}]?$/,
+  /** `{"user":…` */
+  mapWithQuotedKey: /^\{["'\\]/,
+})
 
 /** Checks whether a value is harmless, whatever separates it from its name. */
 function isHarmlessValue(name: string, content: string): boolean {
   if (shellOrYamlSyntaxPattern.test(content)) return true
+  // So far, only the name was judged. The value can reveal a harmless meaning of the name, as in
+  // `auth: basic`.
   if (!doNameAndValueSuggestSecret(name, content)) return true
   if (isFilePath(content)) return true
+  // A password is the one kind of secret that people choose themselves, so even `1234` can be one.
   return isSmallNumberOrDuration(content) && !doesNameSuggestPassword(name)
 }
 

@@ -23,9 +23,6 @@ import { findSecretsInAnyText } from './in-diffs.ts'
 // - It is a "copy": it repeats a secret that was found elsewhere. For example, a comment mentions the
 //   password from the values.
 //
-// Some secrets are only "guessed", such as `abc` in the unknown URL parameter `&magic=abc`. All others are
-// "certain". Only the copies of certain secrets are searched for.
-//
 // A "span" is the position of a secret in a text.
 
 /** Where a secret was replaced, and why it was treated as one. */
@@ -69,7 +66,7 @@ interface ScalarSecrets {
 export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMark[]): RedactedValues {
   const root = toValueTree(values)
   const redactionsByNode = new Map<ValueNode, RedactedText | null>()
-  for (const secrets of findSecretsAndCopiesInTree(root, notSecretMarks)) {
+  for (const secrets of addCopiesWithinValues(findSelfRevealingSecrets(root, notSecretMarks))) {
     redactionsByNode.set(secrets.scalar.node, redactScalar(secrets))
   }
   const redactedSecrets: RedactedSecret[] = []
@@ -91,7 +88,7 @@ export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMa
 
 /** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
 export const redactTextAndCopies = (text: string, values: readonly JsonObject[]): string =>
-  redactWithCopySearch(text, createCopySearchForText(values))
+  redactFreeText(text, createCopyFinder(values))
 
 /** Replaces every secret in any text by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment. */
 export const redactText = (text: string): string => redactTextAndCopies(text, [])
@@ -107,7 +104,7 @@ export function redactConfig(config: Config): RedactedConfig {
   const { values, redactedSecrets } = redaction
   // Overrides without secrets have no copies, so they need not be searched again.
   const valuesWithSecrets = redactedSecrets.length > 0 ? [config.overrides] : []
-  const findCopies = createCopySearchForText(valuesWithSecrets, marks)
+  const findCopies = createCopyFinder(valuesWithSecrets, marks)
   return {
     config: {
       ...configWithoutMarks,
@@ -115,7 +112,7 @@ export function redactConfig(config: Config): RedactedConfig {
       cluster: redactRunningRelease(config.cluster, marks),
       overrides: values,
       text: redactValuesFile(config.text, redaction, marks, findCopies),
-      invalidText: config.invalidText === null ? null : redactWithCopySearch(config.invalidText, findCopies),
+      invalidText: config.invalidText === null ? null : redactFreeText(config.invalidText, findCopies),
       mutes: redactMuteReasons(config.mutes, findCopies),
       // `aside` is the stored name of the saved answers.
       aside: config.aside.map(redactSavedAnswer),
@@ -134,7 +131,13 @@ function redactSavedAnswer(savedAnswer: Config['aside'][number]): Config['aside'
   return { ...savedAnswer, plain: redact(overridesOfAnswer).values, wanted: redact(overridesOfUser).values }
 }
 
-/** Redacts the user's values file, including its comments, and keeps its layout. */
+/**
+ * Redacts the user's values file, including its comments, and keeps its layout.
+ *
+ * The right value of each setting is known already, from `redaction.values`. But the comments can only be
+ * redacted by searching the whole text, and such a search also replaces harmless settings. So the right
+ * values are written back after a search.
+ */
 function redactValuesFile(
   fileText: string,
   redaction: RedactedValues,
@@ -143,24 +146,25 @@ function redactValuesFile(
 ): string {
   const hasMarks = marks.length > 0
   const hasSecretsOrMarks = redaction.redactedSecrets.length > 0 || hasMarks
-  /** Sets every setting in a text to its value in `redaction.values`. Comments stay as they are. */
-  const writeRedactedValues = (text: string): string =>
+  /** Sets every setting in a text to its right value. Comments stay as they are. */
+  const writeRightValues = (text: string): string =>
     hasSecretsOrMarks ? writeOverridesIntoText(text, redaction.values, /* chartDefaults */ {}) : text
 
-  // 1. Redact the settings.
-  const textWithRedactedValues = writeRedactedValues(fileText)
+  const textWithRightValues = writeRightValues(fileText)
+  let redactedFile = redactFreeText(textWithRightValues, findCopies)
 
-  // 2. Redact the whole text, to reach the comments. This can also hit settings that must stay. For example,
-  //    if the password is `postgres`, a Secret named `postgres` is taken for a copy.
-  let text = redactWithCopySearch(textWithRedactedValues, findCopies)
+  const hasSearchReplacedAnything = redactedFile !== textWithRightValues
+  if (hasSearchReplacedAnything) {
+    // If the password is `postgres`, the search has also replaced `secretName: postgres` as a copy. Repair
+    // that.
+    const repairedFile = writeRightValues(redactedFile)
+    // The repair may bring back a secret that only a search of the whole text detects. So search once more,
+    // but not for copies.
+    redactedFile = redactText(repairedFile)
+  }
 
-  // 3. Undo the changes of step 2 to the settings. That may bring back a secret that only the search of the
-  //    whole text finds, so repeat that search, this time without copies.
-  const mayHaveReplacedTooMuch = text !== textWithRedactedValues
-  if (mayHaveReplacedTooMuch) text = redactText(writeRedactedValues(text))
-
-  // 4. Restore the settings that are marked "Not a secret", because steps 2 and 3 ignore the marks.
-  return hasMarks ? writeRedactedValues(text) : text
+  // A search of the whole text ignores the marks, so the settings marked "Not a secret" must be written last.
+  return hasMarks ? writeRightValues(redactedFile) : redactedFile
 }
 
 function redactRunningRelease(
@@ -176,7 +180,7 @@ function redactRunningRelease(
 
 function redactMuteReasons(mutes: MuteReasonsByRuleId, findCopies: SecretSearch): MuteReasonsByRuleId {
   return Object.fromEntries(
-    Object.entries(mutes).map(([ruleId, reason]) => [ruleId, redactWithCopySearch(reason, findCopies)]),
+    Object.entries(mutes).map(([ruleId, reason]) => [ruleId, redactFreeText(reason, findCopies)]),
   )
 }
 
@@ -189,7 +193,7 @@ export function createSecretsAtPathLookup(
   marks?: readonly NotSecretMark[],
 ): (path: Path) => readonly string[] {
   const root = toValueTree(values)
-  const allSecrets = findSecretsAndCopiesInTree(root, marks)
+  const allSecrets = addCopiesWithinValues(findSelfRevealingSecrets(root, marks))
   const secretsByNode = new Map(allSecrets.map((secrets) => [secrets.scalar.node, secrets]))
   return (path) => {
     const node = path.reduce(findChild, root)
@@ -203,12 +207,12 @@ export function createSecretsAtPathLookup(
 /** Lists the secrets of a text or of values, as they are written there. */
 export function listSecrets(input: string | JsonObject): readonly string[] {
   if (typeof input === 'string') return extractSecretTexts(input, findSecretsInAnyText(input))
-  const allSecrets = findSecretsInTree(toValueTree(input))
+  const allSecrets = findSelfRevealingSecrets(toValueTree(input))
   return allSecrets.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans))
 }
 
 /** Replaces the secrets that a text reveals by itself, and those that `findCopies` knows from elsewhere. */
-function redactWithCopySearch(text: string, findCopies: SecretSearch): string {
+function redactFreeText(text: string, findCopies: SecretSearch): string {
   const spans = [...findSecretsInAnyText(text), ...findCopies(text)]
   return redactInRounds(text, spans, findSecretsInAnyText)?.text ?? text
 }
@@ -242,43 +246,10 @@ function redactInRounds(
   return { text: redactedText, reason: firstRound.reason }
 }
 
-/**
- * Finds the secrets in the values, and their copies under harmless keys. A YAML alias creates such a copy,
- * for example.
- */
-function findSecretsAndCopiesInTree(
+function findSelfRevealingSecrets(
   root: ValueNode,
-  marks?: readonly NotSecretMark[],
+  marks: readonly NotSecretMark[] = [],
 ): readonly ScalarSecrets[] {
-  const allSecrets = findSecretsInTree(root, marks)
-  const distinctiveSecrets = listCertainSecrets(allSecrets).filter(isDistinctive)
-  const findCopies = createKnownSecretSearch(distinctiveSecrets)
-  return allSecrets.map((secrets) => {
-    const { scalar, spans, exemptParts } = secrets
-    // The name of an object stays, even if a password happens to equal it.
-    if (isObjectNameField(scalar.name, scalar.text)) return secrets
-    const copySpans = dropExemptSpans(scalar.text, findCopies(scalar.text), exemptParts)
-    return { scalar, exemptParts, spans: [...spans, ...copySpans] }
-  })
-}
-
-const minDistinctiveSecretLength = 8
-/** Matches a name with several parts, such as `cluster-1` or `db.example.com`. */
-const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
-
-/**
- * Checks whether a secret is unlikely to occur by chance. Passwords such as `postgres` or `cluster-1` also
- * name other things, so replacing their copies would change unrelated settings.
- */
-function isDistinctive(secret: string): boolean {
-  return (
-    secret.length >= minDistinctiveSecretLength &&
-    looksLikeRandomPassword(secret) &&
-    !compoundNamePattern.test(secret)
-  )
-}
-
-function findSecretsInTree(root: ValueNode, marks: readonly NotSecretMark[] = []): readonly ScalarSecrets[] {
   const marksByNode = groupMarksByNode(root, marks)
   const allSecrets: ScalarSecrets[] = []
   for (const scalar of classifyScalars(root)) {
@@ -314,31 +285,58 @@ function isHarmlessNumber({ node, name, secretReason }: ClassifiedScalar<ValueNo
 }
 
 /**
- * Returns a search that finds copies of the secrets of `values` in a text, such as a comment. Here, the
- * secrets need not be distinctive: even copies of `postgres` are found.
+ * Adds the copies that the secrets have in other settings, under harmless keys. A YAML alias creates such a
+ * copy, for example.
  */
-function createCopySearchForText(
-  values: readonly JsonObject[],
-  marks?: readonly NotSecretMark[],
-): SecretSearch {
-  const allSecrets = values.flatMap((tree) => findSecretsInTree(toValueTree(tree), marks))
-  return createKnownSecretSearch(listCertainSecrets(allSecrets))
+function addCopiesWithinValues(allSecrets: readonly ScalarSecrets[]): readonly ScalarSecrets[] {
+  // Passwords such as `postgres` or `cluster-1` also name other things, so replacing their copies would
+  // change unrelated settings.
+  const searchedSecrets = listSecretsWorthSearching(allSecrets).filter(isUnlikelyToOccurByChance)
+  const findCopies = createKnownSecretSearch(searchedSecrets)
+  return allSecrets.map((secrets) => {
+    const { scalar, spans, exemptParts } = secrets
+    // The name of an object stays, even if a password happens to equal it.
+    if (isObjectNameField(scalar.name, scalar.text)) return secrets
+    const copySpans = dropExemptSpans(scalar.text, findCopies(scalar.text), exemptParts)
+    return { scalar, exemptParts, spans: [...spans, ...copySpans] }
+  })
 }
 
-/** Lists the texts of the secrets, without the guessed ones. */
-function listCertainSecrets(allSecrets: readonly ScalarSecrets[]): string[] {
-  return allSecrets.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans.filter(isCertain)))
-}
+/** A shorter secret may occur by chance. */
+const minUniqueSecretLength = 8
+/** Matches a name with several parts, such as `cluster-1` or `db.example.com`. */
+const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
 
-/** Only a guessed secret has a prefix, such as `&magic=` in `&magic=abc`. */
-function isCertain(span: SecretSpan): boolean {
-  return span.prefixOfGuessedSecret === undefined
+function isUnlikelyToOccurByChance(secret: string): boolean {
+  return (
+    secret.length >= minUniqueSecretLength &&
+    looksLikeRandomPassword(secret) &&
+    !compoundNamePattern.test(secret)
+  )
 }
 
 /**
- * Returns the text of each span. A guessed secret is returned with its prefix, as `&magic=abc` instead of
- * `abc`.
+ * Collects the secrets of `values`, and returns a search that finds their copies in free text, such as a
+ * comment. In free text, even copies of an ordinary password such as `postgres` are replaced.
  */
+function createCopyFinder(values: readonly JsonObject[], marks?: readonly NotSecretMark[]): SecretSearch {
+  const allSecrets = values.flatMap((tree) => findSelfRevealingSecrets(toValueTree(tree), marks))
+  return createKnownSecretSearch(listSecretsWorthSearching(allSecrets))
+}
+
+/**
+ * Lists the secrets whose copies are worth a search. That leaves out mere guesses, such as `abc` in the
+ * unknown URL parameter `&magic=abc`. The span of a guess records the text that led to it, here `&magic=`, as
+ * `prefixOfGuessedSecret`.
+ */
+function listSecretsWorthSearching(allSecrets: readonly ScalarSecrets[]): string[] {
+  return allSecrets.flatMap(({ scalar, spans }) => {
+    const spansWithoutGuesses = spans.filter((span) => span.prefixOfGuessedSecret === undefined)
+    return extractSecretTexts(scalar.text, spansWithoutGuesses)
+  })
+}
+
+/** Returns the text of each span. A guess is returned with its prefix, as `&magic=abc` instead of `abc`. */
 function extractSecretTexts(text: string, spans: readonly SecretSpan[]): string[] {
   return spans.map(
     ({ start, end, prefixOfGuessedSecret = '' }) => prefixOfGuessedSecret + text.slice(start, end),

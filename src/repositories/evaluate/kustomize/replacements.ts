@@ -28,9 +28,6 @@ import { ResourceList } from './resource-list.ts'
 /** The field that a source or target means if it names none. */
 const defaultFieldPath = 'metadata.name'
 
-/** Matches the words that Helm reads as booleans and Kustomize as text, such as `yes`. */
-const booleanWordPattern = /^(?:y|n|yes|no|on|off)$/i
-
 /** Selects one part of a text that is split at a delimiter. */
 interface PartSelection {
   readonly delimiter: string
@@ -82,8 +79,9 @@ function findSourceValue(
   const source = getTracedMap(replacement, ['source'])
   if (!source) throw new BuildError('a replacement has no source')
 
-  // With `'source'`, the names in the selector are plain text instead of regular expressions.
-  const matches = resourceList.select(parseKustomizeSelector(source, 'source'))
+  // Unlike the selectors of a target, the selector of a source takes names literally, and not as regular
+  // expressions.
+  const matches = resourceList.select(parseKustomizeSelector(source, /* place */ 'source'))
   const onlyMatch = matches.length === 1 ? matches[0] : undefined
   if (onlyMatch) return readSourceField(onlyMatch.resource.object, source)
   if (hasUnknownObjects) return null
@@ -112,23 +110,29 @@ function readPartSelection(sourceOrTarget: TracedValue): PartSelection | null {
   return { delimiter, index: Number(getTracedString(sourceOrTarget, ['options', 'index'])?.value ?? 0) }
 }
 
+/**
+ * Parses the `select` of a target, or an item of its `reject`. The names in it may be regular expressions.
+ */
+const parseTargetSelector = (selector: TracedValue) =>
+  parseKustomizeSelector(selector, /* place */ 'replacement')
+
 /** Writes the value to the target's fields, in each object that the target selects and does not reject. */
 function copyToTarget(resourceList: ResourceList, target: TracedValue, sourceValue: TracedValue): void {
-  const selection = getTracedValue(target, ['select']) ?? createTracedMap(target.location)
-  const matches = resourceList.select(parseKustomizeSelector(selection, 'replacement'))
-  const rejectSelectors = getTracedItems(target, ['reject']).map((rejection) =>
-    parseKustomizeSelector(rejection, 'replacement'),
-  )
+  // Without `select`, an empty selector is used, which matches every object.
+  const selector = getTracedValue(target, ['select']) ?? createTracedMap(target.location)
+  const matches = resourceList.select(parseTargetSelector(selector))
+  const rejectSelectors = getTracedItems(target, ['reject']).map(parseTargetSelector)
   const declaredFieldPaths = getPlainStringList(target, ['fieldPaths'])
   const paths = (declaredFieldPaths.length > 0 ? declaredFieldPaths : [defaultFieldPath]).map(splitFieldPath)
+  const mayCreateFields = isTracedTrue(target, ['options', 'create'])
   const fieldUpdate = {
     change: (oldField: TracedValue | undefined) => computeNewField(oldField, sourceValue, target),
-    // With `create`, missing fields are added, and count as written on the line of the target. With null, all
-    // fields must exist already.
-    newFieldLocation: isTracedTrue(target, ['options', 'create']) ? target.location : null,
+    // Every traced field needs a file and line, so a created field gets those of the target. Without a
+    // location, `changeAtFieldPath` creates no fields.
+    newFieldLocation: mayCreateFields ? target.location : null,
   }
   for (const { position, resource } of matches) {
-    const isRejected = rejectSelectors.some((selector) => selector.matches(resource))
+    const isRejected = rejectSelectors.some((rejectSelector) => rejectSelector.matches(resource))
     if (isRejected) continue
     let object: TracedValue = resource.object
     for (const path of paths) object = enforceObjectSizeLimit(changeAtFieldPath(object, path, fieldUpdate))
@@ -178,10 +182,16 @@ function convertToOldType(newText: string, oldScalar: TracedScalar['value']): Tr
   throw new BuildError(`a replacement puts ${JSON.stringify(newText)} in the place of ${oldScalar}`)
 }
 
-/** Gives a text its YAML type: `3` becomes a number, and `abc` stays text. */
+/** Matches the words that Helm reads as booleans and Kustomize as text, such as `yes`. */
+const booleanWordPattern = /^(?:y|n|yes|no|on|off)$/i
+
+/**
+ * Converts a text to a boolean or number if YAML reads it as one. Anything else stays text, even a date or
+ * `null`.
+ */
 function parseScalarText(text: string): TracedScalar['value'] {
   if (booleanWordPattern.test(text)) return text
-  const typedScalar = resolveScalarLikeGo(text)
-  // Only booleans and numbers are resolved to a `value`. Dates and null stay text.
-  return 'value' in typedScalar ? typedScalar.value : text
+  const scalar = resolveScalarLikeGo(text)
+  const isBooleanOrNumber = scalar.type === 'boolean' || scalar.type === 'int' || scalar.type === 'float'
+  return isBooleanOrNumber ? scalar.value : text
 }
