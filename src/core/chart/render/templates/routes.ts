@@ -44,7 +44,7 @@ export const ingressTemplate: Template = (context) => {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'Ingress',
       metadata: ingressMetadata,
-      // This is `renderTemplatedSpec` below, or `mergeSpecWithoutTemplating` for chart 0.21.
+      // This is `renderTemplatedSpec` below, or `mergeSpecWithoutTemplating` up to chart 0.21.
       spec: context.versionSpecific.buildIngressSpec(
         context,
         context.getValue(`${ingressSection}.spec`),
