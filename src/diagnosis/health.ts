@@ -15,16 +15,9 @@ import type { SymptomMatch } from './causes/match-collector.ts'
 
 // Diagnoses pasted output that shows no failure. It decides whether the output proves that the virtual
 // cluster is healthy, or proves nothing.
-
-/**
- * Matches the last line that a control plane logs during startup, and the message of the vCluster CLI once it
- * has connected.
- */
-const startupFinishedPattern =
-  /Successfully started vCluster controllers|\bdone\b.{0,20}vCluster is up and running/
-/** The control plane logs this first whenever it starts. */
-const firstStartupLogText = '\tvCluster version\t'
-const finishedPodStatusPattern = /^(?:Completed|Succeeded)$/
+//
+// The `evidence` is the pasted output, parsed into lines and objects. The output may show several virtual
+// clusters. If the user has named one of them, the "requested cluster", only that one is judged.
 
 /** A harmless message is described without the object that it is about. */
 const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
@@ -38,7 +31,7 @@ export function diagnoseWithoutFailure(
   symptomMatches: readonly SymptomMatch[],
   parsedInput: ParsedDiagnosisInput,
 ): HealthyDiagnosis | InconclusiveDiagnosis {
-  const { input, outputWithClusters } = parsedInput
+  const { outputWithClusters } = parsedInput
   const { evidence, knownClusters } = outputWithClusters
   const harmlessSymptoms = symptomMatches.map(({ symptom, lastLineIndex }) =>
     describeSymptom(symptom, lastLineIndex, evidence, unknownObject),
@@ -51,32 +44,35 @@ export function diagnoseWithoutFailure(
   const proofSentences = describeProofOfHealth(objects, stateSentences, {
     hasStartInLog: hasSuccessfulStartInLog(symptomMatches, outputWithClusters),
   })
-  if (proofSentences.length > 0 && isEverythingUp(objects, input.values)) {
-    return { kind: 'healthy', proofSentences: [...new Set(proofSentences)], harmlessSymptoms }
+  if (proofSentences !== null && isEverythingUp(objects, parsedInput.input.values)) {
+    return { kind: 'healthy', proofSentences, harmlessSymptoms }
   }
   return explainMissingProof(parsedInput, stateSentences, harmlessSymptoms)
 }
 
 /**
- * Returns the sentences to show for a healthy cluster, or none if nothing proves that a control plane is
+ * Returns the sentences to show for a healthy cluster, or null if nothing proves that a control plane is
  * ready. There are three kinds of proof:
- * 1. A running pod, or a ready row of `vcluster list`. The state sentences already describe these.
- * 2. A ready StatefulSet or Deployment.
+ * 1. A running pod, or a ready row of `vcluster list`. The state sentences describe these.
+ * 2. Failing that, a ready StatefulSet or Deployment.
  * 3. A successful start in the log.
  */
 function describeProofOfHealth(
   objects: readonly ObjectWithCluster[],
   stateSentences: readonly string[],
   { hasStartInLog }: { readonly hasStartInLog: boolean },
-): readonly string[] {
+): readonly string[] | null {
   const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
-  const logProofs = hasStartInLog ? [t`The control plane has started, and no line reports a failure.`] : []
-  if (controlPlanes.some(isRunningPod) || controlPlanes.some(isReadyInVclusterList)) {
-    return [...stateSentences, ...logProofs]
-  }
-  const workloadProofs = controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
-  if (workloadProofs.length === 0 && logProofs.length === 0) return []
-  return [...workloadProofs, ...logProofs, ...stateSentences]
+  const isStateProof = controlPlanes.some(isRunningPod) || controlPlanes.some(isReadyInVclusterList)
+  const proofs = isStateProof
+    ? [...stateSentences]
+    : controlPlanes.map(describeReadyReplicas).filter((sentence) => sentence !== null)
+  if (hasStartInLog) proofs.push(t`The control plane has started, and no line reports a failure.`)
+  if (proofs.length === 0) return null
+
+  // The proofs come first. State sentences that prove nothing follow as background.
+  const background = isStateProof ? [] : stateSentences
+  return [...new Set([...proofs, ...background])]
 }
 
 /** Says why the output does not prove health. */
@@ -85,13 +81,13 @@ function explainMissingProof(
   stateSentences: readonly string[],
   harmlessSymptoms: readonly SeenSymptom[],
 ): InconclusiveDiagnosis {
-  const { objects } = parsedInput.outputWithClusters.evidence
+  const pastedObjects = parsedInput.outputWithClusters.evidence.objects
   // A diagnosis lists the further symptoms that it has seen under `also`.
   const diagnosis = { ...buildInconclusiveDiagnosis(parsedInput), also: harmlessSymptoms }
-  if (objects.length === 0 && harmlessSymptoms.length === 0) return diagnosis
+  if (pastedObjects.length === 0 && harmlessSymptoms.length === 0) return diagnosis
   // For example, `helm history` shows a failed revision of a release, and then a deployed one.
   const hasOnlyRecoveredReleases =
-    objects.length > 0 && objects.every((object) => object.hasFailedRevision && object.isReady)
+    pastedObjects.length > 0 && pastedObjects.every((object) => object.hasFailedRevision && object.isReady)
   if (hasOnlyRecoveredReleases) {
     return {
       ...diagnosis,
@@ -107,10 +103,7 @@ function explainMissingProof(
   }
 }
 
-/**
- * Checks whether a cluster is the one that the user has named. If the user has named none, every cluster
- * fits.
- */
+/** Checks whether a cluster is the requested one. If the user has requested none, every cluster fits. */
 function fitsRequestedCluster(
   cluster: ObjectOfLine['cluster'],
   { requestedCluster }: OutputWithClusters,
@@ -127,6 +120,8 @@ function describeReadyReplicas({ object, cluster }: ObjectWithCluster): string |
   return replicas.ready > 0 ? `${title}: ${t`${replicas.ready} of ${replicas.desired} ready`}` : null
 }
 
+const finishedPodStatusPattern = /^(?:Completed|Succeeded)$/
+
 /** A pod that has completed is not broken, but serves nothing. */
 function isRunningPod({ object: { kind, isReady, status } }: ObjectWithCluster): boolean {
   return kind === 'pod' && isReady === true && !finishedPodStatusPattern.test(status ?? '')
@@ -136,9 +131,19 @@ function isReadyInVclusterList({ object }: ObjectWithCluster): boolean {
   return object.kind === 'vcluster' && object.isReady === true
 }
 
+/** The control plane logs this first whenever it starts. */
+const firstStartupLogText = '\tvCluster version\t'
+
+/**
+ * Matches the last line that a control plane logs during startup, and the message of the vCluster CLI once it
+ * has connected.
+ */
+const startupFinishedPattern =
+  /Successfully started vCluster controllers|\bdone\b.{0,20}vCluster is up and running/
+
 /**
  * Checks whether the log shows that the control plane has finished its start. A start does not count if the
- * log goes on with another start, or waits for something again.
+ * log goes on with another start, or with a message that could still turn into a failure.
  */
 function hasSuccessfulStartInLog(
   symptomMatches: readonly SymptomMatch[],
@@ -148,27 +153,28 @@ function hasSuccessfulStartInLog(
   const lines = outputWithClusters.evidence.faultCandidateLines
   const successLineIndex = lines.findLastIndex((line) => startupFinishedPattern.test(line))
   if (successLineIndex < 0) return false
-  const waitingMatches = symptomMatches.filter(isAboutWaiting)
-  const isWaitingAgain = waitingMatches.some(({ lastLineIndex }) => lastLineIndex > successLineIndex)
+
+  // A symptom with an `escalation` turns into a failure if it repeats for too long, such as a message that
+  // the control plane is waiting for something.
+  const mayStillFail = symptomMatches.some(
+    ({ symptom, lastLineIndex }) => Boolean(symptom.escalation) && lastLineIndex > successLineIndex,
+  )
   const isStartingAgain = lines.findLastIndex((line) => line.includes(firstStartupLogText)) > successLineIndex
-  if (isWaitingAgain || isStartingAgain) return false
+  if (mayStillFail || isStartingAgain) return false
   return mayLineBelongToRequestedCluster(successLineIndex, outputWithClusters)
 }
 
-/**
- * Waiting is harmless at first. Only such symptoms have an `escalation`, which says when it becomes a
- * failure.
- */
-function isAboutWaiting({ symptom }: SymptomMatch): boolean {
-  return Boolean(symptom.escalation)
-}
-
 function mayLineBelongToRequestedCluster(lineIndex: number, outputWithClusters: OutputWithClusters): boolean {
-  const { evidence, knownClusters, clustersNamedInText, requestedCluster } = outputWithClusters
-  const { cluster } = findObjectOfLine(lineIndex, evidence, knownClusters)
-  if (cluster) return fitsRequestedCluster(cluster, outputWithClusters)
+  const clusterOfLine = findObjectOfLine(
+    lineIndex,
+    outputWithClusters.evidence,
+    outputWithClusters.knownClusters,
+  ).cluster
+  if (clusterOfLine) return fitsRequestedCluster(clusterOfLine, outputWithClusters)
+
+  // The line names no cluster, so it counts unless the rest of the pasted text names only other clusters.
+  const { requestedCluster, clustersNamedInText } = outputWithClusters
   if (!requestedCluster) return true
-  // The line names no cluster, so it counts unless the rest of the text names only other clusters.
   return clustersNamedInText.size === 0 || clustersNamedInText.has(requestedCluster.name)
 }
 

@@ -24,6 +24,9 @@ import { saveDraftAndStartNew } from '../drafts/save-drafts.ts'
 
 // Replaces the configuration on the page with imported values: either as a running release that the user
 // wants to change, or as a new virtual cluster.
+//
+// The wizard can split a download in two: a main values file, and a "second file" with the secrets. A comment
+// in the main file lists the settings of the second file. The user may import the main file alone.
 
 /** An imported text, parsed for one chart minor. */
 export interface ParsedImport {
@@ -47,6 +50,14 @@ export interface EnteredReleaseDetails {
   readonly installerId?: InstallerId | undefined
 }
 
+/**
+ * Checks whether the imported text lists settings that are in the second file. An upgrade with the imported
+ * values alone would drop these settings.
+ */
+export function hasSettingsInSecondFile(imported: ImportedRelease): boolean {
+  return listPathsLeftInSecretsFile(imported.valuesFileText ?? '', imported.values).length > 0
+}
+
 /** Opens a running release with its own chart minor, so that the user can change or upgrade it. */
 export function openRunningRelease(
   parsedImport: ParsedImport,
@@ -55,7 +66,7 @@ export function openRunningRelease(
   const { imported } = parsedImport
   const name = imported.release.name ?? enteredDetails.name
   const namespace = imported.release.namespace ?? enteredDetails.namespace
-  const release = { ...buildRelease(imported, name, namespace), isUpgrade: true }
+  const release = { ...completeNameAndNamespace(imported, name, namespace), isUpgrade: true }
 
   // The page treats a fact as an assumption unless it is confirmed here. The chart minor is always confirmed,
   // because the text was parsed for it.
@@ -64,24 +75,62 @@ export function openRunningRelease(
   if (imported.installer || enteredDetails.installerId) confirmedFactIds.push('installer')
   confirmedFactIds.push('chart')
 
-  const runningRelease = buildRunningRelease(parsedImport, release, enteredDetails)
-  openImportedValues(imported, {
+  const patch: ConfigPatch = {
     chart: parsedImport.chartMinor,
     release,
-    cluster: { previous: runningRelease, confirmed: confirmedFactIds },
-    ...buildIncompleteValuesPatch(imported),
-  })
+    cluster: {
+      previous: describeWhatRunsNow(parsedImport, release, enteredDetails),
+      confirmed: confirmedFactIds,
+    },
+  }
+  // Without the second file, we know only some of the running values.
+  openImportedValues(imported, hasSettingsInSecondFile(imported) ? markEffectsAsUnknown(patch) : patch)
   setUserFiles(parsedImport.files ?? [])
 }
 
 /**
- * Returns a patch that marks the running values as incomplete, if some of them are in a second file. The mark
- * tells the page that the effects of a change are unknown.
+ * Adds a marker which tells the page that it cannot judge the effects of a change. The marker is not a check.
+ * It is stored in the list `confirmedChecks` only because editing the values does not reset that list.
  */
-function buildIncompleteValuesPatch(imported: ImportedRelease): ConfigPatch {
-  if (!hasSettingsInSecondFile(imported)) return {}
-  // The mark has no field of its own. It is stored in `confirmedChecks`, which outlasts edits of the values.
-  return { confirmedChecks: [incompletePreviousValuesMarker] }
+function markEffectsAsUnknown(patch: ConfigPatch): ConfigPatch {
+  return { ...patch, confirmedChecks: [incompletePreviousValuesMarker] }
+}
+
+/**
+ * Returns a name and a namespace, because rendering needs both. A missing one is guessed from the label
+ * selectors in the values, or else is the default.
+ */
+function completeNameAndNamespace({ values }: ImportedRelease, name?: string, namespace?: string): Release {
+  let release = inferReleaseNameFromSelectors(values, defaultConfig.release)
+  if (name) release = { ...release, ...buildReleaseRenamePatch(release, name) }
+  if (namespace) release = { ...release, namespace }
+  return release
+}
+
+/**
+ * Returns `cluster.previous`: the running chart, values and installer, with which later changes are compared.
+ */
+function describeWhatRunsNow(
+  parsedImport: ParsedImport,
+  release: Release,
+  enteredDetails: EnteredReleaseDetails,
+) {
+  const { imported, chartMinor, label } = parsedImport
+  const exactChartVersion = enteredDetails.exactChartVersion ?? imported.exactChartVersion
+  const previous = buildPreviousRelease(
+    { ...imported, exactChartVersion },
+    chartMinor,
+    release,
+    enteredDetails.installerId,
+  )
+  const isChosenFromList = label !== undefined
+  if (!isChosenFromList) return previous
+
+  // A release from a list can come from many files, so we do not keep the text of a single file. The open
+  // files do not survive a reload. We keep the label, so that the page can ask for the files of this release
+  // again.
+  const { file: _fileText, ...previousWithoutFileText } = previous
+  return { ...previousWithoutFileText, label }
 }
 
 /** Opens imported values as a virtual cluster that is not installed yet. */
@@ -95,14 +144,34 @@ export function openAsNewCluster(
   const namesExistingRelease = imported.release.name !== undefined
   const release = namesExistingRelease
     ? defaultConfig.release
-    : buildRelease(imported, enteredDetails.name, enteredDetails.namespace)
+    : completeNameAndNamespace(imported, enteredDetails.name, enteredDetails.namespace)
   const installerId = imported.installer?.tool ?? enteredDetails.installerId
   openImportedValues(imported, {
     chart: chartMinor,
+    // Each setting of the second file gets a to-do comment, so that the user fills it in.
     text: convertSecretsCommentToTodos(imported.valuesFileText ?? '', imported.values),
     release,
     cluster: { previous: null, tool: installerId, confirmed: installerId ? ['installer'] : [] },
   })
+}
+
+/**
+ * Opens the imported values, and resets what belonged to the earlier values, such as muted findings. The
+ * fields of `releasePatch` take precedence. The rest of the config, such as the host facts, stays as it is.
+ */
+function openImportedValues(imported: ImportedRelease, releasePatch: ConfigPatch): void {
+  const patch: ConfigPatch = {
+    overrides: imported.values,
+    text: imported.valuesFileText ?? '',
+    invalidText: null,
+    mutes: {},
+    confirmedChecks: [],
+    ...releasePatch,
+    cluster: { intent: defaultConfig.cluster.intent, fleet: undefined, ...releasePatch.cluster },
+  }
+  // This adds the platform, the zones and the starting point, as far as the values file reveals them.
+  const completedPatch = completeOpenFilePatch(getWizardState().config, patch)
+  openConfiguration(completedPatch)
 }
 
 /**
@@ -133,63 +202,4 @@ export function openConfiguration(patch: ConfigPatch, ...furtherActions: readonl
   // The user's "Not a secret" marks belong to the earlier values.
   const patchAction: Action = { type: 'edit-without-follow-ups', patch: { notSecret: [], ...patch } }
   dispatch([patchAction, ...furtherActions], { onDone: () => navigate('start') })
-}
-
-/**
- * Checks whether the text says that some settings, such as secrets, are in a second file. An upgrade with the
- * imported values alone would drop these settings.
- */
-export function hasSettingsInSecondFile(imported: ImportedRelease): boolean {
-  return listPathsLeftInSecretsFile(imported.valuesFileText ?? '', imported.values).length > 0
-}
-
-/**
- * Opens the imported values, and resets what belonged to the earlier values, such as muted findings. The
- * fields of `releasePatch` take precedence. Fields that neither sets, such as the host facts, keep their
- * values.
- */
-function openImportedValues(imported: ImportedRelease, releasePatch: ConfigPatch): void {
-  const patch: ConfigPatch = {
-    overrides: imported.values,
-    text: imported.valuesFileText ?? '',
-    invalidText: null,
-    mutes: {},
-    confirmedChecks: [],
-    ...releasePatch,
-    cluster: { intent: defaultConfig.cluster.intent, fleet: undefined, ...releasePatch.cluster },
-  }
-  // This adds the platform, the zones and the starting point, as far as the values file reveals them.
-  const completedPatch = completeOpenFilePatch(getWizardState().config, patch)
-  openConfiguration(completedPatch)
-}
-
-/** Builds the record of what runs now, with which later changes are compared. */
-function buildRunningRelease(
-  parsedImport: ParsedImport,
-  release: Release,
-  enteredDetails: EnteredReleaseDetails,
-) {
-  const { imported, chartMinor, label } = parsedImport
-  const { installerId } = enteredDetails
-  const exactChartVersion = enteredDetails.exactChartVersion ?? imported.exactChartVersion
-  const completedImport = { ...imported, exactChartVersion }
-  const isChosenFromList = label !== undefined
-  if (!isChosenFromList) return buildPreviousRelease(completedImport, chartMinor, release, installerId)
-
-  // The record normally keeps the text of the imported file, in the field `file`. A release from a list can
-  // come from many files, so no text is kept. The record gets the label instead, which makes the page ask for
-  // the files again after a reload.
-  const importWithoutFileText = { ...completedImport, file: null }
-  return { ...buildPreviousRelease(importWithoutFileText, chartMinor, release, installerId), label }
-}
-
-/**
- * Rendering needs a name and a namespace. A missing one is guessed from the label selectors in the values, or
- * else is the default.
- */
-function buildRelease({ values }: ImportedRelease, name?: string, namespace?: string): Release {
-  let release = inferReleaseNameFromSelectors(values, defaultConfig.release)
-  if (name) release = { ...release, ...buildReleaseRenamePatch(release, name) }
-  if (namespace) release = { ...release, namespace }
-  return release
 }

@@ -1,45 +1,30 @@
 import { vclusterConnectContextPattern, type VirtualClusters } from './clusters.ts'
-import { type ParsedOutput, kubeletPodPattern, type OutputSection, type PastedObject } from './evidence.ts'
-import { type ClusterMembership, findClusterMembership } from './owner.ts'
+import { type ParsedOutput, kubeletPodPattern } from './evidence.ts'
+import { findMembershipOfLine, type LineInContext, type LineMembership } from './line-membership.ts'
 import { findMentionedObjectName, type MentionedObjectName } from './names-in-message.ts'
 
-// Finds the Kubernetes object that a line of pasted output is about, and the object's "membership". The
-// membership consists of the `cluster`, which is the virtual cluster that the object belongs to, and the
-// `role` of the object, such as `control-plane` or `workload`. The role is `other` for an object that does
-// not belong to vCluster, and `unknown` if nothing shows it.
+// Finds the Kubernetes object that a line of pasted output is about. Four sources can name that object. From
+// the most specific to the least, they are:
+// 1. The message in the line, such as `pods "web-0" is forbidden`.
+// 2. The `rowObject`: the object that the line shows, if the line is a row of a table.
+// 3. The `describedObject`: the object whose `kubectl describe` output contains the line.
+// 4. The `command` that printed the line.
 
-export interface ObjectOfLine extends ClusterMembership {
+/**
+ * The inherited "membership" says to which virtual `cluster` the object belongs, and in which `role`, such as
+ * `control-plane` or `workload`. The role is `other` for an object that does not belong to vCluster.
+ */
+export interface ObjectOfLine extends LineMembership {
   readonly name?: string | undefined
   /** In lowercase and singular, such as `pod`, `event`, or `release` for a Helm release. Empty if unknown. */
   readonly kind: string
   /** The object's namespace on the host cluster. */
   readonly namespace?: string | undefined
-  /** Its namespace in the virtual cluster, if the output is from there. */
-  readonly virtualNamespace?: string | undefined
   /** Whether the line is from or about the inside of a virtual cluster, which has its own namespaces. */
   readonly isInsideVirtualCluster: boolean
   readonly node?: string | undefined
 }
 
-type MembershipWithVirtualNamespace = ClusterMembership & Pick<ObjectOfLine, 'virtualNamespace'>
-
-/** A line with what surrounds it. */
-interface LineInContext {
-  /** The text of the line; empty if the line cannot report a fault, as in a values file. */
-  readonly line: string
-  readonly lineIndex: number
-  /** The object that the line shows, if it is a row of a table. */
-  readonly rowObject: PastedObject | undefined
-  /** The object whose `kubectl describe` output contains the line. */
-  readonly describedObject: OutputSection['describedObject']
-  /** The command that printed the line. */
-  readonly command: OutputSection['command']
-}
-
-/**
- * Finds the object that a line is about. Sources, in order: the line itself, its table row, the described
- * object, and the command.
- */
 export function findObjectOfLine(
   lineIndex: number,
   output: ParsedOutput,
@@ -50,24 +35,22 @@ export function findObjectOfLine(
   const { describedObject, command } = output.findSection(lineIndex)
   const rowObject = output.rowObjectsByLine.get(lineIndex)
   const line = output.faultCandidateLines[lineIndex] ?? ''
-  const context = { line, lineIndex, rowObject, describedObject, command }
+  const context: LineInContext = { line, lineIndex, rowObject, describedObject, command }
 
-  const nameInMessage = findNameInMessage(context, output)
-  const name = nameInMessage.name ?? rowObject?.name ?? describedObject?.name ?? findNameInCommand(context)
-  const namespace = findHostNamespace(context, name, nameInMessage.namespace)
-  const membership: MembershipWithVirtualNamespace =
-    findMembershipFromSourceOfOutput(context, name, clusters) ??
-    findMembershipFromNamesAndWording(line, { name, namespace }, output, clusters)
-  // An Argo CD Application is in another namespace than the release that it installs. We want the namespace
-  // of the release.
-  const releaseNamespace = describedObject?.installedRelease?.namespace
+  const objectInMessage = findObjectInMessage(context, output)
+  const name = objectInMessage.name ?? rowObject?.name ?? describedObject?.name ?? findNameInCommand(context)
+  const statedNamespace = findStatedHostNamespace(context, name, objectInMessage.namespace)
+  const membership = findMembershipOfLine(context, { name, namespace: statedNamespace }, output, clusters)
+  // If the output states no namespace, the object is taken to be in the namespace of its virtual cluster.
+  const objectNamespace = statedNamespace ?? membership.cluster?.namespace
   return {
     name,
     kind: inferKind(context, name),
-    namespace: releaseNamespace ?? namespace ?? membership.cluster?.namespace,
+    // An Argo CD Application is in another namespace than the release that it installs. We want the namespace
+    // of the release.
+    namespace: describedObject?.installedRelease?.namespace ?? objectNamespace,
     isInsideVirtualCluster: isAboutVirtualClusterContent(context),
     node: rowObject?.node ?? describedObject?.node,
-    // This adds `role`, and possibly `cluster` and `virtualNamespace`.
     ...membership,
   }
 }
@@ -88,15 +71,15 @@ const schemaErrorHeadingPattern = /following chart\(s\):\n[\w-]+:\n/
  */
 function isSchemaErrorOfOtherChart(lineIndex: number, output: ParsedOutput): boolean {
   const textAbove = listLinesUpTo(lineIndex, output).join('\n')
-  // vCluster shows in the name of the chart, or in an error about its settings below `controlPlane`.
+  // The errors are those of vCluster if they name its chart, or its top-level setting `controlPlane`.
   return schemaErrorHeadingPattern.test(textAbove) && !/vcluster|controlPlane/i.test(textAbove)
 }
 
-function findNameInMessage(context: LineInContext, output: ParsedOutput): MentionedObjectName {
-  const nameInLine = findMentionedObjectName(context.line)
-  const isObjectKnown = Boolean(nameInLine.name || context.rowObject?.name || context.describedObject)
-  if (isObjectKnown) return nameInLine
-  return findScheduledPod(context.lineIndex, output) ?? nameInLine
+function findObjectInMessage(context: LineInContext, output: ParsedOutput): MentionedObjectName {
+  const objectInLine = findMentionedObjectName(context.line)
+  const isObjectKnown = Boolean(objectInLine.name || context.rowObject?.name || context.describedObject)
+  if (isObjectKnown) return objectInLine
+  return findScheduledPod(context.lineIndex, output) ?? objectInLine
 }
 
 /**
@@ -117,8 +100,11 @@ function findNameInCommand({ command }: LineInContext): string | undefined {
   return command && relevantKindPattern.test(command.namedObject.kind) ? command.namedObject.name : undefined
 }
 
-/** Finds the object's namespace on the host cluster. Namespaces inside a virtual cluster do not count. */
-function findHostNamespace(
+/**
+ * Finds the object's namespace on the host cluster in the first of the four sources that states it.
+ * Namespaces inside a virtual cluster do not count.
+ */
+function findStatedHostNamespace(
   context: LineInContext,
   name: string | undefined,
   namespaceInMessage: string | undefined,
@@ -132,14 +118,16 @@ function findHostNamespace(
   if (isAboutVirtualClusterContent(context)) return undefined
 
   if (rowObject?.namespace !== undefined) return rowObject.namespace
-  // A row can contain a message that names another object. Only the command can tell the namespace of that
-  // object.
-  const isOtherObjectNamedInRow = rowObject !== undefined && rowObject.name !== name
-  if (isOtherObjectNamedInRow) return command?.namespace
-  return describedObject?.namespace ?? command?.namespace
+  // For example, the row of an event may have a message about a Secret. The line is then about that Secret,
+  // which need not be in the namespace of the described object.
+  const isAboutOtherObjectThanRow = rowObject !== undefined && rowObject.name !== name
+  const describedNamespace = isAboutOtherObjectThanRow ? undefined : describedObject?.namespace
+  return describedNamespace ?? command?.namespace
 }
 
 function isAboutVirtualClusterContent({ line, command }: LineInContext): boolean {
+  // The syncer copies objects to the host cluster. It reports its events on the originals, which are inside
+  // the virtual cluster.
   const isFromSyncer = /-syncer\b|SyncError/.test(line)
   // For example, `vcluster connect dev -- kubectl get pods`.
   const runsThroughVclusterCli = command?.tool === 'vcluster' && command.commandAfterDashes !== ''
@@ -152,81 +140,4 @@ function inferKind({ line, rowObject, command }: LineInContext, name: string | u
   if (command?.tool === 'helm' && name === command.namedObject.name) return 'release'
   const isNamedByKubelet = name !== undefined && name === kubeletPodPattern.exec(line)?.groups?.['pod']
   return isNamedByKubelet ? 'pod' : ''
-}
-
-/** Matches a chart such as `bitnami/redis`, but not `loft/vcluster`. */
-const otherChartPattern = /^[\w-]+\/(?!vcluster)[\w-]+$/
-
-/**
- * Finds the object's membership from the description, table or command to which the line belongs. Returns
- * null if none of them shows it.
- */
-function findMembershipFromSourceOfOutput(
-  { line, rowObject, describedObject, command }: LineInContext,
-  name: string | undefined,
-  clusters: VirtualClusters,
-): MembershipWithVirtualNamespace | null {
-  // Only an Argo CD Application has an `installedRelease`.
-  const release = describedObject?.installedRelease
-  if (release) return { role: 'control-plane', cluster: clusters.get(release.name) ?? release }
-  if (rowObject?.kind === 'node') return { role: 'unknown' }
-  if (rowObject?.kind === 'namespace') {
-    return { role: 'unknown', cluster: [...clusters.values()].find((cluster) => cluster.namespace === name) }
-  }
-
-  // `vcluster connect` creates a kubectl context with the name and namespace of the virtual cluster.
-  const { name: clusterName, namespace: hostNamespace } =
-    vclusterConnectContextPattern.exec(command?.kubeContext ?? '')?.groups ?? {}
-  if (clusterName !== undefined) {
-    return {
-      role: name?.startsWith('coredns-') ? 'coredns' : 'workload',
-      virtualNamespace: rowObject?.namespace ?? command?.namespace,
-      cluster: clusters.get(clusterName) ?? { name: clusterName, namespace: hostNamespace },
-    }
-  }
-
-  if (command?.tool !== 'helm') return null
-  // The release in `helm install NAME bitnami/redis` does not belong to vCluster, unless the line mentions
-  // vCluster.
-  const [releaseName, chart = ''] = command.args
-  const isReleaseOfOtherChart = name === releaseName && otherChartPattern.test(chart)
-  return isReleaseOfOtherChart && !line.includes('vcluster') ? { role: 'other' } : null
-}
-
-/** Matches a quoted object that is not a pod, such as `secret "db-x-shop-x-dev"`. */
-const quotedObjectPattern =
-  /\b(?:configmap|secret|persistentvolumeclaim|service)s? "(?<name>[a-z0-9.-]{1,253})"/i
-
-/** The syncer, which copies objects to the host cluster, puts this into their names: `db-x-shop-x-dev`. */
-const syncedNameSeparator = '-x-'
-
-/** Matches the syncer's failure to create an object. It creates only objects of tenants. */
-const syncerFailurePattern =
-  /(?:\bSyncError\b|\spod-syncer\s|Error syncing to |"controller": "pod").{0,1000}(?:create object|is forbidden|is invalid|denied the request)/
-
-/**
- * Finds the object's membership from the line itself. It tries the object's name, then a synced name
- * (`…-x-…`) in the line, then the wording of the line.
- */
-function findMembershipFromNamesAndWording(
-  line: string,
-  { name, namespace }: MentionedObjectName,
-  output: ParsedOutput,
-  clusters: VirtualClusters,
-): ClusterMembership {
-  const membership: ClusterMembership =
-    name === undefined ? { role: 'unknown' } : findClusterMembership(name, namespace, output, clusters)
-  // The role `coredns` is final even if the virtual cluster is unknown. The syncer also creates the CoreDNS
-  // pod, so the tests below could mistake that pod for a workload.
-  const isConclusive = membership.cluster !== undefined || membership.role === 'coredns'
-  if (isConclusive) return membership
-
-  const quotedName = quotedObjectPattern.exec(line)?.groups?.['name'] ?? ''
-  const isSyncedName = quotedName.includes(syncedNameSeparator)
-  if (isSyncedName) return findClusterMembership(quotedName, namespace, output, clusters)
-
-  // The syncer adds the init container `vcluster-rewrite-hosts` only to the pods of tenants.
-  const isAboutWorkload =
-    syncerFailurePattern.test(line) || line.includes('container: vcluster-rewrite-hosts')
-  return isAboutWorkload ? { role: 'workload' } : membership
 }

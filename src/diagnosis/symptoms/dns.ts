@@ -6,13 +6,20 @@ import type { Symptom } from './symptom.ts'
 // The known messages that appear when DNS fails within the virtual cluster, each with its possible causes and
 // their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
 //
-// If a log shows several symptoms, `rankedAs` decides which of them is taken as the cause of the others.
+// A pasted line shows a symptom if it matches one of the `patterns`. These fields refine a symptom:
+// - `onlyFromSources` lists the programs that must have written the line.
+// - `requiredContextPattern` must match some line of the pasted text too.
+// - `rankedAs` decides which of several symptoms in a log is taken as the cause of the others.
+// - `needsEvidenceToPickCause` means that no cause is chosen until other evidence points to one.
+//
+// A cause is ruled out unless the values meet its `requiredConditions`. Its `supportingConditions` (on the
+// values) and `supportingPatterns` (on the pasted text) only make it more likely.
 
 /**
- * On Standalone, a restore can invalidate the token of CoreDNS. This copy of that cause counts as likely only
- * if the pasted text mentions a restore. It is for messages that do not show a rejected token themselves.
+ * On Standalone, a restore can invalidate the token of CoreDNS. Most messages do not show whether that has
+ * happened. So this cause is likely only if the pasted text mentions a restore.
  */
-const oldTokensAfterRestoreCause = markLikelyAfterRestore(standaloneCauses.invalidTokensAfterRestore)
+const possiblyInvalidTokensCause = markLikelyAfterRestore(standaloneCauses.invalidTokensAfterRestore)
 
 /**
  * Matches `failed to list *v1.Service: Get "https://10.96.0.1:443/…": dial tcp 10.96.0.1:443: i/o timeout`.
@@ -174,7 +181,7 @@ export const dnsSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      oldTokensAfterRestoreCause,
+      possiblyInvalidTokensCause,
     ],
   },
   // Source: vcluster-docs restore.
@@ -209,7 +216,7 @@ export const dnsSymptoms: readonly Symptom[] = [
           { text: 'Restore the old value of networking.advanced.clusterDomain.', editsValuesFile: true },
         ],
       },
-      // This message shows a rejected token, so the text need not mention a restore.
+      // This message itself shows a rejected token, so the cause needs no mention of a restore as evidence.
       standaloneCauses.invalidTokensAfterRestore,
     ],
   },
@@ -266,7 +273,7 @@ export const dnsSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      oldTokensAfterRestoreCause,
+      possiblyInvalidTokensCause,
       {
         title: 'A firewall blocks flannel between the machines',
         onlyInDeploymentModes: ['standalone'],
@@ -365,7 +372,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'A policy allows no traffic to port 8443.',
         steps: [{ text: 'Allow workloads to reach port 8443 of the control plane.' }],
       },
-      oldTokensAfterRestoreCause,
+      possiblyInvalidTokensCause,
     ],
   },
 ]

@@ -1,12 +1,11 @@
-import { type HclBody, parseHclBody } from '../../core/exchange/import/hcl.ts'
 import type { TerraformDefinition } from '../../core/exchange/import/result.ts'
-import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
-import { indexTextPositions } from '../../core/text/values/positions.ts'
+import type { JsonObject } from '../../core/text/json.ts'
 import { getStringOrEmpty } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
 import { terraformFieldRoles } from './tables/terraform.ts'
 import { readTerraformFolder, type TerraformFolder } from './terraform-folders.ts'
+import { buildRemoteModuleBody, parseModuleBlock } from './terraform-module-blocks.ts'
 import {
   toComparableTerraformValue,
   type TerraformVariableMap,
@@ -15,8 +14,10 @@ import {
 } from './trace-terraform-block.ts'
 
 // Collects the Terraform blocks that affect one Helm release, so that they can be compared field by field
-// before and after a change. Each block becomes an `InstallerObject`. Its `pairingKey` identifies the same
-// block after the change, and its `fieldRoles` say what a change of each argument means.
+// before and after a change. Each block becomes an `InstallerObject`:
+// - Its `pairingKey` identifies the same block after the change.
+// - Its `fieldRoles` say what a change of each argument means.
+// - Its `content` has the arguments as traced values, which know their file and line.
 //
 // A `module` block can play two parts:
 // - A "call" uses a folder of this repository as a module, and that folder defines the release.
@@ -33,10 +34,6 @@ export interface TerraformCall {
 
 type TerraformBlocks = Pick<InstallerDefinition, 'objects' | 'movedAddresses'>
 
-/** Matches an opening such as `module "tenants" {`. */
-const moduleOpeningPattern = /^[ \t]*module[ \t]+"?(?<label>[^"\s{]*)"?[ \t]*\{/
-const maxOpeningLength = 500
-
 /**
  * Returns the blocks of the release, the call and the provider, as far as they exist. Also returns the
  * addresses that `moved` blocks rename.
@@ -52,7 +49,7 @@ export function collectTerraformBlocks(
   if (call) return collectBlocksWithCall(definition, releaseFile, releaseFolder, call, allFiles)
 
   const release = convertRelease(definition, releaseFile, releaseFolder.variables)
-  const provider = findProvider(releaseFolder, getProviderName(release, 'helm'), release)
+  const provider = findProvider(releaseFolder, resolveProviderName(release, 'helm'), release)
   return {
     objects: provider ? [release, provider] : [release],
     movedAddresses: releaseFolder.movedAddresses,
@@ -73,11 +70,13 @@ function collectBlocksWithCall(
   const variables = applyInputs(call.inputs, releaseFolder, callingFolder)
   const release = convertRelease(definition, releaseFile, variables)
   const moduleBlock = convertModuleCall(call, callingFolder.variables)
-  const providerName = getProviderName(release, 'helm')
-  let provider = findProvider(releaseFolder, providerName, release)
+  const nameInModule = resolveProviderName(release, 'helm')
+  let provider = findProvider(releaseFolder, nameInModule, release)
   // A module that does not define the provider gets it from its caller, possibly under another name.
-  if (!provider && moduleBlock)
-    provider = findProvider(callingFolder, getProviderName(moduleBlock, providerName), moduleBlock)
+  if (!provider && moduleBlock) {
+    const nameInCaller = resolveProviderName(moduleBlock, nameInModule)
+    provider = findProvider(callingFolder, nameInCaller, moduleBlock)
+  }
 
   const relatedBlocks = [moduleBlock, provider].filter((block) => block !== null)
   return {
@@ -90,7 +89,8 @@ function collectBlocksWithCall(
  * Returns the variables that apply in a called folder. From the highest priority to the lowest, they are:
  * 1. The inputs of the call.
  * 2. The variables of the called folder.
- * 3. The variables of the calling folder, because an input that is not fully resolved still refers to them.
+ * 3. The variables of the calling folder. An input such as `upper(local.name)` cannot be evaluated, so it
+ *    still needs the caller's `local.name`.
  */
 function applyInputs(
   inputs: JsonObject,
@@ -127,39 +127,6 @@ function convertRelease(
 }
 
 /**
- * Returns the arguments of a remote module that affect one release. The block can define several releases,
- * each as a map:
- *
- *     module "apps" {
- *       source = "…"
- *       values = […]
- *       shop   = { chart = "vcluster" }
- *       blog   = { chart = "wordpress" }
- *     }
- */
-function buildRemoteModuleBody({ body, text, line: lineIndex }: TerraformDefinition): HclBody {
-  // For the release `shop`, `body` has the entries of its map (`chart`), and the keys next to that map
-  // (`source`, `values`, `shop` and `blog`). The maps `shop` and `blog` are not arguments of the release.
-  const releaseArguments = Object.entries(body.attributes).filter(([, value]) => !isReleaseMap(value))
-
-  // These arguments of the `module` block itself affect every release.
-  const moduleArguments = parseModuleBlock(text, lineIndex)?.body.attributes ?? {}
-  const { source = null, providers = null, version = null } = moduleArguments
-  // The block's `version` gets the name `module_version`, because a release may have a `version` of its own.
-  // If both are equal, the block's version is left out, so that a change is reported only once.
-  const isSameAsReleaseVersion = version === body.attributes['version']
-  const moduleVersion = isSameAsReleaseVersion ? null : version
-  return {
-    attributes: { ...Object.fromEntries(releaseArguments), source, providers, module_version: moduleVersion },
-    blocks: body.blocks,
-  }
-}
-
-function isReleaseMap(value: Json): boolean {
-  return isObject(value) && ('chart' in value || 'chart_name' in value)
-}
-
-/**
  * Converts the `module` block of a call. Returns null if Terragrunt makes the call, because it uses no such
  * block.
  */
@@ -183,27 +150,17 @@ function convertModuleCall(
   }
 }
 
-/** Returns null unless a `module` block starts on the line. */
-function parseModuleBlock(
-  fileText: string,
-  lineIndex: number,
-): { readonly label: string; readonly body: HclBody } | null {
-  const lineStart = indexTextPositions(fileText).lineStarts[lineIndex] ?? 0
-  const match = moduleOpeningPattern.exec(fileText.slice(lineStart, lineStart + maxOpeningLength))
-  if (!match) return null
-  const [opening] = match
-  const body = parseHclBody(fileText, lineStart + opening.length)?.body
-  return body ? { label: match.groups?.['label'] ?? '', body } : null
-}
-
 /**
- * Returns the provider that a block uses instead of `defaultName`. Both `provider = helm.staging` and
- * `providers = { helm = helm.staging }` give `helm.staging`.
+ * Returns the name of the provider that a block really uses when it needs the provider `neededName`. For
+ * example, if `helm` is needed:
+ * - `provider = helm.staging` in a resource gives `helm.staging`.
+ * - `providers = { helm = helm.staging }` in a `module` block gives `helm.staging`.
+ * - A block with neither argument gives `helm`.
  */
-function getProviderName({ content }: InstallerObject, defaultName: string): string {
+function resolveProviderName({ content }: InstallerObject, neededName: string): string {
   const expression =
-    getStringOrEmpty(content, ['provider']) || getStringOrEmpty(content, ['providers', defaultName])
-  return unwrapTerraformExpression(expression) || defaultName
+    getStringOrEmpty(content, ['provider']) || getStringOrEmpty(content, ['providers', neededName])
+  return unwrapTerraformExpression(expression) || neededName
 }
 
 /**
@@ -224,7 +181,8 @@ function findProvider(
     pairingKey: 'provider',
     fieldRoles: terraformFieldRoles.provider,
     content,
-    // This records which block selects the provider, and with which argument.
+    // With this, a change of the argument that selects the provider does not count by itself. Only the
+    // content of the provider matters.
     referringField: { key: referringBlock.pairingKey, field: referringArgument },
   }
 }

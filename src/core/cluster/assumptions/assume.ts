@@ -36,10 +36,12 @@ export function resolvePurpose({
   cluster,
   overrides,
 }: Pick<Config, 'cluster' | 'overrides'>): ClusterPurpose {
+  // `development` is the default. Links and drafts from older versions of this program store the default even
+  // if the user chose nothing, so it counts only with a confirmation.
   const storedPurpose = cluster.intent
-  // Links and drafts from older versions of this program store `development` even if the user chose nothing.
-  const isChosenByUser = storedPurpose !== 'development' || isConfirmed({ cluster }, 'purpose')
-  if (isChosenByUser) return storedPurpose
+  if (storedPurpose !== 'development') return storedPurpose
+  if (isConfirmed({ cluster }, 'purpose')) return 'development'
+
   // The chart defaults have 1 replica, so the overrides are enough.
   const controlPlaneReplicaCount = read.number(overrides, valuePaths.controlPlaneReplicas) ?? 1
   const hasDeployedEtcd = read.isTrue(overrides, valuePaths.deployedEtcdEnabled)
@@ -140,29 +142,36 @@ export function buildDefaultInstaller(tool: InstallerId, { name, namespace }: Re
   return { tool, name, namespace: installerTraitsById[tool].objectNamespace ?? namespace }
 }
 
+/** Checks whether an installer works both with and without a host cluster. Only vCluster Platform does. */
+function worksWithAndWithoutHost(installerId: InstallerId): boolean {
+  return installerTraitsById[installerId].managesMachines === true
+}
+
 /**
  * Returns the deployment mode, Standalone or Docker, of a virtual cluster without a host cluster. Returns
  * null if it runs as pods on a host cluster.
+ *
+ * The installer that the config names decides, if it allows only one answer. Otherwise the values decide.
  */
 export function resolveDeploymentMode({
   cluster,
   overrides,
 }: Omit<InstallationConfig, 'release'>): DeploymentMode | null {
   const runningRelease = cluster.previous
-  // If the user has named no installer, the default installer, Helm, is assumed.
-  const installerId = runningRelease?.installer?.tool ?? cluster.tool ?? defaultInstallerId
-  // These two installers are deployment modes themselves.
-  if (installerId === 'standalone' || installerId === 'docker') return installerId
-  // vCluster Platform manages both pods and Standalone machines, so the values decide which of the two it is.
-  if (installerTraitsById[installerId].managesMachines) {
-    const isStandalone = detectDeploymentModeFromValues(runningRelease?.values ?? overrides) === 'standalone'
-    return isStandalone ? 'standalone' : null
-  }
-  // Helm or the vCluster CLI may be just a default that the user never chose. So the values decide the mode.
-  if (installerId === 'helm' || installerId === 'vcluster') {
+  const namedInstallerId = runningRelease?.installer?.tool ?? cluster.tool
+
+  // Helm and the vCluster CLI may be just a default that the user never chose, so they prove nothing.
+  if (!namedInstallerId || namedInstallerId === 'helm' || namedInstallerId === 'vcluster') {
     return runningRelease
       ? detectRunningMode(runningRelease.values, overrides)
       : detectDeploymentModeFromValues(overrides)
+  }
+  // Each deployment mode has an installer of its own, with the same ID as the mode.
+  if (namedInstallerId === 'standalone' || namedInstallerId === 'docker') return namedInstallerId
+  // vCluster Platform manages pods and Standalone machines, but not Docker.
+  if (worksWithAndWithoutHost(namedInstallerId)) {
+    const isStandalone = detectDeploymentModeFromValues(runningRelease?.values ?? overrides) === 'standalone'
+    return isStandalone ? 'standalone' : null
   }
   // All other installers, such as Flux, need a host cluster.
   return null
@@ -180,17 +189,19 @@ function detectRunningMode(runningValues: JsonObject, newValues: JsonObject): De
   return detectDeploymentModeFromValues(newValues) === 'docker' ? 'docker' : null
 }
 
-/** Returns the installer that installed the release or will install it. */
+/**
+ * Returns the installer that installed the release or will install it. This is the named or assumed
+ * installer, unless that installer cannot handle the deployment mode.
+ */
 export function resolveInstaller(config: InstallationConfig): InstallerDetails {
   const { cluster, release } = config
   const installer =
     cluster.previous?.installer ?? buildDefaultInstaller(cluster.tool ?? assumeInstallerId(config), release)
   const deploymentMode = resolveDeploymentMode(config)
   const hasHostCluster = deploymentMode === null
-  const worksWithoutHostCluster = installerTraitsById[installer.tool].managesMachines
-  if (hasHostCluster || worksWithoutHostCluster) return installer
-  // An installer such as Helm needs a host cluster. Standalone and Docker each have their own installer,
-  // whose ID is that of the deployment mode.
+  if (hasHostCluster || worksWithAndWithoutHost(installer.tool)) return installer
+  // An installer such as Helm needs a host cluster. So the deployment mode's own installer is used, which has
+  // the same ID as the mode.
   return buildDefaultInstaller(deploymentMode, release)
 }
 

@@ -23,6 +23,9 @@ import { isSameJson } from './tree.ts'
 //
 // An anchor (`&base`) names a value, and an alias (`*base`) repeats that value. A map with a merge key
 // (`<<: *base`) inherits the entries of the named map.
+//
+// An anchor always comes before its aliases. So the walk records what becomes of each anchor, and uses that
+// record when it reaches an alias.
 
 type FlowStyle = ReturnType<typeof detectFlowStyle>
 
@@ -31,7 +34,7 @@ interface MapEdit {
   readonly oldValue: JsonObject
   readonly newValue: JsonObject
   readonly newKeysByOldKey: ReadonlyMap<string, string>
-  readonly removedChildren: Set<YamlChild>
+  readonly removedChildren: ReadonlySet<YamlChild>
 }
 
 /**
@@ -60,25 +63,38 @@ function visitUnchangedValue(state: PatchState, place: ValuePlace, oldValue: Jso
 /** Edits a changed value child by child if that is possible, and otherwise writes it anew. */
 function patchChangedValue(state: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
   const { node, depth } = place
-  const mustRewrite = depth >= state.wholeRewriteDepth || node.hasUnsupportedSyntax
-  if (mustRewrite) return replaceWholeValue(state, place, newValue)
+  // If an earlier attempt to edit the text has failed, the caller asks to rewrite all changed values from a
+  // certain depth on.
+  const isRewriteRequested = depth >= state.wholeRewriteDepth
+  if (isRewriteRequested || node.hasUnsupportedSyntax) return replaceWholeValue(state, place, newValue)
   const areChildrenPatched = tryPatchChildren(state, place, oldValue, newValue)
   if (!areChildrenPatched) return replaceWholeValue(state, place, newValue)
   if (node.anchor === null) return
   state.valuesByAnchor.set(node.anchor, newValue)
+  // From now on, even an unchanged map may inherit other entries through its merge key.
   state.hasChangedAnchors = true
 }
 
 /** Keeps an alias if its anchor will have the new value, and otherwise writes the value in its place. */
 function patchAlias(state: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
-  // In the node of an alias, `anchor` is the name that the alias refers to.
-  const anchorName = place.node.anchor ?? ''
-  // `valuesByAnchor` has the new value of each visited anchor, and undefined for a removed anchor. An anchor
-  // without a record keeps its old value.
-  const isAnchorRecorded = state.valuesByAnchor.has(anchorName)
-  const anchorValue = isAnchorRecorded ? state.valuesByAnchor.get(anchorName) : oldValue
-  const isAnchorRemoved = anchorValue === undefined
-  if (isAnchorRemoved || !isSameJson(anchorValue, newValue)) replaceWholeValue(state, place, newValue)
+  if (!canKeepAlias(state, place.node, oldValue, newValue)) replaceWholeValue(state, place, newValue)
+}
+
+function canKeepAlias(
+  { valuesByAnchor }: PatchState,
+  alias: YamlNode,
+  oldValue: Json,
+  newValue: Json,
+): boolean {
+  // For the alias `*base`, this is `base`.
+  const anchorName = alias.anchor ?? ''
+  const isAnchorUntouched = !valuesByAnchor.has(anchorName)
+  if (isAnchorUntouched) return isSameJson(oldValue, newValue)
+
+  // A removed anchor is recorded with the value undefined.
+  const newAnchorValue = valuesByAnchor.get(anchorName)
+  const isAnchorRemoved = newAnchorValue === undefined
+  return !isAnchorRemoved && isSameJson(newAnchorValue, newValue)
 }
 
 /**
@@ -147,26 +163,33 @@ function patchMap(state: PatchState, place: ValuePlace, oldValue: JsonObject, ne
   if (areAllRemoved && !canLoseAllEntries(place)) return replaceWholeValue(state, place, newValue)
 
   const edit: MapEdit = { oldValue, newValue, newKeysByOldKey, removedChildren }
-  patchExistingEntries(state, place, edit)
-  removeChildren(state, map, removedChildren)
+  const brokenDuplicates = patchExistingEntries(state, place, edit)
+  const allRemovedChildren = new Set([...removedChildren, ...brokenDuplicates])
+  removeChildren(state, map, allRemovedChildren)
   const addedEntries = listAddedEntries(map, edit, inheritedValues)
-  if (addedEntries.length > 0) insertEntries(state, map, removedChildren, Object.fromEntries(addedEntries))
+  if (addedEntries.length > 0) insertEntries(state, map, allRemovedChildren, Object.fromEntries(addedEntries))
 }
 
 /**
- * Patches the values of the entries that stay, and drops the anchors of the removed entries. Of duplicate
- * keys, only the last counts. An earlier duplicate stays as it is, or joins `removedChildren` if an alias in
- * it breaks.
+ * Patches the values of the entries that stay, and drops the anchors of the removed entries.
+ *
+ * If a key is written twice, only its last entry counts, so the earlier duplicate is not patched. That
+ * duplicate is "broken" if it has an alias that no longer works, such as `*base` after `&base` was removed.
+ * Returns the broken duplicates, which must be removed too.
  */
-function patchExistingEntries(state: PatchState, place: ValuePlace, edit: MapEdit): void {
+function patchExistingEntries(state: PatchState, place: ValuePlace, edit: MapEdit): readonly YamlChild[] {
   const { oldValue, newValue, newKeysByOldKey, removedChildren } = edit
   const lastChildrenByKey = new Map(listOrdinaryEntries(place.node).map((child) => [child.key, child]))
+  const brokenDuplicates: YamlChild[] = []
   for (const child of place.node.children) {
-    const isEarlierDuplicate = !child.isMerge && lastChildrenByKey.get(child.key) !== child
-    if (isEarlierDuplicate && hasBrokenAlias(state, child.value)) removedChildren.add(child)
     if (removedChildren.has(child)) {
       dropAnchors(state, child.value)
-    } else if (!child.isMerge && !isEarlierDuplicate) {
+      continue
+    }
+    if (child.isMerge) continue
+
+    const isLastOfItsKey = lastChildrenByKey.get(child.key) === child
+    if (isLastOfItsKey) {
       const newKey = newKeysByOldKey.get(child.key) ?? child.key
       patchValue(
         state,
@@ -174,8 +197,12 @@ function patchExistingEntries(state: PatchState, place: ValuePlace, edit: MapEdi
         oldValue[child.key] ?? null,
         newValue[newKey] ?? null,
       )
+    } else if (hasBrokenAlias(state, child.value)) {
+      dropAnchors(state, child.value)
+      brokenDuplicates.push(child)
     }
   }
+  return brokenDuplicates
 }
 
 /**
@@ -221,9 +248,10 @@ function renameKeys(
   let unusedNewKeys = Object.keys(newValue).filter(
     (key) => !Object.hasOwn(oldValue, key) && simpleKeyPattern.test(key),
   )
-  for (const { key: oldKey, start, afterIndicatorOffset } of map.children) {
+  for (const { key: oldKey, start, afterIndicatorOffset: afterColon } of map.children) {
     if (Object.hasOwn(newValue, oldKey) || newKeysByOldKey.has(oldKey)) continue
-    const isWrittenPlainly = state.document.source.slice(start, afterIndicatorOffset) === `${oldKey}:`
+    // A key such as `"name":` or `name :` is not renamed.
+    const isWrittenPlainly = state.document.source.slice(start, afterColon) === `${oldKey}:`
     if (!isWrittenPlainly) continue
     const newKey =
       unusedNewKeys.find((key) => isSameJson(newValue[key], oldValue[oldKey])) ??
