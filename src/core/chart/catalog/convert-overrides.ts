@@ -14,22 +14,11 @@ import { migrateValues, type SettingMove } from './migrate.ts'
 import { movedSettings } from './moved-settings.ts'
 import { applyMove } from './moves.ts'
 
-// Converts the user's overrides when they switch to another chart version, newer or older. The way forward is
-// the migration in `migrate.ts`; this file adds the way back.
-
-/** How a setting of newer charts is written for an older one. */
-interface ReverseMove {
-  readonly newerPath: Path
-  readonly olderPath: Path
-  readonly convert?: (value: Json) => Json
-}
-
-const reverseMoves: readonly ReverseMove[] = [
-  { newerPath: splitDottedPath('sleep.auto'), olderPath: splitDottedPath('sleepMode'), convert: toSleepMode },
-  { newerPath: splitDottedPath('platform.apiKey'), olderPath: splitDottedPath('external.platform.apiKey') },
-  { newerPath: splitDottedPath('platform.project'), olderPath: splitDottedPath('external.platform.project') },
-  ...listReversalsOfPlainMoves(),
-]
+// Converts the user's overrides when they switch to another chart version, newer or older.
+//
+// Newer charts have some settings at a new path, or with a new type. `migrateValues` returns the "moves" that
+// adapt values to a newer chart. A move is a list of edits that takes one setting from its old path to its
+// new path. This file applies such moves, and adds the way back to an older chart.
 
 /**
  * Returns the overrides with the paths and types that the target chart has for them. Settings that cannot be
@@ -42,12 +31,11 @@ export function convertOverrides(
   targetCatalog: Catalog,
   runningValues: JsonObject = {},
 ): JsonObject {
-  // Start from the settings as the running release has them, wherever the user has not edited them.
-  let values = undoUneditedMoves(overrides, runningValues, currentCatalog)
+  let values = undoEarlierConversion(overrides, runningValues, currentCatalog)
   // These two steps act on settings that are too new for the target chart.
-  values = restoreOlderPaths(values, targetCatalog)
-  values = restoreOlderTypes(values, targetCatalog)
-  // This step acts on settings that are too old for it.
+  values = restoreOldPaths(values, targetCatalog)
+  values = restoreOldTypes(values, targetCatalog)
+  // This step acts on settings that are too old for the target chart.
   return findLosslessMoves(values, targetCatalog).reduce(applyMove, values)
 }
 
@@ -58,20 +46,26 @@ function findLosslessMoves(overrides: JsonObject, catalog: Catalog): readonly Se
 }
 
 /**
- * Choosing the current chart may have moved settings of the running release to new paths. This moves each
- * setting back, with its original value, unless the user has edited it since.
+ * Undoes the moves of an earlier switch of the chart version, so that the settings are again written as in
+ * the running release.
+ *
+ * For example, the release runs 0.31 with `sleepMode`. The user switched to 0.32, the current chart, which
+ * moved the setting to `sleep.auto`. If the user now switches back, they should get their exact `sleepMode`
+ * again.
  */
-function undoUneditedMoves(
+function undoEarlierConversion(
   overrides: JsonObject,
   runningValues: JsonObject,
   currentCatalog: Catalog,
 ): JsonObject {
+  // The earlier moves were not recorded, so we compute them again.
   const movesLastFirst = findLosslessMoves(runningValues, currentCatalog).toReversed()
   let values = overrides
   for (const move of movesLastFirst) values = undoMoveIfUnedited(values, move, runningValues)
   return values
 }
 
+/** Puts the original value back at its old path, unless the user has edited the setting since the move. */
 function undoMoveIfUnedited(values: JsonObject, move: SettingMove, runningValues: JsonObject): JsonObject {
   const originalValue = getAtPath(runningValues, move.oldPath)
   if (originalValue === undefined) return values
@@ -85,46 +79,19 @@ function undoMoveIfUnedited(values: JsonObject, move: SettingMove, runningValues
   return isOldPathFree ? setAtPath(valuesWithoutMove, move.oldPath, originalValue) : values
 }
 
-/** Settings that moved as a whole, without conversion, can simply move back. */
-function listReversalsOfPlainMoves(): readonly ReverseMove[] {
-  const reversals: ReverseMove[] = []
-  for (const { oldPath, successorPaths, listMigratableParts } of movedSettings) {
-    const [newerPath] = successorPaths
-    const movesInParts = listMigratableParts !== undefined
-    if (newerPath && !movesInParts) reversals.push({ newerPath, olderPath: oldPath })
-  }
-  return reversals
+/** How a setting of newer charts is written for an older one. */
+interface ReverseMove {
+  readonly newPath: Path
+  readonly oldPath: Path
+  readonly convert?: (value: Json) => Json
 }
 
-/** Moves each setting back that the chart only has under its older path. */
-function restoreOlderPaths(overrides: JsonObject, catalog: Catalog): JsonObject {
-  let values = overrides
-  for (const { newerPath, olderPath, convert } of reverseMoves) {
-    const value = getAtPath(values, newerPath)
-    if (value === undefined) continue
-    const hasOnlyOlderPath = !supportsSetting(catalog, newerPath) && supportsSetting(catalog, olderPath)
-    const isOlderPathFree = getAtPath(values, olderPath) === undefined
-    if (!hasOnlyOlderPath || !isOlderPathFree) continue
-    const olderValue = convert ? convert(value) : value
-    values = setAtPath(unsetAtPath(values, newerPath), olderPath, olderValue)
-  }
-  return values
-}
-
-/** Converts each setting back for which the chart still expects the older type. */
-function restoreOlderTypes(overrides: JsonObject, catalog: Catalog): JsonObject {
-  let values = overrides
-  for (const { oldPath: path, oldType } of movedSettings) {
-    const expectsOldType = oldType !== undefined && findChartSetting(catalog, path)?.type === oldType
-    if (!expectsOldType) continue
-    const value = getAtPath(values, path)
-    if (!value) continue
-    // Only two settings changed their type: an image that was a string, and the node pools that were a map.
-    const olderValue = oldType === 'string' ? joinImageReference(value) : ungroupNodePools(value)
-    if (olderValue) values = setAtPath(values, path, olderValue)
-  }
-  return values
-}
+const reverseMoves: readonly ReverseMove[] = [
+  { newPath: splitDottedPath('sleep.auto'), oldPath: splitDottedPath('sleepMode'), convert: toSleepMode },
+  { newPath: splitDottedPath('platform.apiKey'), oldPath: splitDottedPath('external.platform.apiKey') },
+  { newPath: splitDottedPath('platform.project'), oldPath: splitDottedPath('external.platform.project') },
+  ...listReversalsOfPlainMoves(),
+]
 
 /** Converts a value of `sleep.auto` back to the older `sleepMode`. */
 function toSleepMode(sleepAuto: Json): Json {
@@ -135,6 +102,56 @@ function toSleepMode(sleepAuto: Json): Json {
   sleepMode['autoSleep'] = autoSleep
   if (wakeup !== undefined) sleepMode['autoWakeup'] = wakeup
   return sleepMode
+}
+
+/** Lists the way back for each setting whose value moved unchanged to a new path. */
+function listReversalsOfPlainMoves(): readonly ReverseMove[] {
+  const reversals: ReverseMove[] = []
+  for (const setting of movedSettings) {
+    // A setting that was removed has no successor.
+    const [newPath] = setting.successorPaths
+    // Only a setting whose value needs a conversion has a function that takes the value apart.
+    const needsConversion = setting.listMigratableParts !== undefined
+    if (newPath && !needsConversion) reversals.push({ newPath, oldPath: setting.oldPath })
+  }
+  return reversals
+}
+
+/** Moves each setting back that the chart only has under its old path. */
+function restoreOldPaths(overrides: JsonObject, catalog: Catalog): JsonObject {
+  let values = overrides
+  for (const { newPath, oldPath, convert } of reverseMoves) {
+    const value = getAtPath(values, newPath)
+    if (value === undefined) continue
+    const hasOnlyOldPath = !supportsSetting(catalog, newPath) && supportsSetting(catalog, oldPath)
+    const isOldPathFree = getAtPath(values, oldPath) === undefined
+    if (!hasOnlyOldPath || !isOldPathFree) continue
+    const oldValue = convert ? convert(value) : value
+    values = setAtPath(unsetAtPath(values, newPath), oldPath, oldValue)
+  }
+  return values
+}
+
+/** Only two settings have ever changed their type, so the old type is enough to tell them apart. */
+const convertersByOldType = {
+  /** `sync.toHost.pods.rewriteHosts.initContainer.image` was a string, and is now a map. */
+  string: joinImageReference,
+  /** `privateNodes.autoNodes` was a map, and is now a list. */
+  object: ungroupNodePools,
+}
+
+/** Converts each setting back for which the chart still expects the old type. */
+function restoreOldTypes(overrides: JsonObject, catalog: Catalog): JsonObject {
+  let values = overrides
+  for (const { oldPath: path, oldType } of movedSettings) {
+    const expectsOldType = oldType !== undefined && findChartSetting(catalog, path)?.type === oldType
+    if (!expectsOldType) continue
+    const value = getAtPath(values, path)
+    if (!value) continue
+    const oldValue = convertersByOldType[oldType](value)
+    if (oldValue) values = setAtPath(values, path, oldValue)
+  }
+  return values
 }
 
 /**

@@ -12,22 +12,6 @@ import { type ImportNote, createCautionNote } from './result.ts'
 import { detectValuesFormat } from './values-format.ts'
 
 // Builds the import's result for a plain values file, which has no name, namespace or chart version.
-//
-// The user's file may be a "template": it has placeholders that another tool fills in, and is not valid YAML.
-// The import has then rewritten each such document, so that it can be parsed.
-
-/** The YAML documents of an imported text. */
-interface PlainDocuments {
-  /** All documents, as the user wrote them. */
-  readonly documents: readonly SourceDocument[]
-  /**
-   * One entry for each document that is a map, but not a Kubernetes object. `object` is the parsed map, and
-   * `document` is its text. For a template, that is the rewritten text.
-   */
-  readonly plainMaps: readonly ObjectInDocument[]
-  /** Whether all documents are readable and none is a Kubernetes object. */
-  readonly canBeValuesFile: boolean
-}
 
 /**
  * Builds a release from plain values, which are not inside an object such as a HelmRelease. `valuesText` and
@@ -59,6 +43,23 @@ export const wrapWholeTextAsRelease = (text: string, values: JsonObject): FoundR
     valuesText: text,
     valuesOrigin: createTopLevelOrigin(text),
   })
+
+/** The YAML documents of an imported text. */
+interface PlainDocuments {
+  /** All documents, as the user wrote them. */
+  readonly documents: readonly SourceDocument[]
+  /**
+   * The documents that parse to a map which is not a Kubernetes object. In each entry, `object` is the map,
+   * and `document` has the text that was parsed.
+   *
+   * That text is usually the original. But a document may be invalid YAML because of another tool's
+   * placeholders, such as `{{ name }}`. A "repaired" copy was then parsed instead, with the placeholders in
+   * quotes.
+   */
+  readonly plainMaps: readonly ObjectInDocument[]
+  /** Whether all documents are readable and none is a Kubernetes object. */
+  readonly canBeValuesFile: boolean
+}
 
 /**
  * Selects the maps that hold the values for vCluster, and merges them into one release. Returns null if no
@@ -92,40 +93,32 @@ function hasVclusterSettings(map: JsonObject, knownSettings: KnownSettingsTree):
  */
 export function mergeMapsIntoRelease(
   text: string,
-  plainDocuments: PlainDocuments,
+  { documents: originalDocuments, canBeValuesFile }: PlainDocuments,
   selectedMaps: readonly ObjectInDocument[],
 ): FoundRelease | null {
   const selectedDocuments = selectedMaps.map(({ document }) => document)
   const [firstDocument] = selectedDocuments
   if (!firstDocument) return null
-  const hasAllDocuments = selectedDocuments.length === plainDocuments.documents.length
-  const isTemplate = hasRewrittenDocument(selectedDocuments, plainDocuments.documents)
+  const areAllDocumentsSelected = selectedDocuments.length === originalDocuments.length
+  // A repaired copy is not marked as such. We recognise it because its text is not among the originals.
+  const originalTexts = new Set(originalDocuments.map((document) => document.text))
+  const hasRepairedDocument = selectedDocuments.some((document) => !originalTexts.has(document.text))
 
-  // The user's text can serve as the values file only if nothing in it was left out or rewritten.
-  const valuesText = hasAllDocuments && !isTemplate ? text : joinDocuments(selectedDocuments)
+  const canKeepUserText = areAllDocumentsSelected && !hasRepairedDocument
+  const valuesText = canKeepUserText ? text : joinDocuments(selectedDocuments)
 
-  // The origin tells where the values are written, and can name only one continuous piece of text. That is
-  // the first selected document, unless several documents together make up the whole text.
-  const doSeveralDocumentsFillText = selectedDocuments.length > 1 && hasAllDocuments
-  const valuesOrigin = doSeveralDocumentsFillText
-    ? createTopLevelOrigin(text)
-    : createTopLevelOrigin(firstDocument.text, firstDocument.linesBefore)
+  // The origin is the one piece of text in which we later look for the line of a setting.
+  let valuesOrigin = createTopLevelOrigin(firstDocument.text, firstDocument.linesBefore)
+  // With several documents, the first one lacks some settings. The whole text has them all, but we can search
+  // it only if it has no unrelated document.
+  if (selectedDocuments.length > 1 && areAllDocumentsSelected) valuesOrigin = createTopLevelOrigin(text)
 
   const values = mergeValuesInOrder(selectedMaps.map(({ object }) => object))
   return {
     ...wrapValuesAsRelease(firstDocument, values, { valuesText, valuesOrigin }),
-    notes: isTemplate ? [createConvertedTemplateNote()] : [],
-    isValuesFile: plainDocuments.canBeValuesFile && !isTemplate,
+    notes: hasRepairedDocument ? [createRepairNote()] : [],
+    isValuesFile: canBeValuesFile && !hasRepairedDocument,
   }
-}
-
-/** A rewritten document is recognised by its text, which none of the original documents has. */
-function hasRewrittenDocument(
-  selectedDocuments: readonly SourceDocument[],
-  originalDocuments: readonly SourceDocument[],
-): boolean {
-  const originalTexts = new Set(originalDocuments.map(({ text }) => text))
-  return selectedDocuments.some(({ text }) => !originalTexts.has(text))
 }
 
 function joinDocuments(documents: readonly SourceDocument[]): string {
@@ -140,8 +133,8 @@ function createTopLevelOrigin(yamlText: string, linesBefore = 0): TextOrigin {
   return { text: yamlText, valuesPath: [], lineOffset: linesBefore, columnOffset: 0 }
 }
 
-/** Tells the user that we changed a template to make it valid YAML, which is needed to apply edits to it. */
-function createConvertedTemplateNote(): ImportNote {
+/** Tells the user that we keep the repaired text. We can apply edits only to valid YAML. */
+function createRepairNote(): ImportNote {
   return createCautionNote(
     t`Placeholders of another tool were put in quotes and its other lines commented out, so that the file is valid YAML. Undo this before that tool reads the file.`,
   )
