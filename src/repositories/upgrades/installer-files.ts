@@ -1,27 +1,27 @@
 import { t } from '../../i18n/index.ts'
 import {
-  wrapFileAsPseudoObject,
   type ImportNote,
   type Installation,
   findInstallationsInFile,
-  findModuleCalls,
 } from '../../core/exchange/import/index.ts'
 import { mayConcernVcluster } from '../evaluate/about-vcluster.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { unrollLoopOverValuesFiles } from './file-loops.ts'
-import { listCandidatePaths } from './installer-paths.ts'
 import type { FileSpan } from './installer-places.ts'
-import { groupItems } from '../../core/text/values/group-by.ts'
-import { getFolderPath } from '../../core/text/basics.ts'
+import {
+  groupFilesIntoModules,
+  listLocalModuleCalls,
+  type LocalModuleCall,
+  type TerraformModule,
+} from './terraform-modules.ts'
 
 // Finds the installations of vCluster in shell scripts, workflows, Helmfiles, Terraform modules and README
 // files. An installation is a command or block that installs one release, such as `helm install` or a
-// `helm_release` resource.
+// `helm_release` resource. In this file, "script" also stands for a workflow or a Helmfile.
 //
-// A file is "self-contained" if importing that file alone gives its installations. It is not self-contained
-// if it needs other files, such as values files or the call of its Terraform module.
-//
-// In this file, "script" also stands for a workflow or a Helmfile.
+// Another step of reading a repository imports each YAML and Terraform file on its own. A file is
+// "self-contained" if that step already finds its installations completely. For example, a workflow with
+// inline values is self-contained, but a workflow that names a values file is not.
 
 /** An installation, with its location in the repository. */
 export interface LocatedInstallation {
@@ -38,8 +38,8 @@ export interface LocatedInstallation {
 }
 
 /**
- * Lists the installations in all files except README files. By default, it leaves out self-contained YAML and
- * Terraform files, because the caller can import each of those alone.
+ * Lists the installations in all files except README files. Self-contained files are left out by default, so
+ * that their installations are not found twice.
  */
 export function findRepositoryInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
@@ -100,15 +100,15 @@ function findNonTerraformInstallations(
     const isScript = !isTerraformFile(filePath) && isScriptOrModuleFile(filePath, text)
     if (!isScript || !mayConcernVcluster(text)) continue
     const installationsOfFile = findScriptInstallations(filePath, text, textsByFilePath)
-    // The caller imports only YAML files alone, so a shell script is always listed here.
+    // A shell script is never self-contained, because it is neither YAML nor Terraform.
     const isSelfContainedYaml =
-      yamlExtensionPattern.test(filePath) && !installationsOfFile.some(mayNeedOtherFiles)
+      yamlExtensionPattern.test(filePath) && installationsOfFile.every(hasAllValuesInScript)
     if (shouldIncludeSelfContained || !isSelfContainedYaml) installations.push(...installationsOfFile)
   }
   return installations
 }
 
-/** If the script loops over files, its installations are listed once for each pass of the loop. */
+/** If the script loops over values files, its installations are listed once for each of those files. */
 function findScriptInstallations(
   filePath: string,
   text: string,
@@ -125,14 +125,11 @@ function findScriptInstallations(
   return installations
 }
 
-/**
- * Checks whether an installation names values files, or is a command whose values are not written in its own
- * file.
- */
-function mayNeedOtherFiles({ parsedInstallation }: LocatedInstallation): boolean {
-  const isCommand = parsedInstallation.kind === 'command'
-  const hasInlineValues = parsedInstallation.valuesOrigin !== null
-  return usesValuesFiles(parsedInstallation) || (isCommand && !hasInlineValues)
+function hasAllValuesInScript({ parsedInstallation }: LocatedInstallation): boolean {
+  if (usesValuesFiles(parsedInstallation)) return false
+  if (parsedInstallation.kind !== 'command') return true
+  // `valuesOrigin` is the place in the script where the values are written, such as a here-document.
+  return parsedInstallation.valuesOrigin !== null
 }
 
 // README files
@@ -164,23 +161,10 @@ export function findReadmeInstallations(
 // A block can have a loop: `count` or `for_each`. The `loopState` of an installation is `item` if it stands
 // for one item of its loop, `empty` if the loop has no items, and `unknown` if the items cannot be evaluated.
 
-interface TerraformFile {
-  readonly filePath: string
-  readonly text: string
-}
-
-/** The Terraform files of one folder. */
-interface TerraformModule {
-  readonly filePaths: readonly string[]
-  /** All files, wrapped as objects, so that the importer can look into the other files of the module. */
-  readonly fileObjects: readonly JsonObject[]
-  /** The files that can have blocks, which are all but the .tfvars files. */
-  readonly codeFiles: readonly TerraformFile[]
-  /** The code files that have a `chart` argument, and so may install a release. */
-  readonly filesWithCharts: readonly TerraformFile[]
-}
-
-/** Reads the Terraform files of each folder as one module, and lists the installations of these modules. */
+/**
+ * Lists the installations of all Terraform modules. A module's releases are listed once for each call of the
+ * module, or once without arguments if nothing calls it.
+ */
 function findTerraformInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
   shouldIncludeSelfContained: boolean,
@@ -189,59 +173,30 @@ function findTerraformInstallations(
     .filter(([filePath]) => isTerraformFile(filePath))
     .map(([filePath, text]) => ({ filePath, text }))
   if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
-  const filesByFolder = groupItems(terraformFiles, (file) => getFolderPath(file.filePath))
-  const modulesByFolder = new Map([...filesByFolder].map(([folder, files]) => [folder, readModule(files)]))
-  const installations = listInstallationsOfAllModules(
-    modulesByFolder,
-    textsByFilePath,
-    shouldIncludeSelfContained,
-  )
-  return installations.map(addEmptyLoopNote)
-}
 
-/** Matches the Terraform arguments `chart =` and `chart_name =`. */
-const chartArgumentPattern = /\bchart(?:_name)?[ \t]*=/
-
-function readModule(files: readonly TerraformFile[]): TerraformModule {
-  const codeFiles = files.filter(({ filePath }) => !filePath.endsWith('.tfvars'))
-  return {
-    filePaths: files.map(({ filePath }) => filePath),
-    fileObjects: files.map(({ filePath, text }) => wrapFileAsPseudoObject(filePath, text)),
-    codeFiles,
-    filesWithCharts: codeFiles.filter(({ text }) => chartArgumentPattern.test(text)),
-  }
-}
-
-/**
- * Lists the installations of all Terraform modules. A module's releases are listed once for each call of the
- * module, or once without arguments if nothing calls it.
- */
-function listInstallationsOfAllModules(
-  modulesByFolder: ReadonlyMap<string, TerraformModule>,
-  textsByFilePath: ReadonlyMap<string, string>,
-  shouldIncludeSelfContained: boolean,
-): readonly LocatedInstallation[] {
-  const modules = [...modulesByFolder.values()]
-  const calledInstallations = modules.flatMap((caller) =>
-    listCalledInstallations(caller, modulesByFolder, textsByFilePath),
+  const modulesByFolder = groupFilesIntoModules(terraformFiles)
+  const calledInstallations = listLocalModuleCalls(modulesByFolder).flatMap((call) =>
+    listInstallationsOfCall(call, textsByFilePath),
   )
   // A call involves two blocks: the block that installs the release, and the `module` block that makes the
   // call. Neither may be listed again. The `module` block would be, because it looks like an installation if
   // it has a `chart` argument.
   const spansInCalls = calledInstallations.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan])
   const spanKeysInCalls = new Set(spansInCalls.map(formatSpanKey))
-  const uncalledInstallations = modules
-    .flatMap((module) => listInstallationsOfOneModule(module, {}, textsByFilePath))
+  const uncalledInstallations = [...modulesByFolder.values()]
+    .flatMap((module) => listInstallationsOfModule(module, {}, textsByFilePath))
     .filter(({ span }) => !spanKeysInCalls.has(formatSpanKey(span)))
-  if (shouldIncludeSelfContained) return [...calledInstallations, ...uncalledInstallations]
-  return [...calledInstallations, ...omitSelfContainedFiles(uncalledInstallations, spansInCalls)]
+  const keptUncalledInstallations = shouldIncludeSelfContained
+    ? uncalledInstallations
+    : omitSelfContainedFiles(uncalledInstallations, spansInCalls)
+  return [...calledInstallations, ...keptUncalledInstallations].map(addEmptyLoopNote)
 }
 
 const formatSpanKey = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
 
 /**
  * Leaves out the installations in self-contained files. A Terraform file is self-contained unless it takes
- * part in a module call, or one of its installations needs other files.
+ * part in a module call, or one of its installations needs the whole module.
  */
 function omitSelfContainedFiles(
   installations: readonly LocatedInstallation[],
@@ -249,16 +204,14 @@ function omitSelfContainedFiles(
 ): readonly LocatedInstallation[] {
   const filePathsToKeep = new Set(spansInCalls.map(({ filePath }) => filePath))
   for (const installation of installations) {
-    if (needsOtherFilesOfModule(installation)) filePathsToKeep.add(installation.span.filePath)
+    if (needsWholeModule(installation)) filePathsToKeep.add(installation.span.filePath)
   }
   return installations.filter(({ span }) => filePathsToKeep.has(span.filePath))
 }
 
-/**
- * Checks whether importing the file of an installation alone is not enough. That is so if the installation
- * uses values files, is in a loop whose items are known, or is in a Terragrunt file.
- */
-function needsOtherFilesOfModule({ parsedInstallation, span }: LocatedInstallation): boolean {
+function needsWholeModule({ parsedInstallation, span }: LocatedInstallation): boolean {
+  // The import of a single file does not expand loops. That loses something only if we know the items of the
+  // loop.
   const { loopState } = parsedInstallation.unmergedInputs
   const isInKnownLoop = loopState === 'item' || loopState === 'empty'
   const isTerragruntFile = span.filePath.endsWith('.hcl')
@@ -267,47 +220,22 @@ function needsOtherFilesOfModule({ parsedInstallation, span }: LocatedInstallati
 
 type InstallationWithCall = LocatedInstallation & { readonly moduleCallSpan: FileSpan }
 
-/** Lists the installations of the modules that `caller` calls, once for each call. */
-function listCalledInstallations(
-  caller: TerraformModule,
-  modulesByFolder: ReadonlyMap<string, TerraformModule>,
+/** Lists the installations that one call of a module creates. */
+function listInstallationsOfCall(
+  call: LocalModuleCall,
   textsByFilePath: ReadonlyMap<string, string>,
 ): readonly InstallationWithCall[] {
-  const installations: InstallationWithCall[] = []
-  for (const { filePath, text } of caller.codeFiles) {
-    const moduleCalls = findModuleCalls(text, filePath, caller.fileObjects)
-    for (const { source, inputs, loopState, firstLine, lastLine } of moduleCalls) {
-      const calledModule = findCalledModule(source, filePath, modulesByFolder)
-      if (!calledModule) continue
-      for (const installation of listInstallationsOfOneModule(calledModule, inputs, textsByFilePath)) {
-        installations.push({
-          ...installation,
-          parsedInstallation: inheritLoopState(installation.parsedInstallation, loopState),
-          moduleArguments: inputs,
-          moduleCallSpan: { filePath, firstLine, lastLine },
-          variableFilePaths: [...caller.filePaths, ...installation.variableFilePaths],
-        })
-      }
-    }
-  }
-  return installations
-}
-
-/**
- * Finds the module that the `source` of a call in the file at `filePath` refers to, such as `../vcluster`.
- */
-function findCalledModule(
-  source: string,
-  filePath: string,
-  modulesByFolder: ReadonlyMap<string, TerraformModule>,
-): TerraformModule | undefined {
-  return listCandidatePaths(source, { filePath, isScript: false })
-    .map((folder) => modulesByFolder.get(folder))
-    .find((module) => module !== undefined)
+  return listInstallationsOfModule(call.calledModule, call.inputs, textsByFilePath).map((installation) => ({
+    ...installation,
+    parsedInstallation: inheritLoopState(installation.parsedInstallation, call.loopState),
+    moduleArguments: call.inputs,
+    moduleCallSpan: { ...call.span },
+    variableFilePaths: [...call.caller.filePaths, ...installation.variableFilePaths],
+  }))
 }
 
 /** Lists the installations of a module that is called with the arguments `inputs`. */
-function listInstallationsOfOneModule(
+function listInstallationsOfModule(
   { filesWithCharts, fileObjects, filePaths }: TerraformModule,
   inputs: JsonObject,
   textsByFilePath: ReadonlyMap<string, string>,
@@ -315,6 +243,8 @@ function listInstallationsOfOneModule(
   const installations: LocatedInstallation[] = []
   for (const { filePath, text } of filesWithCharts) {
     const importOptions = { path: filePath, objectsFromOtherFiles: fileObjects, inputs }
+    // A loop over the values files of a folder is expanded first, into one copy of the text for each file.
+    // `findInstallationsInFile` expands all other loops.
     for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
       for (const parsedInstallation of findInstallationsInFile(loopPass.text, importOptions)) {
         installations.push(
@@ -341,10 +271,16 @@ function inheritLoopState(
   }
 }
 
+/**
+ * Notes have no ID, so the note about an empty loop is identified by this kind and this key in its path. The
+ * key is the same for a loop with `count`.
+ */
+const emptyLoopNoteMark = { kind: 'changed', pathKey: 'for_each' } as const
+
 function addEmptyLoopNote(installation: LocatedInstallation): LocatedInstallation {
   if (installation.parsedInstallation.unmergedInputs.loopState !== 'empty') return installation
   const message = t`Terraform does not install this release, because count is 0 or for_each is empty.`
-  const note: ImportNote = { kind: 'changed', path: ['for_each'], message }
+  const note: ImportNote = { kind: emptyLoopNoteMark.kind, path: [emptyLoopNoteMark.pathKey], message }
   return {
     ...installation,
     parsedInstallation: {
@@ -354,9 +290,5 @@ function addEmptyLoopNote(installation: LocatedInstallation): LocatedInstallatio
   }
 }
 
-/**
- * Recognises the note that `addEmptyLoopNote` adds. Notes have no ID, so the note is recognised by its kind
- * and path.
- */
 export const isEmptyLoopNote = (note: ImportNote): boolean =>
-  note.kind === 'changed' && note.path[0] === 'for_each'
+  note.kind === emptyLoopNoteMark.kind && note.path[0] === emptyLoopNoteMark.pathKey

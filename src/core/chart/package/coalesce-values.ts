@@ -5,7 +5,7 @@ import type { ParsedChart } from './chart.ts'
 // Ports how Helm merges ("coalesces") overrides with the defaults of a chart and its subcharts. Keys are
 // written with `setOwnProperty`, because a plain assignment would mishandle the key `__proto__`.
 
-/** Values under construction. All their maps are copies, so they may be changed. */
+/** Values under construction. Their maps are not shared with the input, so they may be changed. */
 export type MutableValues = Record<string, Json>
 
 /** Whether a null in the overrides removes the key together with its default, or stays in the result. */
@@ -33,16 +33,14 @@ function coalesceInPlace(chart: ParsedChart, values: MutableValues, nullHandling
   }
 }
 
-/**
- * Adds the defaults of one chart to `values`. Helm treats the top level differently from nested maps: here,
- * 'remove-nulls' removes a null even if its default is null too.
- */
+/** Adds the defaults of one chart to `values`. */
 function addTopLevelDefaults(chart: ParsedChart, values: MutableValues, nullHandling: NullHandling): void {
   for (const [key, defaultValue] of Object.entries(copyNestedMaps(chart.values))) {
     const value = values[key]
     if (!Object.hasOwn(values, key)) {
       setOwnProperty(values, key, defaultValue)
     } else if (value === null && nullHandling === 'remove-nulls') {
+      // At the top level, Helm removes a null whatever its default is.
       delete values[key]
     } else if (isMutableMap(value) && isObject(defaultValue)) {
       // The nulls in the section of a subchart are still needed to remove that subchart's own defaults.
@@ -52,10 +50,7 @@ function addTopLevelDefaults(chart: ParsedChart, values: MutableValues, nullHand
   }
 }
 
-/**
- * Adds to `values`, at every depth, the keys that only `fallbacks` has. A null whose fallback is also null is
- * always kept.
- */
+/** Adds to `values`, at every depth, the keys that only `fallbacks` has. */
 export function addMissingValues(
   values: MutableValues,
   fallbacks: JsonObject,
@@ -64,6 +59,7 @@ export function addMissingValues(
   for (const key of Object.keys(fallbacks)) {
     const fallback = fallbacks[key] ?? null
     const value = values[key]
+    // Below the top level, Helm removes a null only if the null overrides a real value.
     const shouldRemoveKey = value === null && fallback !== null && nullHandling === 'remove-nulls'
     if (!Object.hasOwn(values, key)) {
       setOwnProperty(values, key, fallback)
@@ -94,6 +90,8 @@ function mergeGlobalValue(subchartGlobals: MutableValues, key: string, parentVal
     if (!isObject(subchartValue)) setOwnProperty(subchartGlobals, key, parentValue)
     return
   }
+  // The copy is shallow, as in Helm. So merging may also add keys to maps deeper inside the parent's
+  // `global`.
   const mergedMap = { ...parentValue }
   if (Object.hasOwn(subchartGlobals, key)) {
     // The parent's map does not replace a value of another type.

@@ -8,17 +8,16 @@ import {
   type SecondsRange,
 } from '../../chart/facts/failure-times.ts'
 import { type EvictionForecast, predictEvictions } from './evictions.ts'
-import { simulateNodeDrain, type BlockedEviction, findReplacementNodes } from './moves.ts'
+import { simulateNodeDrain, type BlockedEviction } from './moves.ts'
 import {
   hasNode,
-  type HostNodeState,
-  noNodeNames,
   type SchedulableNode,
   type ScheduledPod,
   type SimulatedComponent,
   type Pod,
   type SimulatedWorkload,
 } from './placement.ts'
+import { createReschedulingChecks, type ReschedulingChecks } from './rescheduling.ts'
 
 // Works out which pods of a virtual cluster a failure in the host cluster takes down, and when each of them
 // runs again.
@@ -71,6 +70,10 @@ export interface Recovery {
   readonly needsDeletion?: true
 }
 
+const whenNodeIsAvailable: Recovery = { until: 'node' }
+const afterRestoreFromBackup: Recovery = { until: 'restore' }
+const afterManualAction: Recovery = { until: 'hand' }
+
 /** Returns a recovery that needs no action, and takes the sum of the delays. */
 export const buildRecoveryAfterDelays = (...delays: readonly SecondsRange[]): Recovery => ({
   until: 'itself',
@@ -118,20 +121,13 @@ export interface FailureContext {
   readonly failure: Failure
   readonly pods: readonly Pod[]
   readonly failedNodeNames: ReadonlySet<string>
+  /** Says whether and when Kubernetes evicts the pods from nodes that have stopped responding. */
   readonly evictions: EvictionForecast
   /** The pods that stop running. In a drain, this excludes those whose eviction is blocked. */
   readonly failedPodNames: readonly string[]
   readonly blockedEvictions: readonly BlockedEviction[]
+  /** Tells whether a failed pod finds a new node: by itself, or after someone has acted. */
   readonly canBeRescheduled: ReschedulingChecks
-}
-
-/** Each function tells whether a failed pod finds a new node. */
-interface ReschedulingChecks {
-  readonly byItself: (podName: string) => boolean
-  /** After someone has taken the failed node out of service. */
-  readonly afterOutOfService: (podName: string) => boolean
-  /** After the Node object of the failed node is deleted. */
-  readonly afterDeletion: (podName: string) => boolean
 }
 
 export function buildFailureContext(
@@ -152,14 +148,14 @@ export function buildFailureContext(
     .map(({ name }) => name)
     .filter((name) => !isEvictionBlocked(name))
 
-  const rescheduling = createReschedulingChecks(pods, failedPodNames, nodes, failedNodeNames)
-  // The simulation of a drain has already moved the pods, so we only look at where they have ended up.
-  const canBeRescheduled: ReschedulingChecks = drainResult
-    ? {
-        ...rescheduling,
-        byItself: (podName) => drainResult.pods.some((pod) => pod.name === podName && pod.node),
-      }
-    : rescheduling
+  const podsAfterDrain = drainResult?.pods ?? null
+  const canBeRescheduled = createReschedulingChecks({
+    pods,
+    failedPodNames,
+    nodes,
+    failedNodeNames,
+    podsAfterDrain,
+  })
   return {
     installation,
     failure,
@@ -172,42 +168,6 @@ export function buildFailureContext(
   }
 }
 
-function createReschedulingChecks(
-  pods: readonly Pod[],
-  failedPodNames: readonly string[],
-  nodes: readonly SchedulableNode[],
-  failedNodeNames: ReadonlySet<string>,
-): ReschedulingChecks {
-  const host = { nodes, unusableNodeNames: failedNodeNames }
-  const remainingNodes = nodes.filter(({ name }) => !failedNodeNames.has(name))
-  const hostAfterDeletion = { nodes: remainingNodes, unusableNodeNames: noNodeNames }
-  return {
-    // Until someone acts, the old pods stay Terminating. Their anti-affinity can block their own
-    // replacements.
-    byItself: createLazyNodeSearch(pods, failedPodNames, host, { areOldPodsTerminating: true }),
-    // The old pods are gone, but a spread constraint still counts the failed nodes.
-    afterOutOfService: createLazyNodeSearch(pods, failedPodNames, host),
-    afterDeletion: createLazyNodeSearch(pods, failedPodNames, hostAfterDeletion),
-  }
-}
-
-/**
- * Returns a function that tells whether a failed pod finds a new node. The search runs once, at the first
- * call.
- */
-function createLazyNodeSearch(
-  pods: readonly Pod[],
-  failedPodNames: readonly string[],
-  host: HostNodeState,
-  { areOldPodsTerminating = false } = {},
-) {
-  let newNodes: ReadonlyMap<string, SchedulableNode | null> | undefined
-  return (name: string): boolean => {
-    newNodes ??= findReplacementNodes(pods, failedPodNames, host, { areOldPodsTerminating })
-    return Boolean(newNodes.get(name))
-  }
-}
-
 /** Predicts when a failed pod runs again. */
 function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): Recovery {
   const { failure } = context
@@ -216,15 +176,15 @@ function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): R
   const isDiskFailure = 'disks' in failure
   // Without a persistent volume, the data is gone whenever the pod is replaced.
   const isDataLost = storesClusterData && (isDiskFailure || !hasPersistentVolume)
-  if (isDataLost) return { until: 'restore' }
+  if (isDataLost) return afterRestoreFromBackup
   const losesOnlyTemporaryFiles = isDiskFailure && !hasPersistentVolume
   const onlyRestarts = 'restart' in failure || losesOnlyTemporaryFiles
   if (onlyRestarts) return buildRecoveryAfterDelays(startSeconds)
   if ('drain' in failure) return predictDrainRecovery(pod, context)
   if ('removed' in failure) return predictRemovedNodeRecovery(pod, context)
-  // Two cases remain: the node has stopped responding, or the pod has lost a persistent volume without
-  // cluster data. We use the same prediction for both.
-  return predictSilentNodeRecovery(pod, context)
+  // The node has stopped responding, or the pod has lost a persistent volume without cluster data. The second
+  // case has no prediction of its own, and is treated like the first.
+  return predictUnresponsiveNodeRecovery(pod, context)
 }
 
 /** Checks whether the volume must be detached from the old node before a new pod can use it. */
@@ -232,7 +192,7 @@ const hasExclusiveVolume = ({ persistentVolumeScope }: SimulatedWorkload): boole
   persistentVolumeScope !== 'none' && persistentVolumeScope !== 'shared'
 
 function predictDrainRecovery({ name, workload }: Pod, { canBeRescheduled }: FailureContext): Recovery {
-  if (!canBeRescheduled.byItself(name)) return { until: 'node' }
+  if (!canBeRescheduled.byItself(name)) return whenNodeIsAvailable
   const volumeDelays = hasExclusiveVolume(workload) ? [recoverySecondsRanges.attach] : []
   return buildRecoveryAfterDelays(workload.startSeconds, ...volumeDelays)
 }
@@ -241,7 +201,7 @@ function predictRemovedNodeRecovery(
   { name, workload }: Pod,
   { installation, canBeRescheduled }: FailureContext,
 ): Recovery {
-  if (!canBeRescheduled.afterDeletion(name)) return { until: 'node' }
+  if (!canBeRescheduled.afterDeletion(name)) return whenNodeIsAvailable
   const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
   const volumeDelays = hasExclusiveVolume(workload)
     ? [forcedDetachSecondsRange, recoverySecondsRanges.attach]
@@ -255,16 +215,18 @@ function predictRemovedNodeRecovery(
 }
 
 /** Predicts when a pod runs again whose node has stopped responding. */
-function predictSilentNodeRecovery(pod: Pod & ScheduledPod, context: FailureContext): Recovery {
+function predictUnresponsiveNodeRecovery(pod: Pod & ScheduledPod, context: FailureContext): Recovery {
   const { name, workload, node } = pod
   const { evictions, canBeRescheduled } = context
   // A StatefulSet never replaces a pod that may still run.
   if (workload.isStateful) return findEasiestManualRecovery(name, canBeRescheduled)
 
   const { tolerationSeconds, startSeconds } = workload
+  // If many nodes stop responding at once, Kubernetes suspects a network problem, and evicts no pods in their
+  // zones.
   const areEvictionsSuspended = evictions.zonesWithoutEvictions.has(node.zone)
   const isNeverEvicted = areEvictionsSuspended || !Number.isFinite(tolerationSeconds)
-  if (isNeverEvicted) return { until: 'node' }
+  if (isNeverEvicted) return whenNodeIsAvailable
 
   // The old pod keeps an exclusive volume attached until someone acts.
   const canReplacementStart = !hasExclusiveVolume(workload) && canBeRescheduled.byItself(name)
@@ -274,8 +236,9 @@ function predictSilentNodeRecovery(pod: Pod & ScheduledPod, context: FailureCont
 }
 
 function findEasiestManualRecovery(podName: string, canBeRescheduled: ReschedulingChecks): Recovery {
-  if (canBeRescheduled.afterOutOfService(podName)) return { until: 'hand' }
-  return canBeRescheduled.afterDeletion(podName) ? { until: 'hand', needsDeletion: true } : { until: 'node' }
+  if (canBeRescheduled.afterOutOfService(podName)) return afterManualAction
+  if (canBeRescheduled.afterDeletion(podName)) return { ...afterManualAction, needsDeletion: true }
+  return whenNodeIsAvailable
 }
 
 /** What a failure does to the pods of one component: the control plane, etcd or CoreDNS. */
@@ -337,5 +300,5 @@ export function predictQuorumRecovery(
   // The recoveries are sorted by time. So if two pods are missing, the second recovery ends the outage.
   const lastNeededRecovery = recoveries[missingCount - 1]
   // If the failed pods are too few, pods that were already Pending must find a node.
-  return lastNeededRecovery ?? { until: 'node' }
+  return lastNeededRecovery ?? whenNodeIsAvailable
 }

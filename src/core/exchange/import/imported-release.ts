@@ -26,22 +26,24 @@ import type { SubchartValues } from './subchart-values.ts'
 // The last step of importing a text. It assembles the result from what the earlier steps found, and collects
 // the notes for the user.
 
-/** A pasted text after the traces of copy and paste, such as line numbers, were removed. */
+/** A pasted text after the traces of copy and paste, such as line numbers or prompts, were removed. */
 export interface RepairedInput {
-  /**
-   * The text in which the release was found. A removed line is left blank, so that line numbers stay valid.
-   */
+  /** The text for parsing. A removed line is left blank, so that errors name the lines that the user sees. */
   readonly text: string
-  /** The same text without those blank lines. It still has the `helmYamlProblems`. */
+  /** The text for a values file. Here, a removed line is really gone. */
   readonly textToSave: string
   /** The traces of copy and paste that were removed. */
   readonly pasteProblems: readonly PasteProblem[]
-  /** Valid YAML that Helm would reject or misread, such as some tabs. */
+  /**
+   * The places that our YAML parser accepts but Helm's does not, such as some tabs. Both texts still have
+   * these problems.
+   */
   readonly helmYamlProblems: readonly PasteProblem[]
 }
 
 /**
- * The release that a text installs. Its chart may be a "wrapper chart", which has vCluster as a dependency.
+ * The virtual cluster that a text installs. The installed chart may be a "wrapper chart", which has vCluster
+ * as a dependency.
  */
 export interface VclusterInText {
   /** The release as it is in the text, with all values of a wrapper chart. */
@@ -92,15 +94,16 @@ function buildKindAndTitle({ vcluster, overrides }: ImportContext): Pick<Importe
  * that is not possible.
  */
 function buildValuesFileText(context: ImportContext): string | null {
-  const { release } = context.vcluster
+  const release = context.vcluster.release
   const { values } = context.overrides
   const userYaml = findUserYaml(context)
   if (userYaml === null) return null
   // Helm prints `null` for a release without values, which is no basis for a file.
   if (userYaml.trim() === 'null') return null
-  // If the import has converted the values or removed chart defaults, too little of the YAML is left to keep.
-  const wereValuesRewritten = release.includesChartDefaults || release.values !== values
-  if (wereValuesRewritten) return null
+  // If the import has removed chart defaults or converted the values, too little of the YAML is left to keep.
+  // Without such changes, `values` is still the very object that was read from the text.
+  const areValuesAsRead = !release.includesChartDefaults && values === release.values
+  if (!areValuesAsRead) return null
 
   // The YAML can still lack values from other sources, such as `--set` options. Patching adds them.
   const patchedYaml = patchValuesText(userYaml, values)
@@ -110,10 +113,10 @@ function buildValuesFileText(context: ImportContext): string | null {
 
 /** Returns the YAML in which the user has written the values, or null if there is none that we can use. */
 function findUserYaml({ input, vcluster }: ImportContext): string | null {
+  // `valuesText` is the YAML from which the values were read, such as one block in a HelmRelease.
   const { valuesText } = vcluster.release
-  // For example, the values are only one block in a HelmRelease.
-  const isOnlyPartOfInput = valuesText !== input.text
-  if (isOnlyPartOfInput) return valuesText
+  const doValuesFillWholeInput = valuesText === input.text
+  if (!doValuesFillWholeInput) return valuesText
   return input.helmYamlProblems.length > 0 ? repairYamlForSaving(input.textToSave) : input.textToSave
 }
 
@@ -125,7 +128,8 @@ function buildChartAndNameFields(
 > {
   const { vcluster, overrides, knownSettings } = context
   const { supportedMinor, unsupportedRangeMinor } = vcluster.chartVersion
-  const { chart, release: nameAndNamespace } = vcluster.release
+  const { chart } = vcluster.release
+  const nameAndNamespace = vcluster.release.release
   return {
     declaredChart:
       supportedMinor === null ? null : { minor: supportedMinor, versionSource: chart.versionSource },
@@ -146,13 +150,15 @@ const installerFileKinds: ReadonlySet<FoundRelease['kind']> = new Set(['flux', '
 function buildInstallerFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'installer' | 'hasUnknownInputs' | 'definition' | 'wrapperKey' | 'file'> {
-  const { release, subchart } = context.vcluster
+  const { subchart } = context.vcluster
+  const release = context.vcluster.release
   const installerFileText = installerFileKinds.has(release.kind) ? context.input.text : null
   return {
     installer: release.installer ?? null,
     ...(canOtherProgramChangeValues(release) && { hasUnknownInputs: true }),
     definition: release.definition,
     ...(subchart && { wrapperKey: subchart.path[0] }),
+    // Despite its name, this field holds the text of the file.
     file: installerFileText,
   }
 }
@@ -160,6 +166,7 @@ function buildInstallerFields(
 /** Checks whether an unknown program may pass more to Helm than the imported values. */
 function canOtherProgramChangeValues(release: FoundRelease): boolean {
   if (release.installer) return false
+  // The kind `helm-chart` stands for the installers that we do not know in detail, such as Helmfile.
   const isFromHelmfileOrSimilarTool = release.kind === 'helm-chart'
   const isCommandWithExtraOptions = release.hasOtherOptions === true
   if (isFromHelmfileOrSimilarTool || isCommandWithExtraOptions) return true
@@ -170,7 +177,7 @@ function canOtherProgramChangeValues(release: FoundRelease): boolean {
 function buildPositionFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'valuesOrigin' | 'locateValue' | 'findSpelling'> {
-  const { release } = context.vcluster
+  const release = context.vcluster.release
   // Converted values have other paths than the text, so `valuesOrigin`, their position in the text, does not
   // apply to them. `locateValue` still works, because it can look for a setting by its old name.
   const usesLegacyNames = context.overrides.convertedFromDistro !== null
@@ -189,13 +196,13 @@ function buildValuesFileFields({
   input,
   vcluster,
 }: ImportContext): Pick<ImportedRelease, 'isValuesFile' | 'syntaxDefects'> {
-  // The input may be a values file, as opposed to a script or a HelmRelease, for example.
-  const isInputValuesFile = vcluster.release.isValuesFile
-  if (!isInputValuesFile) return { isValuesFile: false, syntaxDefects: [] }
-  // The result counts as a values file only if it can be passed to the vCluster chart itself.
-  const isForVclusterChart = vcluster.subchart === null
+  // The input is either a values file, or something else, such as a script or a HelmRelease.
+  const isValuesFileOfAnyChart = vcluster.release.isValuesFile
+  if (!isValuesFileOfAnyChart) return { isValuesFile: false, syntaxDefects: [] }
+  // The result is stricter: the values file of a wrapper chart cannot be passed to the vCluster chart.
+  const isValuesFileOfVclusterChart = vcluster.subchart === null
   return {
-    isValuesFile: isForVclusterChart,
+    isValuesFile: isValuesFileOfVclusterChart,
     syntaxDefects: [...input.pasteProblems, ...input.helmYamlProblems],
   }
 }

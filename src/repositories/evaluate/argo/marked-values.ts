@@ -15,11 +15,12 @@ import { findMarkerInValue, MarkedValue, type MarkerRegistry, stripMarkers } fro
 // - A `MarkedValue` wraps the scalar and holds the marker.
 // - The marker is a character inside a string that a template has printed.
 
-interface LocationWithEndColumn extends FileLine {
-  /**
-   * The column in which a scalar ends. If the parser gives none, the scalar reaches to the end of the line.
-   */
-  readonly endColumn?: number | undefined
+/**
+ * Wraps a scalar with its marker. A location without a file name has the empty marker, which needs no
+ * wrapper.
+ */
+function wrapWithMarker(scalar: GoValue, marker: string): GoValue {
+  return marker === '' ? scalar : new MarkedValue(scalar, marker)
 }
 
 /** Converts traced values, which know their file and line, to template data that carries these as markers. */
@@ -63,8 +64,7 @@ export class MarkedValueFactory {
    * text is not a valid YAML map.
    */
   parseMarkedYaml(markedText: string): GoValue {
-    // A scalar for which no marker is found gets this location. Without a file name, the scalar stays
-    // unmarked.
+    // A scalar without a marker in the text gets a location without a file name, and so is not wrapped.
     const unknownLocation: FileLine = { file: '', line: 1 }
     const locateByMarker = this.markerRegistry.createLocator(markedText, unknownLocation)
     const result = parseTracedYaml(stripMarkers(markedText), locateByMarker)
@@ -72,12 +72,6 @@ export class MarkedValueFactory {
     const [document] = result.documents
     return document?.kind === 'map' ? this.toMarkedData(document) : null
   }
-}
-
-/** A scalar whose line is unknown has an empty marker, and needs no wrapper. */
-function wrapWithMarker(scalar: GoValue, marker: string): GoValue {
-  const isLineKnown = marker !== ''
-  return isLineKnown ? new MarkedValue(scalar, marker) : scalar
 }
 
 /** Returns the scalar inside a `MarkedValue`, and any other value unchanged. */
@@ -100,17 +94,36 @@ export function unmarkDeeply(markedValue: unknown): GoValue {
   return value
 }
 
-/** Gives each scalar in a value the same marker. */
+/** Gives the same marker to each scalar in a value that is not wrapped yet. */
 export function markAllScalars(value: GoValue, marker: string): GoValue {
   if (value === undefined || value === null) return value
   if (isGoList(value)) return value.map((item) => markAllScalars(item, marker))
   if (isGoMap(value)) {
     return createGoMap(Object.entries(value).map(([key, item]) => [key, markAllScalars(item, marker)]))
   }
-  // A `GoObject` is a value with methods, such as a time. `MarkedValue` extends it, so a scalar that is
-  // already marked keeps its marker.
+  if (value instanceof MarkedValue) return value
+  // A `GoObject` is a value with methods, such as a time, and not a scalar.
   if (value instanceof GoObject) return value
   return new MarkedValue(value, marker)
+}
+
+interface LocationWithEndColumn extends FileLine {
+  /** The column in which a scalar ends. Without it, the scalar reaches to the end of the line. */
+  readonly endColumn?: number | undefined
+}
+
+/**
+ * Parses a YAML text into nodes whose `location` is a `LocationWithEndColumn`. Returns undefined for invalid
+ * YAML.
+ */
+function parseWithEndColumns(text: string): TracedValue | undefined {
+  // The parser stores the result of this callback as the `location` of each node.
+  const result = parseTracedYaml(text, (line, _startColumn, endColumn): LocationWithEndColumn => ({
+    file: '',
+    line,
+    endColumn,
+  }))
+  return result.ok ? result.documents[0] : undefined
 }
 
 /**
@@ -148,16 +161,4 @@ function listPrintedScalars(
     return [...node.entries].flatMap(([key, child]) => listPrintedScalars(child, value[key]))
   }
   return [{ node, scalar: value }]
-}
-
-/**
- * Parses a YAML text into nodes whose `location` also has the end column. Returns undefined for invalid YAML.
- */
-function parseWithEndColumns(text: string): TracedValue | undefined {
-  const result = parseTracedYaml(text, (line, _startColumn, endColumn): LocationWithEndColumn => ({
-    file: '',
-    line,
-    endColumn,
-  }))
-  return result.ok ? result.documents[0] : undefined
 }

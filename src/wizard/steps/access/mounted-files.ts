@@ -1,15 +1,16 @@
 import { type ApiServerFile, getAtPath, type JsonObject, readApiServerFlag } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
-import type { KeyedItem, OwnedValues } from '../../set-ups/set-up.ts'
+import type { KeyedItem } from '../../set-ups/set-up.ts'
 import { apiServerArgsPath, apiServerVolumeOrder, withApiServerFlag } from './flags.ts'
 
 // Gives the Kubernetes API server a file to read, such as a CA certificate or an audit policy. That takes an
 // item in each of three lists: a flag, a volume and a mount. This file adds those items, and recognises them
 // so that they can be removed again.
 //
-// A `KeyedItem` has the name of the flag or volume as its `key`. Its `elements` are what the list contains
-// for it, which for a volume or mount is one object.
+// An item of a list is passed around as a `KeyedItem`. For example, the mount
+// `{ name: 'ca', mountPath: '/etc/ca' }` becomes `{ key: 'ca', elements: [{ name: 'ca', mountPath: '/etc/ca'
+// }] }`. The `key` of a flag is its name, such as `--oidc-ca-file`.
 
 const volumesPath = 'controlPlane.statefulSet.persistence.addVolumes'
 const mountsPath = 'controlPlane.statefulSet.persistence.addVolumeMounts'
@@ -50,6 +51,9 @@ export function withFileMountedForApiServer(
   return withKeyedItem(newValues, mountsPath, { key: volumeName, elements: [mount] }, apiServerVolumeOrder)
 }
 
+/** Checks whether an item of a list in `values` exists only for the file. */
+type ItemMatcher = (item: KeyedItem, values: JsonObject) => boolean
+
 /**
  * Returns three functions that recognise the items of a file: one for flags, one for mounts and one for
  * volumes. Each function is stored under the dotted path of its list.
@@ -59,7 +63,7 @@ export function withFileMountedForApiServer(
 export function buildMountedFileItemMatchers(
   file: ApiServerFile,
   options: { readonly flagPrefix?: string } = {},
-): NonNullable<OwnedValues['ownsItemByListPath']> {
+): Readonly<Record<string, ItemMatcher>> {
   const relatedFlagPrefix = options.flagPrefix ?? file.flagName
   const isRelatedFlag = (flag: KeyedItem): boolean => flag.key.startsWith(relatedFlagPrefix)
   const fileFlags = { pathFlag: file.flagName, isRelatedFlag }
@@ -68,6 +72,16 @@ export function buildMountedFileItemMatchers(
     [mountsPath]: (mount, values) => isMountOnlyForFile(mount, values, fileFlags),
     [volumesPath]: (volume, values) => isVolumeOnlyForFile(volume, values, fileFlags),
   }
+}
+
+/**
+ * Removes the lists of volumes and mounts. With `isFlagToRemove`, also removes those flags of the API server.
+ */
+function withoutVolumesAndMounts(values: JsonObject, isFlagToRemove?: ItemMatcher): JsonObject {
+  // `withoutOwnedValues` removes whole settings by their path, and single items by a matcher.
+  const settingsToRemove = [mountsPath, volumesPath]
+  const itemsToRemove = isFlagToRemove ? { [apiServerArgsPath]: isFlagToRemove } : {}
+  return withoutOwnedValues(values, { ownedPaths: settingsToRemove, ownsItemByListPath: itemsToRemove })
 }
 
 /**
@@ -86,12 +100,8 @@ function isMountOnlyForFile(
   if (!providesFile) return false
 
   // The mount serves something else if another setting of the control plane mentions its path. To find out,
-  // remove the mounts and the volumes as whole lists, and the related flags as single items. Then search the
-  // rest as one text.
-  const otherValues = withoutOwnedValues(values, {
-    ownedPaths: [mountsPath, volumesPath],
-    ownsItemByListPath: { [apiServerArgsPath]: isRelatedFlag },
-  })
+  // search all other settings as one text.
+  const otherValues = withoutVolumesAndMounts(values, isRelatedFlag)
   const isPathUsedElsewhere = JSON.stringify(otherValues['controlPlane'] ?? {}).includes(mountPath)
   return !isPathUsedElsewhere
 }
@@ -115,9 +125,9 @@ function isVolumeOnlyForFile(
     mountsOfVolume.length > 0 && mountsOfVolume.every((mount) => isMountOnlyForFile(mount, values, fileFlags))
   if (!isMountedOnlyForFile) return false
 
-  // Another setting, such as a sidecar, could name the volume too. To find out, remove the mounts and the
-  // volumes, and search the rest as one text.
-  const otherValues = withoutOwnedValues(values, { ownedPaths: [mountsPath, volumesPath] })
+  // Another setting, such as a sidecar, could name the volume too. To find out, search all other settings as
+  // one text.
+  const otherValues = withoutVolumesAndMounts(values)
   const isNamedElsewhere = JSON.stringify(otherValues).includes(`"name":"${volumeName}"`)
   return !isNamedElsewhere
 }

@@ -120,8 +120,10 @@ export function listRequiredNetworkLists(
       items: listMetadataRangesToBlock(context, values),
     },
   ]
-  // The servers of the user's own DNS zones must be reachable too.
-  return withDnsServerEgressRule(paths, values, lists)
+  // CoreDNS must also reach the servers of the user's own DNS zones, so one of the egress lists may get
+  // another rule.
+  const completedLists = withDnsServerEgressRule(paths, values, lists)
+  return completedLists
 }
 
 /**
@@ -138,9 +140,11 @@ export function updateRequiredNetworkList(
     const isUnchanged = isSameJson(oldList.items, newList.items)
     return isUnchanged ? values : writeRequiredItems(values, newList, oldList.items)
   }
-  // The new chart has the list at another path, so nothing is required at the old one any more.
-  const valuesWithoutOldItems = writeRequiredItems(values, { ...oldList, items: [] }, oldList.items)
-  return writeRequiredItems(valuesWithoutOldItems, newList, oldList.items)
+  // The new chart has the list at another path, so nothing is required at the old path any more.
+  const outdatedItems = oldList.items
+  const valuesWithoutOldItems = writeRequiredItems(values, { ...oldList, items: [] }, outdatedItems)
+  // If the list was already moved to the new path, the outdated items are there now.
+  return writeRequiredItems(valuesWithoutOldItems, newList, outdatedItems)
 }
 
 export function getNetworkPolicyPaths(chartMinor: string): NetworkPolicyPaths {
@@ -150,6 +154,13 @@ export function getNetworkPolicyPaths(chartMinor: string): NetworkPolicyPaths {
 
 export const readDottedList = (values: JsonObject, path: string): readonly Json[] =>
   asList(getDottedValue(values, path))
+
+/**
+ * Lists the namespaces to which these items allow outgoing traffic. Only an egress rule has the key `to`, so
+ * an ingress rule or an address range adds no namespace.
+ */
+const listDestinationNamespaces = (items: readonly Json[]): readonly string[] =>
+  listAdmittedNamespaces(items, 'to')
 
 /**
  * Removes `outdatedItems` from a list in the values, and puts the required items after the user's items. A
@@ -169,9 +180,9 @@ function writeRequiredItems(
     (item) => !wizardItems.some((wizardItem) => isSameJson(item, wizardItem)),
   )
 
-  const userNamespaces = listAdmittedNamespaces(userItems, 'to')
+  const userNamespaces = listDestinationNamespaces(userItems)
   const isCoveredByUser = (item: Json): boolean =>
-    listAdmittedNamespaces([item], 'to').some((namespace) => userNamespaces.includes(namespace))
+    listDestinationNamespaces([item]).some((namespace) => userNamespaces.includes(namespace))
   const newItems = [...userItems, ...list.items.filter((item) => !isCoveredByUser(item))]
   const isChartDefault = isSameJson(newItems, chartDefaultItems)
   return withDottedValue(values, list.path, isChartDefault ? undefined : newItems)
