@@ -36,11 +36,9 @@ export function applyPatch(config: Config, patch: ConfigPatch): Config {
     invalidText = config.invalidText,
     notSecret: notSecretMarks = config.notSecret,
   } = patch
-  // Removing the last mark "Not a secret" removes the optional field, as if nothing had ever been marked.
+  // The user can mark a value that looks like a password as "Not a secret". Without any marks, the config has
+  // no such field.
   const hasNotSecretMarks = notSecretMarks !== undefined && notSecretMarks.length > 0
-  // The stored field `aside` holds saved answers, which the user has switched away from. Their content is not
-  // compared. A new list counts as the same only if both lists are empty.
-  const savedAnswers = replaceUnlessSame(config.aside, patch.aside, areBothEmpty)
   const nextConfig: Config = {
     chart: patch.chart ?? config.chart,
     release: mergeFields(updateAssumedName(config, overrides), patch.release),
@@ -54,7 +52,7 @@ export function applyPatch(config: Config, patch: ConfigPatch): Config {
       isSameJson([...a], [...b]),
     ),
     start: replaceUnlessSame(config.start, patch.start, isSameStartingPoint),
-    aside: savedAnswers,
+    aside: patchSavedAnswers(config.aside, patch.aside),
     ...(hasNotSecretMarks && { notSecret: notSecretMarks }),
   }
   const isUnchanged = configFields.every((field) => nextConfig[field] === config[field])
@@ -101,11 +99,19 @@ function isSameStartingPoint(a: AppliedStartingPoint, b: AppliedStartingPoint): 
   return (
     a.presetId === b.presetId &&
     a.text === b.text &&
+    // `isGiven` says that the wizard, and not the user, has chosen the starting point.
     a.isGiven === b.isGiven &&
     isSameJson([...a.presetOptions], [...b.presetOptions])
   )
 }
 
-function areBothEmpty(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a.length === 0 && b.length === 0
+/**
+ * When the user changes the answer to a question of the form, the wizard saves the settings of the old answer
+ * in the list `aside`. We do not compare the content of such lists, so any new list counts as a change,
+ * unless it and the old list are both empty.
+ */
+function patchSavedAnswers(oldAnswers: Config['aside'], newAnswers: ConfigPatch['aside']): Config['aside'] {
+  if (!newAnswers) return oldAnswers
+  const staysEmpty = oldAnswers.length === 0 && newAnswers.length === 0
+  return staysEmpty ? oldAnswers : newAnswers
 }

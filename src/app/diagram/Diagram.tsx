@@ -1,11 +1,5 @@
-import { memo, useMemo, useState } from 'react'
-import {
-  switchToWorstPlacement,
-  type Failure,
-  listFailedNodes,
-  type InstallationModel,
-  judgeWorstCaseSurvival,
-} from '../../core/cluster/failures/index.ts'
+import { memo } from 'react'
+import type { InstallationModel } from '../../core/cluster/failures/index.ts'
 import { type Footprint, planMachines, type Readiness, assessReadiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
@@ -17,11 +11,13 @@ import {
   isUnableToRun,
   describeNodeFailure,
 } from './headline.ts'
-import { usePlannedInstallation, useSimulatedFailure } from './simulated-failure.ts'
+import { type NodeFailureSimulation, useNodeFailureSimulation } from './node-failure-simulation.ts'
+import { usePodDrawing } from './pod-drawing.ts'
+import { usePlannedInstallation } from './simulated-failure.ts'
 import { MachinesDiagram } from './MachinesDiagram.tsx'
 import { messages } from './messages.ts'
 import { DiagramFrame } from './DiagramFrame.tsx'
-import { PodDiagramFooter, type WorstPlacement } from './PodDiagramFooter.tsx'
+import { PodDiagramFooter } from './PodDiagramFooter.tsx'
 import { PodGrid } from './PodGrid.tsx'
 import { formatVolumeSizesByWorkload, selectResourceFootprint } from './volume-sizes.ts'
 import { useCurrentPageId, useFocusAfterWhatIfCloses } from './what-if-navigation.ts'
@@ -45,7 +41,7 @@ export default function Diagram(): React.JSX.Element {
     return <MachinesDiagram machinePlan={machinePlan} readiness={readiness} hasValuesError={hasValuesError} />
   return (
     <PodDiagram
-      installation={installation}
+      currentInstallation={installation}
       footprint={footprint}
       readiness={readiness}
       hasValuesError={hasValuesError}
@@ -54,25 +50,36 @@ export default function Diagram(): React.JSX.Element {
 }
 
 interface PodDiagramProps {
-  /** The planned pods and their nodes; null while the chart is loading, and if Helm rejects the values. */
-  readonly installation: InstallationModel | null
+  /**
+   * The pods and nodes for the current values; null while the chart is loading, and if Helm rejects the
+   * values.
+   */
+  readonly currentInstallation: InstallationModel | null
   /** The CPU, memory and storage that the pods request. */
   readonly footprint: Footprint
   /** The result of checking the values, with a title such as "2 errors". */
   readonly readiness: Readiness
+  /** The values file cannot be parsed, or has values that Helm rejects or that will not start. */
   readonly hasValuesError: boolean
 }
 
-/** This is memoised because most edits do not change the diagram. */
+/**
+ * Draws the pods with a headline and a footer. While the values file has an error, the drawing keeps the pods
+ * of the last valid values, if there were any, and is marked as stale.
+ *
+ * This is memoised because most edits do not change the diagram.
+ */
 const PodDiagram = memo(function PodDiagram({
-  installation,
+  currentInstallation,
   footprint,
   readiness,
   hasValuesError,
 }: PodDiagramProps): React.JSX.Element {
-  const drawing = usePodDrawing(installation, footprint, hasValuesError)
-  const simulation = useNodeFailureSimulation(installation)
-  const canSimulate = installation !== null && !isUnableToRun(readiness)
+  // The drawing is null if there are no pods to draw.
+  const drawing = usePodDrawing(currentInstallation, footprint, hasValuesError)
+  const simulation = useNodeFailureSimulation(currentInstallation)
+  const hasCurrentPods = currentInstallation !== null
+  const canSimulate = hasCurrentPods && !isUnableToRun(readiness)
   const failure = canSimulate ? simulation.failure : null
   const failureDescription =
     drawing && failure ? describeNodeFailure(drawing.placement.installation, failure) : null
@@ -80,15 +87,16 @@ const PodDiagram = memo(function PodDiagram({
   const chooseHeadline = (): DiagramHeadline => {
     if (failureDescription) return failureDescription
     // If the current values give no pods, only the result of the checks can be shown.
-    if (!installation || !drawing) return { tone: readiness.tone, title: readiness.title }
+    if (!hasCurrentPods || !drawing) return { tone: readiness.tone, title: readiness.title }
     return chooseDiagramHeadline(readiness, drawing.placement.verdict)
   }
 
+  const oldPodsNote = drawing?.isFromValidValues && <span>{messages.showsLastWorkingFile()}</span>
   const footer = hasValuesError ? (
-    drawing?.isFromValidValues && <span>{messages.showsLastWorkingFile()}</span>
+    oldPodsNote
   ) : (
     <PodDiagramFooter
-      installation={installation}
+      installation={currentInstallation}
       worstPlacement={drawing?.placement ?? null}
       footprint={footprint}
       canSimulate={canSimulate}
@@ -99,7 +107,7 @@ const PodDiagram = memo(function PodDiagram({
     <DiagramFrame
       headline={chooseHeadline()}
       headlineButton={drawing && <WhatIfButton clearFailure={simulation.clearFailure} />}
-      isStale={hasValuesError || !installation}
+      isStale={hasValuesError || !hasCurrentPods}
       isBusy={readiness.state === 'loading'}
       failureDetail={failureDescription?.detail ?? ''}
       footer={footer}
@@ -116,100 +124,6 @@ const PodDiagram = memo(function PodDiagram({
     </DiagramFrame>
   )
 })
-
-/** The pods that are on the screen. They may come from an earlier version of the values file. */
-interface PodDrawing {
-  readonly placement: WorstPlacement
-  readonly footprint: Footprint
-  readonly isFromValidValues: boolean
-}
-
-/**
- * Returns the pods to draw, or null if there are none. While the values file has an error, the pods of the
- * last valid values stay on the screen. If the values have never been valid, the current pods are drawn
- * despite the error.
- */
-function usePodDrawing(
-  installation: InstallationModel | null,
-  footprint: Footprint,
-  hasValuesError: boolean,
-): PodDrawing | null {
-  const lastValid = useLastValidInstallation(hasValuesError ? null : installation, footprint)
-  const chosen = lastValid ?? { installation, footprint }
-  const placement = useWorstPlacement(chosen.installation)
-  if (!placement) return null
-  return { placement, footprint: chosen.footprint, isFromValidValues: lastValid !== null }
-}
-
-interface ValidInstallation {
-  readonly installation: InstallationModel
-  readonly footprint: Footprint
-}
-
-/** Remembers the last installation that was not null, together with its footprint. */
-function useLastValidInstallation(
-  installation: InstallationModel | null,
-  footprint: Footprint,
-): ValidInstallation | null {
-  const [lastValid, setLastValid] = useState(installation && { installation, footprint })
-  const hasChanged = installation !== lastValid?.installation || footprint !== lastValid.footprint
-  // React allows setting state during a render. It then renders again at once, with the new state.
-  if (installation && hasChanged) setLastValid({ installation, footprint })
-  return lastValid
-}
-
-function useWorstPlacement(installation: InstallationModel | null): WorstPlacement | null {
-  return useMemo(() => {
-    if (!installation) return null
-    return {
-      installation: switchToWorstPlacement(installation),
-      verdict: judgeWorstCaseSurvival(installation),
-    }
-  }, [installation])
-}
-
-interface NodeFailureSimulation {
-  /** The failed nodes, or null if no node has failed. */
-  readonly failure: Failure | null
-  /**
-   * Handles a click on a node. `newFailure` has the nodes that are down after the click, or is null if none
-   * is.
-   */
-  readonly changeFailedNodes: (newFailure: Failure | null) => void
-  /** Fails all nodes of a zone. */
-  readonly failZone: (zoneFailure: Failure) => void
-  readonly clearFailure: () => void
-}
-
-function useNodeFailureSimulation(installation: InstallationModel | null): NodeFailureSimulation {
-  const { failure, selectFailure } = useSimulatedFailure(installation)
-  const [didBeginWithZone, setDidBeginWithZone] = useState(false)
-  // The "What if" page can also select other kinds of failure, such as a lost disk. The diagram ignores them.
-  const nodeFailure = failure && 'nodes' in failure ? failure : null
-
-  const startNewSimulation = (firstFailure: Failure | null): void => {
-    selectFailure(firstFailure)
-    setDidBeginWithZone(false)
-  }
-  const changeFailedNodes = (newFailure: Failure | null): void => {
-    const isFirstNodeFailing = nodeFailure === null
-    const isLastNodeRestored = newFailure === null
-    if (isFirstNodeFailing || isLastNodeRestored) {
-      startNewSimulation(newFailure)
-      return
-    }
-    // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores all
-    // nodes.
-    const isNodeRestored = listFailedNodes(newFailure).length < listFailedNodes(nodeFailure).length
-    if (didBeginWithZone && isNodeRestored) startNewSimulation(null)
-    else selectFailure(newFailure)
-  }
-  const failZone = (zoneFailure: Failure): void => {
-    selectFailure(zoneFailure)
-    setDidBeginWithZone(true)
-  }
-  return { failure: nodeFailure, changeFailedNodes, failZone, clearFailure: () => selectFailure(null) }
-}
 
 /** Opens the "What if" page, which simulates more kinds of failure. */
 function WhatIfButton({ clearFailure }: Pick<NodeFailureSimulation, 'clearFailure'>): React.JSX.Element {

@@ -1,27 +1,17 @@
 import { use, useState } from 'react'
-import {
-  getAtPath,
-  findProFeatureOfSetting,
-  type ChartSetting,
-  type Finding,
-  type DerivedView,
-} from '../../core/index.ts'
+import { getAtPath, findProFeatureOfSetting, type ChartSetting, type DerivedView } from '../../core/index.ts'
 import { IconButton } from '../../ui/Button.tsx'
 import { Tag } from '../../ui/Text.tsx'
-import { buildFieldEdits } from '../../wizard/form/field-value.ts'
 import { getEntryElementId } from '../../wizard/steps/field-index.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
-import { runKeepingFocus } from '../base/components/keep-focus.ts'
-import { computeConfigAfterAction } from '../base/state/dispatch.ts'
 import { formatRunningValueIfChanged } from '../base/state/running-values.ts'
-import { useDeepEqualSelector, useWizard, deriveConfigView, type WizardState } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { summariseEntry } from './entry-texts.ts'
 import type { HostRequirements } from './HostRequirementsNote.tsx'
-import { useFieldFindings, useIsAllSettingsView } from './FieldFindings.tsx'
 import { FieldFrame, type FieldFrameProps } from './FieldFrame.tsx'
-import { buildStableFindingKey } from './finding-placement.ts'
 import { describeTier } from './LicenceTag.tsx'
 import { formMessages } from './messages.ts'
+import { SettingResetButton } from './SettingResetButton.tsx'
 import { isEntryChanged } from './shown.ts'
 import styles from './ValueField.module.css'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
@@ -77,7 +67,7 @@ export function SettingFrame({
           {!isInTableCell && (
             <LongHelpButton fieldTitle={entry.title} isOpen={isLongHelpOpen} onClick={toggleLongHelp} />
           )}
-          {hasSomethingToReset && <ResetButton entry={entry} setting={setting} onReset={onReset} />}
+          {hasSomethingToReset && <SettingResetButton entry={entry} setting={setting} onReset={onReset} />}
         </>
       }
       contentBelow={
@@ -95,28 +85,29 @@ export function SettingFrame({
 /** Reads what the frame shows about a field. */
 function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
   const { config, view } = state
-  // Links and findings locate a field by its `anchors`. The first anchor is the element ID, which for a whole
-  // setting is its dotted path.
-  const fieldElementId = getEntryElementId(entry)
+  // The "anchors" of a field are the names by which links and findings find it. The field's own anchor is
+  // usually the dotted path of its setting, such as `sync.toHost.ingresses.enabled`.
+  const ownAnchor = getEntryElementId(entry)
   // The chart renders the values of some settings as Go templates.
   const acceptsTemplates = entry.isGoTemplateWhen?.(config, view) ?? false
   // Host requirements and the running value are shown only for a field that edits a whole setting.
   if (entry.lens) {
     const isOverridden = isEntryChanged(entry, state)
     return {
-      anchors: [fieldElementId],
+      anchors: [ownAnchor],
       isOverridden,
       acceptsTemplates,
       hostRequirements: null,
       runningValue: null,
     }
   }
-  // A field may copy its value to other settings, its "mirrored" paths. It shows their findings too.
+  // A field may copy its value to other settings. Their paths are anchors too, so that their findings appear
+  // here.
   const mirroredPaths = entry.listMirroredPaths?.(config, view) ?? []
   // This is called for the new and for the running state of the virtual cluster, to compare the two.
   const formatValue = (comparedState: WizardState): string => summariseEntry(entry, comparedState)
   return {
-    anchors: [fieldElementId, ...mirroredPaths],
+    anchors: [ownAnchor, ...mirroredPaths],
     isOverridden: getAtPath(view.minimalOverrides, setting.path) !== undefined,
     acceptsTemplates,
     hostRequirements: findHostRequirements({ entry, setting }, view),
@@ -125,11 +116,11 @@ function readFieldStatus({ entry, setting }: SettingField, state: WizardState) {
 }
 
 /**
- * Returns the input for the note that tells what the setting requires of the host cluster. Returns null for a
- * switch that is off, and for any other setting that the user has not set.
+ * Returns what the note about host requirements needs, or null if the field shows no such note. A switch
+ * shows the note while it is on. Any other setting shows the note if the user has set it.
  *
- * The note lists the RBAC permissions that the setting adds. It finds them by comparing the manifests before
- * and after `turnOffEdits`.
+ * The note has a fixed text, and lists the RBAC permissions that the setting adds. To find these permissions,
+ * the note renders the chart once more with the setting turned off. `turnOffEdits` say how to turn it off.
  */
 function findHostRequirements({ entry, setting }: SettingField, view: DerivedView): HostRequirements | null {
   const { hostRequirementText } = entry
@@ -181,50 +172,4 @@ function LicenceAndDeprecation({ setting }: Pick<SettingField, 'setting'>): Reac
       )}
     </>
   )
-}
-
-/**
- * Resets a field to its default. In a step of the wizard, the button is hidden if the reset would cause an
- * error or warning, or if a finding at the field offers its own fix.
- */
-function ResetButton({
-  entry,
-  setting,
-  onReset,
-}: SettingField & { readonly onReset: () => void }): React.JSX.Element | null {
-  // Under "All settings", this button is the way to remove any value.
-  const isAlwaysShown = useIsAllSettingsView()
-  // These keys identify the errors and warnings that would exist after a reset. They do not depend on what
-  // the user types into this field, so `useState` serves to compute them only once.
-  const [problemKeysAfterReset] = useState(() =>
-    isAlwaysShown ? [] : listProblemKeysAfterReset({ entry, setting }),
-  )
-  const wouldCauseNewProblem = useWizard(({ view }) =>
-    problemKeysAfterReset.some((key) => !listProblemKeys(view.findings).includes(key)),
-  )
-  const hasFindingWithFix = useFieldFindings([getEntryElementId(entry)]).some(({ fix }) => fix)
-  if (!isAlwaysShown && (wouldCauseNewProblem || hasFindingWithFix)) return null
-  return (
-    <IconButton
-      icon="undo"
-      // With the keyboard, emptying the field does the same.
-      tabIndex={-1}
-      label={formMessages.resetField(entry.title)}
-      onClick={() => runKeepingFocus(onReset)}
-    />
-  )
-}
-
-function listProblemKeysAfterReset({ entry, setting }: SettingField): readonly string[] {
-  const emptyValue = undefined
-  const configAfterReset = computeConfigAfterAction({
-    type: 'field',
-    edits: (state) => buildFieldEdits(entry, setting, state, emptyValue),
-  })
-  return listProblemKeys(deriveConfigView(configAfterReset).findings)
-}
-
-/** Returns a key for each error and warning. */
-function listProblemKeys(findings: readonly Finding[]): readonly string[] {
-  return findings.filter(({ severity }) => severity !== 'info').map(buildStableFindingKey)
 }

@@ -4,35 +4,8 @@ import { readValues } from '../../text/values/yaml.ts'
 
 // Converts between the lines of a YAML document and the paths of its fields. Line numbers begin at 1.
 
-/** The line number that we give to a field which we cannot find in the text. No real line has it. */
+/** The line number of a field that we cannot find in the text. No real line has it. */
 const unknownLineNumber = 0
-
-/**
- * Returns the path of each line of a YAML document. The lines of a multi-line string are numbered like list
- * items: the line below `script: |` has the path `script.0`.
- */
-export function listYamlLinePaths(text: string): readonly Path[] {
-  const pathsByStartLine = mapStartLinesToPaths(text)
-  // Lines above the first field normally get an empty path. But if we could not find some field in the text,
-  // we assume that this field is on those lines.
-  const pathOfLeadingLines = pathsByStartLine.get(unknownLineNumber) ?? []
-  const lineCount = text.split('\n').length - 1 // The text ends with a line break.
-  const linePaths: Path[] = []
-  let currentField: { path: Path; startLine: number } | undefined
-  for (let lineNumber = 1; lineNumber <= lineCount; lineNumber++) {
-    const startingPath = pathsByStartLine.get(lineNumber)
-    if (startingPath) {
-      currentField = { path: startingPath, startLine: lineNumber }
-      linePaths.push(startingPath)
-    } else if (currentField) {
-      const indexInField = lineNumber - currentField.startLine - 1
-      linePaths.push([...currentField.path, String(indexInField)])
-    } else {
-      linePaths.push(pathOfLeadingLines)
-    }
-  }
-  return linePaths
-}
 
 /** Returns a function that finds the number of the line on which a field begins. */
 export function createStartLineFinder(text: string): (path: Path) => number {
@@ -51,20 +24,30 @@ export function createStartLineFinder(text: string): (path: Path) => number {
 /** Matches the line that starts a multi-line string in a list: `- |` or `- |-`. */
 const listStringStartPattern = /^(?: *- )+\|[-+\d]*$/
 
+/**
+ * The content of a multi-line string starts with an empty line, or with a line that is indented more than the
+ * dash.
+ */
 function isFirstLineOfListString(line: string, lineAbove: string): boolean {
   if (!listStringStartPattern.test(lineAbove)) return false
-  // `- |` can also be plain text, such as the last line of a manifest that is embedded as a string. Then
-  // `line` belongs to the next field, and is not indented beyond the dash. An empty line has no indentation,
-  // and counts as content of the list item.
+  // We must check the indentation, because an embedded manifest may happen to end with the text `- |`.
   const indentation = line.search(/\S/)
   return line === '' || indentation > lineAbove.indexOf('-')
 }
 
-/**
- * Maps the first line of each field to its path. A list item and its first key share a line, and the key
- * wins.
- */
-function mapStartLinesToPaths(text: string): ReadonlyMap<number, Path> {
+interface FieldStarts {
+  /**
+   * The path of the field that begins on each line. A list item and its first key share a line, and the key
+   * wins.
+   */
+  readonly pathsByStartLine: ReadonlyMap<number, Path>
+  /**
+   * The path of the last field that we cannot find in the text, or an empty path if we have found all fields.
+   */
+  readonly unlocatedPath: Path
+}
+
+function findFieldStarts(text: string): FieldStarts {
   const findStartLine = createStartLineFinder(text)
   const pathsByStartLine = new Map<number, Path>()
   const visit = (node: Json, path: Path): void => {
@@ -76,5 +59,31 @@ function mapStartLinesToPaths(text: string): ReadonlyMap<number, Path> {
   }
   const document = readValues(text)
   if (document.ok) visit(document.values, [])
-  return pathsByStartLine
+  return { pathsByStartLine, unlocatedPath: pathsByStartLine.get(unknownLineNumber) ?? [] }
+}
+
+/**
+ * Returns the path of each line of a YAML document. The lines of a multi-line string are numbered like list
+ * items: the line below `script: |` has the path `script.0`.
+ */
+export function listYamlLinePaths(text: string): readonly Path[] {
+  const { pathsByStartLine, unlocatedPath } = findFieldStarts(text)
+  const lineCount = text.split('\n').length - 1 // The text ends with a line break.
+  const linePaths: Path[] = []
+  let currentField: { path: Path; startLine: number } | undefined
+  for (let lineNumber = 1; lineNumber <= lineCount; lineNumber++) {
+    const startingPath = pathsByStartLine.get(lineNumber)
+    if (startingPath) {
+      currentField = { path: startingPath, startLine: lineNumber }
+      linePaths.push(startingPath)
+    } else if (currentField) {
+      const indexInField = lineNumber - currentField.startLine - 1
+      linePaths.push([...currentField.path, String(indexInField)])
+    } else {
+      // No field that we have found begins on or above this line. Our best guess is a field that we have
+      // missed.
+      linePaths.push(unlocatedPath)
+    }
+  }
+  return linePaths
 }

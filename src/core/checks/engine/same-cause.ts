@@ -7,32 +7,32 @@ import type { Finding } from './rule.ts'
 
 // Merges warnings that have the same cause, so that the web page shows only one of them.
 
-/** Two rules whose warnings have one cause. If both warn, only `shown` is displayed. */
+/**
+ * Two rules whose warnings have one cause. If both rules warn, the `main` warning absorbs the `absorbed` one.
+ */
 interface SharedCause {
-  readonly shown: RuleId
-  readonly hidden: RuleId
+  readonly main: RuleId
+  readonly absorbed: RuleId
   /**
    * The warnings share their cause only if they are about settings in the same section, such as one volume
    * claim.
    */
   readonly isWithinSection?: true
   /**
-   * The fix of the hidden warning resolves both, so the shown warning takes over that fix and its message.
+   * The fix of the absorbed warning resolves both. So the main warning keeps its rule and title, but takes
+   * over that fix and the message that goes with it.
    */
-  readonly usesHiddenMessageAndFix?: true
+  readonly takesOverMessageAndFix?: true
 }
 
-/**
- * Pairs of rules whose warnings have one cause and one remedy. The pairs are applied in order, so a later
- * pair can show a warning that an earlier pair has hidden.
- */
 const sharedCauses: readonly SharedCause[] = [
-  { shown: 'store-sqlite-production', hidden: 'ha-single-production' },
-  { shown: 'ha-single-production', hidden: 'etcd-replicas-one' },
-  { shown: 'distro-k3s', hidden: 'version-eol', usesHiddenMessageAndFix: true },
-  { shown: 'distro-k0s', hidden: 'version-eol', usesHiddenMessageAndFix: true },
-  { shown: 'size-no-unit', hidden: 'size-small', isWithinSection: true, usesHiddenMessageAndFix: true },
-  { shown: 'persistence-unneeded', hidden: 'storageclass-unset', isWithinSection: true },
+  // The first pair is for a virtual cluster with SQLite, and the second pair for one with etcd.
+  { main: 'store-sqlite-production', absorbed: 'ha-single-production' },
+  { main: 'ha-single-production', absorbed: 'etcd-replicas-one' },
+  { main: 'distro-k3s', absorbed: 'version-eol', takesOverMessageAndFix: true },
+  { main: 'distro-k0s', absorbed: 'version-eol', takesOverMessageAndFix: true },
+  { main: 'size-no-unit', absorbed: 'size-small', isWithinSection: true, takesOverMessageAndFix: true },
+  { main: 'persistence-unneeded', absorbed: 'storageclass-unset', isWithinSection: true },
 ]
 
 /**
@@ -49,41 +49,43 @@ export function mergeWarningsByCause(findings: readonly Finding[]): readonly Fin
     .map((finding) => replacementsByWarning.get(finding) ?? finding)
 }
 
-/** Decides which warnings are hidden, and which are replaced by a copy with another message and fix. */
-function planMerge(warnings: readonly Finding[]) {
-  const hiddenWarnings = new Set(findWarningsWithRepeatedFix(warnings))
-  const replacementsByWarning = new Map<Finding, Finding>()
-  for (const cause of sharedCauses) {
-    for (const shownWarning of warnings.filter(({ rule }) => rule === cause.shown)) {
-      const hiddenWarning = findWarningToHide(warnings, shownWarning, cause)
-      if (!hiddenWarning) continue
-      // A repeated fix or an earlier pair may have hidden `shownWarning`. It is shown again, because
-      // otherwise both warnings of this pair would disappear.
-      hiddenWarnings.delete(shownWarning)
-      hiddenWarnings.add(hiddenWarning)
-      const { message, fix } = hiddenWarning
-      if (cause.usesHiddenMessageAndFix && fix) {
-        replacementsByWarning.set(shownWarning, { ...shownWarning, message, fix })
-      }
-    }
-  }
-  return { hiddenWarnings, replacementsByWarning }
-}
-
 /** A warning is always shown if a team added or enforces it, or if it asks for a value to fill in. */
 function isMergeable(finding: Finding): boolean {
   const isFromTeam = finding.teamName !== undefined || finding.isEnforcedByTeam
   return finding.severity === 'warning' && !isFromTeam && !finding.isValueToFill
 }
 
-function findWarningToHide(
+/**
+ * Decides which warnings are hidden, and which are replaced by a copy with another message and fix. It first
+ * hides the warnings that repeat the fix of another warning, and then applies `sharedCauses` in order.
+ */
+function planMerge(warnings: readonly Finding[]) {
+  const hiddenWarnings = new Set(findWarningsWithRepeatedFix(warnings))
+  const replacementsByWarning = new Map<Finding, Finding>()
+  for (const cause of sharedCauses) {
+    for (const mainWarning of warnings.filter(({ rule }) => rule === cause.main)) {
+      const absorbedWarning = findAbsorbedWarning(warnings, mainWarning, cause)
+      if (!absorbedWarning) continue
+      hiddenWarnings.add(absorbedWarning)
+      // The main warning now stands for both, so it must be visible even if it was hidden before.
+      hiddenWarnings.delete(mainWarning)
+      const { message, fix } = absorbedWarning
+      if (cause.takesOverMessageAndFix && fix) {
+        replacementsByWarning.set(mainWarning, { ...mainWarning, message, fix })
+      }
+    }
+  }
+  return { hiddenWarnings, replacementsByWarning }
+}
+
+function findAbsorbedWarning(
   warnings: readonly Finding[],
-  shownWarning: Finding,
+  mainWarning: Finding,
   cause: SharedCause,
 ): Finding | undefined {
-  const candidates = warnings.filter(({ rule }) => rule === cause.hidden)
+  const candidates = warnings.filter(({ rule }) => rule === cause.absorbed)
   if (!cause.isWithinSection) return candidates[0]
-  return candidates.find((warning) => isSameJson(getSectionPath(warning), getSectionPath(shownWarning)))
+  return candidates.find((warning) => isSameJson(getSectionPath(warning), getSectionPath(mainWarning)))
 }
 
 function getSectionPath({ paths }: Finding): Path | undefined {

@@ -109,18 +109,19 @@ export function isZoneSpreadLeftToChance(
   const nodeCountsOfZones = countNodesPerZone(nodes)
   if (nodeCountsOfZones.length <= 1) return false
 
-  // This assumes that the pods are spread evenly over the nodes. With 3 pods on 6 nodes, each node gets at
-  // most 1 pod, so a zone with 2 nodes gets at most 2.
+  // We assume that the pods are spread evenly over the nodes. With 3 pods on 6 nodes, each node gets at most
+  // 1 pod, so a zone with 2 nodes gets at most 2.
   const maxPodsPerNode = Math.ceil(replicaCount / nodes.length)
-  const capacityOfLargestZone = Math.max(...nodeCountsOfZones) * maxPodsPerNode
-  const limitOfPlacementRules = countMaxPodsPerDomain(workload, 'zone', nodes)
-  const maxPodsInOneZone = Math.min(replicaCount, capacityOfLargestZone, limitOfPlacementRules)
-  return replicaCount - maxPodsInOneZone < countPodsNeededToServe(workload)
+  const maxPodsIfEven = Math.min(replicaCount, Math.max(...nodeCountsOfZones) * maxPodsPerNode)
+  // There is no rule about zones, but a rule about nodes, such as "one pod on each node", also limits a zone.
+  const maxPodsByNodeRules = countMaxPodsPerDomain(workload, 'zone', nodes)
+  const maxLostPodCount = Math.min(maxPodsIfEven, maxPodsByNodeRules)
+  return replicaCount - maxLostPodCount < countPodsNeededToServe(workload)
 }
 
 /**
- * Checks whether the required placement rules always leave enough pods of a workload when one node or zone
- * fails. That is not certain either if tainted nodes can keep some pods Pending.
+ * Checks whether the placement rules always leave enough pods of a workload when one node or zone fails. That
+ * is not certain either if tainted nodes can keep some pods Pending.
  */
 export function areEnoughPodsCertainToSurvive(
   workload: SimulatedWorkload,
@@ -128,9 +129,21 @@ export function areEnoughPodsCertainToSurvive(
   nodes: readonly SchedulableNode[],
 ): boolean {
   const placementRules = listRulesHoldingDuringUpgrades(workload, domainKind, nodes)
+  // This count uses only the required rules, because the scheduler may break a preferred rule.
   const maxLostPodCount = countMaxPodsPerDomain({ ...workload, placementRules }, domainKind, nodes)
   const areEnoughPodsLeft = workload.replicaCount - maxLostPodCount >= countPodsNeededToServe(workload)
   return areEnoughPodsLeft && !isBlockedByTaintedNodes(workload, nodes)
+}
+
+/**
+ * Checks whether a rule counts a tainted node as a place for pods, although no pod can run there. A rule does
+ * that unless it has `nodeTaintsPolicy: Honor`.
+ *
+ * Such a rule makes a pod wait for the tainted node. That is wanted while a node is drained for a short time.
+ * It is harmful if a node is tainted for good.
+ */
+function countsTaintedNodes({ honorsTaints }: PlacementRule): boolean {
+  return !honorsTaints
 }
 
 /**
@@ -142,9 +155,9 @@ function listRulesHoldingDuringUpgrades(
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): readonly PlacementRule[] {
-  // A drained node has a taint. With `nodeTaintsPolicy: Honor`, a spread constraint ignores that node, so the
-  // evicted pod may join another pod on its node.
-  const rulesHoldingDuringDrain = placementRules.filter(({ honorsTaints }) => !honorsTaints)
+  // A drained node has a taint. If a rule does not count that node, the evicted pod may join another pod on
+  // its node.
+  const rulesHoldingDuringDrain = placementRules.filter(countsTaintedNodes)
   if (domainKind !== 'zone') return rulesHoldingDuringDrain
 
   // A zone with a single node disappears while that node is replaced. Its pod then moves to another zone,
@@ -159,8 +172,7 @@ function listRulesHoldingDuringUpgrades(
   const usedZoneCount = Math.min(nodeCountsOfZones.length, replicaCount)
   return rulesHoldingDuringDrain.filter((rule) => {
     const isZoneSpread = rule.kind === 'spread' && rule.domainKind === 'zone'
-    const allowsMove = isZoneSpread && rule.minDomains < usedZoneCount
-    return !allowsMove
+    return isZoneSpread ? rule.minDomains >= usedZoneCount : true
   })
 }
 
@@ -175,9 +187,9 @@ export function isBlockedByTaintedNodes(
 ): boolean {
   // This is false if the host cluster has no tainted node, or if the pods exclude such nodes.
   if (!mayBeAffectedByTaintedNodes) return false
-  return placementRules.some(({ kind, domainKind, isRequired, skew, honorsTaints }) => {
-    const isRequiredNodeSpread = kind === 'spread' && domainKind === 'node' && isRequired
-    const maxPodCount = skew * nodes.length
-    return isRequiredNodeSpread && !honorsTaints && replicaCount > maxPodCount
+  return placementRules.some((rule) => {
+    const isRequiredNodeSpread = rule.kind === 'spread' && rule.domainKind === 'node' && rule.isRequired
+    const maxPodCount = rule.skew * nodes.length
+    return isRequiredNodeSpread && countsTaintedNodes(rule) && replicaCount > maxPodCount
   })
 }

@@ -53,15 +53,23 @@ function buildTenantVolumeWarning(context: RunbookContext): readonly RunbookBloc
 }
 
 /**
- * Returns the steps that remove the release with its installer. If that would be `helm uninstall`, and leave
- * synced namespaces behind, the steps use the vCluster CLI instead.
+ * Checks whether the vCluster CLI may remove the release. It may if the user manages the release by hand,
+ * with Helm or with the CLI itself. A release of an installer such as Flux must be removed by that installer.
+ */
+function canRemoveWithVclusterCli({ config }: RunbookContext): boolean {
+  return getInstallerOperations(getConfiguredInstaller(config)).allowsHelmCommands === true
+}
+
+/**
+ * Returns the steps that remove the release with its installer. Only the vCluster CLI deletes synced
+ * namespaces. So if there are such namespaces, the steps use the CLI where that is possible.
  */
 function buildUninstallBlocks(context: RunbookContext): readonly RunbookBlock[] {
   const { release } = context.config
   const installer = getConfiguredInstaller(context.config)
   const operations = getInstallerOperations(installer)
   const leavesSyncedNamespaces = syncsNamespaces(context) && !operations.removesSyncedNamespaces
-  const shouldSwitchToVclusterCli = leavesSyncedNamespaces && operations.allowsHelmCommands
+  const shouldSwitchToVclusterCli = leavesSyncedNamespaces && canRemoveWithVclusterCli(context)
   if (!shouldSwitchToVclusterCli)
     return convertInstallerStepsToBlocks(operations.remove({ release, installer }))
   return [
@@ -97,18 +105,16 @@ function buildNamespaceCleanupBlocks(context: RunbookContext): readonly RunbookB
         listCommand,
         t`You should see the namespaces of the workloads. The next command deletes them with everything in them.`,
       ),
-      // This guard stops the deletion if the cluster has no such namespaces. It cannot look for an object of
-      // the release instead, because the release may be gone by now.
+      // This guard stops the deletion if the cluster has no such namespaces. They are the only sign of the
+      // right cluster, because the release may be gone by now.
       runbookBlock.command(prependObjectsExistGuard(listCommand, deleteCommand)),
     ]
   }
 
   if (!syncsNamespaces(context)) return []
-  // If the installer allows Helm's commands, the vCluster CLI has removed the release: either the CLI is the
-  // installer, or `buildUninstallBlocks` has switched to it. The CLI deletes the synced namespaces too.
-  const installer = getConfiguredInstaller(context.config)
-  const wasRemovedByVclusterCli = getInstallerOperations(installer).allowsHelmCommands
-  if (wasRemovedByVclusterCli) return []
+  // If the vCluster CLI can remove the release, the steps above have used it, so the synced namespaces are
+  // gone.
+  if (canRemoveWithVclusterCli(context)) return []
   return [
     runbookBlock.command(
       listCommand,
