@@ -31,10 +31,9 @@ import { doesCauseAssumeVcluster, hasVclusterTerms } from './vcluster-assumption
 // answer that the user sees: its title, the setting behind it, a command that confirms it, and the repair
 // steps.
 //
-// Some errors can occur in any Kubernetes cluster. If nothing ties such an error to vCluster, a cause that
-// speaks of vCluster only assumes a virtual cluster, and the answer must say so. If the title or the check
-// command makes the assumption, the answer gets a "condition": "Only if this belongs to a virtual cluster:
-// …". Otherwise, each repair step that makes the assumption gets the prefix "For a virtual cluster:".
+// Some errors can occur in any Kubernetes cluster, and the pasted text may not show whether vCluster is
+// involved. If a cause of such an error speaks of vCluster, it only assumes a virtual cluster. The answer
+// then tells the user of this assumption.
 
 /**
  * A possible cause, with everything that is needed to confirm and repair it. The field names are part of the
@@ -45,7 +44,8 @@ export interface CauseAnswer {
   readonly id: string
   readonly title: string
   /**
-   * Whether evidence besides the error message shows this cause. Without such evidence, it is only probable.
+   * Whether something besides the error message speaks for this cause, such as another line or the values.
+   * Otherwise, the cause is only probable.
    */
   readonly isShown: boolean
   /** The cause assumes a virtual cluster, although nothing in the pasted text belongs to one. */
@@ -88,7 +88,12 @@ export interface AnswerCondition {
 }
 
 /** The decisions about a cause from which the parts of its answer are written. */
-interface CauseAssessment extends CauseInvestigation {
+interface CauseAssessment {
+  /** The entry in the symptom tables. */
+  readonly cause: CauseInvestigation['cause']
+  /** The known error, and its `subject`: the object that the error is about. */
+  readonly problem: CauseInvestigation['problemDetails']['problem']
+  readonly fileFacts: ValuesFileFacts
   readonly setting: SettingAtFault | null
   readonly commandContext: CommandContext
   readonly allowedSteps: AllowedRepairSteps
@@ -98,22 +103,25 @@ interface CauseAssessment extends CauseInvestigation {
   readonly isReplicaDown: boolean
 }
 
-/** Builds the answer for one possible cause of a problem. */
+/**
+ * Builds the answer for one possible cause of a problem.
+ * @param investigation the problem, its virtual cluster, and the user's input
+ * @param fileFacts what the user's values file tells about the problem
+ */
 export function buildCauseAnswer(
-  likelyCause: LikelyCause,
+  { cause, indexInTable, hasSupportingEvidence }: LikelyCause,
   investigation: ProblemInvestigation,
   fileFacts: ValuesFileFacts,
 ): CauseAnswer {
-  const { cause } = likelyCause
   const assessment = assessCause({ ...investigation, cause, fileFacts })
-  const { isVirtualClusterAssumed, failedNode, commandContext, allowedSteps } = assessment
+  const { problem, isVirtualClusterAssumed, failedNode, commandContext, allowedSteps } = assessment
   const condition = isVirtualClusterAssumed ? buildCondition(assessment) : null
   const canChangeValues = failedNode === null && !assessment.isReplicaDown
   const limitsOfAnswer = { isVirtualClusterAssumed, hasWithheldRepairSteps: allowedSteps.hasWithheldSteps }
   return {
-    id: `${investigation.problemDetails.problem.symptom.id}/${likelyCause.indexInTable}`,
+    id: `${problem.symptom.id}/${indexInTable}`,
     title: formatTitle(assessment, condition),
-    isShown: likelyCause.hasSupportingEvidence,
+    isShown: hasSupportingEvidence,
     isAssumed: isVirtualClusterAssumed,
     condition,
     setting: assessment.setting,
@@ -127,24 +135,28 @@ export function buildCauseAnswer(
 }
 
 function assessCause(investigation: CauseInvestigation): CauseAssessment {
-  const isUnrelatedToVcluster = couldBeAnyCluster(investigation)
+  const { cause, problemDetails, fileFacts } = investigation
+  const mayBeAnyCluster = couldBeAnyCluster(investigation)
   const setting = findCauseSetting(investigation)
   const names = resolveNamesForCause(investigation, {
     settingValue: setting?.value ?? null,
-    isUnrelatedToVcluster,
+    isUnrelatedToVcluster: mayBeAnyCluster,
   })
-  // Proof decides which repair steps are offered: without it, only the safe ones.
-  const isProven = !isUnrelatedToVcluster && isCauseProven(investigation, names)
+  // Repair steps that change a cluster need more than a hint: both the cause and the affected virtual cluster
+  // must be certain. Without that proof, only the safe steps are offered.
+  const isProven = !mayBeAnyCluster && isCauseProven(investigation, names)
   const steps = listApplicableSteps(investigation)
   const allowedSteps = isProven
     ? { steps, hasWithheldSteps: false }
     : keepStepsSafeWithoutProof(steps, investigation.diagnosedCluster)
   return {
-    ...investigation,
+    cause,
+    problem: problemDetails.problem,
+    fileFacts,
     setting,
     commandContext: buildCommandContext(investigation, { names, isProven }),
     allowedSteps,
-    isVirtualClusterAssumed: isUnrelatedToVcluster && doesCauseAssumeVcluster(investigation.cause),
+    isVirtualClusterAssumed: mayBeAnyCluster && doesCauseAssumeVcluster(cause),
     failedNode: findFailedNode(investigation),
     isReplicaDown: hasUnreadyReplica(investigation),
   }
@@ -159,6 +171,7 @@ function assessCause(investigation: CauseInvestigation): CauseAssessment {
  */
 function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | null {
   const { cause, problemDetails, diagnosedCluster, referenceData, fileFacts } = investigation
+  // No setting is to blame if the faulty object certainly belongs to something else.
   if (diagnosedCluster.isObjectOutsideVcluster) return null
   const { values } = fileFacts
   const candidatePaths = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
@@ -222,7 +235,7 @@ const podPlaceholderPattern = /\$(?:POD|MEMBER)\b/
  */
 function formatTitle(assessment: CauseAssessment, condition: AnswerCondition | null): string {
   const { title } = assessment.cause
-  const { subject, symptom } = assessment.problemDetails.problem
+  const { subject, symptom } = assessment.problem
   const needsUnknownPodName = subject.name === undefined && podPlaceholderPattern.test(title)
   const shouldBeGeneral = condition?.includesTitle === true || needsUnknownPodName
   return formatSymptomText(shouldBeGeneral ? symptom.meaning : title, assessment)

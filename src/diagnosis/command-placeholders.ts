@@ -18,19 +18,20 @@ const placeholderNames = [
   'VC',
   // The pod with the fault, whichever component it belongs to.
   'POD',
-  // The pod of the control plane or of etcd on which a repair works. It is the pod with the fault, if that
-  // pod belongs to one of the two. Otherwise it is pod 0: `team-a-etcd-0` for a fault of etcd, or else
-  // `team-a-0`.
+
+  // A repair of the control plane or of etcd works on one "member": a pod of that component's StatefulSet.
+  // The member's name. This is the faulty pod if that is a member, and otherwise pod 0, such as `team-a-0`.
   'MEMBER',
-  // Despite its name, this is not a list of `$MEMBER` pods. It has the URLs of all etcd members, separated by
-  // commas.
-  'MEMBERS',
-  // The StatefulSet that runs etcd.
-  'ETCD',
-  // The StatefulSet of `$MEMBER`.
+  // The member's StatefulSet.
   'STS',
-  // The volume claim of `$MEMBER`.
+  // The member's volume claim.
   'PVC',
+
+  // For commands with etcdctl: the StatefulSet that runs etcd.
+  'ETCD',
+  // For commands with etcdctl: the URLs of all pods of `$ETCD`, separated by commas.
+  'MEMBERS',
+
   // The node with the fault, or the node of the pod with the fault.
   'NODE',
   // A DNS name that could not be resolved.
@@ -50,7 +51,7 @@ type PlaceholderName = (typeof placeholderNames)[number]
 export interface PlaceholderValues extends Readonly<Record<PlaceholderName, string>> {
   /** The component that `$POD` belongs to; null if that is unknown. */
   readonly podComponent: FaultyComponent | null
-  /** The volume claims of all pods of `$STS`. */
+  /** The volume claims of all pods of the member's StatefulSet. */
   readonly volumeClaims: readonly string[]
   /** A broken and a healthy pod of etcd. Each is null if the output does not show one. */
   readonly etcdPods: { readonly broken: string | null; readonly healthy: string | null }
@@ -70,9 +71,9 @@ export interface PlaceholderSources {
   /** The user's Helm values. */
   readonly values?: JsonObject | null
   readonly chartVersion?: string | undefined
-  /** The path of the setting that the error message names, for `$SETTING`. */
+  /** The path of the setting that the error message names. */
   readonly setting?: string | undefined
-  /** The value of the setting that causes the fault, for `$SIZE`. */
+  /** The value of the setting that causes the fault. That need not be the setting in the error message. */
   readonly settingValue?: string | null
   readonly unresolvedHostname?: string | undefined
   /** Nothing in the output belongs to a virtual cluster. */
@@ -80,9 +81,6 @@ export interface PlaceholderSources {
   /** etcd runs within the pods of the control plane. */
   readonly hasEmbeddedEtcd?: boolean
 }
-
-/** The size of the smallest highly available etcd. */
-const minEtcdMembers = 3
 
 /**
  * Returns the value of each placeholder. An unknown or malformed name becomes a word in capitals, such as
@@ -94,22 +92,19 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
   const releaseName = keepIfValidWord('name', cluster?.name ?? releaseInSubject) ?? 'NAME'
   const namespace = keepIfValidWord('namespace', sources.namespace) ?? 'NAMESPACE'
   const nodeName = subject.kind === 'node' ? subject.name : subject.node
-  const statefulPod = findControlPlaneOrEtcdPod(subject, releaseName)
-  const statefulSet = getStatefulSetName(statefulPod)
-  const volumeClaims = listVolumeClaims(statefulSet, sources)
+  const memberName = findControlPlaneOrEtcdPod(subject, releaseName)
+  const memberStatefulSet = getStatefulSetName(memberName)
+  const volumeClaims = listVolumeClaims(memberStatefulSet, sources)
   const etcdStatefulSet = sources.hasEmbeddedEtcd ? releaseName : `${releaseName}-etcd`
-  // Only the texts about a fault between etcd members use `$MEMBERS`. For such a fault, the volume claims are
-  // those of etcd, one for each member, and etcd is highly available.
-  const etcdMemberCount = Math.max(minEtcdMembers, volumeClaims.length)
   return {
     NS: namespace,
     VC: releaseName,
     POD: findSubjectPodName(subject, releaseName) ?? 'POD',
-    MEMBER: statefulPod,
-    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, etcdMemberCount),
+    MEMBER: memberName,
+    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, estimateEtcdPodCount(volumeClaims)),
     ETCD: etcdStatefulSet,
-    STS: statefulSet,
-    PVC: getClaimName(statefulPod),
+    STS: memberStatefulSet,
+    PVC: getClaimName(memberName),
     NODE: keepIfValidWord('name', nodeName) ?? 'NODE',
     HOST: keepIfValidWord('host', sources.unresolvedHostname) ?? 'ADDRESS',
     OBJECT: findMentionedObject(sources.errorLine ?? '') ?? 'KIND/OBJECT',
@@ -118,7 +113,7 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
     SETTING: sources.setting ?? 'a setting',
     podComponent: findPodComponent(sources),
     volumeClaims,
-    etcdPods: findEtcdPodsByHealth(etcdStatefulSet, statefulPod, sources),
+    etcdPods: findEtcdPodsByHealth(etcdStatefulSet, memberName, sources),
   }
 }
 
@@ -154,9 +149,20 @@ function getClaimName(podName: string): string {
   return `data-${podName}`
 }
 
-function formatEtcdUrls(statefulSet: string, namespace: string, memberCount: number): string {
+/** The size of the smallest highly available etcd. */
+const minEtcdPodCount = 3
+
+/**
+ * Estimates the number of etcd's pods. The number is only shown for a fault between the pods of a highly
+ * available etcd. The member is then a pod of etcd, so its StatefulSet has one claim for each of those pods.
+ */
+function estimateEtcdPodCount(claimsOfMemberStatefulSet: readonly string[]): number {
+  return Math.max(minEtcdPodCount, claimsOfMemberStatefulSet.length)
+}
+
+function formatEtcdUrls(statefulSet: string, namespace: string, podCount: number): string {
   const urls = Array.from(
-    { length: memberCount },
+    { length: podCount },
     (_, ordinal) => `https://${statefulSet}-${ordinal}.${statefulSet}-headless.${namespace}:2379`,
   )
   return urls.join(',')
@@ -230,18 +236,18 @@ function readReplicaCountFromValues({ values, subject, hasEmbeddedEtcd }: Placeh
 /** Finds a broken and a healthy pod of etcd, from the error and from the health that etcdctl reports. */
 function findEtcdPodsByHealth(
   etcdStatefulSet: string,
-  statefulPod: string,
+  memberName: string,
   { evidence, subject }: PlaceholderSources,
 ): PlaceholderValues['etcdPods'] {
   const healthByPod = readEndpointHealth(evidence?.allLines ?? [], etcdStatefulSet)
   const pods = [...healthByPod.keys()]
   const healthyPod = pods.find((pod) => healthByPod.get(pod) === 'healthy') ?? null
 
-  // An etcd pod is broken if the error is about that pod or its claim, unless etcdctl calls the pod healthy.
-  const isEtcdPod = getStatefulSetName(statefulPod) === etcdStatefulSet
-  const isNamedInError = subject.name === statefulPod || subject.name === getClaimName(statefulPod)
-  if (isEtcdPod && isNamedInError && healthByPod.get(statefulPod) !== 'healthy') {
-    return { broken: statefulPod, healthy: healthyPod }
+  // The member is the broken pod if the error is about it or its claim, unless etcdctl calls it healthy.
+  const isEtcdPod = getStatefulSetName(memberName) === etcdStatefulSet
+  const isNamedInError = subject.name === memberName || subject.name === getClaimName(memberName)
+  if (isEtcdPod && isNamedInError && healthByPod.get(memberName) !== 'healthy') {
+    return { broken: memberName, healthy: healthyPod }
   }
 
   // Otherwise, the broken pod is known only if etcdctl calls exactly one pod unhealthy.

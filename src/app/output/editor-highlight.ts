@@ -14,10 +14,7 @@ export interface EditorHighlight {
   readonly highlightedLines: readonly number[]
   /** The lines below which settings were removed. */
   readonly linesAboveRemovals: readonly number[]
-  /**
-   * The line to scroll to. If the request has a `scrollOnlyAlignment`, the editor only scrolls. Otherwise it
-   * also takes the focus.
-   */
+  /** The line to scroll to, and whether the editor takes the focus. */
   readonly lineRequest: LineRequest | null
   /** The path that is shown below the editor. */
   readonly pathLabel: string
@@ -38,8 +35,15 @@ export const emptyEditorHighlight: EditorHighlight = {
   removalExtent: null,
 }
 
-/** Matches the spaces and list dashes at the start of a line. */
-const indentationPattern = /^[ -]+/
+/** Asks the editor to scroll a line to the top or the middle, and to leave the focus where it is. */
+function requestScroll(line: number, alignment: 'top' | 'middle'): LineRequest {
+  return { line, scrollOnlyAlignment: alignment }
+}
+
+/** Asks the editor to scroll to a line, and to take the focus. */
+function requestScrollAndFocus(line: number): LineRequest {
+  return { line }
+}
 
 /** Highlights the line of a setting. If the file lacks the setting, only its path is shown. */
 export function buildSettingHighlight(path: Path): EditorHighlight {
@@ -50,14 +54,14 @@ export function buildSettingHighlight(path: Path): EditorHighlight {
     ...emptyEditorHighlight,
     pathLabel,
     highlightedLines: [line],
-    lineRequest: { line, scrollOnlyAlignment: 'middle' },
+    lineRequest: requestScroll(line, 'middle'),
   }
 }
 
 /** Scrolls to the settings of a step, or to the start of the file if it has none of them. */
 export function buildStepHighlight(stepId: string): EditorHighlight {
   const line = findStepLine(stepId) ?? 1
-  return { ...emptyEditorHighlight, lineRequest: { line, scrollOnlyAlignment: 'top' } }
+  return { ...emptyEditorHighlight, lineRequest: requestScroll(line, 'top') }
 }
 
 /**
@@ -69,7 +73,12 @@ export function buildFocusHighlight(lineOrPath: number | Path): EditorHighlight 
   const line = isLineNumber ? lineOrPath : locateSettingOrParent(lineOrPath)?.startLine
   if (line === undefined) return null
   const pathLabel = isLineNumber ? '' : formatPath(lineOrPath)
-  return { ...emptyEditorHighlight, highlightedLines: [line], lineRequest: { line }, pathLabel }
+  return {
+    ...emptyEditorHighlight,
+    highlightedLines: [line],
+    lineRequest: requestScrollAndFocus(line),
+    pathLabel,
+  }
 }
 
 /**
@@ -77,11 +86,14 @@ export function buildFocusHighlight(lineOrPath: number | Path): EditorHighlight 
  * comments of the file, and not settings, so there is no path to show.
  */
 export function buildRenamingHighlight({ changedLines }: ValuesDifference): EditorHighlight {
-  const lineRequest: LineRequest = { line: changedLines[0] ?? 1, scrollOnlyAlignment: 'middle' }
+  const lineRequest = requestScroll(changedLines[0] ?? 1, 'middle')
   return { ...emptyEditorHighlight, highlightedLines: changedLines, lineRequest }
 }
 
-/** Highlights all changed lines, and scrolls to the main change. */
+/**
+ * Highlights all changed lines. An action can change the file in several places, so the editor scrolls to the
+ * `mainChange`, which is the most relevant of them.
+ */
 export function buildChangeHighlight(
   difference: ValuesDifference,
   newText: string,
@@ -98,10 +110,40 @@ export function buildChangeHighlight(
   return {
     highlightedLines: isSameLineAgain ? currentHighlight.highlightedLines : changedLines,
     linesAboveRemovals: hasRemovals ? linesAboveRemovals : noLines,
-    lineRequest: { line: mainChange.firstLine, lastLine: mainChange.lastLine, scrollOnlyAlignment: 'middle' },
-    pathLabel: hasPath ? formatPath(mainChange.path) + formatFoldedLineSuffix(newText, difference) : '',
+    lineRequest: { ...requestScroll(mainChange.firstLine, 'middle'), lastLine: mainChange.lastLine },
+    pathLabel: hasPath ? formatPath(mainChange.path) + quoteFoldedChange(newText, difference) : '',
     removalExtent: hasPath && mainChange.isRemoved ? getRemovalExtent(mainChange.path) : null,
   }
+}
+
+/**
+ * `path` is the setting in which lines were removed, such as a list that has lost some or all of its items.
+ */
+function getRemovalExtent(path: Path): 'all' | 'part' {
+  const isSomethingLeft = isSettingInValuesText(path)
+  return isSomethingLeft ? 'part' : 'all'
+}
+
+/** Matches the spaces and list dashes at the start of a line. */
+const indentationPattern = /^[ -]+/
+
+/**
+ * Returns a suffix for the path label that quotes the changed line, such as ` › replicas: 2`. The editor
+ * folds generated manifests, so the user cannot see a change in them. The suffix is empty unless the main
+ * change is the only line that changes inside the folds.
+ */
+function quoteFoldedChange(
+  text: string,
+  { changedLines, linesAboveRemovals, mainChange }: ValuesDifference,
+): string {
+  // A quoted line cannot show that something was removed.
+  if (!mainChange || linesAboveRemovals.length > 0) return ''
+  const folds = findAutoFoldRanges(text, generatedManifestPattern)
+  const hiddenChangedLines = changedLines.filter((line) => folds.some((fold) => isFoldHidingLine(fold, line)))
+  const isOnlyMainChangeHidden = isSameJson(hiddenChangedLines, [mainChange.firstLine])
+  if (!isOnlyMainChangeHidden) return ''
+  const lineText = text.split('\n')[mainChange.firstLine - 1]?.replace(indentationPattern, '')
+  return ` › ${lineText}`
 }
 
 export function isSettingInValuesText(path: Path): boolean {
@@ -110,28 +152,6 @@ export function isSettingInValuesText(path: Path): boolean {
 
 export function selectNormalisedValuesText(state: WizardState): string {
   return stripBomAndCrlf(selectValuesText(state))
-}
-
-function getRemovalExtent(removedPath: Path): 'all' | 'part' {
-  return isSettingInValuesText(removedPath) ? 'part' : 'all'
-}
-
-/**
- * Returns the text of the main change, such as ` › replicas: 2`, if a fold hides it. The editor folds
- * generated manifests, so the user could not see that change. The result is empty if the folds hide several
- * changed lines, or if settings were removed.
- */
-function formatFoldedLineSuffix(text: string, difference: ValuesDifference): string {
-  const { changedLines, linesAboveRemovals, mainChange } = difference
-  const foldedBlocks = findAutoFoldRanges(text, generatedManifestPattern)
-  const changedFoldedLines = changedLines.filter((line) =>
-    foldedBlocks.some((block) => isFoldHidingLine(block, line)),
-  )
-  const isSingleLineChange = changedFoldedLines.length === 1 && linesAboveRemovals.length === 0
-  if (!mainChange || !isSingleLineChange) return ''
-  if (changedFoldedLines[0] !== mainChange.firstLine) return ''
-  const lineText = text.split('\n')[mainChange.firstLine - 1]?.replace(indentationPattern, '')
-  return ` › ${lineText}`
 }
 
 /** Finds the first setting of a step that the file has, and returns the line of its parent key. */

@@ -24,40 +24,34 @@ export interface EntryPointRun extends ApplyResult {
 
 interface RunContext {
   readonly repository: Repository
+  /** The finished runs, so that an entry point is not simulated again. */
   readonly runCache: Map<EntryPoint, EntryPointRun>
 }
 
 /**
  * Runs the entry points that no other entry point installs. For example, if the folder `clusters/prod`
- * installs the folder `apps`, only `clusters/prod` counts. Only a run shows what an entry point installs, so
- * this takes several passes.
+ * installs the folder `apps`, only `clusters/prod` counts.
  */
 export function runIndependentEntryPoints(repository: Repository): readonly EntryPointRun[] {
   const entryPoints = findEntryPoints(repository)
   const context: RunContext = { repository, runCache: new Map() }
-  // Each pass skips the sources in this set, and adds the sources that its runs install.
   const installedSourceIds = new Set<string>()
 
-  // Pass 1: the bootstrap of Flux always counts, so it comes first.
+  // The bootstrap of Flux always counts, so it comes first.
   const bootstrapEntryPoints = entryPoints.filter(({ kind }) => kind === 'flux-bootstrap')
   const bootstrapRuns = runAndMarkAsInstalled(bootstrapEntryPoints, installedSourceIds, context)
 
-  // Pass 2 goes forward through the list. For [A, B], it drops B if A installs B. This only selects
-  // candidates, so it works on a copy of the set.
-  const trialRuns = runAndMarkAsInstalled(entryPoints, new Set(installedSourceIds), context)
-  const candidates = trialRuns.map(({ entryPoint }) => entryPoint)
+  // Only a run shows what an entry point installs. So going through a list can only drop the entry points
+  // that an earlier one installs. We therefore go through the list forward, and then through the survivors
+  // backward. The forward pass only selects, so it works on a copy of the set.
+  const forwardRuns = runAndMarkAsInstalled(entryPoints, new Set(installedSourceIds), context)
+  const survivors = forwardRuns.map(({ entryPoint }) => entryPoint)
+  const backwardRuns = runAndMarkAsInstalled(survivors.toReversed(), installedSourceIds, context)
 
-  // Pass 3 goes backward through the candidates. For [A, C], it drops A if C installs A.
-  const independentRuns = runAndMarkAsInstalled(
-    candidates.toReversed(),
-    installedSourceIds,
-    context,
-  ).toReversed()
-
-  // Pass 4 runs what is still not installed. For example, pass 2 dropped B because A installs it. But C
-  // installs A with other settings, with which A no longer installs B.
-  const leftoverRuns = runAndMarkAsInstalled(entryPoints, installedSourceIds, context)
-  return [...bootstrapRuns, ...independentRuns, ...leftoverRuns]
+  // The forward pass may have dropped an entry point because of a run that the backward pass has dropped in
+  // turn. If no remaining run installs that entry point, it counts after all.
+  const recoveredRuns = runAndMarkAsInstalled(entryPoints, installedSourceIds, context)
+  return [...bootstrapRuns, ...backwardRuns.toReversed(), ...recoveredRuns]
 }
 
 /**
@@ -73,8 +67,11 @@ function runAndMarkAsInstalled(
   for (const entryPoint of entryPoints) {
     const sourceIds = entryPoint.sourceIds.filter((sourceId) => !installedSourceIds.has(sourceId))
     if (sourceIds.length === 0) continue
+    // The rest of a partly installed entry point is a new object, so it does not get the cached run of the
+    // whole.
     const isPartlyInstalled = sourceIds.length < entryPoint.sourceIds.length
-    const run = runEntryPointOnce(isPartlyInstalled ? { ...entryPoint, sourceIds } : entryPoint, context)
+    const remainingEntryPoint = isPartlyInstalled ? { ...entryPoint, sourceIds } : entryPoint
+    const run = runEntryPointOnce(remainingEntryPoint, context)
     for (const sourceId of [...sourceIds, ...run.installedSourceIds]) {
       installedSourceIds.add(sourceId)
     }
@@ -93,11 +90,10 @@ function runEntryPoint(entryPoint: EntryPoint, repository: Repository): EntryPoi
   try {
     const [run, gaps] = repository.captureGaps(() => {
       const initialObjects = entryPoint.sourceIds.flatMap(entryPoint.readObjects)
-      return {
-        entryPoint,
-        initialObjects,
-        ...simulateApply(initialObjects, repository, entryPoint.findOutsideObject),
-      }
+      // The objects may refer to an object in another part of the repository, such as a Flux HelmRepository.
+      // `findOutsideObject` looks such an object up.
+      const applyResult = simulateApply(initialObjects, repository, entryPoint.findOutsideObject)
+      return { entryPoint, initialObjects, ...applyResult }
     })
     return { ...run, gaps }
   } catch (error) {

@@ -4,13 +4,10 @@ import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { getCatalogOfExactVersion, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
 import {
   migrateRunningOverrides,
-  type ChangeEffect,
-  listChangeEffects,
   isEtcdTooOld,
   buildKubernetesVersionEdit,
   describeSettingMove,
   buildPreviousRelease,
-  summariseEffect,
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
 import { type InstallerDetails, type Config, defaultConfig } from '../../core/config.ts'
@@ -21,32 +18,24 @@ import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
-import { type Plan, buildPlan, type PlanStep } from '../../core/operate/plan/plan.ts'
+import { type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
 import { resolveInstaller } from '../../core/cluster/assumptions/assume.ts'
 import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
 import { memoize } from '../evaluate/memoize.ts'
+import {
+  type Blocker,
+  listCorrectionBlockers,
+  listErrorBlockers,
+  listIntermediateVersionBlockers,
+} from './plan-blockers.ts'
 
 // Finds the next safe upgrade of one virtual cluster, for the upgrade table. It renders the running release,
 // chooses the chart to upgrade to, migrates the values to that chart, and lists what blocks the upgrade.
 //
-// For each minor version, the wizard bundles the chart of one patch release, such as 0.36.1. The virtual
-// cluster may run an older patch release, such as 0.36.0. A later one may exist too, such as 0.36.4.
-// `selectPatchVersion` derives the charts of such patch releases from the bundled chart.
+// For each minor version, the wizard bundles the chart of one patch release, such as 0.36.1. The charts of
+// the other patch releases, such as 0.36.0 or 0.36.4, are derived from that bundled chart.
 
-/**
- * A reason why changing the chart version is not enough: either the values must change too, which we can
- * often do ourselves, or a person must make a decision.
- */
-export interface Blocker {
-  /** A few words, for tables. */
-  readonly title: string
-  /** Explains what is changed, or what must be decided. */
-  readonly text: string
-  /** A person has to decide: the fix loses something or cannot be undone, or there is no fix. */
-  readonly needsDecision: boolean
-  /** Marks the blocker that a caller adds if some values cannot be read, such as those in a Secret. */
-  readonly hasUnreadableValues?: true
-}
+export type { Blocker }
 
 /** The next upgrade that is safe. */
 export interface NextUpgrade {
@@ -99,12 +88,14 @@ const k8sTagPath: Path = ['controlPlane', 'distro', 'k8s', 'image', 'tag']
 const firstMinorWithoutK3s = '0.33'
 const firstMinorWithoutK0s = '0.26'
 
-/** The release to upgrade, with its chart loaded and its running state rendered. */
 interface UpgradeContext extends ReleaseToUpgrade {
-  /** The bundled chart of the running minor version. */
+  /** The chart that the wizard bundles for the running minor version, such as 0.36.1. */
   readonly bundledChart: LoadedChart
+  /** The chart of the exact version in the repository, such as 0.36.0. */
+  readonly installedChart: LoadedChart
   /** The encoders that rendering the chart needs. */
   readonly codec: ChartRenderEncoders | undefined
+  /** What `installedChart` renders for the values in the repository. */
   readonly runningRelease: RenderedRelease
 }
 
@@ -129,11 +120,12 @@ export async function findUpgradeOutlook(
   latestMinor: string,
   codec?: ChartRenderEncoders,
 ): Promise<UpgradeOutlook> {
-  const { importedRelease, chartMinor, release } = releaseToUpgrade
+  const { importedRelease, chartMinor, release: nameAndNamespace } = releaseToUpgrade
+  const { exactChartVersion, values } = importedRelease
   const bundledChart = await loadChart(chartMinor)
   if (!bundledChart) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: [] }
-  const runningPatchChart = selectPatchVersion(bundledChart, importedRelease.exactChartVersion ?? undefined)
-  const runningRelease = renderRelease({ release, codec }, runningPatchChart, importedRelease.values)
+  const installedChart = selectPatchVersion(bundledChart, exactChartVersion ?? undefined)
+  const runningRelease = renderRelease({ release: nameAndNamespace, codec }, installedChart, values)
   const [rejection] = runningRelease.helmRejections
   if (rejection) {
     const blocker = {
@@ -144,11 +136,11 @@ export async function findUpgradeOutlook(
     return { blockers: [blocker], nextUpgrade: null, laterUpgradeNotes: [] }
   }
 
-  const context: UpgradeContext = { ...releaseToUpgrade, bundledChart, codec, runningRelease }
+  const context: UpgradeContext = { ...releaseToUpgrade, bundledChart, installedChart, codec, runningRelease }
   const newerMinorsNewestFirst = chartMinorsNewestFirst.filter(
     (minor) => compareMinors(minor, chartMinor) > 0 && compareMinors(minor, latestMinor) <= 0,
   )
-  const upgrade = await chooseUpgrade(context, runningPatchChart, newerMinorsNewestFirst)
+  const upgrade = await chooseUpgrade(context, newerMinorsNewestFirst)
   const laterUpgradeNotes = await listLaterUpgradeNotes(context, upgrade, newerMinorsNewestFirst)
   if (!upgrade) return { blockers: [], nextUpgrade: null, laterUpgradeNotes }
   return { ...planUpgrade(context, upgrade), laterUpgradeNotes }
@@ -177,7 +169,6 @@ const usesK3s = ({ effectiveValues }: RenderedRelease): boolean =>
 /** Chooses the next upgrade. Returns null if there is no newer version, or if its chart cannot be loaded. */
 async function chooseUpgrade(
   context: UpgradeContext,
-  runningPatchChart: LoadedChart,
   newerMinorsNewestFirst: readonly string[],
 ): Promise<ChosenUpgrade | null> {
   const newerMinorCount = newerMinorsNewestFirst.length
@@ -189,7 +180,7 @@ async function chooseUpgrade(
     !isMinorAtLeast(context.chartMinor, firstMinorWithoutK3s) &&
     isMinorAtLeast(nextMinor, firstMinorWithoutK3s)
   if (nextMinorRemovesK3s && usesK3s(context.runningRelease)) {
-    return { kind: 'convert', chart: runningPatchChart, laterUpgradeCount: newerMinorCount }
+    return { kind: 'convert', chart: context.installedChart, laterUpgradeCount: newerMinorCount }
   }
   if (!nextChart) return null
   if (needsPatchForEtcd(context, nextChart)) return findPatchUpgrade(context, newerMinorCount)
@@ -258,21 +249,15 @@ function listPinnedKubernetesNotes(
   runningRelease: RenderedRelease,
   { catalog }: LoadedChart,
 ): readonly string[] {
-  const pinnedKubeMinor = readKubeMinor(runningRelease.overrides, getKubernetesTagPath(runningRelease))
+  // Which setting pins the version depends on the distribution and the chart. An edit of the version has the
+  // path of that setting, whatever tag it writes.
+  const { path: versionPath } = buildKubernetesVersionEdit(runningRelease, '')
+  const pinnedKubeMinor = readKubeMinor(runningRelease.overrides, versionPath)
   const defaultKubeMinor = readKubeMinor(catalog.defaults, k8sTagPath)
   if (!pinnedKubeMinor || !defaultKubeMinor || pinnedKubeMinor >= defaultKubeMinor) return []
   return [
     t`The values keep Kubernetes at 1.${pinnedKubeMinor}, but chart ${catalog.minor} comes with 1.${defaultKubeMinor}. Upgrade it one minor version at a time.`,
   ]
-}
-
-/**
- * Returns the setting that holds the Kubernetes version. It is the path that an edit of the version would
- * write.
- */
-function getKubernetesTagPath(release: RenderedRelease): Path {
-  const anyTag = ''
-  return buildKubernetesVersionEdit(release, anyTag).path
 }
 
 /** Returns 33 for the image tag `v1.33.4`. */
@@ -297,13 +282,11 @@ function planUpgrade(
   // The plan corrects values and predicts errors. Both need all values, so both are ignored if some values
   // are in a place that we cannot read, such as a Secret.
   const areAllValuesReadable = !importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
-  const { newRelease, correctionBlockers, errorBlockers } = areAllValuesReadable
-    ? readCorrectionsAndErrors(plan, runningRelease)
-    : {
-        newRelease: renderRelease(context, chart, migration.values),
-        correctionBlockers: [],
-        errorBlockers: [],
-      }
+  const correctionBlockers = areAllValuesReadable ? listCorrectionBlockers(plan) : []
+  const errorBlockers = areAllValuesReadable ? listErrorBlockers(plan, runningRelease) : []
+  // `plan.to` is the new release with the plan's corrections.
+  const newRelease = areAllValuesReadable ? plan.to : renderRelease(context, chart, migration.values)
+
   const valueChangeBlockers = [...migration.blockers, ...correctionBlockers]
   return {
     blockers: [...valueChangeBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
@@ -372,61 +355,3 @@ function buildUpgradePlan(
     installer: { ...assumedInstaller, ...installerOverrides },
   })
 }
-
-/**
- * A plan may pass through intermediate chart versions. Lists a blocker for each correction of the values that
- * those versions need.
- */
-function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
-  return plan.intermediateUpgrades
-    .flatMap(({ valueCorrections }) => valueCorrections)
-    .map(({ title }) => ({ title, text: title, needsDecision: true }))
-}
-
-function readCorrectionsAndErrors(plan: Plan, runningRelease: RenderedRelease) {
-  // Only the steps that correct the values have `edits`. `plan.to` is the new release with these corrections.
-  const correctionSteps = plan.steps.filter(({ edits }) => edits !== undefined)
-  return {
-    newRelease: plan.to,
-    correctionBlockers: correctionSteps.map(createCorrectionBlocker),
-    errorBlockers: listPlanErrorBlockers(runningRelease, plan),
-  }
-}
-
-/**
- * Lists a blocker for each error that the upgrade would cause, and for each error of the running cluster that
- * must be fixed first.
- */
-function listPlanErrorBlockers(runningRelease: RenderedRelease, plan: Plan): readonly Blocker[] {
-  const areNewValuesRejected = plan.to.helmRejections.length > 0
-  // If Helm rejects the new values, `plan.effects` is incomplete. The effects are then computed here.
-  const effects = areNewValuesRejected ? listChangeEffects(runningRelease, plan.to) : plan.effects
-  return [
-    ...effects.filter(({ severity }) => severity === 'error').map(createEffectBlocker),
-    ...plan.steps.filter(({ id }) => id === 'fix-running').flatMap(listRunningErrorBlockers),
-  ]
-}
-
-/**
- * Converts a plan step that corrects the values into a blocker. A step consists of blocks, such as texts and
- * lists. If the first block is a text, it gives the reason for the correction.
- */
-function createCorrectionBlocker({ title, blocks }: PlanStep): Blocker {
-  const [firstBlock] = blocks
-  const reasonText = firstBlock && 'text' in firstBlock ? firstBlock.text : title
-  return { title: stripFinalPeriod(reasonText), text: `${title}. ${reasonText}`, needsDecision: false }
-}
-
-/** The plan step `fix-running` lists the errors of the running cluster. Returns a blocker for each error. */
-function listRunningErrorBlockers({ title, blocks }: PlanStep): readonly Blocker[] {
-  const errorTexts = blocks.filter((block) => block.kind === 'list').flatMap(({ items }) => items)
-  return errorTexts.map((text) => ({ title, text, needsDecision: true }))
-}
-
-const createEffectBlocker = ({ name }: ChangeEffect): Blocker => ({
-  title: stripFinalPeriod(summariseEffect(name)),
-  text: summariseEffect(name),
-  needsDecision: true,
-})
-
-const stripFinalPeriod = (text: string): string => text.replace(/\.$/, '')

@@ -27,7 +27,8 @@ import { chooseRelease } from './choose-release.ts'
 
 // Imports a release from terminal output of Helm that a user pasted. `helm get values` prints only the
 // values. The "facts" about a release, such as its name and chart version, may come from another command in
-// the same text, such as `helm list`. This file combines the values with those facts.
+// the same text, such as `helm list`. A "fact set" has all facts about one release. This file combines the
+// values with a fact set, and the result is a `FoundRelease`.
 
 interface PastedSession {
   /** The text as it was pasted. The commands and tables are read from it. */
@@ -64,14 +65,13 @@ export function readHelmOutput(
   const outputs = collectHelmOutputs({ terminalLines, yamlLines }, knownSettings)
   if (!isHelmOutput(outputs, terminalLines)) return null
 
-  // This has one entry for each release that any output in the text describes.
-  const describedReleases = mergeFactsByRelease([...outputs.helmListFacts, ...outputs.singleReleaseFacts])
-  const matchedValueSets = matchValuesWithFacts(outputs, describedReleases)
-  if (matchedValueSets.length === 0) return explainOutputWithoutValues(describedReleases)
+  const factSets = mergeFactsByRelease([...outputs.helmListFacts, ...outputs.singleReleaseFacts])
+  const matchedValueSets = matchValuesWithFacts(outputs, factSets)
+  if (matchedValueSets.length === 0) return explainOutputWithoutValues(factSets)
 
   const loggedVersion = loggedChartPathPattern.exec(pastedText)?.groups?.['version'] ?? null
   const results = matchedValueSets.flatMap((matchedValues) =>
-    buildReleasesForValues(matchedValues, describedReleases, loggedVersion),
+    buildReleasesForValues(matchedValues, factSets, loggedVersion),
   )
   return chooseResult(results, knownSettings, options)
 }
@@ -126,48 +126,47 @@ function hasCommandAndItsValues({ printedValues, sections }: HelmOutputs, lines:
   const hasCommand = sections.some(
     ({ kind, startIndex }) => kind === 'command' && !lines[startIndex]?.startsWith('#'),
   )
-  // The command `helm get values team-a --all` marks the values below it with a release name, and as
-  // including the chart defaults. Values with either mark are therefore the output of a command.
+  // Only a command such as `helm get values team-a --all` tells the release name of some values, or that they
+  // include the chart defaults.
   const hasValuesFromHelm = printedValues.some(
     ({ facts, includesChartDefaults }) => facts.name !== undefined || includesChartDefaults,
   )
   return hasCommand && hasValuesFromHelm
 }
 
-function explainOutputWithoutValues(describedReleases: readonly HelmFacts[]): ImportFailure {
-  const [vclusterFacts, ...otherVclusterFacts] = describedReleases.filter(canBeVclusterRelease)
+function explainOutputWithoutValues(factSets: readonly HelmFacts[]): ImportFailure {
+  const [vclusterFacts, ...otherVclusterFacts] = factSets.filter(canBeVclusterRelease)
   if (vclusterFacts) {
     // With several virtual clusters, the suggested command names none of them.
     const factsForCommand = otherVclusterFacts.length === 0 ? vclusterFacts : {}
     return createImportFailure('unrecognised', explainMissingHelmValues(factsForCommand))
   }
-  const chartNames = new Set(describedReleases.map(({ chart }) => chart))
+  const chartNames = new Set(factSets.map(({ chart }) => chart))
   const shownCharts = [...chartNames].slice(0, maxNamesInMessage).join(', ')
   const message = t`This output of Helm has no release of the vCluster chart, only of ${shownCharts}.`
   return createImportFailure('unrecognised', message)
 }
 
-/** Builds one release for each described release to which a set of printed values may belong. */
+/** Builds one release for each fact set that may belong to the printed values. */
 function buildReleasesForValues(
-  { printedValues, candidateFacts: fittingReleases }: MatchedValues,
-  describedReleases: readonly HelmFacts[],
+  { printedValues, candidateFacts }: MatchedValues,
+  factSets: readonly HelmFacts[],
   loggedVersion: string | null,
 ): readonly (FoundRelease | ImportFailure)[] {
   const parsedRelease = parsePrintedValues(printedValues)
   if (!parsedRelease.ok) return [parsedRelease]
 
   // The values can come with some facts themselves, such as the name in `helm get values team-a`.
-  if (fittingReleases.length > 0) {
-    return fittingReleases.map((facts) =>
+  if (candidateFacts.length > 0) {
+    return candidateFacts.map((facts) =>
       addFacts(parsedRelease, { ...printedValues.facts, ...facts }, loggedVersion),
     )
   }
 
-  // No described release fits the values. If that leaves the chart version unknown, a note tells the user
-  // why.
+  // No fact set fits the values. If that leaves the chart version unknown, a note tells the user why.
   const release = addFacts(parsedRelease, printedValues.facts, loggedVersion)
-  const needsNote = describedReleases.length > 0 && printedValues.facts.version === undefined
-  return [needsNote ? { ...release, notes: [createUnusedFactsNote(describedReleases)] } : release]
+  const needsNote = factSets.length > 0 && printedValues.facts.version === undefined
+  return [needsNote ? { ...release, notes: [createUnusedFactsNote(factSets)] } : release]
 }
 
 function parsePrintedValues(printedValues: PrintedValues): FoundRelease | ImportFailure {
@@ -214,8 +213,8 @@ function addFacts(release: FoundRelease, facts: HelmFacts, loggedVersion: string
 }
 
 /** Explains why the facts in the text, and so their chart version, are not used for the values. */
-function createUnusedFactsNote(describedReleases: readonly HelmFacts[]): ImportNote {
-  const names = describedReleases
+function createUnusedFactsNote(factSets: readonly HelmFacts[]): ImportNote {
+  const names = factSets
     .slice(0, maxNamesInMessage)
     .map(({ name, namespace, chart }) => [namespace, name ?? chart].filter(Boolean).join('/'))
   const message = t`The output about ${names.join(', ')} is not used: it may describe another release or revision than the values.`
@@ -232,8 +231,10 @@ function chooseResult(
   if (failure) return failure
   const releases = results.filter((result) => result.ok)
   const [firstRelease] = releases
-  // `chooseRelease` rejects releases that do not look like vCluster. A single release whose chart is unknown
-  // is accepted without that check.
-  if (releases.length === 1 && firstRelease?.chart.name === null) return firstRelease
+  // `chooseRelease` rejects a release unless its chart or values show that it is vCluster. But
+  // `helm get values` alone names no chart, and the values may be few. If the user has pasted only that, we
+  // trust that it is about vCluster.
+  const isOnlyReleaseWithoutChart = releases.length === 1 && firstRelease?.chart.name === null
+  if (isOnlyReleaseWithoutChart) return firstRelease
   return chooseRelease(releases, knownSettings, options)
 }

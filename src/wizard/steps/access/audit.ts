@@ -49,32 +49,44 @@ const annotationVolumeSource = {
   },
 }
 
+// There are two ways to get the audit events into the log of the pod, and each has a drawback.
+
 /**
- * This log path is the API server's stdout. vCluster reformats the lines on that stdout, which breaks the
- * JSON of audit events. Tested with 0.36.1.
+ * This log path is the container's own stdout. The events arrive intact, but some container runtimes let only
+ * root open this path. The API server then does not start.
+ */
+const containerStdoutPath = '/proc/1/fd/1'
+
+/**
+ * This log path is the API server's stdout, and always works. But vCluster reformats the lines on that
+ * stdout, which breaks the JSON of audit events. Tested with 0.36.1.
  */
 const apiServerStdoutPath = '-'
 
-/** This log path is the container's own stdout, which vCluster leaves alone. */
-const containerStdoutPath = '/proc/1/fd/1'
 /** A limit for `--audit-log-maxsize` that is so large that the log is never rotated. */
 const unreachableSizeMegabytes = '1000000000'
 
-/** The values that make up the policy: its annotation, and the flag, volume and mount of its file. */
-const policyValues: OwnedValues = {
+/**
+ * Selects the settings of the policy: its annotation, and the flag, volume and mount of its file. These three
+ * are items of lists that have other items too, so `ownsItemByListPath` has a test for each list.
+ */
+const policySelector: OwnedValues = {
   ownedPaths: [policyAnnotationPath],
   ownsItemByListPath: buildMountedFileItemMatchers(policyFile),
 }
 
-/** The values of the policy, and all other `--audit-*` flags. */
-const allAuditValues: OwnedValues = {
+/** Selects the settings of the policy, and all other `--audit-*` flags. */
+const wholeAuditLogSelector: OwnedValues = {
   ownedPaths: [policyAnnotationPath],
   ownsItemByListPath: buildMountedFileItemMatchers(policyFile, { flagPrefix: '--audit-' }),
 }
 
+/** The form refers to one flag in a list of arguments as if the flag were a key below that list. */
+const policyFlagPath = `${apiServerArgsPath}.${policyFile.flagName}`
+
 const auditQuestion: QuestionEntry = {
   questionId: 'audit-log',
-  paths: [`${apiServerArgsPath}.${policyFile.flagName}`, policyAnnotationPath],
+  paths: [policyFlagPath, policyAnnotationPath],
   title: 'Audit log',
   help: 'Records who did what through the API.',
   answers: () => [
@@ -91,7 +103,7 @@ const auditQuestion: QuestionEntry = {
  */
 export const auditLogSetUp: SetUp = {
   question: auditQuestion,
-  ...allAuditValues,
+  ...wholeAuditLogSelector,
   updateAfterChange: updateLogPath,
   listHostChecks: createConfigMapCheckLister(policyFile),
 }
@@ -111,9 +123,9 @@ function readAuditAnswer(values: JsonObject): 'off' | 'metadata' | 'own' {
 
 function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
   const { overrides } = state.config
-  if (answer === 'off') return withoutOwnedValues(overrides, allAuditValues)
+  if (answer === 'off') return withoutOwnedValues(overrides, wholeAuditLogSelector)
 
-  let values = withoutOwnedValues(overrides, policyValues)
+  let values = withoutOwnedValues(overrides, policySelector)
   const hasDestination =
     hasFlagWithPrefix(values, logPathFlag) || hasFlagWithPrefix(values, '--audit-webhook-config-file')
   if (!hasDestination) values = withLogPath(values, chooseLogPath(state))
@@ -124,8 +136,8 @@ function buildOverridesForAnswer(state: FormState, answer: string): JsonObject {
 }
 
 /**
- * Chooses the container's stdout only if the container runs as root on a host cluster. Some container
- * runtimes forbid a non-root process to open that stdout, and the API server then does not start.
+ * Prefers the container's stdout, but only where that is safe: if the container runs as root on a host
+ * cluster.
  */
 function chooseLogPath({ config, view }: FormState): string {
   const userId = getDottedValue(
@@ -179,6 +191,7 @@ function describeAuditLimits(_: Config, { effectiveValues }: DerivedView): strin
   const sentences: string[] = []
   const hasPolicyAnnotation = getDottedValue(effectiveValues, policyAnnotationPath) !== undefined
   const needsUserPolicyFile = !hasPolicyAnnotation && usesWizardPolicyVolume(effectiveValues)
+  // "Install" is the step of the wizard that shows the command to create a ConfigMap from the user's file.
   if (needsUserPolicyFile) sentences.push(t`Save your policy as ${policyFileName} for Install.`)
   sentences.push(describeLogDestination(readApiServerFlag(effectiveValues, logPathFlag)))
   sentences.push(t`Rejected tokens and the real user behind --as are missing.`)
