@@ -29,13 +29,6 @@ import { describeVersionsFromComments } from './header-comments.ts'
 /** The lines of a paragraph in the text report. An empty paragraph is left out. */
 type Paragraph = readonly string[]
 
-const hostVersionQuestion =
-  'Which Kubernetes version does the host cluster run? During this upgrade, the virtual cluster follows it, which may be a downgrade. Set it with --kube-version.'
-
-/** The text of a step lines up with its title, after the number. Its commands are indented further. */
-const stepTextIndent = '   '
-const stepCommandIndent = '     '
-
 /** Formats the plan as text, or as Markdown for a pull request comment. The result ends with a newline. */
 export function formatPlan({ details: change }: PlanSuccess, format: 'text' | 'markdown' = 'text'): string {
   if (change.kind === 'replacement') return toLogSafeText(formatReplacement(change, format))
@@ -72,35 +65,42 @@ export function formatWarning({ rule, chart, message }: PlanReportWarning): stri
 
 /** Says what the plan assumes about the running release, and which option sets it. */
 function describeAssumptions(change: ChangeDetails): readonly string[] {
-  const { assumed: assumedFacts, from: runningRelease } = change
+  // A chart version may have been read from the comment at the top of a values file, which can be outdated.
   const sentences = [...describeVersionsFromComments(change.versionsFromComments)]
-  if (assumedFacts.includes('version')) {
+  // `assumed` lists what neither the files nor the options tell: the version, the name or the namespace.
+  if (change.assumed.includes('version')) {
     sentences.push(
-      `The running version is not known. This plan assumes ${runningRelease.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
+      `The running version is not known. This plan assumes ${change.from.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
     )
   }
-  // If the name or the namespace is unknown, the commands contain the placeholder NAME or NAMESPACE.
-  const placeholderFacts = listFactsWithPlaceholders(change)
-  if (placeholderFacts.length > 0) {
-    const placeholders = placeholderFacts.map((fact) => fact.toUpperCase()).join(' and ')
-    const options = placeholderFacts.map((fact) => `--${fact}`).join(' and ')
-    sentences.push(`Replace ${placeholders} in the commands, or set ${options}.`)
+  const placeholders = listPlaceholders(change)
+  if (placeholders.length > 0) {
+    const words = placeholders.map(({ word }) => word).join(' and ')
+    const options = placeholders.map(({ option }) => option).join(' and ')
+    sentences.push(`Replace ${words} in the commands, or set ${options}.`)
   }
   return sentences
 }
 
-/** Lists which of `name` and `namespace` are unknown, although the commands of the upgrade need them. */
-function listFactsWithPlaceholders({
-  assumed: assumedFacts,
-  from: runningRelease,
-  plan,
-}: ChangeDetails): readonly string[] {
+/** A word that stands for an unknown value in the printed commands, and the option that sets the value. */
+interface Placeholder {
+  readonly word: string
+  readonly option: string
+}
+
+function listPlaceholders({ assumed, from: runningRelease, plan }: ChangeDetails): readonly Placeholder[] {
   if (plan.upgrades.length === 0) return []
+  const placeholders: Placeholder[] = []
+  if (assumed.includes('name')) placeholders.push({ word: 'NAME', option: '--name' })
   // Standalone and Docker run without a host cluster, and so without a namespace.
   const hasHostCluster = !runningRelease.deploymentMode
-  const neededFacts = hasHostCluster ? ['name', 'namespace'] : ['name']
-  return assumedFacts.filter((fact) => neededFacts.includes(fact))
+  if (assumed.includes('namespace') && hasHostCluster)
+    placeholders.push({ word: 'NAMESPACE', option: '--namespace' })
+  return placeholders
 }
+
+const hostVersionQuestion =
+  'Which Kubernetes version does the host cluster run? During this upgrade, the virtual cluster follows it, which may be a downgrade. Set it with --kube-version.'
 
 /** Asks for the Kubernetes version if it matters, and says how well the new chart version is supported. */
 function listVersionRemarks(change: ChangeDetails): readonly string[] {
@@ -173,6 +173,10 @@ function formatSteps(steps: readonly PlanStep[]): readonly Paragraph[] {
   return [['Plan'], ...stepParagraphs]
 }
 
+/** The text of a step lines up with its title, after the number. Its commands are indented further. */
+const stepTextIndent = '   '
+const stepCommandIndent = '     '
+
 function formatStepBlock(block: PlanStep['blocks'][number]): readonly string[] {
   if (block.kind === 'command') {
     const lines = block.text.split('\n').map((line) => stepCommandIndent + line)
@@ -180,11 +184,15 @@ function formatStepBlock(block: PlanStep['blocks'][number]): readonly string[] {
     return lines
   }
   if (block.kind === 'list') return block.items.map((item) => `${stepTextIndent}- ${toPrintableLine(item)}`)
-  if (block.kind === 'table') {
-    // A blank first column indents the table.
-    const indentedRows = [block.head, ...block.rows].map((row) => [' ', ...row])
-    const tableWithoutFinalNewline = formatColumns(indentedRows).slice(0, -1)
-    return [tableWithoutFinalNewline]
-  }
+  if (block.kind === 'table') return [formatStepTable([block.head, ...block.rows])]
   return [stepTextIndent + toPrintableLine(block.text)]
+}
+
+function formatStepTable(rows: readonly (readonly string[])[]): string {
+  // Columns are two spaces apart, so a first column of one space lines the table up with the text of the
+  // step.
+  const indentCell = ' '
+  const table = formatColumns(rows.map((row) => [indentCell, ...row]))
+  // The lines of a paragraph have no line break at their end.
+  return table.replace(/\n$/, '')
 }

@@ -7,8 +7,8 @@ import { getBaseName } from '../../text/basics.ts'
 
 // Finds the content of a values file that a shell command names (`-f values.yaml`) in the script or guide
 // around the command. Two terms are used here:
-// - A "write" (`InlineFileContent`) is content that we can read: a here-document, the quoted string of an
-//   `echo`, or a code block of a guide. One write creates the file (`>`), and others may append to it (`>>`).
+// - A "write" is content that we can read: a here-document, the quoted string of an `echo`, or a code block
+//   of a guide. One write creates the file (`>`), and others may append to it (`>>`).
 // - An "edit" is a line that changes a file, such as `sed -i`. We do not evaluate edits, and only warn.
 //
 // Line indices start at 0. The `firstLineIndex` of a write is the first line of its content.
@@ -39,15 +39,16 @@ export function isStandardInput(fileName: string): boolean {
 export function findWritesToFile(
   fileName: string,
   command: ShellCommand,
-  { files: allWrites, valuesBlocks }: KnownFiles,
+  knownFiles: KnownFiles,
   isOnlyValuesFile: boolean,
 ): readonly InlineFileContent[] {
+  const { valuesBlocks } = knownFiles
   if (isStandardInput(fileName)) {
-    const input = allWrites.findLast((write) => isInputOfCommand(write, command))
+    const input = knownFiles.files.findLast((write) => isInputOfCommand(write, command))
     return input ? [input] : []
   }
 
-  const candidates = preferEarlierWrites(findWritesByName(allWrites, fileName), command)
+  const candidates = preferEarlierWrites(findWritesByName(knownFiles.files, fileName), command)
   // A code block counts only if it contains values for vCluster.
   const writes = candidates.filter((write) => !write.isCodeBlock || valuesBlocks.includes(write))
   if (writes.length > 0) return dropOverwrittenWrites(writes)
@@ -61,17 +62,39 @@ function isInputOfCommand(write: InlineFileContent, command: ShellCommand): bool
   // A write has no name if it goes to a command instead of a file. A code block may simply lack a name.
   const isPassedToSomeCommand = write.name === null && !write.isCodeBlock
   if (!isPassedToSomeCommand) return false
-  // The input of a command starts no later than in the line after the command.
-  const belongsToLaterCommand = write.firstLineIndex > command.lastLineIndex + 1
-  if (belongsToLaterCommand) return false
+  return write.isQuotedString
+    ? isStringPipedIntoCommand(write, command)
+    : isHereDocumentOfCommand(write, command)
+}
 
-  if (write.isQuotedString) {
-    // In `echo "…" | helm …`, the string starts before the command, and reaches down to its line.
-    const lastTextLineIndex = write.firstLineIndex + write.text.split('\n').length - 1
-    return lastTextLineIndex >= command.firstLineIndex
-  }
-  // In `helm … <<EOF`, the here-document starts below the first line of the command.
-  return write.firstLineIndex > command.firstLineIndex
+/**
+ * Checks whether a quoted string reaches down to the command, as here:
+ *
+ *     echo "sync:
+ *       toHost: {}" | helm install … -f -
+ */
+function isStringPipedIntoCommand(write: InlineFileContent, command: ShellCommand): boolean {
+  const lastStringLineIndex = write.firstLineIndex + write.text.split('\n').length - 1
+  const reachesCommand = lastStringLineIndex >= command.firstLineIndex
+  return reachesCommand && !startsTooLate(write, command)
+}
+
+/**
+ * Checks whether a here-document starts right below a line of the command, as here:
+ *
+ *     helm install … -f - <<EOF
+ *     sync: {}
+ *     EOF
+ */
+function isHereDocumentOfCommand(write: InlineFileContent, command: ShellCommand): boolean {
+  const startsBelowFirstLine = write.firstLineIndex > command.firstLineIndex
+  return startsBelowFirstLine && !startsTooLate(write, command)
+}
+
+/** A write that starts below the line that follows a command belongs to a later command. */
+function startsTooLate(write: InlineFileContent, command: ShellCommand): boolean {
+  const lineIndexAfterCommand = command.lastLineIndex + 1
+  return write.firstLineIndex > lineIndexAfterCommand
 }
 
 /** Finds the writes to exactly this file, or else to files with the same name in any folder. */
@@ -81,16 +104,14 @@ function findWritesByName(
 ): readonly InlineFileContent[] {
   const exactMatches = writes.filter((write) => write.name === fileName)
   if (exactMatches.length > 0) return exactMatches
-  return writes.filter((write) => {
-    const hasSameBaseName = getBaseName(write.name ?? '') === getBaseName(fileName)
-    return hasSameBaseName && !isUnrelatedTempFile(write, fileName)
-  })
+  const namesakes = writes.filter((write) => getBaseName(write.name ?? '') === getBaseName(fileName))
+  // There is one exception: `echo … > /tmp/values.yaml` is not taken for the file of `-f values.yaml`.
+  const isInWorkingDirectory = !fileName.includes('/')
+  return isInWorkingDirectory ? namesakes.filter((write) => !isEchoToTempFolder(write)) : namesakes
 }
 
-/** `echo … > /tmp/values.yaml` is not taken for a `values.yaml` in the working directory. */
-function isUnrelatedTempFile(write: InlineFileContent, fileName: string): boolean {
-  const isEchoedToTempFolder = write.isQuotedString === true && write.name?.startsWith('/tmp/') === true
-  return isEchoedToTempFolder && !fileName.includes('/')
+function isEchoToTempFolder(write: InlineFileContent): boolean {
+  return write.isQuotedString === true && write.name?.startsWith('/tmp/') === true
 }
 
 /**

@@ -8,17 +8,8 @@ import { allPresets, type PresetId } from './presets.ts'
 // Decides which preset's card is selected on the form's Start step. Each preset (a ready-made configuration)
 // gives a guarantee, such as "keeps running when a node fails". When the user's edits break that guarantee,
 // the card "Your own values" is selected instead.
-//
-// Each card has an "answer". For a preset, that is its ID, such as `ha`. For "Your own values", it is
-// `own:ha` if the values began as the preset `ha`, and `own:` if they came from a file.
 
 type GuaranteeCheck = (topology: Topology, state: ConfigWithView) => boolean
-
-export interface PresetCardAnswers {
-  readonly selectedAnswer: string
-  /** The answer of the card "Your own values", or null if that card is not offered. */
-  readonly ownValuesAnswer: string | null
-}
 
 const survivesNodeFailure: GuaranteeCheck = ({ controlPlaneReplicas, store }, state) => {
   if (store === 'sqlite' || controlPlaneReplicas <= 1) return false
@@ -43,7 +34,7 @@ function losesData({ store, dataVolumeKind }: Topology, { config, view }: Config
   return !isExternalStore && dataVolumeKind === 'emptyDir'
 }
 
-/** Presets without a host cluster differ only in their machines, so most of them need no check. */
+/** The guarantee of each preset. A preset that is not listed gives no guarantee that an edit could break. */
 const guaranteeChecksByPresetId: Readonly<Partial<Record<PresetId, GuaranteeCheck>>> = {
   ha: (topology, state) => survivesNodeFailure(topology, state) && !losesData(topology, state),
   'try-out': (topology, state) => topology.controlPlaneReplicas === 1 && !losesData(topology, state),
@@ -58,24 +49,25 @@ const guaranteeChecksByPresetId: Readonly<Partial<Record<PresetId, GuaranteeChec
   'standalone-ha': ({ store }) => store !== 'sqlite',
 }
 
-/** Starts the answer of "Your own values". Preset IDs such as `own-nodes` are unrelated. */
-const ownValuesPrefix = 'own:'
-
-/**
- * Returns the preset's ID while the values keep its guarantee, and otherwise the answer for "Your own
- * values".
- */
-export function readSelectedPresetAnswer(state: ConfigWithView): string {
-  const preset = allPresets.find(({ id }) => id === state.config.start.presetId)
-  if (!preset) return ownValuesPrefix
-  return isGuaranteeKept(preset.id, state) ? preset.id : ownValuesPrefix + preset.id
+function isGuaranteeKept(presetId: PresetId, state: ConfigWithView): boolean {
+  const checkGuarantee = guaranteeChecksByPresetId[presetId]
+  if (!checkGuarantee) return true
+  const topology = deriveTopology(state.view.effectiveValues, state.config.chart)
+  return checkGuarantee(topology, state)
 }
 
-export function readPresetCardAnswers(state: ConfigWithView): PresetCardAnswers {
-  const selectedAnswer = readSelectedPresetAnswer(state)
-  const areOwnValuesSelected = selectedAnswer.startsWith(ownValuesPrefix)
-  const ownValuesAnswer = areOwnValuesSelected ? selectedAnswer : findRestorableOwnValuesAnswer(state.config)
-  return { selectedAnswer, ownValuesAnswer }
+// The cards are the answers to the question `preset`. The answer of a preset's card is the ID of the preset,
+// such as `ha`. The answer of the card "Your own values" also says where the values came from.
+
+const ownValuesPrefix = 'own:'
+
+/** Returns `own:ha` for values that began as the preset `ha`, and `own:` for values from a file. */
+function formatOwnValuesAnswer(originalPresetId: PresetId | null): string {
+  return ownValuesPrefix + (originalPresetId ?? '')
+}
+
+function isOwnValuesAnswer(answer: string): boolean {
+  return answer.startsWith(ownValuesPrefix)
 }
 
 /** Returns `ha` for both `ha` and `own:ha`, and null for `own:`. */
@@ -84,20 +76,37 @@ export function getPresetIdOfAnswer(answer: string): string | null {
   return presetId === '' ? null : presetId
 }
 
-function isGuaranteeKept(presetId: PresetId, state: ConfigWithView): boolean {
-  const checkGuarantee = guaranteeChecksByPresetId[presetId]
-  if (!checkGuarantee) return true
-  const topology = deriveTopology(state.view.effectiveValues, state.config.chart)
-  return checkGuarantee(topology, state)
+/**
+ * Returns the preset's ID while the values keep its guarantee, and otherwise the answer for "Your own
+ * values".
+ */
+export function readSelectedPresetAnswer(state: ConfigWithView): string {
+  const preset = allPresets.find(({ id }) => id === state.config.start.presetId)
+  if (!preset) return formatOwnValuesAnswer(null)
+  return isGuaranteeKept(preset.id, state) ? preset.id : formatOwnValuesAnswer(preset.id)
+}
+
+export interface PresetCardAnswers {
+  readonly selectedAnswer: string
+  /** The answer of the card "Your own values", or null if that card is not offered. */
+  readonly ownValuesAnswer: string | null
+}
+
+export function readPresetCardAnswers(state: ConfigWithView): PresetCardAnswers {
+  const selectedAnswer = readSelectedPresetAnswer(state)
+  const ownValuesAnswer = isOwnValuesAnswer(selectedAnswer)
+    ? selectedAnswer
+    : findRestorableOwnValuesAnswer(state.config)
+  return { selectedAnswer, ownValuesAnswer }
 }
 
 /**
- * Finds an earlier answer "Your own values" whose values the wizard has saved, so that the user can return to
- * them.
+ * Finds an earlier answer "Your own values" to which the user can return. When the user picks another card,
+ * the config saves the old answer, together with any values that the user had edited.
  */
 function findRestorableOwnValuesAnswer(config: Config): string | null {
   const restorableAnswer = listSavedAnswers(config, 'preset').find(
-    (earlierAnswer) => earlierAnswer.answer.startsWith(ownValuesPrefix) && hasSavedValues(earlierAnswer),
+    (savedAnswer) => isOwnValuesAnswer(savedAnswer.answer) && hasSavedValues(savedAnswer),
   )
   return restorableAnswer?.answer ?? null
 }

@@ -14,34 +14,26 @@ import {
 
 // These rules check the ResourceQuota that the chart creates in the host cluster. It limits the tenants'
 // workloads, but the control plane and its Service count against it too.
-
-/** How many pods of tenants fit into one key of the quota. */
-interface KeyCapacity {
-  readonly key: string
-  readonly podCount: number
-}
+//
+// The quota is a map from "keys" to amounts, such as `count/pods: 20`. A "user key" is a key that is written
+// in the user's file, even with the default amount. Every other key is a "default key".
 
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 const { resourceQuota: quotaEnabledPath, limitRange: limitRangeEnabledPath } = policyEnabledPaths
 const quotaTemplateSource = 'loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'
 const limitRangeTemplateSource = 'loft-sh/vcluster chart/templates/limitrange.yaml@v0.36.1'
 
-/** The keys of the default quota that each further pod takes something from. */
-const podLimitingKeys = [
-  'count/pods',
-  ...['ephemeral-storage', 'cpu', 'memory'].flatMap((resource) => [
-    `requests.${resource}`,
-    `limits.${resource}`,
-  ]),
-  'count/services',
-]
-const maxListedKeys = 3
-
+/** A quota that is raised for about 100 pods, but only in some of its keys. */
 const partlyRaisedExampleQuota = {
   'count/pods': 100,
   'requests.ephemeral-storage': '400Gi',
   'limits.cpu': 100,
   'count/services': 100,
+}
+
+/** Returns the values that give the Service of the control plane this `spec`, for examples. */
+function buildServiceOverrides(spec: JsonObject): JsonObject {
+  return { controlPlane: { service: { spec } } }
 }
 
 export const tenantQuotaRules: readonly Rule[] = [
@@ -70,11 +62,13 @@ export const tenantQuotaRules: readonly Rule[] = [
     examples: {
       bad: [
         ruleExample.policies({ resourceQuota: { enabled: true } }),
+        // In these two, default keys such as `limits.memory` still allow fewer pods than the user wants.
         ruleExample.resourceQuota(partlyRaisedExampleQuota),
         ruleExample.resourceQuota({ ...partlyRaisedExampleQuota, 'limits.ephemeral-storage': '800Gi' }),
       ],
       good: [
         {},
+        // Here, the other keys are raised far enough that `count/pods` sets the limit.
         ruleExample.resourceQuota({
           ...partlyRaisedExampleQuota,
           'limits.cpu': 110,
@@ -83,6 +77,7 @@ export const tenantQuotaRules: readonly Rule[] = [
           'limits.ephemeral-storage': '900Gi',
           'limits.memory': '60Gi',
         }),
+        // Here, the user has chosen a limit below that of the defaults.
         ruleExample.resourceQuota({ 'count/pods': 10 }),
         ruleExample.resourceQuota({ pods: 10 }),
         ruleExample.resourceQuota({ 'limits.cpu': 8 }),
@@ -235,26 +230,14 @@ function reportImplicitPolicy(kind: 'LimitRange' | 'ResourceQuota'): RawFinding 
   }
 }
 
-/**
- * Reports the keys of the quota that still have their default amount and allow the fewest pods. There is no
- * finding if a key that the user has set allows as few pods or fewer.
- */
-function checkDefaultQuotaCapacity(context: RuleContext): readonly RawFinding[] {
-  if (!isPolicyRendered(context, quotaEnabledPath)) return []
-  const userKeys = Object.keys(readQuotaInUserFile(context))
-  const defaultKeys = podLimitingKeys.filter((key) => !userKeys.includes(key))
-  const defaultCapacities = listCapacities(context, defaultKeys)
-  const podLimitOfUserKeys = findLowestPodCount(listCapacities(context, userKeys))
-  const podLimitOfDefaultKeys = findLowestPodCount(defaultCapacities)
-  if (podLimitOfDefaultKeys >= podLimitOfUserKeys) return []
-  // The rules `quota-too-small` and `quota-no-room` report a quota into which no pod fits.
-  if (podLimitOfDefaultKeys <= 0) return []
+function listUserKeys(context: RuleContext): readonly string[] {
+  return Object.keys(readQuotaInUserFile(context))
+}
 
-  const limitingKeys = defaultCapacities
-    .filter(({ podCount }) => podCount === podLimitOfDefaultKeys)
-    .map(({ key }) => key)
-  const message = t`About ${podLimitOfDefaultKeys} pods of tenants fit into the default quota (${limitingKeys.join(', ')}).`
-  return [{ paths: limitingKeys.map((key) => [...quotaPath, key]), message }]
+/** How many pods of tenants fit into one key of the quota. */
+interface KeyCapacity {
+  readonly key: string
+  readonly podCount: number
 }
 
 /** Counts the pods of tenants that fit into each key. Keys for which that is unknown are left out. */
@@ -267,27 +250,49 @@ function listCapacities(context: RuleContext, keys: readonly string[]): readonly
   return capacities
 }
 
-/** Returns the pod count of the key that allows the fewest pods, or Infinity if there are no keys. */
-function findLowestPodCount(capacities: readonly KeyCapacity[]): number {
-  return Math.min(...capacities.map(({ podCount }) => podCount))
+/** The keys of the default quota that each further pod takes something from. */
+const podLimitingKeys = [
+  'count/pods',
+  ...['ephemeral-storage', 'cpu', 'memory'].flatMap((resource) => [
+    `requests.${resource}`,
+    `limits.${resource}`,
+  ]),
+  'count/services',
+]
+
+/** Reports the default keys that allow the fewest pods, unless a user key is at least as tight. */
+function checkDefaultQuotaCapacity(context: RuleContext): readonly RawFinding[] {
+  if (!isPolicyRendered(context, quotaEnabledPath)) return []
+  const userKeys = listUserKeys(context)
+  const defaultKeys = podLimitingKeys.filter((key) => !userKeys.includes(key))
+  const defaultCapacities = listCapacities(context, defaultKeys)
+  if (defaultCapacities.length === 0) return []
+
+  const podLimit = Math.min(...defaultCapacities.map(({ podCount }) => podCount))
+  const isLimitChosenByUser = listCapacities(context, userKeys).some(({ podCount }) => podCount <= podLimit)
+  if (isLimitChosenByUser) return []
+  // The rules `quota-too-small` and `quota-no-room` report a quota into which no pod fits.
+  if (podLimit <= 0) return []
+
+  const limitingKeys = defaultCapacities.filter(({ podCount }) => podCount === podLimit).map(({ key }) => key)
+  const message = t`About ${podLimit} pods of tenants fit into the default quota (${limitingKeys.join(', ')}).`
+  return [{ paths: limitingKeys.map((key) => [...quotaPath, key]), message }]
 }
 
-/** Reminds a user who has changed the quota of the keys that still have their default. */
+const maxListedKeys = 3
+
+/** Reminds a user who has changed an amount of the quota that the default keys still apply. */
 function checkRemainingDefaultKeys(context: RuleContext): readonly RawFinding[] {
-  const hasChangedQuota = Object.keys(read.object(context.overrides, quotaPath)).length > 0
-  if (!isPolicyRendered(context, quotaEnabledPath) || !hasChangedQuota) return []
-  // The user's file may also repeat a default, such as `count/pods: 20`, which the overrides omit. The user
-  // knows of such a key, and needs no reminder.
-  const userKeys = new Set(Object.keys(readQuotaInUserFile(context)))
-  const defaultKeys = Object.keys(read.object(context.values, quotaPath)).filter((key) => !userKeys.has(key))
+  // The overrides have only the amounts that differ from the defaults.
+  const hasChangedAmount = Object.keys(read.object(context.overrides, quotaPath)).length > 0
+  if (!isPolicyRendered(context, quotaEnabledPath) || !hasChangedAmount) return []
+  const allKeys = Object.keys(read.object(context.values, quotaPath))
+  const userKeys = new Set(listUserKeys(context))
+  const defaultKeys = allKeys.filter((key) => !userKeys.has(key))
   if (defaultKeys.length === 0) return []
 
   const listedKeys = defaultKeys.slice(0, maxListedKeys).join(', ')
   const unlistedCount = defaultKeys.length - maxListedKeys
   const keysText = unlistedCount > 0 ? t`${listedKeys} and ${unlistedCount} more` : listedKeys
   return [{ paths: [quotaPath], message: t`Default limits still apply to ${keysText}.` }]
-}
-
-function buildServiceOverrides(spec: JsonObject): JsonObject {
-  return { controlPlane: { service: { spec } } }
 }

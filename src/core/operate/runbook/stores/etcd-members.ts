@@ -17,11 +17,22 @@ import { type EtcdAccess, etcdctl, selectEtcdMember } from './etcd-access.ts'
 import { buildEtcdBackupBlocks } from './etcd.ts'
 import { buildWaitForRolloutCommand } from './procedure.ts'
 
-// Builds the commands that replace or back up a single etcd member. They use three shell variables for pods:
-//
-//   $BROKEN   the pod to replace, which the user fills in if we do not know it
-//   $member   the pod to replace, which the script sets from the known name or from `$BROKEN`
-//   $MEMBER   the pod to back up, which the user fills in
+// Builds the commands that back up or replace a single etcd member.
+
+/**
+ * Returns the instructions to back up the member that the user chooses, for members that have different data.
+ */
+export function buildMemberBackupBlocks(access: EtcdAccess): readonly RunbookBlock[] {
+  return [
+    runbookBlock.command(
+      declarePlaceholderVariable('MEMBER', 'POD'),
+      t`Replace POD with the pod of that member.`,
+    ),
+    ...buildEtcdBackupBlocks({ ...access, memberPodRef: wordWithShellVariables('pod/$MEMBER') }),
+  ]
+}
+
+// The rest of this file replaces a broken member.
 
 /** The pods that matter when a member is replaced. Each is null if it is not known. */
 interface MemberPodNames {
@@ -29,7 +40,7 @@ interface MemberPodNames {
   readonly healthyPod: string | null
 }
 
-// The script that replaces a member refers to the broken pod and its volume claim by these words.
+// The script keeps the name of the broken pod in the shell variable `$member`.
 const brokenPodName = wordWithShellVariables('$member')
 const brokenPodRef = wordWithShellVariables('pod/$member')
 const brokenClaimRef = wordWithShellVariables('pvc/data-$member')
@@ -44,6 +55,8 @@ export function buildReplaceMemberBlocks(
   { brokenPod, healthyPod }: MemberPodNames,
 ): readonly RunbookBlock[] {
   const blocks: RunbookBlock[] = []
+  // If we do not know the broken pod, the user enters it as `$BROKEN`.
+  const brokenPodValue = brokenPod ?? wordWithShellVariables('$BROKEN')
   if (brokenPod === null) {
     blocks.push(
       runbookBlock.command(
@@ -52,16 +65,20 @@ export function buildReplaceMemberBlocks(
       ),
     )
   }
+
+  // Deployed etcd has a container of its own. Embedded etcd has none, because it runs inside the control
+  // plane.
   const { deployedContainer } = access
-  const isDeployedEtcd = deployedContainer !== undefined
-  if (!isDeployedEtcd)
+  const isEmbeddedEtcd = deployedContainer === undefined
+  // vCluster first tries to repair an embedded member by itself.
+  if (isEmbeddedEtcd)
     blocks.push(runbookBlock.text(t`Wait until the member has been failing for 10 minutes.`))
 
-  const replaceCommands = isDeployedEtcd
-    ? buildRejoinCommands(selectEtcdMember(access, healthyPod), deployedContainer.name)
-    : buildDeleteDataCommands(access)
+  const replaceCommands = isEmbeddedEtcd
+    ? buildDeleteDataCommands(access)
+    : buildRejoinCommands(selectEtcdMember(access, healthyPod), deployedContainer.name)
   const replaceScript = buildFailFastSubshell(
-    assignShellVariable('member', brokenPod ?? wordWithShellVariables('$BROKEN')),
+    assignShellVariable('member', brokenPodValue),
     kubectl(access, 'get', brokenPodRef),
     ...replaceCommands,
   )
@@ -72,19 +89,6 @@ export function buildReplaceMemberBlocks(
     ),
   )
   return blocks
-}
-
-/**
- * Returns the instructions to back up the member that the user chooses, for members that have different data.
- */
-export function buildMemberBackupBlocks(access: EtcdAccess): readonly RunbookBlock[] {
-  return [
-    runbookBlock.command(
-      declarePlaceholderVariable('MEMBER', 'POD'),
-      t`Replace POD with the pod of that member.`,
-    ),
-    ...buildEtcdBackupBlocks({ ...access, memberPodRef: wordWithShellVariables('pod/$MEMBER') }),
-  ]
 }
 
 /**
@@ -114,7 +118,8 @@ function buildRejoinCommands(access: EtcdAccess, containerName: string): readonl
  * refuses a removal that would cost the quorum.
  */
 function buildRemoveMemberCommands(access: EtcdAccess): readonly PrintedCommand[] {
-  // A line of `member list` looks like `8e9e05c5, started, a-etcd-1, https://a-etcd-1.…`. sed finds the line
+  const saveMemberList = assignShellVariable('members', etcdctl(access, 'member list'))
+  // A line of that list looks like `8e9e05c5, started, a-etcd-1, https://a-etcd-1.…`. sed finds the line
   // whose URL has the broken pod, and prints the text before the first comma, which is the member's ID.
   const printIdCommand = pipeCommands(
     shellCode`echo "$members"`,
@@ -122,7 +127,7 @@ function buildRemoveMemberCommands(access: EtcdAccess): readonly PrintedCommand[
   )
   const removeCommand = etcdctl(access, 'member remove', wordWithShellVariables('$id'))
   return [
-    assignShellVariable('members', etcdctl(access, 'member list')),
+    saveMemberList,
     assignShellVariable('id', printIdCommand),
     shellCode`test -z "$id" || ${removeCommand}`,
   ]
