@@ -10,12 +10,6 @@ import { readPathOrText } from '../read-input.ts'
 // line.
 
 /**
- * Checking a release parses its whole file again. A file with more releases than this is evaluated once, like
- * a folder.
- */
-const maxSeparateReleases = 20
-
-/**
  * Returns the targets in all given files and folders. In a folder, files that are not about vCluster are
  * skipped, and a values file that another file refers to is checked together with that file.
  * @param shouldSkipOtherFiles `--skip-other-files`: also skip individually named files that are not about
@@ -73,20 +67,25 @@ async function findFileTargets(
   // Standard input can be read only once, so that is left to the check itself.
   if (pathOrText === '-') return [{ filePath: pathOrText }]
   const file = await readPathOrText(io, pathOrText)
-  // Normally, a file is presumed to be about vCluster, because the user has named it. With
-  // `--skip-other-files`, only the file itself and a Chart.yaml beside it decide.
-  const importResult = shouldSkipOtherFiles
-    ? await importIfAboutVcluster(file, { chartYamlText: await readSiblingFile(io, file.name, 'Chart.yaml') })
-    : await importIfAboutVcluster(file, { isNamedByUser: true })
-  if (importResult) return listReleaseTargets(file, importResult)
-
-  // The file was not recognised as being about vCluster. It is still checked unless the user asked to skip
-  // such files.
   const wholeFileTarget = { filePath: file.name, alreadyReadFile: file }
-  if (!shouldSkipOtherFiles) return [wholeFileTarget]
+
+  if (!shouldSkipOtherFiles) {
+    // The user has named the file, so it is checked in any case. The import only serves to find several
+    // releases in it.
+    const importedFile = await importIfAboutVcluster(file, { isNamedByUser: true })
+    return importedFile ? listReleaseTargets(file, importedFile) : [wholeFileTarget]
+  }
+
+  // With `--skip-other-files`, the file itself and a Chart.yaml beside it decide whether the file is about
+  // vCluster.
+  const chartYamlText = await readSiblingFile(io, file.name, 'Chart.yaml')
+  const importResult = await importIfAboutVcluster(file, { chartYamlText })
+  if (importResult) return listReleaseTargets(file, importResult)
   // A syntax error may be why a values file was not recognised. Skipping the file would hide that error.
   return (await isBrokenValuesFile(io, file)) ? [wholeFileTarget] : []
 }
+
+const maxSeparateReleases = 20
 
 /**
  * Returns one target for each virtual cluster that a file installs. The targets normally come from
@@ -108,7 +107,8 @@ async function listReleaseTargets(
   }
   if (!hasSeveralReleases) return [{ filePath: file.name, alreadyReadFile: file }]
 
-  // Special case 2: with many releases, the evaluation of a folder is faster. Its targets are used only if it
+  // Special case 2: checking a release separately parses its whole file again, which is slow for a file with
+  // many releases. The evaluation of a folder parses the file only once. Its targets are used only if it
   // finds just as many releases.
   if (releaseCount > maxSeparateReleases) {
     const targets = await findGaplessTargetsAsFolder(file)
@@ -147,8 +147,11 @@ async function isBrokenValuesFile(io: ReadingIo, file: NamedFile): Promise<boole
 }
 
 /**
- * Whether an empty or not yet valid text is meant to be a values file. Such a text cannot be imported, so a
- * valid stand-in is imported under the same file name.
+ * Checks whether an empty or broken text is meant to be a values file of vCluster.
+ *
+ * We recognise a values file by its name, the Chart.yaml beside it, and its top-level keys. But that test
+ * works only on valid YAML. So the test is run on a valid stand-in with the same name and the same top-level
+ * keys.
  */
 export async function isMeantAsValues(io: ReadingIo, { name, text }: NamedFile): Promise<boolean> {
   const chartYamlText = await readSiblingFile(io, name, 'Chart.yaml')
@@ -159,11 +162,10 @@ export async function isMeantAsValues(io: ReadingIo, { name, text }: NamedFile):
 /** Matches each key at the start of a line, such as `controlPlane:`. */
 const topLevelKeyPattern = /^[\w-]+:/gm
 
-/**
- * Builds valid YAML with the same top-level keys: the broken `sync: [` gives `sync: {enabled: true}`. A text
- * without keys gets `telemetry`, a key of vCluster.
- */
+/** Builds valid YAML with the same top-level keys: the broken `sync: [` gives `sync: {enabled: true}`. */
 function buildValidStandIn(text: string): string {
+  // A values file needs at least one key of the chart. So a text without keys gets one, and the name of the
+  // file is left to decide.
   const keys = text.match(topLevelKeyPattern) ?? ['telemetry:']
   return [...new Set(keys)].map((key) => `${key} {enabled: true}\n`).join('')
 }

@@ -7,8 +7,10 @@ import { minSecretCharacters, SecretRedactor } from './secret-redactor.ts'
 // replaces them wherever they appear in its output.
 //
 // Searching for secrets is slow, so it happens as late as possible. An input is searched only when a text has
-// to be redacted. A "deferred" file waits even longer: it is searched only once the output may be about that
-// file.
+// to be redacted.
+//
+// A "deferred" file waits even longer. It is a file that the output can quote only in a message that also
+// names the file. So a deferred file is searched only once a text to redact names it.
 
 /** The text of a file or of an argument, or parsed values. */
 type SearchableInput = string | JsonObject
@@ -35,10 +37,23 @@ const likelyValuePattern = /(?<=")[^"\s]+(?=")|(?<=:)[^\s:@/]+(?=@)|(?<![\w.])\d
 /** Matches a key that has only letters, such as `severity`. */
 const fieldNamePattern = /^[a-z]+$/i
 
-// These patterns split the path of a file into names.
-const fileExtensionPattern = /\.\w+$/
-const folderSeparatorPattern = /[/\\]/
-const folderSeparatorOrExtensionPattern = /[/\\]|\.\w+$/
+/** Splits a text into words, which are runs of letters and digits. */
+function splitWords(text: string): readonly string[] {
+  return text.match(/[a-z\d]+/gi) ?? []
+}
+
+const splitPath = (filePath: string): readonly string[] => filePath.split(/[/\\]/)
+
+const removeExtension = (filePath: string): string => filePath.replace(/\.\w+$/, '')
+
+/**
+ * Returns the word by which we notice that a text names a file: `db` for `apps/shop-db.yaml`. The output may
+ * leave out folders, or escape characters such as slashes. But the last word of the file name always stays as
+ * it is. If the word occurs by chance, the file is only searched earlier than needed.
+ */
+function findKeywordOfPath(filePath: string): string | undefined {
+  return splitWords(removeExtension(filePath)).at(-1)
+}
 
 /** The secrets in the inputs of a command. */
 export class KnownSecrets {
@@ -46,7 +61,7 @@ export class KnownSecrets {
   readonly #pendingInputs = new Set<SearchableInput>()
   /** A file is read again for each of its releases, but is searched only once. */
   readonly #searchedInputs = new Set<SearchableInput>()
-  /** The texts of the deferred files, by the last word of their file name: `db` for `apps/shop-db.yaml`. */
+  /** The texts of the deferred files, by the keyword of their path. */
   readonly #deferredTextsByWord = new Map<string, string[]>()
   /**
    * The names of files and objects. They must stay readable in the output, so a secret that equals such a
@@ -71,19 +86,16 @@ export class KnownSecrets {
     return this
   }
 
-  /**
-   * Adds a file that is searched only once the output mentions the last word of its name. For example,
-   * `apps/shop-db.yaml` is searched as soon as a text to redact contains the word `db`.
-   */
+  /** Adds a file that is searched only once a text to redact names it. */
   addDeferredFile(text: string, filePath: string): void {
-    const lastWord = splitWords(filePath.replace(fileExtensionPattern, '')).at(-1)
-    if (lastWord === undefined) {
+    const keyword = findKeywordOfPath(filePath)
+    if (keyword === undefined) {
       this.addInput(text, filePath)
       return
     }
-    const texts = this.#deferredTextsByWord.get(lastWord) ?? []
+    const texts = this.#deferredTextsByWord.get(keyword) ?? []
     texts.push(text)
-    this.#deferredTextsByWord.set(lastWord, texts)
+    this.#deferredTextsByWord.set(keyword, texts)
     this.#keepFilePathReadable(filePath)
   }
 
@@ -101,9 +113,9 @@ export class KnownSecrets {
     this.#readableNames.add(name)
   }
 
-  /** Checks that no input has a secret. Inputs that were not searched yet are searched now. */
+  /** Searches the pending inputs, and then checks that no input has a secret. */
   hasNoSecrets(): boolean {
-    if (this.#pendingInputs.size > 0) this.#searchPendingInputs()
+    this.#searchPendingInputs()
     return this.#allSecrets.size === 0
   }
 
@@ -111,7 +123,8 @@ export class KnownSecrets {
   redactText(text: string): string {
     if (text === '') return text
     this.includeFilesNamedInText(text)
-    if (this.hasNoSecrets()) return text
+    this.#searchPendingInputs()
+    if (this.#allSecrets.size === 0) return text
     const redactAmbiguousSecret = (word: string): string =>
       this.#ambiguousSecrets.has(word) ? secretPlaceholder : word
     return this.#redactor.redact(text).replaceAll(likelyValuePattern, redactAmbiguousSecret)
@@ -130,15 +143,17 @@ export class KnownSecrets {
     )
   }
 
-  /** For `apps/db.yaml`, the names `apps`, `db`, `apps/db.yaml` and `db.yaml` stay readable. */
   #keepFilePathReadable(filePath: string): void {
-    for (const name of filePath.split(folderSeparatorOrExtensionPattern)) this.#readableNames.add(name)
-    // A comment such as "Secret: examples/db.yaml" names a file by the end of its path.
-    const segments = filePath.split(folderSeparatorPattern)
+    // For `apps/db.yaml`, this adds `apps` and `db`.
+    for (const name of splitPath(removeExtension(filePath))) this.#readableNames.add(name)
+    // A comment such as "Secret: examples/db.yaml" names a file by the end of its path. For `apps/db.yaml`,
+    // this adds `apps/db.yaml` and `db.yaml`.
+    const segments = splitPath(filePath)
     for (const startIndex of segments.keys()) this.#readableNames.add(segments.slice(startIndex).join('/'))
   }
 
   #searchPendingInputs(): void {
+    if (this.#pendingInputs.size === 0) return
     const newInputs = [...this.#pendingInputs].filter((input) => !this.#searchedInputs.has(input))
     this.#pendingInputs.clear()
     // The readable names are collected first, because they decide whether a secret is ambiguous.
@@ -165,9 +180,4 @@ export class KnownSecrets {
     }
     for (const form of new Set(listEscapedAndEncodedForms(secret))) this.#redactor.addSecret(form)
   }
-}
-
-/** Splits a text into runs of letters and digits, which no output format escapes. */
-function splitWords(text: string): readonly string[] {
-  return text.match(/[a-z\d]+/gi) ?? []
 }

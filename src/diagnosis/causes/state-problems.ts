@@ -9,14 +9,11 @@ import type { PastedCommand } from '../evidence/pasted-command.ts'
 import { findEndlessConflict } from './endless-conflict.ts'
 
 // Finds problems in pasted output that have no error message of their own: a control plane that is scaled to
-// zero, paused or missing, and an update conflict that never ends. The "subject" of a problem is the object
-// that has it.
-
-/**
- * A pod that a control plane should have. `subject` is the control plane, and `lineIndex` is the line of the
- * output that makes us expect the pod.
- */
-type ExpectedPod = Pick<ObservedProblem, 'lineIndex' | 'subject'>
+// zero, paused or missing, and an update conflict that never ends.
+//
+// The "subject" of a problem is the object that has the problem (an `ObjectOfLine`). The "requested cluster"
+// is the virtual cluster that the user has named, with a values file or an option. The user need not name
+// one.
 
 /** Matches the status of a stopped cluster in `vcluster list`. */
 const pausedStatusPattern = /^(?:Paused|Sleeping)/
@@ -41,21 +38,31 @@ export function findStateProblems(
   return problems
 }
 
+/** A reason to expect that a control plane has a pod. */
+interface PodExpectation {
+  /** The line of the output that gives the reason. */
+  readonly lineIndex: number
+  /** The control plane. */
+  readonly subject: ObjectOfLine
+}
+
 /**
- * Reports a control plane that has no pod, or returns null. It first collects the signs in tables and
- * messages that a control plane should have a pod. It then checks whether the output shows that pod.
+ * Reports a control plane that has no pod, or returns null. It first collects the reasons to expect a pod,
+ * from tables and messages. It then checks whether the output shows each expected pod.
  */
 export function findMissingControlPlane(parsedOutput: OutputWithClusters): ObservedProblem | null {
   // Standalone and the Docker driver run the control plane without a pod.
   if (parsedOutput.deploymentMode) return null
   const objects = listObjectsWithClusters(parsedOutput.evidence, parsedOutput.knownClusters)
   const isPodInOutput = createPodPresenceTest(objects)
-  const expectedPods = [
-    ...listPodsExpectedFromTables(objects, parsedOutput),
-    ...listPodsExpectedFromMessages(parsedOutput),
+  const expectations = [
+    ...listExpectationsFromTables(objects, parsedOutput),
+    ...listExpectationsFromMessages(parsedOutput),
   ]
-  const missingPod = expectedPods.find((expectedPod) => !isPodInOutput(expectedPod))
-  return missingPod ? createProblem('no-control-plane-pod', missingPod.lineIndex, missingPod.subject) : null
+  const unmetExpectation = expectations.find((expectation) => !isPodInOutput(expectation))
+  return unmetExpectation
+    ? createProblem('no-control-plane-pod', unmetExpectation.lineIndex, unmetExpectation.subject)
+    : null
 }
 
 /**
@@ -73,7 +80,10 @@ function createControlPlaneProblem(
   return createProblem(symptomId, object.lineIndex, createControlPlaneSubject(cluster, object.namespace))
 }
 
-/** The subject is the control plane as a whole, so it has no name and an empty kind. */
+/**
+ * Returns a subject that stands for a control plane as a whole. That is no single Kubernetes object, so it
+ * has no name and an empty kind.
+ */
 function createControlPlaneSubject(
   cluster: VirtualCluster | undefined,
   fallbackNamespace?: string,
@@ -91,7 +101,9 @@ function createControlPlaneSubject(
  * Returns a function that checks whether the output shows an expected pod. Pods are matched by the name of
  * their virtual cluster. If the expected pod has no known virtual cluster, they are matched by namespace.
  */
-function createPodPresenceTest(objects: readonly ObjectWithCluster[]): (expectedPod: ExpectedPod) => boolean {
+function createPodPresenceTest(
+  objects: readonly ObjectWithCluster[],
+): (expectation: PodExpectation) => boolean {
   const controlPlanesWithPod = objects.filter(
     ({ object, role }) => role === 'control-plane' && provesPodExists(object),
   )
@@ -117,12 +129,12 @@ function provesPodExists({ kind, replicas }: PastedObject): boolean {
  * Tables suggest in three ways that a control plane should have a pod:
  * 1. They list its StatefulSet or Deployment without a ready replica.
  * 2. A complete list of pods has any pod of its virtual cluster, such as CoreDNS.
- * 3. A complete list of pods covers all namespaces, and the user asks about that virtual cluster.
+ * 3. A complete list of pods covers all namespaces, so it should include the requested cluster.
  */
-function listPodsExpectedFromTables(
+function listExpectationsFromTables(
   objects: readonly ObjectWithCluster[],
   parsedOutput: OutputWithClusters,
-): readonly ExpectedPod[] {
+): readonly PodExpectation[] {
   const { evidence, requestedCluster } = parsedOutput
   const tableRows = objects.filter(({ object }) => {
     const { tableHeading } = evidence.findSection(object.lineIndex)
@@ -133,7 +145,7 @@ function listPodsExpectedFromTables(
     .filter(({ object }) => object.replicas?.ready === 0)
   const podsInCompleteLists = selectPodsInCompleteLists(tableRows, parsedOutput)
   const podsOfVirtualClusters = podsInCompleteLists.filter(({ cluster }) => cluster !== undefined)
-  const expectedPods = [...unreadyControllers, ...podsOfVirtualClusters].map(({ object, cluster }) => ({
+  const expectations = [...unreadyControllers, ...podsOfVirtualClusters].map(({ object, cluster }) => ({
     lineIndex: object.lineIndex,
     subject: createControlPlaneSubject(cluster, object.namespace),
   }))
@@ -143,26 +155,30 @@ function listPodsExpectedFromTables(
   )
   if (requestedCluster && podInListOfAllNamespaces) {
     const listStartIndex = evidence.findSection(podInListOfAllNamespaces.object.lineIndex).start
-    expectedPods.push({ lineIndex: listStartIndex, subject: createControlPlaneSubject(requestedCluster) })
+    expectations.push({ lineIndex: listStartIndex, subject: createControlPlaneSubject(requestedCluster) })
   }
-  return expectedPods
+  return expectations
 }
 
 /** Matches a command that leaves out some pods, because it has a selector, a pipe, or the name of a pod. */
 const filteringCommandPattern = /\s(?:-l|--selector|--field-selector)|\||\bpods?\/|\b(?:pods?|po) [a-z0-9]/
 
-/** Selects the pods of the host cluster that are in a list from which nothing seems to be left out. */
+/**
+ * Selects the pods of the host cluster that are in a complete list. Only a complete list can prove that a pod
+ * is missing. A list is incomplete if the user has shortened it, or if its command has filtered it.
+ */
 function selectPodsInCompleteLists(
   tableRows: readonly ObjectWithCluster[],
   { evidence }: OutputWithClusters,
 ): readonly ObjectWithCluster[] {
-  const hostPods = tableRows.filter(({ object, listedInsideCluster }) => {
-    const isListedOnHost = listedInsideCluster === undefined
-    return object.kind === 'pod' && isListedOnHost
-  })
-  // Users often paste only the broken pod from a list, so no list counts as complete if a pod is broken.
-  const areAllReady = hostPods.every(({ object }) => object.isReady === true)
-  if (!areAllReady) return []
+  // `listedInsideCluster` names the virtual cluster in which kubectl has listed a pod. It is unset for the
+  // host cluster.
+  const hostPods = tableRows.filter(
+    ({ object, listedInsideCluster }) => object.kind === 'pod' && listedInsideCluster === undefined,
+  )
+  // A user who sees a broken pod often pastes only its row. So if any pod is broken, we trust no list.
+  const mayUserHaveShortenedLists = hostPods.some(({ object }) => object.isReady !== true)
+  if (mayUserHaveShortenedLists) return []
   return hostPods.filter(({ object }) => {
     const commandText = evidence.findSection(object.lineIndex).command?.text ?? ''
     return !filteringCommandPattern.test(commandText)
@@ -172,9 +188,11 @@ function selectPodsInCompleteLists(
 const emptyListPattern = /^No resources found in (?<namespace>[a-z0-9-]+) namespace/
 const podNotFoundPattern = /^Error from server \(NotFound\): pods "(?<podName>[a-z0-9-]+)" not found/
 
-/** Lists the signs in two messages of kubectl: that a pod was not found, and that a list is empty. */
-function listPodsExpectedFromMessages(parsedOutput: OutputWithClusters): readonly ExpectedPod[] {
-  const expectedPods: ExpectedPod[] = []
+/**
+ * Two messages of kubectl give a reason to expect a pod: that a pod was not found, and that a list is empty.
+ */
+function listExpectationsFromMessages(parsedOutput: OutputWithClusters): readonly PodExpectation[] {
+  const expectations: PodExpectation[] = []
   const clustersByNamespace = indexClustersByNamespace(parsedOutput)
   for (const [lineIndex, line] of parsedOutput.evidence.allLines.entries()) {
     const missingPodName = podNotFoundPattern.exec(line)?.groups?.['podName']
@@ -191,9 +209,9 @@ function listPodsExpectedFromMessages(parsedOutput: OutputWithClusters): readonl
     } else {
       subject = findControlPlaneOfPod(missingPodName, command?.namespace, parsedOutput)
     }
-    if (subject) expectedPods.push({ lineIndex, subject })
+    if (subject) expectations.push({ lineIndex, subject })
   }
-  return expectedPods
+  return expectations
 }
 
 function indexClustersByNamespace({
@@ -230,9 +248,15 @@ function findControlPlaneOfEmptyList(
   { requestedCluster }: OutputWithClusters,
 ): ObjectOfLine | null {
   const mayBeListOfPods = !command || ['pod', 'all'].includes(command.namedObject.kind)
-  // If the user has not said in which namespace the virtual cluster runs, it may run in the listed one. That
-  // is not assumed for `default`, which kubectl lists when `--namespace` is forgotten.
-  const mayBeNamespaceOfUsersCluster = requestedCluster?.namespace === undefined && namespace !== 'default'
-  const mayHaveControlPlane = cluster !== undefined || mayBeNamespaceOfUsersCluster
-  return mayBeListOfPods && mayHaveControlPlane ? createControlPlaneSubject(cluster, namespace) : null
+  if (!mayBeListOfPods) return null
+  if (cluster) return createControlPlaneSubject(cluster, namespace)
+
+  // No virtual cluster is known to run in the listed namespace. If the user has named a namespace, the
+  // control plane runs there instead.
+  const hasUserNamedNamespace = requestedCluster?.namespace !== undefined
+  if (hasUserNamedNamespace) return null
+  // kubectl lists `default` when `--namespace` is forgotten.
+  if (namespace === 'default') return null
+  // The user has probably listed this namespace because the control plane should be in it.
+  return createControlPlaneSubject(/* cluster */ undefined, namespace)
 }

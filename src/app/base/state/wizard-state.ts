@@ -20,15 +20,11 @@ import { yieldToEventLoop, runTimeSliced, runAfterNextFrame } from '../loading/s
 import { initialConfig } from './initial-config.ts'
 import { getTodayIsoDate } from '../text/dates.ts'
 
-// Owns the state of the page, and is the only module that writes it. Components use `store.ts` and
-// `dispatch.ts` instead.
+// Owns the state of the page, and is the only module that writes it. Components read the state through the
+// hooks in `store.ts`, and change it through `dispatch.ts`.
 //
-// The "view" is what is derived from the config: the values file, the findings and the manifests. The
-// findings and the manifests are called the "outputs". They need the "engine", which consists of the rules
-// and the chart's templates. The engine is large, so it is loaded after the first paint.
-//
-// An edit in a field is shown in two stages: the values file at once, and the outputs one frame later. In
-// between, the edit is "pending". A state without a pending edit is "settled".
+// The view is derived from the config. Its outputs, which are the findings and the manifests, need the
+// engine: the rules and the chart's templates. The engine is large, so it is loaded after the first paint.
 
 export interface UndoHistory {
   readonly undoStack: readonly Config[]
@@ -48,17 +44,23 @@ export interface WizardState extends UndoHistory {
    * undo.
    */
   readonly viewBeforeEdit: DerivedView | null
-  /** While an edit is pending, this is the last settled state. At any other time, it is null. */
+  /**
+   * An edit in a field is shown in two stages: the values file at once, and the outputs one frame later. In
+   * between, the edit is "pending", and this field holds the state from before the edit. At any other time,
+   * the state is "settled", and this field is null.
+   */
   readonly stateBeforePendingEdit: WizardState | null
 }
 
-/**
- * The store with the newest state, which may have a pending edit. It holds null until the page has started.
- */
+/** The newest state, which changes at every keystroke. It is null until the page has started. */
 export const wizardStore = create<WizardState | null>()(() => null)
 
-/** The store that components read. It has the last settled state. */
+/** The newest settled state. It follows `wizardStore`, but skips the states with a pending edit. */
 export const settledStore = create<WizardState | null>()(() => null)
+
+function getSettledState(state: WizardState): WizardState {
+  return state.stateBeforePendingEdit ?? state
+}
 
 // At first, the page shows findings that were computed for `initialConfig` at build time. They are wrong for
 // any other state.
@@ -67,11 +69,7 @@ wizardStore.subscribe((state, previousState) => {
   if (!isInitialState) discardPrecomputedResults()
 })
 
-wizardStore.subscribe((state) => settledStore.setState(state && getSettledState(state), true))
-
-function getSettledState(state: WizardState): WizardState {
-  return state.stateBeforePendingEdit ?? state
-}
+wizardStore.subscribe((state) => settledStore.setState(state && getSettledState(state), /* replace */ true))
 
 /** The current state. It throws until the start of the page has called `initialiseState`. */
 export function getWizardState(): WizardState {
@@ -98,6 +96,7 @@ async function loadEngine(config: Config): Promise<Engine> {
   const [{ deriveIncrementally, deriveWithLastFindings, deriveManifests, warmUpDerive }, { setUps }, chart] =
     await Promise.all([
       import('../../../core/derive.ts'),
+      // This module has the code of the user's actions, and also exports the set-ups.
       import('../../../wizard/actions/perform.ts'),
       loadBuiltInOrPackagedChart(config.chart, config.cluster.previous?.chart),
     ])
@@ -179,9 +178,11 @@ export function showConfig(
 ): void {
   const areOutputsReady = findMatchingEngine(config) !== null
   const view = deriveConfigView(config, catalog)
-  // `catalog` may belong to any patch release, such as 0.36.0 or 0.36.1. The state needs the patch release
-  // that the config installs. That is the latest one, unless a running release stays on an earlier one.
-  const catalogToInstall = getCatalogToInstall(config, getLatestPatchCatalog(catalog))
+  // The caller may pass the catalog of any patch release, such as 0.36.0 or 0.36.1. The state must store the
+  // patch release that the config installs. That is the latest patch release, unless a running release stays
+  // on an earlier one.
+  const latestPatchCatalog = getLatestPatchCatalog(catalog)
+  const catalogToInstall = getCatalogToInstall(config, latestPatchCatalog)
   wizardStore.setState(
     {
       config,
@@ -275,36 +276,35 @@ export function loadRulesAndTemplates(): Promise<void> {
   return whenRulesLoaded
 }
 
-/** The user can edit the config during each `await`, so the state is read again after each. */
+/**
+ * The user can change the config during each `await`. If the user selects another chart version, this
+ * function gives up, because that change loads its own engine and derives its own view.
+ */
 async function loadAndDerive(): Promise<void> {
+  // 1. Load the engine. The browser compiles each rule on its first call, so the first engine is warmed up in
+  //    short tasks.
   const loadedEngine = await loadEngine(getWizardState().config)
-  // The browser compiles each rule on its first call, so the first engine is warmed up in short tasks.
   const isFirstEngine = engine === null
   if (isFirstEngine)
     await runTimeSliced(loadedEngine.warmUpDerive(getWizardState().config, loadedEngine.chart))
+
+  // 2. Derive the view with the engine.
   const { config, catalog } = getWizardState()
-  // If the user has selected another chart version meanwhile, that version has loaded its own engine.
   if (!isChartOfConfig(loadedEngine.chart, config)) return
   engine = loadedEngine
   const view = deriveConfigView(config, catalog)
   await yieldToEventLoop()
-  showFirstFullView(config, catalog, view)
-}
 
-/**
- * Shows the first view with findings. `view` was derived from `config`, which the user may have edited since.
- */
-function showFirstFullView(config: Config, catalog: Catalog, view: DerivedView): void {
+  // 3. Show the view, in a task of its own.
   const latestState = getWizardState()
+  if (!isChartOfConfig(loadedEngine.chart, latestState.config)) return
   const isViewUpToDate = latestState.config === config
   if (isViewUpToDate) {
     wizardStore.setState({ ...latestState, view, areOutputsReady: true }, true)
-    return
+  } else if (!latestState.areOutputsReady) {
+    // The user has edited the config, and that edit has not derived the outputs.
+    deriveAndShowView(latestState, catalog)
   }
-  // A change of the chart version derives its own view, with its own engine.
-  if (latestState.config.chart !== config.chart) return
-  // Any other edit may have derived a view with findings already.
-  if (!latestState.areOutputsReady) deriveAndShowView(latestState, catalog)
 }
 
 /** Derives the view again, because an input other than the config has changed. */

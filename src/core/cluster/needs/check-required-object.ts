@@ -27,9 +27,10 @@ export function checkRequiredHostObject(
   const { kind, name, namespace } = requiredObject
   if (!host) return null
   if (namespace !== null) return checkNamespacedObject(host, namespace, releaseNamespace)
-  // For example, the kind `StorageClassList` asks for any storage class.
-  const isAnyObjectEnough = kind.endsWith('List')
-  if (isAnyObjectEnough) return checkAnyObjectExists(host, requiredObject)
+  // As in Kubernetes, `StorageClassList` is the kind of a list of storage classes. Requiring it means that
+  // this list must not be empty.
+  const requiresNonEmptyList = kind.endsWith('List')
+  if (requiresNonEmptyList) return checkAnyObjectExists(host, requiredObject)
   if (kind === 'Node') return checkNodes(host, requiredObject)
   // A required storage class without a name is the one that claims get by default.
   const isDefaultStorageClass = kind === 'StorageClass' && name === ''
@@ -53,7 +54,7 @@ function checkNamespacedObject(host: HostFacts, namespace: string, releaseNamesp
  */
 function checkAnyObjectExists(
   host: HostFacts,
-  { kind: listKind, labels }: RequiredHostObject,
+  { kind: listKind, labels: labelSelectors }: RequiredHostObject,
 ): boolean | null {
   const kind = listKind.replace(/List$/, '')
   const names = listObjectNames(host, kind)
@@ -61,7 +62,8 @@ function checkAnyObjectExists(
   // Every cluster has priority classes such as `system-node-critical`, so these do not count.
   const isBuiltIn = (name: string): boolean => kind === 'PriorityClass' && name.startsWith('system-')
   const hasObject = names.some((name) => !isBuiltIn(name))
-  if (labels) {
+  const mustMatchLabels = labelSelectors !== undefined
+  if (mustMatchLabels) {
     // The facts do not contain the labels of classes, so it is unknown whether an existing class matches.
     return hasObject ? null : false
   }
@@ -71,26 +73,28 @@ function checkAnyObjectExists(
   return hasIngressControllerWithoutClass ? null : false
 }
 
-/**
- * Checks whether enough nodes match one of the label selectors in `labels`. With `isForAll`, all nodes should
- * match. Otherwise `count` nodes must match, or with `isByZone`, nodes in `count` zones.
- */
+/** Checks whether enough nodes match. A node matches if it fits at least one of the label selectors. */
 function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): boolean | null {
   if (!nodes) return null
-  const { labels: alternativeSelectors = [], isForAll, count: minCount = 1, isByZone } = requiredNodes
+  const { labels: labelSelectors = [], isForAll, count: minCount = 1, isByZone } = requiredNodes
   const matchingNodes: HostNode[] = []
   const possiblyMatchingNodes: HostNode[] = []
   for (const node of nodes) {
-    const isMatch = checkAnySelectorMatches(node, alternativeSelectors)
+    const isMatch = checkAnySelectorMatches(node, labelSelectors)
     if (isMatch === true) matchingNodes.push(node)
     if (isMatch !== false) possiblyMatchingNodes.push(node)
   }
+
+  // `isForAll` asks for a label that belongs on every node, such as the label by which pods are spread.
   if (isForAll) {
     if (matchingNodes.length === nodes.length) return true
-    // If only some nodes have a label, such as a topology key, the pods can still run on those nodes. So the
-    // check fails only if no node can match.
-    return possiblyMatchingNodes.length === 0 ? false : null
+    if (possiblyMatchingNodes.length === 0) return false
+    // Only some nodes may have the label. The pods can still run on those nodes, so we cannot tell whether
+    // that is a problem.
+    return null
   }
+
+  // With `isByZone`, `minCount` is a number of zones, and otherwise a number of nodes.
   const countNodesOrZones = (countedNodes: readonly HostNode[]): number =>
     isByZone ? countZones(countedNodes) : countedNodes.length
   if (countNodesOrZones(matchingNodes) >= minCount) return true
@@ -99,9 +103,9 @@ function checkNodes({ nodes }: HostFacts, requiredNodes: RequiredHostObject): bo
 
 function checkAnySelectorMatches(
   node: HostNode,
-  selectors: readonly (readonly LabelRequirement[])[],
+  labelSelectors: readonly (readonly LabelRequirement[])[],
 ): boolean | null {
-  const results = selectors.map((selector) => checkNodeLabels(node, selector))
+  const results = labelSelectors.map((selector) => checkNodeLabels(node, selector))
   if (results.includes(true)) return true
   return results.includes(null) ? null : false
 }

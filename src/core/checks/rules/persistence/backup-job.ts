@@ -34,12 +34,7 @@ import {
 } from '../../../chart/generators/backup-settings.ts'
 
 // The wizard can add a CronJob that backs up etcd to the host manifests. This rule checks that such a job
-// will work. Older versions of the wizard wrote jobs with known faults:
-// - A "trial restore job", from wizard 1.1.0, verifies its snapshot by restoring it. That needs etcdutl,
-//   which not every image of etcd contains. Its upload to S3 also fails with some buckets. Later jobs need
-//   only etcdctl.
-// - An S3 job from wizard 1.1.0 to 1.4.0 has one "faulty line" in its script. The line uses shell variables
-//   such as `${BUCKET}`, and Flux can substitute them as if they were its own.
+// will work. It also finds the known faults of jobs that older versions of the wizard wrote.
 
 /** The backup job in the user's values. */
 interface ConfiguredJob {
@@ -63,7 +58,7 @@ export const backupJobBrokenRule: Rule = {
       backupJobExample({ storage: 's3' }),
       backupJobExample({ schedule: '0 3 * *' }),
       backupJobExample({ keep: '0' }),
-      // This is what remains of an old job after Flux has replaced its shell variables.
+      // An old S3 job, after Flux has replaced the shell variables in its script with empty texts.
       backupJobExample(
         { storage: 's3', bucket: 's3://backups' },
         {
@@ -87,6 +82,8 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
     return [{ paths: [manifestsPath], severity: 'warning', message }]
   }
   const job = { settings, manifest: listHostManifestTexts(values).find(isBackupJob) ?? '' }
+  // Wizard 1.1.0 wrote "trial restore jobs", which verify each snapshot by restoring it. That needs the
+  // program etcdutl, which not every image of etcd contains. Later jobs need only etcdctl.
   const imageFindings = isBackupJobWithTrialRestore(job.manifest)
     ? checkTrialRestoreJob(context, job)
     : checkImageIsKnown(values, job)
@@ -120,11 +117,16 @@ function checkKeepCount(values: JsonObject): readonly RawFinding[] {
 }
 
 /**
- * Reports an old S3 job in which Flux has substituted the variables of the faulty line, or may still do so.
+ * Reports an S3 job whose script Flux has damaged, or may still damage.
+ *
+ * Wizard 1.1.0 to 1.4.0 wrote one faulty line into the script. That line uses shell variables such as
+ * `${BUCKET}`, and Flux can substitute them as if they were its own variables.
  */
 function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
   const lines = job.manifest.split('\n')
+  // The damage is done: the faulty line has lost its variables.
   const isSubstituted = lines.some(isSubstitutedS3ScriptLine)
+  // The damage is possible: the faulty line still has its variables.
   const mayBeSubstituted = canInstallerSubstituteVariables(context) && lines.some(isFaultyS3ScriptLine)
   if (!isSubstituted && !mayBeSubstituted) return []
   if (!isInManifestsTemplate(context.values, job)) return []
@@ -134,8 +136,9 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
     const message = t`Flux's postBuild replaces the shell variables of this backup job, so no backup reaches the bucket. Newer versions of Flux reject the whole Kustomization instead.`
     return [attachFix({ paths: [manifestsPath], message }, substitutionFix)]
   }
-  // An optional source of variables shows that the Kustomization uses postBuild, so the failure is more
-  // likely.
+  // If Flux has a required source of variables, we substitute the variables ourselves when we read the
+  // folder, so `isSubstituted` is true. But we skip an optional source that the folder lacks. The real
+  // cluster may well have that source, so the risk deserves a warning.
   const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
   const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
   return [attachFix(buildPossibleFailureFinding(severity, message), substitutionFix)]
@@ -148,8 +151,8 @@ function canInstallerSubstituteVariables({ cluster }: RuleContext): boolean {
 }
 
 /**
- * Checks whether a Flux Kustomization takes variables from an optional ConfigMap or Secret. We cannot tell
- * whether the cluster has that object.
+ * Checks whether a Flux Kustomization takes variables from an optional ConfigMap or Secret, and no
+ * HelmRelease opts out of the substitution.
  */
 function hasOptionalFluxVariables({ findObjectsInFolder }: RuleContext): boolean {
   if (!findObjectsInFolder) return false
@@ -214,7 +217,10 @@ function resolveJobImage(values: JsonObject, { manifest }: ConfiguredJob): strin
   return findCustomSnapshotImage(manifest) ?? `${repository}:${tag}`
 }
 
-/** Repairs the faulty line. A trial restore job has further faults, so it is replaced as a whole. */
+/**
+ * Repairs the faulty line of the script. A trial restore job has other faults too, so it is replaced as a
+ * whole.
+ */
 function buildSubstitutionFix(context: RuleContext, job: ConfiguredJob): Fix | null {
   if (isBackupJobWithTrialRestore(job.manifest)) return buildReplaceJobFix(context, job)
   const edit = buildManifestReplacementEdit(context.values, job.manifest, repairS3Script(job.manifest))
@@ -227,6 +233,7 @@ function buildSubstitutionFix(context: RuleContext, job: ConfiguredJob): Fix | n
  */
 function buildReplaceJobFix({ values, cluster }: RuleContext, job: ConfiguredJob): Fix | null {
   if (!canReadJobSettings(values) || !isInManifestsTemplate(values, job)) return null
+  // On GKE, the job must request more temporary disk space ("scratch space") for its snapshots.
   const newManifest = adaptBackupScratchSpace(buildBackupJobManifest(job.settings), cluster.platform)
   const edit = buildManifestReplacementEdit(values, job.manifest, newManifest)
   const manifestWithFinalLineBreak = `${job.manifest.trim()}\n`

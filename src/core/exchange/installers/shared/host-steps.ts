@@ -16,19 +16,18 @@ interface HostRequirements {
   readonly config: Pick<Config, 'cluster' | 'release' | 'confirmedChecks'>
   readonly manifests: readonly Manifest[]
   readonly manualHostChecks: readonly HostCheck[]
-  /** Whether the virtual cluster is part of a fleet, so that the user repeats the commands for each name. */
+  /**
+   * Set only for a fleet, if its installer would overwrite an existing release. In this file, it only changes
+   * a text: for a fleet, the user must repeat a check for the name of each member.
+   */
   readonly mayOverwriteExistingRelease?: boolean
 }
-
-/** These patterns match the placeholders `USER` and `PASSWORD` as whole words. */
-const userPlaceholderPattern = /\bUSER\b/
-const passwordPlaceholderPattern = /\bPASSWORD\b/
 
 /**
  * Returns the read-only step that checks the host cluster. It is one block of commands if only storage
  * classes must be checked, and else a checklist.
  * @param canOverwriteRelease whether the install commands would overwrite an existing release of the same
- *   name
+ *   name. A new installation then also checks that its namespace is unused.
  */
 export function buildHostCheckInstallStep(
   requirements: HostRequirements,
@@ -53,9 +52,14 @@ function buildShortCheckStep(
   namespaceChecks: readonly HostCheck[],
   shell: Shell,
 ): InstallStep {
-  const basicCheck = buildBasicClusterCheck(config.cluster.platform, manifests, storageClassChecks)
-  const note = [basicCheck.expected, ...namespaceChecks.map((check) => check.expectedOutput)].join(' ')
-  const commands = [...basicCheck.commands, ...namespaceChecks.map((check) => check.command)]
+  // The basic check covers the kubectl context, the nodes and the storage classes.
+  const { commands: basicCommands, expected: basicExpectedOutput } = buildBasicClusterCheck(
+    config.cluster.platform,
+    manifests,
+    storageClassChecks,
+  )
+  const note = [basicExpectedOutput, ...namespaceChecks.map((check) => check.expectedOutput)].join(' ')
+  const commands = [...basicCommands, ...namespaceChecks.map((check) => check.command)]
   return createInstallStep({ id: 'check', title: t`Check the host cluster`, note }, commands, shell)
 }
 
@@ -68,16 +72,20 @@ function buildChecklistStep(
   checks: readonly HostCheck[],
   shell: Shell,
 ): InstallStep {
-  const basicCheck = buildBasicClusterCheck(config.cluster.platform, manifests, [])
+  const { commands: basicCommands, expected: basicExpectedOutput } = buildBasicClusterCheck(
+    config.cluster.platform,
+    manifests,
+    /* storageClassChecks */ [],
+  )
   const contextRow = {
     id: 'context',
     title: t`kubectl uses the right cluster, with enough nodes`,
-    script: buildShellScript(basicCheck.commands.join('\n'), shell),
-    expectedOutput: basicCheck.expected,
+    script: buildShellScript(basicCommands.join('\n'), shell),
+    expectedOutput: basicExpectedOutput,
     remedies: [],
   }
   const checklist = [contextRow, ...checks.map((check) => buildChecklistRow(check, shell))]
-  const commands = [...basicCheck.commands, ...new Set(checks.map((check) => check.command))]
+  const commands = [...basicCommands, ...new Set(checks.map((check) => check.command))]
   return createInstallStep({ id: 'check', title: t`Check the host cluster`, checklist }, commands, shell)
 }
 
@@ -91,12 +99,13 @@ function buildUnusedNamespaceCheck(requirements: HostRequirements): HostCheck {
     ? formatCommandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace])
     : formatCommandText('kubectl get', 'namespace', namespace)
   const kubectlMessage = canNamespaceExist ? 'No resources found' : 'not found'
+  const isFleet = requirements.mayOverwriteExistingRelease === true
   return {
     id: 'free-name',
     requiredObject: { kind: 'Namespace', namespace: null, name: namespace },
     title: t`Nothing is installed in ${namespace} yet`,
     command,
-    expectedOutput: requirements.mayOverwriteExistingRelease
+    expectedOutput: isFleet
       ? t`For each name, the last command should print “${kubectlMessage}”. If it does not, this tool would change the existing installation.`
       : t`The last command should print “${kubectlMessage}”. If it does not, choose another name: this tool would change the existing installation.`,
   }
@@ -111,13 +120,17 @@ export function mustCreateNamespaceFirst({ config, manualHostChecks }: HostRequi
   return manualHostChecks.some(({ id }) => id === namespaceCheckId)
 }
 
+/** Returns the command that creates the object of a host check, or null if we have no such command. */
+function findCreateCommand({ help }: HostCheck): string | null {
+  return help?.kind === 'preparation' ? help.text : null
+}
+
 /**
  * Checks whether a host check can pass only after the step "Prepare", because that step creates its object or
  * the namespace of its object.
  */
 function passesOnlyAfterPreparation(check: HostCheck, requirements: HostRequirements): boolean {
-  // Help of the kind `preparation` has the command that creates the object as its `text`.
-  if (check.help?.kind === 'preparation') return true
+  if (findCreateCommand(check) !== null) return true
   const isInReleaseNamespace = check.requiredObject.namespace === requirements.config.release.namespace
   return isInReleaseNamespace && mustCreateNamespaceFirst(requirements)
 }
@@ -136,9 +149,10 @@ export function buildPrepareSteps(requirements: HostRequirements, shell: Shell):
   const createCommands: string[] = []
   // The user must create the objects for which we have no command, so we can only verify that they exist.
   const verifyCommands: string[] = []
-  for (const { help, command } of openChecks) {
-    if (help?.kind === 'preparation') createCommands.push(help.text)
-    else verifyCommands.push(command)
+  for (const check of openChecks) {
+    const createCommand = findCreateCommand(check)
+    if (createCommand === null) verifyCommands.push(check.command)
+    else createCommands.push(createCommand)
   }
   const mustUserCreateObjects = verifyCommands.length > 0
   const notes = explainPreparationScript(createCommands.join('\n'))
@@ -149,6 +163,10 @@ export function buildPrepareSteps(requirements: HostRequirements, shell: Shell):
   const checklist = openChecks.map((check) => buildChecklistRow(check, shell))
   return [createInstallStep({ ...step, checklist }, [...createCommands, ...verifyCommands], shell)]
 }
+
+/** These patterns match the placeholders `USER` and `PASSWORD` as whole words. */
+const userPlaceholderPattern = /\bUSER\b/
+const passwordPlaceholderPattern = /\bPASSWORD\b/
 
 /** Says where to run the script, and how to replace the words in capitals that stand for secret values. */
 function explainPreparationScript(script: string): string[] {
