@@ -22,6 +22,8 @@ import { resolveDeploymentMode } from './assumptions/assume.ts'
 // Works out what a config would do to a virtual cluster that is already running (`config.cluster.previous`).
 // It renders the chart twice, with the running values and with the new ones, and compares the results.
 //
+// In a config, `chart` is a minor version such as `0.24`. A `LoadedChart` is the chart itself.
+//
 // Many functions pass on `fastEncodings`. These are optional encoders, such as for base64, that only speed up
 // the rendering.
 
@@ -89,9 +91,19 @@ export function renderReleaseForComparison(
 }
 
 /**
- * Renders `overrides` with exactly the version of `loadedChart`. For example, if 0.24.2 is loaded and 0.24.1
- * runs, it renders 0.24.2.
+ * Returns a config that says which patch release to render.
+ *
+ * For example, 0.24.1 may run while the loaded chart is 0.24.2. `renderConfig` then renders 0.24.1, unless
+ * the flag `isPatched` of the running release asks for the upgrade to 0.24.2.
  */
+function selectPatchRelease(config: Config, patchRelease: 'loaded' | 'running'): Config {
+  const { cluster } = config
+  if (!cluster.previous) return config
+  const previous = { ...cluster.previous, isPatched: patchRelease === 'loaded' }
+  return { ...config, cluster: { ...cluster, previous } }
+}
+
+/** Renders `overrides` with exactly the version of `loadedChart`, even if an older patch release runs. */
 export function renderReleaseWithGivenPatchVersion(
   config: Config,
   loadedChart: LoadedChart,
@@ -99,23 +111,11 @@ export function renderReleaseWithGivenPatchVersion(
   fastEncodings?: ChartRenderEncoders,
 ): RenderedRelease {
   const configToRender = {
-    ...withPatchRelease(config, 'loaded'),
+    ...selectPatchRelease(config, 'loaded'),
     chart: loadedChart.catalog.minor,
     overrides,
   }
   return renderReleaseForComparison(configToRender, loadedChart, fastEncodings)
-}
-
-/**
- * Returns a config that is rendered with the patch release of the loaded chart (such as 0.24.2), or with the
- * patch release that runs (such as 0.24.1).
- */
-function withPatchRelease(config: Config, patchRelease: 'loaded' | 'running'): Config {
-  const { cluster } = config
-  if (!cluster.previous) return config
-  // `isPatched` is the stored name for "upgrade to the patch release of the loaded chart".
-  const previous = { ...cluster.previous, isPatched: patchRelease === 'loaded' }
-  return { ...config, cluster: { ...cluster, previous } }
 }
 
 function toRenderedRelease(config: Config, renderedConfig: RenderedConfig): RenderedRelease {
@@ -146,8 +146,10 @@ function renderRunningRelease(
   const { previous, kubeVersion } = config.cluster
   if (!previous) return null
   const { chart: runningMinor, values: runningValues, created: firstInstalledMinor = null } = previous
-  // `loadedChart` is the new chart. If another minor version runs, it carries that chart as `runningChart`.
-  const runningChart = runningMinor === loadedChart.catalog.minor ? loadedChart : loadedChart.runningChart
+  // `loadedChart` is the new chart. The chart of another minor version is loaded separately, as
+  // `runningChart`.
+  const keepsMinor = runningMinor === loadedChart.catalog.minor
+  const runningChart = keepsMinor ? loadedChart : loadedChart.runningChart
   if (runningChart?.catalog.minor !== runningMinor) return null
 
   const cached = runningReleaseCache.get(previous)
@@ -156,7 +158,7 @@ function renderRunningRelease(
   if (isCacheValid) return cached.release
 
   const runningConfig = {
-    ...withPatchRelease(config, 'running'),
+    ...selectPatchRelease(config, 'running'),
     chart: runningMinor,
     overrides: runningValues,
   }

@@ -15,7 +15,10 @@ export const zipLimits = {
   zipFileBytes: 20 * bytesPerMebibyte,
   /** The sum for all files that are read. */
   unpackedBytes: 50 * bytesPerMebibyte,
-  /** The import reads this much of one file. */
+  /**
+   * A larger file is "oversized". It is not imported, but may be unpacked to see whether it is about
+   * vCluster.
+   */
   singleFileBytes: bytesPerMebibyte,
   /** This also counts the entries that are not read. */
   entryCount: 20_000,
@@ -54,6 +57,7 @@ export async function unzip(
   const folderEntries = listing.entries.map((entry): FolderEntry => {
     if (entry.isSymlink)
       return createSymlinkEntry(entry.name, unpacker.unpack(entry, maxSymlinkBytes), existingPaths)
+    // A file is unpacked only if it turns out to be needed. `maxBytes` depends on the kind of file.
     const readContent = async (maxBytes: number) => unpacker.unpack(entry, maxBytes)
     return { name: entry.name, readerOrUnreadReason: readContent }
   })
@@ -87,16 +91,16 @@ function listFileEntries(
 }
 
 /**
- * Creates an unpacker that adds up the sizes of what it unpacks, and stops at the limit. It keeps two totals,
- * so that a few huge files do not cause the whole zip file to be rejected:
- * - If the normal files exceed the limit, `isOverTotalLimit` is true, and the zip file is rejected.
- * - If the files that are too large to import exceed it, further files of that size are skipped.
+ * Creates an unpacker that stops after `zipLimits.unpackedBytes`. Normal and oversized files each have that
+ * limit for themselves, so that a few huge files do not cause the whole zip file to be rejected:
+ * - If the normal files exceed the limit, `isOverTotalLimit` is true.
+ * - If the oversized files exceed the limit, further oversized files are skipped.
  */
 function createLimitedUnpacker(archive: ZipArchive) {
   const totalBytes = { normalFiles: 0, oversizedFiles: 0 }
   const unpack = (entry: ZipEntry, maxBytes: number): Uint8Array | UnreadReason => {
     const sizeClass = entry.claimedSize > zipLimits.singleFileBytes ? 'oversizedFiles' : 'normalFiles'
-    // An entry above `maxBytes` is refused without unpacking it, so it does not count.
+    // `unpackZipEntry` refuses an entry above `maxBytes`, so such an entry adds nothing to the total.
     const willBeUnpacked = entry.claimedSize <= maxBytes
     if (willBeUnpacked) totalBytes[sizeClass] += entry.claimedSize
     if (totalBytes[sizeClass] > zipLimits.unpackedBytes) return 'too-large'
@@ -106,6 +110,17 @@ function createLimitedUnpacker(archive: ZipArchive) {
   return { unpack, isOverTotalLimit }
 }
 
+/** Creates an entry that is known to be unread from the start. The `reason` is then always recorded. */
+function createUnreadEntry(name: string, reason: UnreadReason): FolderEntry {
+  return { name, readerOrUnreadReason: reason }
+}
+
+/** Creates an entry with a reader that fails. The `reason` is then recorded only if the file is needed. */
+function createEntryThatFailsOnRead(name: string, reason: UnreadReason): FolderEntry {
+  const failToRead = async (): Promise<UnreadReason> => reason
+  return { name, readerOrUnreadReason: failToRead }
+}
+
 /** Creates the folder entry for a symbolic link, whose content is the path of its target. */
 function createSymlinkEntry(
   name: string,
@@ -113,7 +128,7 @@ function createSymlinkEntry(
   existingPaths: ReadonlySet<string>,
 ): FolderEntry {
   const isUnreadable = typeof content === 'string'
-  if (isUnreadable) return createAlwaysReportedEntry(name, 'damaged')
+  if (isUnreadable) return createUnreadEntry(name, 'damaged')
   const writtenTarget = decodeUtf8(content)
   // The target is relative to the folder that contains the link.
   const targetPath = toNormalizedPath(name, '..', writtenTarget)
@@ -122,22 +137,12 @@ function createSymlinkEntry(
     // The user is always told about a link that may be a folder, because the folder may contain files that we
     // need.
     const mayBeFolder = !fileExtensionPattern.test(name)
-    return mayBeFolder
-      ? createAlwaysReportedEntry(name, 'outside')
-      : createEntryThatFailsOnRead(name, 'outside')
+    return mayBeFolder ? createUnreadEntry(name, 'outside') : createEntryThatFailsOnRead(name, 'outside')
   }
   if (!existingPaths.has(targetPath)) return createEntryThatFailsOnRead(name, 'broken-link')
-  return { ...createAlwaysReportedEntry(name, 'link'), symlinkTarget: targetPath }
-}
-
-/** Creates an entry that is not read, and whose `reason` is passed on even if the file is of no interest. */
-function createAlwaysReportedEntry(name: string, reason: UnreadReason): FolderEntry {
-  return { name, readerOrUnreadReason: reason }
-}
-
-/** Creates an entry whose `reason` is reported only if the file turns out to be needed. */
-function createEntryThatFailsOnRead(name: string, reason: UnreadReason): FolderEntry {
-  return { name, readerOrUnreadReason: async () => reason }
+  // A working link is not read itself, because its target has an entry of its own. The reason `link` is not
+  // an error.
+  return { ...createUnreadEntry(name, 'link'), symlinkTarget: targetPath }
 }
 
 /** For `a/b/c.yaml`, returns the empty path of the root, `a` and `a/b`. */

@@ -31,6 +31,9 @@ import type { Fleet } from '../../core/index.ts'
 //
 // The user can have secrets moved into the "secrets folder", which Git ignores. Some installers split the
 // secrets off into a file of their own there. With other installers, all files move into that folder.
+//
+// The guides are built from two inputs. The `request` has the config as it is in the form. The `fileInput`
+// has the config that goes into the files, in which secrets may be hidden.
 
 /** Files, and how to install them. */
 export interface InstallGuide {
@@ -56,12 +59,11 @@ export function buildFailedGuide(problem: string): InstallGuide {
 /**
  * Builds the files and steps for one virtual cluster. A running one gets no steps here, because its upgrade
  * plan has them.
- * @param hasSecrets whether the user's values contain any secret
  */
 export function buildSingleClusterGuide(
   request: DeliveryRequest,
   fileInput: DownloadInput,
-  { hasSecrets }: { readonly hasSecrets: boolean },
+  { hasSecrets: doValuesHaveSecrets }: { readonly hasSecrets: boolean },
 ): InstallGuide {
   const { config, catalog, view, shell } = request
   const result = buildDownloadFiles(request.installerId, fileInput)
@@ -76,7 +78,7 @@ export function buildSingleClusterGuide(
 
   const downloadFormat = getDownloadFormat(request.installerId)
   // The steps treat the files as secret, unless the secrets were split off into a file of their own.
-  const areSecretsInMainFiles = hasSecrets && !hasSplitOffSecrets(fileInput, files)
+  const areSecretsInMainFiles = doValuesHaveSecrets && !hasSplitOffSecrets(fileInput, files)
   const stepInput = {
     ...view,
     config,
@@ -85,16 +87,21 @@ export function buildSingleClusterGuide(
     hasSecrets: areSecretsInMainFiles,
     setUps,
   }
-  // `valuesSource` says how an install command reads the values. It is unset if the installer's own files
-  // contain them.
-  const { valuesSource } = downloadFormat
-  if (!valuesSource) {
+  // An installer such as Flux has the values in its own files.
+  const { valuesSource: howCommandReadsValues } = downloadFormat
+  if (!howCommandReadsValues) {
     return { ...guideWithoutSteps, steps: buildInstallSteps(downloadFormat, stepInput, shell) }
   }
 
-  const valuesDelivery = chooseValuesDelivery(valuesSource, buildDownloadValues(fileInput), hasSecrets)
-  const steps = buildInstallSteps(downloadFormat, { ...stepInput, delivery: valuesDelivery }, shell)
-  return { ...guideWithoutSteps, steps, valuesFileReason: valuesDelivery.reasonForFile }
+  // An installer such as Helm gets the values from a command. Choose whether the command contains the values
+  // or names a file.
+  const delivery = chooseValuesDelivery(
+    howCommandReadsValues,
+    buildDownloadValues(fileInput),
+    doValuesHaveSecrets,
+  )
+  const steps = buildInstallSteps(downloadFormat, { ...stepInput, delivery }, shell)
+  return { ...guideWithoutSteps, steps, valuesFileReason: delivery.reasonForFile }
 }
 
 function hasSplitOffSecrets(fileInput: DownloadInput, files: readonly DownloadFile[]): boolean {
@@ -115,36 +122,32 @@ function listFilesToInstall(files: readonly DownloadFile[]): readonly string[] {
 }
 
 /**
- * Builds the files and steps for a fleet. Both are derived from one sample member, whose release has a
- * placeholder name. Wherever that name appears, each real member gets its own name.
+ * Builds the files and steps for a fleet. Both are first derived for one member with a made-up name. Wherever
+ * that name appears, each real member then gets its own name.
  */
 export function buildFleetGuide(
   fleet: Fleet,
   request: DeliveryRequest,
-  { config, catalog, view, secrets }: DownloadInput,
+  fileInput: DownloadInput,
   operations: ConfigOperations,
 ): InstallGuide {
-  const placeholderConfig = operations.performAction(config, {
+  const { config, catalog, view, secrets } = fileInput
+  const madeUpConfig = operations.performAction(config, {
     type: 'edit',
     patch: { release: madeUpRelease },
   })
-  const valuesForPlaceholderName = operations.deriveView(placeholderConfig).minimalOverrides
   const fleetResult = buildFleetOutput(findFleetSupport(request.installerId), {
     fleet,
     config,
     catalog,
     valuesYaml: view.valuesYaml,
-    valuesForPlaceholderName,
+    valuesForPlaceholderName: operations.deriveView(madeUpConfig).minimalOverrides,
     secretPaths: secrets?.redactedSecrets.map(({ path }) => path) ?? [],
   })
   if (!fleetResult.ok) return buildFailedGuide(fleetResult.message)
 
   const { output } = fleetResult
-  const memberSteps = buildSampleMemberSteps(
-    fleet,
-    { ...request, config: placeholderConfig, catalog },
-    operations,
-  )
+  const memberSteps = buildMadeUpMemberSteps(fleet, { ...request, config: madeUpConfig, catalog }, operations)
   return {
     ...buildFilesOnlyGuide(listFleetFiles(fleet, output, request)),
     steps: buildFleetInstallSteps(fleet, output, memberSteps, request.shell),
@@ -168,16 +171,16 @@ function hasListOfNames(fleet: Fleet): boolean {
 }
 
 /**
- * Builds the steps that would install the sample member alone. The fleet reuses the steps before and after
+ * Builds the steps that would install the made-up member alone. The fleet reuses the steps before and after
  * the installation, and replaces the installation itself.
  */
-function buildSampleMemberSteps(
+function buildMadeUpMemberSteps(
   fleet: Fleet,
   request: DeliveryRequest,
   operations: ConfigOperations,
 ): readonly InstallStep[] {
   const { config, catalog, shell } = request
-  // In the values, the user can write `each-vcluster` for the name of a member. Here, that is the placeholder
+  // In the values, the user can write `each-vcluster` for the name of a member. Replace that with the made-up
   // name.
   const memberConfig = { ...config, overrides: insertMadeUpName(config.overrides) }
   const mayOverwriteExistingRelease =

@@ -52,17 +52,22 @@ export function buildOverridesWithSecretReferences(config: Config): JsonObject |
   const variables = findPasswordVariables(config)
   if (variables.length === 0) return null
 
-  // For a proxy URL, only the login moves to a Secret, and the rest of the URL stays in the values. That
-  // works only if all proxy URLs have the same login. Otherwise, each URL moves as a whole, like any other
-  // value.
-  const loginOnlyVariables = hasSingleProxyLogin(config.overrides)
-    ? variables.filter(isControlPlaneProxy)
-    : []
-  const wholeValueVariables = variables.filter((variable) => !loginOnlyVariables.includes(variable))
-  const overrides = wholeValueVariables.reduce(replaceWithReference, config.overrides)
-  if (loginOnlyVariables.length === 0) return overrides
-  const proxySecretName = passwordSecretNames.proxy
-  return withLoginSecret(applyPatch(config, { overrides }), proxySecretName).overrides
+  // If the proxy URLs have different logins, each URL moves to a Secret as a whole, like any other value.
+  const canShareProxyLogin = hasSingleProxyLogin(config.overrides) && variables.some(isControlPlaneProxy)
+  if (!canShareProxyLogin) return variables.reduce(replaceWithReference, config.overrides)
+
+  // Otherwise, the proxy URLs stay in the values, and only their common login moves to a Secret.
+  const nonProxyVariables = variables.filter((variable) => !isControlPlaneProxy(variable))
+  const overrides = nonProxyVariables.reduce(replaceWithReference, config.overrides)
+  return moveProxyLoginToSecret(applyPatch(config, { overrides })).overrides
+}
+
+/**
+ * Makes each proxy URL of the control plane take its login from a Secret. A URL then looks like
+ * `http://$(PROXY_USERNAME):$(PROXY_PASSWORD)@proxy:3128`.
+ */
+function moveProxyLoginToSecret(config: Config): Config {
+  return withLoginSecret(config, passwordSecretNames.proxy)
 }
 
 /**
@@ -102,17 +107,20 @@ function hasSingleProxyLogin(values: JsonObject): boolean {
 }
 
 /**
- * Makes a variable read its value from a Secret, under the variable's name. For an extra container, whose
- * value may differ, the key starts with the container's name: `exporter.DB_PASSWORD`.
+ * Makes a variable read its value from a Secret. The key in the Secret is the variable's name, such as
+ * `DB_PASSWORD`. An extra container may have another value under the same name, so its key is, for example,
+ * `exporter.DB_PASSWORD`.
  */
 function replaceWithReference(
   values: JsonObject,
   { name, listPath, listIndex, isForEtcd }: PasswordVariable,
 ): JsonObject {
+  // Only an extra container has a `name` next to its list `env`. The main container has none.
   const containerPath = listPath.slice(0, -1)
   const containerName = toNonEmptyTextOr(getAtPath(values, [...containerPath, 'name']), '')
+  const isInExtraContainer = containerName !== ''
   const secretName = isForEtcd ? passwordSecretNames.etcd : passwordSecretNames.controlPlane
-  const secretKey = containerName ? `${containerName}.${name}` : name
+  const secretKey = isInExtraContainer ? `${containerName}.${name}` : name
   const oldList = asList(getAtPath(values, listPath))
   return setAtPath(
     values,

@@ -108,8 +108,9 @@ function pickBestPathEndMatches(entries: readonly SearchEntry[], query: string):
   const matchesInThisVersion = matches.filter(({ onlyInOtherVersions }) => !onlyInOtherVersions)
   // A key in camel case, such as `dnsConfig`, is specific. A key in lowercase, such as `name`, may be meant
   // as an ordinary word.
-  const areAllMatchedKeysLowerCase = matches.every(({ path }) => path.at(-1) === lowerCaseQuery)
-  const isOrdinaryWord = areAllMatchedKeysLowerCase && !isPathQuery(query)
+  const matchedKeys = matches.map(({ path }) => path.at(-1))
+  const isQueryALowerCaseKey = matchedKeys.every((key) => key === lowerCaseQuery)
+  const isOrdinaryWord = isQueryALowerCaseKey && !isPathQuery(query)
   if (isOrdinaryWord) return matchesInThisVersion.slice(0, maxOrdinaryWordMatches)
   return matchesInThisVersion.length > 0 ? matchesInThisVersion : matches
 }
@@ -151,41 +152,49 @@ function rankPartialGoals(
   return [...betterEntries, ...goalEntries]
 }
 
-/**
- * Keeps the first result for each path. It also drops two kinds of results, unless they are direct matches:
- * - The items of a list that is itself a result.
- * - A setting below a better result, if the query matches neither its own last key nor its synonyms. For the
- *   query "ingress", `ingress.host` adds nothing to `ingress`.
- */
+/** The last segment in the path that stands for the items of a list, as in `env[]`. */
+const listItemSegment = '[]'
+
+/** Keeps the first result for each path, and drops the results that add nothing to another result. */
 function removeRepeats(
   rankedResults: readonly FoundSetting[],
   hits: readonly FullTextHit[],
 ): readonly FoundSetting[] {
-  const ownKeyHits = hits.filter(({ matchesOwnKey }) => matchesOwnKey)
-  const pathsMatchingOwnKey = new Set(ownKeyHits.map(({ entry }) => entry.pathText))
-  const rankedPaths = new Set(rankedResults.map(({ pathText }) => pathText))
+  const allResultPaths = new Set(rankedResults.map(({ pathText }) => pathText))
+  // The query "ingress" finds `ingress` by its own name, but `ingress.host` only by the name of its parent.
+  const hitsByOwnName = hits.filter(({ matchesOwnKey }) => matchesOwnKey)
+  const pathsFoundByOwnName = new Set(hitsByOwnName.map(({ entry }) => entry.pathText))
+
   const keptResultsByPath = new Map<string, FoundSetting>()
   for (const result of replaceSwitchesBySections(rankedResults)) {
-    const { path, pathText } = result
+    const { path, pathText, isDirectMatch } = result
     if (keptResultsByPath.has(pathText)) continue
-    const isItemOfFoundList = path.at(-1) === '[]' && rankedPaths.has(formatFullPath(path.slice(0, -1)))
-    const matchesOnlyThroughParent =
-      !pathsMatchingOwnKey.has(pathText) && hasAncestorAmong(result, keptResultsByPath)
-    const isRedundant = isItemOfFoundList || matchesOnlyThroughParent
-    if (result.isDirectMatch || !isRedundant) keptResultsByPath.set(pathText, result)
+    if (!isDirectMatch) {
+      // `env[]` adds nothing to `env`.
+      const isListItem = path.at(-1) === listItemSegment
+      if (isListItem && allResultPaths.has(formatFullPath(path.slice(0, -1)))) continue
+      // For the query "ingress", `ingress.host` adds nothing to `ingress`.
+      const isFoundByOwnName = pathsFoundByOwnName.has(pathText)
+      if (!isFoundByOwnName && hasAncestorAmong(result, keptResultsByPath)) continue
+    }
+    keptResultsByPath.set(pathText, result)
   }
   return [...keptResultsByPath.values()]
 }
 
+function hasAncestorAmong({ path }: SearchEntry, resultsByPath: ReadonlyMap<string, FoundSetting>): boolean {
+  return path.some((_, depth) => resultsByPath.has(formatFullPath(path.slice(0, depth))))
+}
+
 /**
- * If both `telemetry` and `telemetry.enabled` are results, the section takes the place of its switch, unless
- * the switch is a direct match.
+ * If both the section `telemetry` and its switch `telemetry.enabled` are results, the section takes the place
+ * of the switch, unless the switch is a direct match.
  */
 function replaceSwitchesBySections(results: readonly FoundSetting[]): readonly FoundSetting[] {
   const sectionsBySwitchPath = new Map<string, FoundSetting>()
   for (const result of results) {
-    // `editedPath` is the value that a result edits. For the section `telemetry`, that is its switch,
-    // `telemetry.enabled`.
+    // A section with a switch has the path of that switch as its `editedPath`. For all other entries,
+    // `editedPath` equals `path`.
     const isSectionWithSwitch = result.editedPath.length > result.path.length
     if (isSectionWithSwitch) sectionsBySwitchPath.set(formatFullPath(result.editedPath), result)
   }
@@ -193,8 +202,4 @@ function replaceSwitchesBySections(results: readonly FoundSetting[]): readonly F
     if (result.isDirectMatch) return result
     return sectionsBySwitchPath.get(result.pathText) ?? result
   })
-}
-
-function hasAncestorAmong({ path }: SearchEntry, resultsByPath: ReadonlyMap<string, FoundSetting>): boolean {
-  return path.some((_, depth) => resultsByPath.has(formatFullPath(path.slice(0, depth))))
 }

@@ -80,10 +80,9 @@ function listWorkloadNodeChecks(workload: Workload, platform: Platform | null): 
     requirements.filter((requirement) => !isAlwaysMet(requirement, platform)),
   )
   const checks: HostCheck[] = []
-  // Every node matches an alternative without requirements.
-  const needsLabelCheck =
-    alternatives.length > 0 && alternatives.every((requirements) => requirements.length > 0)
-  if (needsLabelCheck) {
+  // An alternative without requirements accepts any node, which makes a check of the labels needless.
+  const acceptsAnyNode = alternatives.some((requirements) => requirements.length === 0)
+  if (alternatives.length > 0 && !acceptsAnyNode) {
     const nodeCount = needsOneNodePerReplica(workload) ? workload.replicas : 1
     checks.push(buildNodeCountCheck(alternatives, nodeCount))
   }
@@ -158,7 +157,7 @@ function listRequiredTopologyKeys(podSpec: JsonObject): readonly string[] {
   const requiredRules = [
     ...read
       .objectList(podSpec, ['topologySpreadConstraints'])
-      // Kubernetes requires this field. A missing one counts as DoNotSchedule, the original behaviour.
+      // A constraint is required unless it says `ScheduleAnyway`.
       .filter((constraint) => constraint['whenUnsatisfiable'] !== 'ScheduleAnyway'),
     ...read.objectList(podSpec, ['affinity', 'podAffinity', affinityListKeys.required]),
     ...read.objectList(podSpec, ['affinity', 'podAntiAffinity', affinityListKeys.required]),
@@ -204,6 +203,7 @@ function buildTopologyLabelCheck(key: string): HostCheck {
     requiredObject: {
       ...nodeOfAnyName,
       labels: [[{ key, operator: 'Exists', values: [] }]],
+      // Every node must have the label, and not just one node.
       isForAll: true,
     },
     title: t`The nodes have the label ${key}`,
@@ -221,6 +221,7 @@ function buildZoneCountCheck(requirements: readonly LabelRequirement[], zoneCoun
     requiredObject: {
       ...nodeOfAnyName,
       labels: [[...requirements, { key: zoneLabel, operator: 'Exists', values: [] }]],
+      // With `isByZone`, `count` is a number of zones: matching nodes in the same zone count once.
       count: zoneCount,
       isByZone: true,
     },

@@ -29,9 +29,12 @@ import { buildArgoPruneSteps } from './prune.ts'
 //
 // An Application may have an owner, such as an ApplicationSet or a parent Application. The owner resets
 // manual changes to the Application, so the steps then ask the user to edit the owner's files.
-//
-// We print `kubectl apply` for the user's Application file only if `areInputsKnown` is true. Otherwise the
-// file may lack settings, and applying it would overwrite those in the cluster.
+
+/**
+ * Checks whether we know that the user's file defines the whole Application. Only then do we print
+ * `kubectl apply` for the file. Applying an incomplete file would overwrite settings in the cluster.
+ */
+const canApplyFile = (application: InstallerDetails): boolean => application.areInputsKnown === true
 
 export const argoOperations: InstallerOperations = {
   takesValuesFile: false,
@@ -40,12 +43,14 @@ export const argoOperations: InstallerOperations = {
   describeRenaming: () =>
     t`Argo CD treats this as another installation. If it prunes or deletes the old one, all workloads are deleted.`,
   getUpgradeTitle: () => t`Commit the new Application, then sync it`,
-  // The long pause.
+  // The long pause. An upgrade plan turns off whatever an installer does by itself. For other installers,
+  // that is an automatic rollback. For Argo CD, it is the automatic sync.
   automaticRollbackOrSync: {
     setting: 'spec.syncPolicy.automated',
     buildTurnOffStep: buildTurnOffAutoSyncStep,
     buildTurnOnStep: buildRestoreAutoSyncStep,
     buildVerifyOffStep: buildArgoPauseCheckStep,
+    // With this setting off, Argo CD does nothing by itself, so it counts as paused.
     turningOffPausesInstaller: true,
   },
   apply: buildApplySteps,
@@ -59,15 +64,17 @@ export const argoOperations: InstallerOperations = {
 }
 
 function buildTurnOffAutoSyncStep(application: InstallerDetails): InstallerStep {
-  const step = buildArgoPauseStep(
-    application,
-    t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`,
-  )
-  // Commands follow the text, so it must end with a colon. If the Application has an owner,
-  // `buildArgoPauseStep` replaces our text with one about the owner, which has no colon.
-  const text = step.text.endsWith(':') ? step.text : `${step.text}:`
+  // For an Application with an owner, the step has a text about the owner's files instead.
+  const textWithoutOwner = t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`
+  const step = buildArgoPauseStep(application, textWithoutOwner)
+  // "The way back" is the part of an upgrade plan that returns to the old version.
   const keepPauseNote = t`Keep the pause in each file that a later step applies, also on the way back.`
-  return { ...step, text, note: `${step.note} ${keepPauseNote}` }
+  return { ...step, text: ensureFinalColon(step.text), note: `${step.note} ${keepPauseNote}` }
+}
+
+/** The text of a step introduces the commands below it, so it ends with a colon. */
+function ensureFinalColon(text: string): string {
+  return text.endsWith(':') ? text : `${text}:`
 }
 
 function buildRestoreAutoSyncStep(application: InstallerDetails): InstallerStep {
@@ -95,9 +102,8 @@ function buildApplySteps(change: {
   // Without an owner, updating the Application from its file ends the pause by itself.
   const notes: string[] = []
   if (isPaused) notes.push(t`The file also restores the sync policy.`)
-  // With known inputs, the step runs `kubectl apply`. That is wrong if there is an owner that we have not
-  // found.
-  if (application.areInputsKnown) {
+  // Running `kubectl apply` is wrong if there is an owner that we have not found.
+  if (canApplyFile(application)) {
     notes.push(t`If another Application creates this one, sync that one instead of applying the file.`)
   }
   return notes.length > 0 ? [{ ...step, note: notes.join(' ') }] : [step]
@@ -173,7 +179,7 @@ function buildUpdateStep(
 function buildDeployFileCommands(application: InstallerDetails): readonly PrintedCommand[] {
   const reconcileCommands = buildReconcileOwnersCommands(application)
   if (reconcileCommands.length > 0) return reconcileCommands
-  return application.areInputsKnown ? [buildApplyObjectFileCommand(application)] : []
+  return canApplyFile(application) ? [buildApplyObjectFileCommand(application)] : []
 }
 
 /**
