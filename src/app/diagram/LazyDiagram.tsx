@@ -21,16 +21,6 @@ const Diagram = createComponentLoadedAfterPaint(() => import('./Diagram.tsx'), {
 })
 export const preloadDiagram = Diagram.preload
 
-/**
- * The code that fills a slot finds it by one of these values in the slot's attribute `data-first-verdict`.
- */
-const slotMarkers = {
-  /** The build inserts the HTML into the slot of the main diagram. */
-  mainDiagram: 'picture',
-  /** In the browser, a script in `index.html` copies that HTML into the slot for narrow screens. */
-  narrowScreenDiagram: 'copy',
-}
-
 interface LazyDiagramProps {
   /** True for the diagram in the first step, which is shown only on narrow screens. */
   readonly isOnlyForNarrowScreens?: boolean
@@ -44,13 +34,13 @@ export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps
   const [isSlotInPage] = useState(() => import.meta.env.SSR || document.getElementById(slotId) !== null)
   // The width of the screen is watched only if it matters.
   const isNarrowScreen = useIsNarrowScreen({ isEnabled: isOnlyForNarrowScreens })
-  // The static HTML shows results that the build has computed. These results are valid until the values
-  // change, or until the page has computed results itself.
-  const areBuildResultsValid = usePrecomputedResults() !== undefined
+  // The build has computed results for the initial values, and the static HTML shows them. The page discards
+  // these results when the values change, or when it has computed its own.
+  const precomputedResults = usePrecomputedResults()
+  const isStaticHtmlOutdated = precomputedResults === undefined
 
-  if (areBuildResultsValid && isSlotInPage) {
-    const marker = isOnlyForNarrowScreens ? slotMarkers.narrowScreenDiagram : slotMarkers.mainDiagram
-    return <StaticDiagramSlot id={slotId} marker={marker} />
+  if (isSlotInPage && !isStaticHtmlOutdated) {
+    return <StaticDiagramSlot id={slotId} isOnlyForNarrowScreens={isOnlyForNarrowScreens} />
   }
   if (isOnlyForNarrowScreens && !isNarrowScreen) return null
   return <Diagram />
@@ -62,13 +52,20 @@ export function LazyDiagram({ isOnlyForNarrowScreens = false }: LazyDiagramProps
  */
 const propsToKeepChildren = { dangerouslySetInnerHTML: { __html: '' }, suppressHydrationWarning: true }
 
-/** Holds the static HTML. It is a fieldset, because that can disable all buttons inside. */
-function StaticDiagramSlot({
-  id,
-  marker,
-}: {
+interface StaticDiagramSlotProps {
   readonly id: string
-  readonly marker: string
-}): React.JSX.Element {
-  return <fieldset id={id} disabled data-first-verdict={marker} {...propsToKeepChildren} />
+  readonly isOnlyForNarrowScreens: boolean
+}
+
+/**
+ * Holds the static HTML. It is a fieldset, because that can disable all buttons inside.
+ *
+ * Every element of the page that shows precomputed results has the attribute `data-first-verdict`. The value
+ * of the attribute says how a slot is filled:
+ * - `picture`: the build draws the diagram into this slot.
+ * - `copy`: in the browser, a script in `index.html` copies the diagram from the other slot.
+ */
+function StaticDiagramSlot({ id, isOnlyForNarrowScreens }: StaticDiagramSlotProps): React.JSX.Element {
+  const fillMethod = isOnlyForNarrowScreens ? 'copy' : 'picture'
+  return <fieldset id={id} disabled data-first-verdict={fillMethod} {...propsToKeepChildren} />
 }

@@ -22,10 +22,11 @@ import { printRemarks } from '../print-remarks.ts'
 import type { FixInputs } from './compute-safe-fixes.ts'
 import type { CheckedConfiguration } from './report-findings.ts'
 
-// Loads and checks one "configuration" (the values of one release) for `lint`. Either the user has named its
-// file, or we have found it in a folder as a `LintTarget`.
+// Loads one release for `lint`, and checks its values. Either the user has named the file of the release, or
+// a scan of the files and folders on the command line has found the release. The scan describes each release
+// as a `LintTarget`.
 
-/** The options of `lint` for one configuration, plus what we have found out about it in its folder. */
+/** The options of `lint` for one release, plus what the scan has found out about the release. */
 export interface LintRequest
   extends
     LintInput,
@@ -33,24 +34,24 @@ export interface LintRequest
       ReleaseInput,
       'release' | 'valuesSources' | 'releaseFromRepository' | 'releaseFromSingleFile' | 'alreadyReadFile'
     > {
-  /** The files of a repository that contain the values of the configuration. */
+  /** The files of a repository that contain the values of the release. */
   readonly repositoryValuesFiles?: readonly NamedFile[] | undefined
-  /** All files of the folder in which the configuration was found. */
+  /** All files of the folder in which the release was found. */
   readonly folderFiles?: readonly NamedFile[] | undefined
   /** Whether files that are not evaluated may add values. */
   readonly mayHaveUnreadValues?: boolean
-  /** Reads the files of `--cluster`, once for all configurations. */
+  /** Reads the files with the host facts, once for all releases. */
   readonly loadHostFacts: HostFactsLoader
 }
 
-/** A configuration with its findings, and what is needed to change its file. */
+/** The inherited fields are what the report needs, such as the findings. The others are for `--fix`. */
 export interface LintedRelease extends CheckedConfiguration {
   readonly loadedRelease: LoadedRelease
-  /** Null if the configuration cannot be read. */
+  /** Null if the values cannot be read. */
   readonly fixInputs: FixInputs | null
 }
 
-/** Checks one of the virtual clusters that were found in the files and folders on the command line. */
+/** Checks a release that the scan has found. */
 export async function checkTarget(
   target: LintTarget,
   request: LintRequest,
@@ -61,6 +62,8 @@ export async function checkTarget(
     // These two fields stand for the options `--file` and `--release`.
     file: [target.filePath],
     release: target.releaseIdInFile,
+    // The scan has already imported the release, from several files of a repository or from a single file. It
+    // may also have kept the text of the file. The next three fields pass that work on.
     releaseFromRepository: target.releaseFromRepository,
     releaseFromSingleFile: target.releaseFromSingleFile,
     alreadyReadFile: target.alreadyReadFile,
@@ -69,6 +72,7 @@ export async function checkTarget(
     mayHaveUnreadValues: mayBeMergedWithOtherFiles(target),
   }
   const lintedRelease = await checkConfiguration(targetRequest, io)
+  // The report shows the label that the scan has given to the virtual cluster.
   return { ...lintedRelease, cluster: target.cluster }
 }
 
@@ -76,25 +80,26 @@ export async function checkTarget(
  * Checks whether a plain values file may be only one of several. An installer that we could not evaluate may
  * pass further values files to Helm.
  */
-function mayBeMergedWithOtherFiles({ releaseFromSingleFile, cluster: virtualCluster }: LintTarget): boolean {
+function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
   // A plain values file has no installer of its own, unlike a HelmRelease.
-  const isPlainValuesFile = releaseFromSingleFile?.installer === null
-  // `isInstallerFound` is neither true nor false if the search had to skip a part of the repository.
-  const isInstallerUnknown = virtualCluster?.isInstallerFound === null
+  const isPlainValuesFile = target.releaseFromSingleFile?.installer === null
+  // `isInstallerFound` is neither true nor false if the scan had to skip a part of the repository.
+  const isInstallerUnknown = target.cluster?.isInstallerFound === null
   return isPlainValuesFile && isInstallerUnknown
 }
 
-/** Reads one configuration, and finds its problems with the rules and defaults of its team. */
+/** Reads one release, and finds its problems with the rules and defaults of its team. */
 export async function checkConfiguration(request: LintRequest, io: ReadingIo): Promise<LintedRelease> {
-  // 1. Load the team's file, the release, and the host facts from the files of the option `--cluster`.
+  // 1. Load the team's file, the release, and the host facts.
   const teamFile = await loadTeamFile(io, request, request.file?.[0])
   const requestWithDefaults = addTeamDefaults(request, 'lint', teamFile)
   const loadedRelease = await loadRelease(io, requestWithDefaults, defaultConfig.release)
   printInformationalRemarks(io, loadedRelease, requestWithDefaults)
+  // The option `--cluster` names the files with the host facts.
   const { cluster: hostFactFiles, file: valuesFiles, failOn } = requestWithDefaults
   const hostFacts = await requestWithDefaults.loadHostFacts(hostFactFiles, valuesFiles)
 
-  // 2. Run the rules. The `verdict` has the findings, and the config that was checked.
+  // 2. Run the rules. They run on a `Config`, to which `checkValues` adds the imported values.
   const configWithoutValues = confirmNameIfGiven(
     buildConfigWithoutValues(requestWithDefaults, loadedRelease, hostFacts),
     loadedRelease,
@@ -106,12 +111,10 @@ export async function checkConfiguration(request: LintRequest, io: ReadingIo): P
   const { importResult, chart } = loadedRelease
   const verdict = checkValues(importResult, configWithoutValues, chart, checkInputs)
 
-  // 3. Keep what `--fix` needs to run the rules again, unless the values are unreadable.
-  const { config } = verdict
-  const fixInputs =
-    importResult.ok && config
-      ? { ...checkInputs, importResult, chart, failOn, verdict: { ...verdict, config } }
-      : null
+  // 3. Keep what `--fix` needs to run the rules again. The verdict has the findings, and the complete config
+  //    unless the values are unreadable.
+  const canFix = importResult.ok && hasConfig(verdict)
+  const fixInputs = canFix ? { ...checkInputs, importResult, chart, failOn, verdict } : null
   return {
     loadedRelease,
     fixInputs,
@@ -122,6 +125,10 @@ export async function checkConfiguration(request: LintRequest, io: ReadingIo): P
     failOn,
     locateValue: importResult.ok ? importResult.locateValue : undefined,
   }
+}
+
+function hasConfig(verdict: LintedRelease['verdict']): verdict is FixInputs['verdict'] {
+  return Boolean(verdict.config)
 }
 
 function collectTeamAndFiles(
@@ -185,8 +192,8 @@ function confirmNameIfGiven(
   const isNameGiven = !defaultedFields.includes('name')
   const isSameAsDefault = config.release.name === defaultConfig.release.name
   if (!isNameGiven || !isSameAsDefault) return config
-  const statedFacts = config.cluster
-  return { ...config, cluster: { ...statedFacts, confirmed: [...(statedFacts.confirmed ?? []), 'name'] } }
+  const confirmedFacts = [...(config.cluster.confirmed ?? []), 'name' as const]
+  return { ...config, cluster: { ...config.cluster, confirmed: confirmedFacts } }
 }
 
 /**

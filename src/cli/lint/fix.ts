@@ -25,45 +25,50 @@ interface FixOptions extends ReportOptions, FindingFilterOptions {
 const cannotWriteExitCode = 2
 
 /**
- * Applies the safe fixes, and reports the findings that remain.
+ * Applies the safe fixes, and reports the findings that remain. There are three cases:
+ * 1. The values come from `-f`, without a FILE or FOLDER argument. That file is fixed.
+ * 2. `--write` is given with a folder or with several targets. All targets are fixed.
+ * 3. Otherwise, the arguments must lead to one target with one file. That file is fixed.
  * @throws UsageError
  */
 export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io): Promise<ExitCode> {
   const request = await prepareLint(input, io)
   const foundTargets = await resolveLintPaths(input, io)
-  // Without a FILE or FOLDER argument, there are no targets. The request then names the values file of `-f`.
-  if (!foundTargets) return fixSingleFile(request, fixOptions, io)
+  // Case 1. Targets are only searched for in FILE and FOLDER arguments.
+  if (!foundTargets) return fixRequestedFile(request, fixOptions, io)
 
   // `coverage` says which parts of a folder were checked. It is null if the user has named only files.
   const isFolderGiven = foundTargets.coverage !== null
+  // `isInFolder` makes the report leave out the findings with the severity `info`.
   const options: FixOptions = { ...fixOptions, isInFolder: isFolderGiven }
   const hasSeveralTargets = foundTargets.targets.length > 1
+  // Case 2.
   if (options.write && (isFolderGiven || hasSeveralTargets))
     return fixAllAndLintAgain(foundTargets, request, options, io)
-  return fixOnlyTarget(foundTargets, request, options, io)
+
+  // Case 3.
+  if (mayNeedSeveralFiles(foundTargets))
+    throw new UsageError('--fix takes one file; --fix --write takes several')
+  const [target] = foundTargets.targets
+  if (!target) return 0
+  return fixRequestedFile(buildSingleFileRequest(target, foundTargets, request), options, io)
 }
 
 /**
- * Fixes one target whose values are all in one file.
- * @throws UsageError if there are several targets, or if the values may be in several files
+ * Checks whether there are several targets, or whether the values of the only target may be in several files.
  */
-async function fixOnlyTarget(
-  foundTargets: LintTargets,
-  request: LintRequest,
-  options: FixOptions,
-  io: Io,
-): Promise<ExitCode> {
-  const { targets, coverage } = foundTargets
+function mayNeedSeveralFiles({ targets, coverage }: LintTargets): boolean {
   const [target] = targets
-  const hasOtherValuesFiles = target?.repositoryValuesFiles?.some(({ name }) => name !== target.filePath)
+  const hasOtherValuesFiles =
+    target?.repositoryValuesFiles?.some(({ name }) => name !== target.filePath) ?? false
   // A gap is a part of the folder that we could not evaluate, so it may hide another values file.
   const hasGaps = coverage !== null && coverage.gaps.length > 0
-  if (targets.length > 1 || hasOtherValuesFiles || hasGaps)
-    throw new UsageError('--fix takes one file; --fix --write takes several')
-  if (!target) return 0
-  return fixSingleFile(buildSingleFileRequest(target, foundTargets, request), options, io)
+  return targets.length > 1 || hasOtherValuesFiles || hasGaps
 }
 
+/**
+ * Saves the safe fixes of all targets. Then it checks the saved files, and prints one report for all of them.
+ */
 async function fixAllAndLintAgain(
   foundTargets: LintTargets,
   request: LintRequest,
@@ -99,7 +104,7 @@ async function saveAllFixes(
     const isInRepository = target.repository && target.cluster
     if (isInRepository) continue
     const fileRequest = buildSingleFileRequest(target, foundTargets, request)
-    exitCodes.push(await fixSingleFile(fileRequest, options, ioWithoutReport))
+    exitCodes.push(await fixRequestedFile(fileRequest, options, ioWithoutReport))
   }
   return exitCodes
 }
@@ -116,14 +121,12 @@ async function collectRepositoryFixes(
   io: Io,
 ): Promise<ReadonlyMap<readonly NamedFile[], readonly ClusterFixes[]>> {
   const fixesByRepository = new Map<readonly NamedFile[], ClusterFixes[]>()
+  // `valuesSources` are the objects from which a target may take values, such as ConfigMaps.
+  const requestWithSources = { ...request, valuesSources: foundTargets.valuesSources }
   for (const target of foundTargets.targets) {
     const { repository, cluster } = target
     if (!repository || !cluster) continue
-    const lintedRelease = await checkTarget(
-      target,
-      { ...request, valuesSources: foundTargets.valuesSources },
-      io,
-    )
+    const lintedRelease = await checkTarget(target, requestWithSources, io)
     // `fixInputs` holds the config and its findings. It is null if the values cannot be read.
     const { fixInputs } = lintedRelease
     if (fixInputs === null) continue
@@ -151,6 +154,7 @@ function buildSingleFileRequest(
     file: [target.filePath],
     // A file can install several virtual clusters. The ID selects one of them.
     release: target.releaseIdInFile,
+    // This has what other files of the folder say about the target, such as its name in an install script.
     releaseFromSingleFile: target.releaseFromSingleFile,
     folderFiles: target.folderFiles,
     valuesSources: foundTargets.valuesSources,
@@ -158,7 +162,7 @@ function buildSingleFileRequest(
 }
 
 /** Checks the values in `request.file` and fixes them. Prints the fixed file, or saves it with `--write`. */
-async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
+async function fixRequestedFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
   const lintedRelease = await checkConfiguration(request, io)
   const { fixInputs, loadedRelease } = lintedRelease
   if (fixInputs === null) return reportUnreadableFile(lintedRelease, options, io)

@@ -60,11 +60,10 @@ export function addClustersFromWizardDownloads(
   }
 }
 
+/** Checks whether a values file has the comment that lists its secret settings. */
 function hasSecretSettingsComment(text: string): boolean {
-  // `listPathsLeftInSecretsFile` reads the comment, but skips settings that its second argument sets. Here,
-  // all settings count.
-  const noValues = {}
-  return listPathsLeftInSecretsFile(text, noValues).length > 0
+  const settingsToSkip = {}
+  return listPathsLeftInSecretsFile(text, settingsToSkip).length > 0
 }
 
 /** Returns the virtual clusters of the download whose values file is at `valuesFilePath`. */
@@ -132,6 +131,7 @@ function traceSingleCluster(
     ...toVersionOrRangeFields(createTracedString(header.version, headerLine)),
     isVersionFromHeader: true,
     values: mergeTraced(values, secretValues),
+    // These are the files that the `helm` command of the download passes with `--values`.
     commandValuesFiles: [valuesFilePath, secretValues.location.file],
     unreadableValues: [],
     file: valuesFilePath,
@@ -157,6 +157,7 @@ function traceFleetCluster(sharedValues: TracedMap, parameters: TracedMap): Trac
     namespace: createTracedString(addVclusterPrefix(name), version.location),
     ...toVersionOrRangeFields(version),
     values: mergeTraced(sharedValues, overrides),
+    // This marks the shared file as part of the virtual cluster, even if all its values are overridden.
     commandValuesFiles: [sharedValues.location.file],
     // The secret values are in the ApplicationSet, of which Git has no copy, not even an encrypted one.
     unreadableValues: [{ name: applicationSetPath, encryptedText: null }],
@@ -166,6 +167,9 @@ function traceFleetCluster(sharedValues: TracedMap, parameters: TracedMap): Trac
       owners: [applicationSet],
     },
     file: parametersPath,
+    // When two versions of a repository are compared, a virtual cluster is recognised by its name and this
+    // key. The key is the outermost file that installs the virtual cluster, so all members of the fleet share
+    // it.
     comparisonKey: applicationSetPath,
   }
 }

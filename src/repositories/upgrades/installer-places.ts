@@ -10,8 +10,9 @@ import type { Locator } from '../../core/text/values/locate.ts'
 import { isSameJson, getAtPath } from '../../core/text/values/tree.ts'
 import { memoize } from '../evaluate/memoize.ts'
 
-// Finds the lines on which a script or Terraform module sets the name, version and values of a release. Our
-// importer returns those without their lines, so this file searches the text for them.
+// Finds the lines on which an "installation" sets the name, version and values of a release. An installation
+// is a command in a script, or a block of Terraform. Our importer returns the name, version and values
+// without their lines, so this file searches the text for them.
 
 /**
  * The lines of a command or block in a file. They are counted from 0, while a `FileLine` is counted from 1.
@@ -36,12 +37,6 @@ export type WordFinder = (
   spans: readonly FileSpan[],
   otherFilePaths: readonly string[],
 ) => FileLine | null
-
-type ValueLineFinder = (value: Json, path: Path) => FileLine
-
-const commentStartPattern = /(?:^|\s)#/
-/** Matches a name, a version or a range such as `~0.34.*`. */
-const wordPattern = /[\w~^][\w.*+-]*/g
 
 export const getSpanStart = ({ filePath, firstLine }: FileSpan): FileLine => ({
   file: filePath,
@@ -69,6 +64,9 @@ export function createWordFinder(textsByFilePath: ReadonlyMap<string, string>): 
   }
 }
 
+/** Matches a name, a version or a range such as `~0.34.*`. */
+const wordPattern = /[\w~^][\w.*+-]*/g
+
 /** Maps each word of a text to the indexes of its lines. */
 function indexWords(text: string): ReadonlyMap<string, readonly number[]> {
   const lineIndexesByWord = new Map<string, number[]>()
@@ -82,6 +80,8 @@ function indexWords(text: string): ReadonlyMap<string, readonly number[]> {
   return lineIndexesByWord
 }
 
+const commentStartPattern = /(?:^|\s)#/
+
 /**
  * Removes the comment of a line. The exception is the comment in which our generated files state their chart
  * version: `# Chart version: 0.36.1` becomes `0.36.1`, so that the version can be found.
@@ -92,9 +92,13 @@ function stripComment(line: string): string {
   return textBeforeComment
 }
 
+type ValueLineFinder = (value: Json, path: Path) => FileLine
+
 /**
- * Attaches a source line to each merged value: its line in the last values file that sets it, or else in the
- * installer's own file. If it is found in neither, it gets the line where the command or block starts.
+ * Attaches a source line to each merged value. It takes the first of these that exists:
+ * 1. The line in the last values file that sets the value.
+ * 2. The line in the installation itself, such as that of a `--set` option.
+ * 3. The line on which the installation starts.
  */
 export function traceValues(
   mergedValues: JsonObject,
@@ -112,16 +116,14 @@ export function traceValues(
   return { kind: 'map', location: installationStart, entries: traceEntries(mergedValues, [], findValueLine) }
 }
 
-/**
- * Returns a function that finds a value in the installer's own file: in its embedded YAML if there is any, or
- * else in options such as `--set`. With neither, the function finds nothing.
- */
-function createInlineValueLocator({ valuesOrigin, locateNonYamlValue }: Installation): Locator {
-  const hasEmbeddedYaml = Boolean(valuesOrigin)
-  if (!hasEmbeddedYaml && locateNonYamlValue) return locateNonYamlValue
-  // If `valuesOrigin` is null, this locator finds nothing. It does not translate paths to the names of charts
-  // before 0.20.
-  return createImportedValuesLocator(valuesOrigin, { usesLegacyNames: false })
+/** Returns a function that finds a value that is written in the installation itself. */
+function createInlineValueLocator(installation: Installation): Locator {
+  // The installation may contain YAML, such as a here-document.
+  const embeddedYaml = installation.valuesOrigin
+  // Each path is looked up as it is, and not under the name that it had in an older chart.
+  if (embeddedYaml) return createImportedValuesLocator(embeddedYaml, { usesLegacyNames: false })
+  // Otherwise it may have values in another syntax, such as `--set` options, or no values at all.
+  return installation.locateNonYamlValue ?? (() => null)
 }
 
 /**

@@ -14,12 +14,13 @@ import { findKindLineNumber, type DisplayedManifest, getWorkloadsFirstRank } fro
 // The input is a list of "traces". A trace says that one setting affects one path in the manifests:
 // - If its `role` is `value`, the setting supplies the content at that path. With any other role, the setting
 //   only decides whether some lines exist.
-// - Its `source` is `yours` if the user has set the setting, and `default` otherwise.
+// - Its `source` is `yours` if the user has set the setting.
 //
-// The "origins" of a line are the traces that explain it. A line without traces of its own inherits those of
-// the nearest block around it that has some.
+// Each line gets the traces of its own path. A line without such traces inherits those of the nearest block
+// around it that has some.
 //
-// A manifest path starts with the index of the object: `['3', 'spec', 'replicas']`.
+// A manifest path starts with the index of the object: `['3', 'spec', 'replicas']`. A line of a multi-line
+// string counts as an item of a list, so its path ends with its index in the string.
 
 /** A line of the shown manifests, and where it comes from. */
 export interface ExplainedLine {
@@ -28,9 +29,9 @@ export interface ExplainedLine {
   readonly object: DisplayedManifest
   /** The manifest path of the line. */
   readonly path: Path
-  /** The settings that decide the line, most relevant first; empty if the line comes from the chart alone. */
+  /** The traces of the line, most relevant first; empty if the line comes from the chart alone. */
   readonly origins: readonly SettingTrace[]
-  /** True if one of the origins is a value that the user set. */
+  /** True if the user has set one of the settings that decide the line. */
   readonly isFromUserValues: boolean
 }
 
@@ -48,16 +49,13 @@ export interface FindingAtLine {
 }
 
 type TracedValues = Pick<DerivedView, 'effectiveValues' | 'minimalOverrides'>
-type OriginFinder = ReturnType<typeof createOriginFinder>
+type TraceFinder = ReturnType<typeof createOriginFinder>
 
 /** The numbers of consecutive lines. */
 type LineRun = readonly number[]
 
-/** The length of a manifest path that consists only of the index of an object. */
-const objectPathLength = 1
-
 /**
- * Gives each line its origins.
+ * Gives each line its traces.
  * @param linePathsByObject for each object, the path within it at each of its lines
  */
 export function explainLines(
@@ -66,21 +64,21 @@ export function explainLines(
   traces: readonly SettingTrace[],
   values: TracedValues,
 ): readonly ExplainedLine[] {
-  const findOrigins = createOriginFinder(traces)
+  const findTraces = createOriginFinder(traces)
   return objects.flatMap((object, objectIndex) => {
     const linePaths = linePathsByObject[objectIndex] ?? []
     return linePaths.map((pathInObject, lineOffset): ExplainedLine => {
       const manifestPath = [String(objectIndex), ...pathInObject]
       const copiedSettingPath = findConfigYamlSetting({ object, path: manifestPath })
-      const origins = copiedSettingPath
-        ? [buildConfigYamlOrigin(manifestPath, copiedSettingPath, values)]
-        : listOrigins(manifestPath, findOrigins, values.effectiveValues)
-      const isFromUserValues = origins.some(({ source }) => source === 'yours')
+      const lineTraces = copiedSettingPath
+        ? [buildConfigYamlTrace(manifestPath, copiedSettingPath, values)]
+        : listTracesOfLine(manifestPath, findTraces, values.effectiveValues)
+      const isFromUserValues = lineTraces.some(({ source }) => source === 'yours')
       return {
         number: object.firstLineNumber + lineOffset,
         object,
         path: manifestPath,
-        origins,
+        origins: lineTraces,
         isFromUserValues,
       }
     })
@@ -100,8 +98,8 @@ export function findConfigYamlSetting({
   return secretKey === 'config.yaml' && settingPath.length > 0 ? settingPath : null
 }
 
-/** A line of `config.yaml` needs no trace, because it simply shows the value of its setting. */
-function buildConfigYamlOrigin(
+/** Builds the trace for a line of `config.yaml`. Such a line simply shows the value of its setting. */
+function buildConfigYamlTrace(
   manifestPath: Path,
   copiedSettingPath: Path,
   { effectiveValues, minimalOverrides: overrides }: TracedValues,
@@ -111,36 +109,38 @@ function buildConfigYamlOrigin(
   return { settingPath, manifestPath, role: 'value', source }
 }
 
+/** The length of a manifest path that consists only of the index of an object. */
+const objectPathLength = 1
+
 /**
- * Returns the origins of a line outside `config.yaml`. The `kind` line stands for the whole object, so only
- * that line shows the settings that turn the object on.
+ * Returns the traces of a line outside `config.yaml`.
+ *
+ * A setting such as `ingress.enabled` decides whether a whole object exists. It would be noise on every line
+ * of that object, so only the `kind` line shows it.
  */
-function listOrigins(
+function listTracesOfLine(
   manifestPath: Path,
-  findOrigins: OriginFinder,
+  findTraces: TraceFinder,
   effectiveValues: JsonObject,
 ): readonly SettingTrace[] {
-  const lineOrigins = findOrigins(manifestPath).map((trace) =>
+  const lineTraces = findTraces(manifestPath).map((trace) =>
     narrowTraceToLine(trace, manifestPath, effectiveValues),
   )
   const [_objectIndex, topLevelField] = manifestPath
   const isKindLine = topLevelField === 'kind'
-  if (!isKindLine) return lineOrigins.filter((origin) => !isSwitchOfWholeObject(origin))
+  if (!isKindLine) {
+    // A setting that supplies the content of the whole object also supplies this line, so it stays.
+    return lineTraces.filter((trace) => !isTraceOfWholeObject(trace) || trace.role === 'value')
+  }
 
-  // Add the origins of the whole object, unless the line has inherited them already.
-  const areInheritedFromObject = lineOrigins.some(isAboutWholeObject)
-  if (areInheritedFromObject) return lineOrigins
-  const objectOrigins = findOrigins(manifestPath.slice(0, objectPathLength))
-  return [...objectOrigins, ...lineOrigins]
+  // A `kind` line without traces of its own has already inherited the traces of the whole object.
+  if (lineTraces.some(isTraceOfWholeObject)) return lineTraces
+  const objectPath = manifestPath.slice(0, objectPathLength)
+  return [...findTraces(objectPath), ...lineTraces]
 }
 
-function isAboutWholeObject(trace: SettingTrace): boolean {
+function isTraceOfWholeObject(trace: SettingTrace): boolean {
   return trace.manifestPath.length <= objectPathLength
-}
-
-/** Checks whether a setting affects an object as a whole, without supplying its content. */
-function isSwitchOfWholeObject(trace: SettingTrace): boolean {
-  return isAboutWholeObject(trace) && trace.role !== 'value'
 }
 
 /**
@@ -162,8 +162,9 @@ function narrowTraceToLine(
 }
 
 /**
- * The longest prefix of `path` that exists in `values`. The rest is a line index within a multi-line string,
- * or keys that the chart adds.
+ * Returns the longest prefix of `path` that exists in `values`. For example, if the setting `script` is a
+ * multi-line string, the path `script.2` of its third line becomes `script`. Keys that the chart adds are cut
+ * off in the same way.
  */
 function findExistingPrefix(values: JsonObject, path: Path): Path {
   return getAtPath(values, path) === undefined ? findExistingPrefix(values, path.slice(0, -1)) : path
@@ -176,8 +177,8 @@ function findExistingPrefix(values: JsonObject, path: Path): Path {
  * setting, the result also has the `kind` line of each object that would change with the setting.
  */
 export function findSettingLines(explanation: ManifestExplanation, settingPath: Path): readonly LineRun[] {
-  const settingLines = explanation.lines.filter(({ origins }) =>
-    origins.some((trace) => isPathPrefix(settingPath, trace.settingPath)),
+  const settingLines = explanation.lines.filter((line) =>
+    line.origins.some((trace) => isPathPrefix(settingPath, trace.settingPath)),
   )
   const hasLineOutsideConfigSecret = settingLines.some(({ object }) => !object.isConfigSecret)
   const kindLines = hasLineOutsideConfigSecret ? [] : listKindLinesOfAffectedObjects(explanation, settingPath)

@@ -29,8 +29,8 @@ export const shellCode = (
 })
 
 /**
- * Wraps ready-made shell text. Its programs are unknown, so the caller states in `changeScope` what it can
- * change at most.
+ * Wraps ready-made shell text. We cannot tell which programs such a text calls. So the caller states in
+ * `changeScope` what the text may change: `nothing`, the user's `machine`, or a `cluster`.
  */
 export function wrapRawShellText(
   text: string,
@@ -117,6 +117,8 @@ export function buildLoopOverWords(
   return shellCode`for ${itemVariable} in ${quotedWords}; do${indentCommands(commands)}done`
 }
 
+const dollarSign = { shellText: '$' }
+
 /**
  * Builds a loop over the words in a variable: `for pod in $(echo "$pods"); do … done`. It needs `echo`,
  * because zsh splits the output of a command, but not a variable.
@@ -126,11 +128,16 @@ export const buildLoopOverVariable = (
   listVariable: string,
   ...commands: readonly PrintedCommand[]
 ): PrintedCommand =>
-  shellCode`for ${itemVariable} in $(echo "$${listVariable}"); do${indentCommands(commands)}done`
+  shellCode`for ${itemVariable} in $(echo "${dollarSign}${listVariable}"); do${indentCommands(commands)}done`
 
 /**
  * Builds shell code that, if `check` fails, runs `detailCommands`, prints `reason` and fails. It is meant for
- * checks that would fail silently, such as `test` or `grep -q`.
+ * checks that would fail silently, such as `test` or `grep -q`. For example:
+ * ```sh
+ * { test -s backup.db || {
+ *   echo 'Stopped: the backup is empty.' >&2; false
+ * }; }
+ * ```
  */
 export function buildShellAssertion(
   check: PrintedCommand,
@@ -139,28 +146,41 @@ export function buildShellAssertion(
 ): PrintedCommand {
   const message = `Stopped: ${reason}`
   const printAndFail = shellCode`echo ${message} >&2; false`
-  const failureBody = indentCommands([...detailCommands, printAndFail])
-  return shellCode`{ ${check} || {${failureBody}}; }`
+  const failureGroup = wrapInBraces(indentCommands([...detailCommands, printAndFail]))
+  return wrapInBraces(shellCode` ${check} || ${failureGroup}; `)
 }
 
-/**
- * Matches the start of a script: any lines such as `NAME='value'`, and then, if a fail-fast subshell follows,
- * its lines `(`, `set -eu` and `trap …`.
- */
-const scriptPreamblePattern = /^(?:\w+='[^']*'\n)*(?<subshellStart>\(\n {2}set -eu\n.*)?/
+function wrapInBraces({ text, programCalls }: PrintedCommand): PrintedCommand {
+  return { text: ['{', text, '}'].join(''), programCalls }
+}
+
+/** Matches the lines such as `NAME='value'` at the start of a script. */
+const variableLinesPattern = /^(?:\w+='[^']*'\n)*/
 
 /**
- * Makes a script run only after a check has passed. The check goes below the variables that the user fills in
- * and, in a fail-fast subshell, below its preamble.
+ * Matches the first three lines of a fail-fast subshell: `(`, `set -eu`, and any third line, which is the
+ * trap.
+ */
+const subshellStartPattern = /^\(\n {2}set -eu\n.*/
+
+/**
+ * Makes a script run only after a check has passed. The check goes below the variables that the user fills
+ * in. The script is already joined into one text, so the place for the check is searched in that text.
  */
 export function prependShellCheck(check: PrintedCommand, script: PrintedCommand): PrintedCommand {
-  const preambleMatch = scriptPreamblePattern.exec(script.text)
-  const preamble = preambleMatch?.[0] ?? ''
-  const isSubshell = preambleMatch?.groups?.['subshellStart'] !== undefined
-  const body = script.text.slice(preamble.length)
-  // In a subshell, `set -e` stops after a failed check, and the body already starts with a newline.
-  const checkText = isSubshell ? indentCommands([check]).text.trimEnd() : `${check.text} &&\n`
-  return { text: preamble + checkText + body, programCalls: [...check.programCalls, ...script.programCalls] }
+  const programCalls = [...check.programCalls, ...script.programCalls]
+  const variableLines = variableLinesPattern.exec(script.text)?.[0] ?? ''
+  const body = script.text.slice(variableLines.length)
+  const subshellStart = subshellStartPattern.exec(body)?.[0]
+  if (subshellStart === undefined) return { text: `${variableLines}${check.text} &&\n${body}`, programCalls }
+
+  // In a fail-fast subshell, the check becomes the fourth line. It needs no `&&`, because `set -e` stops
+  // there if it fails.
+  const subshellRest = body.slice(subshellStart.length)
+  // The indented check starts and ends with a newline. The last one is dropped, because the rest starts with
+  // its own.
+  const indentedCheck = indentCommands([check]).text.trimEnd()
+  return { text: variableLines + subshellStart + indentedCheck + subshellRest, programCalls }
 }
 
 /**
