@@ -11,6 +11,9 @@ import type { PathOrText } from '../command.ts'
 //
 // A "side" is the release that was read from the files of one option. `--from` gives the running side, and
 // `--to` gives the new side.
+//
+// `plan` also takes `--set` flags. So the new side exists twice: `newSideAsWritten` has only the values in
+// the files, and `newSideWithSetFlags` has the flags applied too.
 
 /** Lists the files that the commands can name. A file is undefined if the commands cannot use it as it is. */
 export function listFilesForPlanCommands(change: LoadedChange): InputFiles {
@@ -81,24 +84,31 @@ function findSingleUsableFile(
   if (inputs?.length !== 1) return undefined
   const [input] = inputs
   if (!isFileOnDisk(input)) return undefined
-  // `isRendered` means that Kustomize renders the chart. The installer then has other commands.
-  const { takesValuesFile } = getInstallerOperations({ tool, isRendered })
+  // The field `wrapper` of the installer is left out on purpose. A wrapper chart has commands of its own, but
+  // its file is judged like any values file for Helm. `isRendered` means that Kustomize renders the chart,
+  // which does change the kind of file that is needed.
+  const installerWithoutWrapper = { tool, isRendered }
+  const { takesValuesFile } = getInstallerOperations(installerWithoutWrapper)
   const isUsable = takesValuesFile ? isValuesFileForHelm(side) : isReadFromInstallerFile(side)
   return isUsable ? input : undefined
 }
 
-/** Checks whether a side was read from a file such as a HelmRelease or an Argo CD Application. */
+/**
+ * Checks whether a side was read from a file such as a HelmRelease or an Argo CD Application. Only such a
+ * file gives the side an `installer` of its own. The change as a whole always has an installer.
+ */
 function isReadFromInstallerFile(side: PlanSide): boolean {
   return side.installer !== null
 }
 
 function isValuesFileForHelm(side: PlanSide): boolean {
+  if (isReadFromInstallerFile(side)) return false
   // The values file of a wrapper chart has the values of vCluster below a key, such as `vcluster`.
   const isWrapperValuesFile = side.wrapperKey !== undefined
-  const hasOnlyValues = (side.isValuesFile || isWrapperValuesFile) && !side.installer
+  if (!side.isValuesFile && !isWrapperValuesFile) return false
   // We convert values that were written for a chart before 0.20, but Helm does not.
   const hasCurrentFormat = side.convertedFromDistro === null
-  return hasOnlyValues && hasCurrentFormat && side.syntaxDefects.length === 0
+  return hasCurrentFormat && side.syntaxDefects.length === 0
 }
 
 /** An input that is not on disk is standard input (`-`), or a text in memory. */

@@ -21,8 +21,8 @@ import { describeRejection } from '../describe-rejection.ts'
 /** What a change of the repository does to one virtual cluster. */
 export interface AffectedCluster extends ClusterDifference {
   /**
-   * It is `unknown` if only one version of the repository has the cluster, and a gap in the other version may
-   * hide it.
+   * The change is `unknown` if we cannot tell whether the cluster was added or removed. That happens if only
+   * one version of the repository has the cluster, and a gap in the other version may hide it.
    */
   readonly change: 'removed' | 'changed' | 'added' | 'unknown'
   /** Whether the change can have more effects than `effects` lists. */
@@ -35,11 +35,11 @@ export interface AffectedCluster extends ClusterDifference {
   readonly title: string
 }
 
-/** A gap (`problem`) that the change touches, for example by editing a file that the gap uses. */
-type ChangedGap = RepositoryDifference['changedGaps'][number]
-
-/** A part of the repository that cannot be evaluated. */
+/** A part of the repository that cannot be evaluated, with its file and a message that says why. */
 type Gap = ImportProblem
+
+/** A gap that the change touches, with the paths of the changed files that the gap uses. */
+type ChangedGap = RepositoryDifference['changedGaps'][number]
 
 /** How text or Markdown writes each element of the report. */
 interface ReportStyle {
@@ -196,37 +196,37 @@ function omitApplicationName<Field extends { readonly object: string }>(field: F
   return field.object.startsWith('Application ') ? { ...field, object: 'Application' } : field
 }
 
-function listUnchangedGaps({ importProblems: allGaps, changedGaps }: RepositoryDifference): readonly Gap[] {
-  const changedGapSet = new Set(changedGaps.map(({ problem: gap }) => gap))
-  return allGaps.filter((gap) => !changedGapSet.has(gap))
+function listUnchangedGaps(difference: RepositoryDifference): readonly Gap[] {
+  const changedGapSet = new Set(difference.changedGaps.map((changedGap) => changedGap.problem))
+  return difference.importProblems.filter((gap) => !changedGapSet.has(gap))
 }
 
 /** A gap is printed in the same form as a values file that Helm rejects. */
-function describeGap({ file, ...problem }: Gap): readonly string[] {
-  return describeRejection(file.name, problem)
+function describeGap({ file, ...messageAndPosition }: Gap): readonly string[] {
+  return describeRejection(file.name, messageAndPosition)
 }
 
-function describeChangedGap({ problem, changedFilePaths }: ChangedGap): readonly string[] {
-  if (changedFilePaths.length === 0) return describeGap(problem)
+function describeChangedGap(changedGap: ChangedGap): readonly string[] {
+  const gap = changedGap.problem
+  const { changedFilePaths } = changedGap
+  if (changedFilePaths.length === 0) return describeGap(gap)
   const namedFiles = changedFilePaths.slice(0, maxNamedFiles).join(', ')
   const unnamedCount = changedFilePaths.length - maxNamedFiles
   const unnamedSuffix = unnamedCount > 0 ? ` and ${unnamedCount} more` : ''
-  return describeGap({ ...problem, message: `${problem.message} Changed: ${namedFiles}${unnamedSuffix}` })
+  return describeGap({ ...gap, message: `${gap.message} Changed: ${namedFiles}${unnamedSuffix}` })
 }
 
-/** The field names of the result are published. */
-function toRepositoriesJson(
-  clusters: readonly AffectedCluster[],
-  { unchangedCount, importProblems: allGaps, changedGaps }: RepositoryDifference,
-): object {
+/** The field names of the result are published, so they cannot follow the names in the code. */
+function toRepositoriesJson(clusters: readonly AffectedCluster[], difference: RepositoryDifference): object {
+  const changedGapsJson = difference.changedGaps.map((changedGap) => ({
+    ...toGapJson(changedGap.problem),
+    changed: changedGap.changedFilePaths,
+  }))
   return {
     clusters: clusters.map(toClusterJson),
-    unchanged: unchangedCount,
-    unknown: changedGaps.map(({ problem, changedFilePaths }) => ({
-      ...toGapJson(problem),
-      changed: changedFilePaths,
-    })),
-    unreadable: allGaps.map(toGapJson),
+    unchanged: difference.unchangedCount,
+    unknown: changedGapsJson,
+    unreadable: difference.importProblems.map(toGapJson),
   }
 }
 
@@ -241,6 +241,7 @@ function toClusterJson(cluster: AffectedCluster): object {
     label: cluster.label,
     namespace: latestSnapshot.namespace,
     change: cluster.change,
+    // Despite its name, `isUnknown` is not about `change`. It says that `effects` may be incomplete.
     isUnknown: cluster.mayHaveUnknownEffects,
     from: cluster.before?.version ?? null,
     to: cluster.after?.version ?? null,
@@ -258,10 +259,12 @@ function toClusterJson(cluster: AffectedCluster): object {
 /** Checks whether a single file defines both the virtual cluster and its change. */
 function isChangeInOneFile({ before, after, latestSnapshot, installerReport }: AffectedCluster): boolean {
   const isDefinedInSeveralFiles = before?.isDefinedInOneFile === false || after?.isDefinedInOneFile === false
-  // The field `owner` names the object that applies the cluster's file. That object is in another file, so a
-  // new owner always involves a second file.
-  const isChangedInOtherFile = installerReport.changes.some(
-    ({ file, field }) => field === 'owner' || file !== latestSnapshot.file.name,
-  )
+  const isChangedInOtherFile = installerReport.changes.some(({ file, field }) => {
+    // An owner is an object that applies the cluster's file, such as a Flux Kustomization. If the owner is
+    // replaced, the report gives the word `owner` in place of a field's path. An owner is always in another
+    // file.
+    const isOwnerReplaced = field === 'owner'
+    return isOwnerReplaced || file !== latestSnapshot.file.name
+  })
   return !isDefinedInSeveralFiles && !isChangedInOtherFile
 }

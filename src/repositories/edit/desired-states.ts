@@ -37,6 +37,7 @@ export async function listDesiredStates(
     const valuesInFiles = valuesByLabel.get(cluster.uniqueLabel) ?? {}
     desiredStates.push({
       label: cluster.uniqueLabel,
+      // The texts that may be written into the files, although they look like secrets.
       allowedSecrets: listTextsMarkedNotSecret(planInput),
       values: computeValuesToWrite(valuesInFiles, planInput, upgradedRelease),
       version: findVersionToWrite(clusterPlan, upgradedRelease.catalog.chartVersion),
@@ -46,8 +47,7 @@ export async function listDesiredStates(
 }
 
 /**
- * Returns all values that the files must have after one upgrade of a plan. A plan may take several upgrades
- * to reach the new release that the form describes.
+ * Returns all values that the files must have after one upgrade of a plan.
  * @param upgradedRelease the release after this one upgrade
  */
 export function computeValuesToWrite(
@@ -55,15 +55,18 @@ export function computeValuesToWrite(
   planInput: PlanInput,
   upgradedRelease: RenderedRelease,
 ): JsonObject {
-  const isIntermediateRelease =
-    upgradedRelease.catalog.minor !== planInput.newRelease.catalog.minor ||
-    !isSameJson(upgradedRelease.overrides, planInput.newRelease.overrides)
-  if (isIntermediateRelease) return mergeKeepingWrittenDefaults(valuesInFiles, upgradedRelease)
-  // The upgrade reaches what the form describes, so the overrides of the form are written. Unlike the
-  // overrides of a release, they include settings that equal a chart default. For example, if the user has
+  // A release leaves out every setting that equals a chart default, while the form keeps such settings. So we
+  // prefer the overrides of the form, as soon as the plan has reached them. For example, if the user has
   // changed `replicas` from 3 to the default 1, the file gets `replicas: 1` instead of losing that line.
   const overridesInForm = planInput.config.overrides
-  return mergeKeepingWrittenDefaults(valuesInFiles, { ...upgradedRelease, overrides: overridesInForm })
+  const overrides = isGoalOfPlan(upgradedRelease, planInput) ? overridesInForm : upgradedRelease.overrides
+  // A line in the files that only repeats a chart default stays, even if the overrides lack it.
+  return mergeKeepingWrittenDefaults(valuesInFiles, { overrides, catalog: upgradedRelease.catalog })
+}
+
+/** Checks whether a release is the one that the form describes, and not just a step on the way there. */
+function isGoalOfPlan(release: RenderedRelease, { newRelease: goal }: PlanInput): boolean {
+  return release.catalog.minor === goal.catalog.minor && isSameJson(release.overrides, goal.overrides)
 }
 
 /** Returns `upgradedVersion`, or undefined if the files need no new chart version. */

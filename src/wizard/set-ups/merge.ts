@@ -13,7 +13,7 @@ import {
 import { setUps } from './index.ts'
 import { findOwningSetUp, getListItemRank } from './item-order.ts'
 import { splitSettingIntoItems, joinItems, replaceItems } from './items.ts'
-import type { KeyedItem, SetUp } from './set-up.ts'
+import type { KeyedItem } from './set-up.ts'
 
 // A three-way merge of Helm values that keeps the user's edits. It is used to restore saved settings and to
 // adapt generated ones.
@@ -93,8 +93,9 @@ function canSetPath(values: JsonObject, path: Path): boolean {
 
 /** What is needed to merge the items of one shared list. */
 interface ListMerge {
-  /** The three versions of all values, and the conflict resolver. */
-  readonly request: Required<MergeRequest>
+  /** The three versions of the whole values that contain the list. */
+  readonly allValues: Versions<JsonObject>
+  readonly mayOverwrite: ConflictResolver
   /** How the whole list changes from the base to the incoming values. */
   readonly listChange: PathChange
   readonly dottedPath: string
@@ -103,13 +104,16 @@ interface ListMerge {
 }
 
 /** Merges a shared list item by item, and returns the new value of its setting. */
-function mergeSharedList(listChange: PathChange, request: Required<MergeRequest>): Json | undefined {
+function mergeSharedList(
+  listChange: PathChange,
+  { mayOverwrite, ...allValues }: Required<MergeRequest>,
+): Json | undefined {
   const dottedPath = listChange.path.join('.')
-  const currentList = getAtPath(request.current, listChange.path)
+  const currentList = getAtPath(allValues.current, listChange.path)
   const currentItems = splitSettingIntoItems(dottedPath, currentList)
   const baseItems = splitSettingIntoItems(dottedPath, listChange.before)
   const incomingItems = splitSettingIntoItems(dottedPath, listChange.after)
-  const listMerge = { request, listChange, dottedPath, baseItems, incomingItems }
+  const listMerge = { allValues, mayOverwrite, listChange, dottedPath, baseItems, incomingItems }
 
   const itemKeys = new Set([...incomingItems, ...baseItems].map(({ key }) => key))
   let mergedItems = currentItems
@@ -128,75 +132,88 @@ function mergeItem(
   itemKey: string,
   listMerge: ListMerge,
 ): readonly KeyedItem[] {
-  const { request, listChange, dottedPath, baseItems, incomingItems } = listMerge
-  const hasKey = (item: KeyedItem): boolean => item.key === itemKey
+  const { mayOverwrite, listChange, dottedPath, baseItems, incomingItems } = listMerge
   // A key can occur several times, as with a repeated flag. All such items are compared as one value.
-  const current = joinItems(dottedPath, currentItems.filter(hasKey))
-  const base = joinItems(dottedPath, baseItems.filter(hasKey))
-  const incoming = joinItems(dottedPath, incomingItems.filter(hasKey))
-  if (isSameJson(base, incoming)) return currentItems
+  const readItem = (items: readonly KeyedItem[]): Json | undefined => {
+    const itemsWithKey = items.filter(({ key }) => key === itemKey)
+    return joinItems(dottedPath, itemsWithKey)
+  }
+  const item = {
+    current: readItem(currentItems),
+    base: readItem(baseItems),
+    incoming: readItem(incomingItems),
+  }
 
-  const itemChange = { ...listChange, before: base, after: incoming }
-  const incomingWinsConflict = request.mayOverwrite(itemChange, itemKey)
-  const incomingItem = incomingItems.find(hasKey)
+  const hasIncomingChange = !isSameJson(item.base, item.incoming)
+  if (!hasIncomingChange) return currentItems
+  const hasConflict = !isSameJson(item.current, item.base)
+  if (!hasConflict) return takeIncomingItem(currentItems, itemKey, listMerge)
 
-  // If the item is a manifest that has changed on both sides, its set-up may be able to keep both changes.
-  const owningSetUp = incomingItem && findOwningSetUp(dottedPath, incomingItem, request.incoming)
-  const combinedManifest =
-    owningSetUp && combineManifestChanges(owningSetUp, { current, base, incoming }, { incomingWinsConflict })
+  const incomingWins = mayOverwrite({ ...listChange, before: item.base, after: item.incoming }, itemKey)
+  // If the item is a manifest, we may be able to keep the changes of both sides.
+  const combinedManifest = combineManifestChanges(itemKey, item, listMerge, { incomingWins })
   if (combinedManifest) {
     return replaceItems(currentItems, itemKey, splitSettingIntoItems(dottedPath, combinedManifest))
   }
-
-  // Otherwise, one side wins as a whole.
-  const hasConflict = !isSameJson(current, base)
-  if (hasConflict && !incomingWinsConflict) return currentItems
-  if (!incomingItem) return currentItems.filter((item) => !hasKey(item))
-  return writeIncomingItem(currentItems, incomingItem, listMerge)
+  return incomingWins ? takeIncomingItem(currentItems, itemKey, listMerge) : currentItems
 }
 
 /**
- * Writes an incoming item into the current list. It replaces the current item with the same key. If there is
- * none, it is inserted before the first item that must follow it.
+ * Makes the current list agree with the incoming list about one item. The item is removed, replaced or
+ * inserted. An inserted item goes before the first item that must follow it.
  */
-function writeIncomingItem(
+function takeIncomingItem(
   currentItems: readonly KeyedItem[],
-  incomingItem: KeyedItem,
-  { request, dottedPath, incomingItems }: ListMerge,
+  itemKey: string,
+  { allValues, dottedPath, incomingItems }: ListMerge,
 ): readonly KeyedItem[] {
+  // A repeated flag has several items with the same key, which are written together.
+  const newItems = incomingItems.filter(({ key }) => key === itemKey)
+  const [newItem] = newItems
+  if (!newItem) return currentItems.filter(({ key }) => key !== itemKey)
+
   // An item must follow the new one if it does so in the incoming list.
-  const keysFromItemOnwards = incomingItems.slice(incomingItems.indexOf(incomingItem)).map(({ key }) => key)
+  const keysFromItemOnwards = incomingItems.slice(incomingItems.indexOf(newItem)).map(({ key }) => key)
   // Set-ups have a fixed order, so an item must also follow if it belongs to a later set-up. The rank of an
   // item is its place in that order.
   const belongsToLaterSetUp = (item: KeyedItem): boolean =>
-    getListItemRank(dottedPath, item, request.current) >
-    getListItemRank(dottedPath, incomingItem, request.incoming)
+    getListItemRank(dottedPath, item, allValues.current) >
+    getListItemRank(dottedPath, newItem, allValues.incoming)
   const mustFollowNewItem = (item: KeyedItem): boolean =>
     keysFromItemOnwards.includes(item.key) || belongsToLaterSetUp(item)
-  // A repeated flag has several items with the same key, which are written together.
-  const newItems = incomingItems.filter(({ key }) => key === incomingItem.key)
-  return replaceItems(currentItems, incomingItem.key, newItems, mustFollowNewItem)
+  return replaceItems(currentItems, itemKey, newItems, mustFollowNewItem)
 }
 
 /**
  * Returns the incoming manifest with the user's edits applied to it. The user's edits are the differences
- * between `base` and `current`. Returns undefined if the item is no edited manifest, or if the two changes
- * cannot be combined.
+ * between `base` and `current`. Returns undefined if the item is no manifest, or if the changes cannot be
+ * combined.
  */
 function combineManifestChanges(
-  { mergeManifestChange }: SetUp,
+  itemKey: string,
   { current, base, incoming }: Versions<Json | undefined>,
-  { incomingWinsConflict }: { readonly incomingWinsConflict: boolean },
+  { allValues, dottedPath, incomingItems }: ListMerge,
+  { incomingWins }: { readonly incomingWins: boolean },
 ): string | undefined {
   const areManifests = typeof current === 'string' && typeof base === 'string' && typeof incoming === 'string'
-  if (!mergeManifestChange || !areManifests || current === base) return undefined
-  // A set-up copies only the edits that it understands, such as a new backup schedule.
+  const incomingItem = incomingItems.find(({ key }) => key === itemKey)
+  if (!areManifests || !incomingItem) return undefined
+  // Only the set-up that owns a manifest can copy edits. It copies only those that it understands, such as a
+  // new backup schedule.
+  const mergeManifestChange = findOwningSetUp(
+    dottedPath,
+    incomingItem,
+    allValues.incoming,
+  )?.mergeManifestChange
+  if (!mergeManifestChange) return undefined
   const copyUserEdits = (manifest: string): string =>
     mergeManifestChange(manifest, /* beforeChange */ base, /* afterChange */ current)
 
-  // The user would otherwise lose all edits, so keeping some of them is better.
-  if (incomingWinsConflict) return copyUserEdits(incoming)
-  // Here no edit may get lost. As a test, copying the edits to the base must give the user's manifest.
+  // If the incoming manifest wins the conflict, the user is about to lose all edits. Every copied edit is a
+  // gain.
+  if (incomingWins) return copyUserEdits(incoming)
+  // If the user's manifest wins, no edit may get lost. As a test, copying the edits to the base must give the
+  // user's manifest.
   const areAllEditsCopied = copyUserEdits(base) === current
   return areAllEditsCopied ? copyUserEdits(incoming) : undefined
 }

@@ -9,7 +9,6 @@ import {
 import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/change-answer.ts'
 import { getReplicasPath } from '../../form/pod-components.ts'
-import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import { nodeFailuresQuestion } from '../high-availability/node-failures-question.ts'
 import { backingStoreQuestion } from './choice.ts'
 
@@ -67,6 +66,8 @@ export function answerQuestionsImpliedByFix(
       remainingPatch: patch,
     }
   }
+  // All other fixes end here. Most of them keep the store, so the question has its answer already, and the
+  // config stays as it is.
   return answerStoreQuestion(config, patch, newTopology, environment)
 }
 
@@ -91,12 +92,14 @@ function scalesUpControlPlaneAndEtcd(oldTopology: Topology, newTopology: Topolog
 function replaceSqlite(config: Config, newStore: Store, environment: ActionEnvironment): Config {
   // SQLite with several replicas matches no answer about node failures. So the replicas are first reset to
   // the default of 1.
-  const unsetReplicas = buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined)
+  const unsetReplicas = { op: 'unset', path: getReplicasPath('controlPlane').split('.') } as const
   let newConfig = applyEditsToConfig(buildFormState(config, environment), [unsetReplicas])
-  // The answer "One node may fail" already replaces SQLite with deployed etcd. "Backing store" is then left
-  // unanswered, so that the user gets SQLite back by undoing only the answer about node failures.
-  if (newStore !== 'deployed-etcd')
+  // "One node may fail" replaces SQLite with deployed etcd by itself, so only another store needs an answer
+  // of its own. We avoid a needless answer, because the wizard remembers which answer made a change. If the
+  // user later chooses that no node may fail, SQLite comes back only if "One node may fail" had replaced it.
+  if (newStore !== 'deployed-etcd') {
     newConfig = changeAnswer(newConfig, backingStoreQuestion, newStore, environment)
+  }
   return changeAnswer(newConfig, nodeFailuresQuestion, oneFailureAnswer, environment)
 }
 

@@ -52,12 +52,17 @@ const certificateVolumeNames: Readonly<Partial<Record<Store, string>>> = {
 
 /** What setting up the new store needs to know about the state before the change. */
 interface StoreChange {
-  /** The values as they were before the change, with all settings of the old store. */
-  readonly valuesBeforeChange: JsonObject
   /** The path of the old store's data claim. Undefined if the old store was external. */
   readonly oldClaimPath: string | undefined
   /** The remembered data claim. If the old store was external, this is the claim that a preset would have. */
   readonly claimToCopy: Json | undefined
+  /** Whether the control plane had several replicas. */
+  readonly hadSeveralReplicas: boolean
+  /**
+   * Whether the values had settings for a deployed etcd, although another store was in use. That is the case
+   * during a migration from deployed to embedded etcd.
+   */
+  readonly hadEtcdSettings: boolean
   readonly presetInput: PresetInput
 }
 
@@ -66,27 +71,18 @@ interface StoreChange {
  * its new volume. If the control plane has several replicas, a deployed etcd gets three members, and SQLite
  * reduces the replicas to one.
  */
-export function withBackingStore(
-  valuesBeforeChange: JsonObject,
-  store: Store,
-  presetInput: PresetInput,
-): JsonObject {
-  const oldStore = readStoreId(valuesBeforeChange)
-  if (oldStore === store) return valuesBeforeChange
+export function withBackingStore(values: JsonObject, store: Store, presetInput: PresetInput): JsonObject {
+  const oldStore = readStoreId(values)
+  if (oldStore === store) return values
   const oldClaimPath = dataClaimPaths[oldStore]
-  const claimToCopy = oldClaimPath
-    ? getDottedValue(valuesBeforeChange, oldClaimPath)
-    : buildPresetClaim(valuesBeforeChange, presetInput)
-  const change = { valuesBeforeChange, oldClaimPath, claimToCopy, presetInput }
-  const values = withoutOtherStores(valuesBeforeChange, oldStore, store)
-  // SQLite is the default, so it need not be turned on.
-  if (store === 'sqlite') return setUpSqlite(values, change)
-
-  const valuesWithStore = withStoreEnabled(values, store)
-  if (store === 'embedded-etcd') return storeDataInControlPlaneClaim(valuesWithStore, claimToCopy)
-  if (store === 'deployed-etcd') return setUpDeployedEtcd(valuesWithStore, change)
-  if (store === 'external-etcd') return setUpExternalEtcd(valuesWithStore, presetInput)
-  return valuesWithStore
+  const change: StoreChange = {
+    oldClaimPath,
+    claimToCopy: oldClaimPath ? getDottedValue(values, oldClaimPath) : buildPresetClaim(values, presetInput),
+    hadSeveralReplicas: hasSeveralReplicas(values),
+    hadEtcdSettings: isObject(getDottedValue(values, etcdStatefulSetPath)),
+    presetInput,
+  }
+  return setUpStore(withoutOtherStores(values, oldStore, store), store, change)
 }
 
 /** Checks whether a setting moves with the data to the volume of another store. */
@@ -119,48 +115,61 @@ function buildPresetClaim(values: JsonObject, presetInput: PresetInput): Json | 
 }
 
 /** Removes the settings of every store but the new one, and what was added elsewhere for the old store. */
-function withoutOtherStores(inputValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
-  let values = clearOldStoreClaim(inputValues, oldStore, newStore)
+function withoutOtherStores(values: JsonObject, oldStore: Store, newStore: Store): JsonObject {
+  let result = values
+  const oldClaimPath = dataClaimPaths[oldStore]
+  if (oldClaimPath) {
+    // SQLite and embedded etcd use the same claim, so a switch between these two keeps the claim switched on.
+    const isOldClaimStillUsed = oldClaimPath === dataClaimPaths[newStore]
+    if (!isOldClaimStillUsed) result = stopForcingClaim(result, oldClaimPath)
+    for (const key of claimSettingKeys) result = withDottedValue(result, `${oldClaimPath}.${key}`, undefined)
+  }
   // Turn off a migration from deployed to embedded etcd. Otherwise, embedded etcd would copy from an empty
   // etcd.
-  values = withDottedValue(values, migrationPath, undefined)
+  result = withDottedValue(result, migrationPath, undefined)
   for (const store of backingStores) {
-    if (store.id !== newStore) values = withDottedValue(values, store.settingsPath, undefined)
+    if (store.id !== newStore) result = withDottedValue(result, store.settingsPath, undefined)
   }
-  if (oldStore === 'deployed-etcd') values = withoutBudgetManifest(values, 'vcluster-etcd')
-  return withoutCertificates(values, oldStore)
+  if (oldStore === 'deployed-etcd') result = withoutBudgetManifest(result, 'vcluster-etcd')
+  return withoutCertificates(result, oldStore)
 }
 
-/**
- * Removes the claim settings from the old store's data claim, and `enabled: true` if the claim is no longer
- * needed.
- */
-function clearOldStoreClaim(inputValues: JsonObject, oldStore: Store, newStore: Store): JsonObject {
-  const claimPath = dataClaimPaths[oldStore]
-  if (claimPath === undefined) return inputValues
-  // SQLite and embedded etcd use the same claim. Between these two, step 3 writes the claim settings back.
-  const isClaimStillNeeded = claimPath === dataClaimPaths[newStore]
-  const isClaimEnabled = getDottedValue(inputValues, `${claimPath}.enabled`) === true
-  let values = inputValues
-  if (isClaimEnabled && !isClaimStillNeeded)
-    values = withDottedValue(values, `${claimPath}.enabled`, undefined)
-  for (const key of claimSettingKeys) values = withDottedValue(values, `${claimPath}.${key}`, undefined)
-  return values
+/** Removes `enabled: true` from a claim, so that the chart default applies again. */
+function stopForcingClaim(values: JsonObject, claimPath: string): JsonObject {
+  const enabledPath = `${claimPath}.enabled`
+  return getDottedValue(values, enabledPath) === true
+    ? withDottedValue(values, enabledPath, undefined)
+    : values
 }
 
 /** Removes the volume and the mount for the certificates of an external store. */
-function withoutCertificates(inputValues: JsonObject, store: Store): JsonObject {
+function withoutCertificates(values: JsonObject, store: Store): JsonObject {
   const volumeName = certificateVolumeNames[store]
-  if (!volumeName) return inputValues
-  let values = inputValues
+  if (!volumeName) return values
+  let result = values
   for (const key of ['addVolumes', 'addVolumeMounts']) {
     const path = `${statefulSetPath}.persistence.${key}`
-    const items = getDottedValue(values, path)
+    const items = getDottedValue(result, path)
     if (!Array.isArray(items)) continue
     const otherItems = items.filter((item: Json) => getAtPath(item, ['name']) !== volumeName)
-    values = withDottedValue(values, path, otherItems.length > 0 ? otherItems : undefined)
+    result = withDottedValue(result, path, otherItems.length > 0 ? otherItems : undefined)
   }
-  return values
+  return result
+}
+
+function setUpStore(values: JsonObject, store: Store, change: StoreChange): JsonObject {
+  // SQLite is the default, so it need not be turned on.
+  if (store === 'sqlite') return setUpSqlite(values, change)
+
+  const valuesWithStore = withStoreEnabled(values, store)
+  if (store === 'embedded-etcd') return storeDataInControlPlaneClaim(valuesWithStore, change.claimToCopy)
+  if (store === 'deployed-etcd') {
+    return change.hadEtcdSettings
+      ? returnToExistingEtcd(valuesWithStore, change)
+      : setUpNewEtcd(valuesWithStore, change)
+  }
+  if (store === 'external-etcd') return setUpExternalEtcd(valuesWithStore, change.presetInput)
+  return valuesWithStore
 }
 
 function withStoreEnabled(values: JsonObject, storeId: Store): JsonObject {
@@ -169,43 +178,44 @@ function withStoreEnabled(values: JsonObject, storeId: Store): JsonObject {
 }
 
 /** SQLite allows only one control-plane pod, which has no use for a disruption budget. */
-function setUpSqlite(values: JsonObject, { valuesBeforeChange, claimToCopy }: StoreChange): JsonObject {
-  if (!hasSeveralReplicas(valuesBeforeChange)) return storeDataInControlPlaneClaim(values, claimToCopy)
+function setUpSqlite(values: JsonObject, { hadSeveralReplicas, claimToCopy }: StoreChange): JsonObject {
+  if (!hadSeveralReplicas) return storeDataInControlPlaneClaim(values, claimToCopy)
   const valuesWithOneReplica = withDottedValue(withoutDisruptionBudgets(values), replicasPath, undefined)
   return storeDataInControlPlaneClaim(valuesWithOneReplica, claimToCopy)
 }
 
-function setUpDeployedEtcd(values: JsonObject, change: StoreChange): JsonObject {
-  const { valuesBeforeChange, oldClaimPath, claimToCopy, presetInput } = change
-  // The values can already have settings for a deployed etcd, for example if the user cancels a migration
-  // from deployed to embedded etcd. We must not overwrite those settings.
-  const isEtcdAlreadyConfigured = isObject(getDottedValue(valuesBeforeChange, etcdStatefulSetPath))
-  if (isEtcdAlreadyConfigured) {
-    // etcd keeps its own claim settings. So that the remembered ones are not lost, we put them back where
-    // they came from.
-    return oldClaimPath ? copyClaimSettings(values, oldClaimPath, claimToCopy) : values
-  }
+/**
+ * Returns to a deployed etcd whose settings are still there, as when the user cancels a migration to embedded
+ * etcd. That etcd keeps its own claim settings, so no claim settings move. But every switch of the store
+ * first empties the old store's claim. This function fills that claim again.
+ */
+function returnToExistingEtcd(values: JsonObject, { oldClaimPath, claimToCopy }: StoreChange): JsonObject {
+  return oldClaimPath ? copyClaimSettings(values, oldClaimPath, claimToCopy) : values
+}
 
-  const needsSeveralMembers = hasSeveralReplicas(valuesBeforeChange)
-  const valuesWithMembers = needsSeveralMembers ? withEtcdMembers(values, presetInput) : values
+function setUpNewEtcd(
+  values: JsonObject,
+  { hadSeveralReplicas, claimToCopy, presetInput }: StoreChange,
+): JsonObject {
+  const valuesWithMembers = hadSeveralReplicas ? withEtcdMembers(values, presetInput) : values
   const valuesWithClaim = copyClaimSettings(valuesWithMembers, etcdClaimPath, claimToCopy)
   return copySchedulingToEtcd(valuesWithClaim)
 }
 
 /** Adds the preset's settings for an external etcd, and mounts the client certificate that it requires. */
-function setUpExternalEtcd(inputValues: JsonObject, presetInput: PresetInput): JsonObject {
+function setUpExternalEtcd(values: JsonObject, presetInput: PresetInput): JsonObject {
   const { persistence, backingStore } = buildExternalEtcdParts(presetInput)
   // A certificate volume that is left from an earlier use of an external etcd must not appear twice.
-  let values = withoutCertificates(inputValues, 'external-etcd')
-  values = mergeValuesInOrder([values, { controlPlane: { backingStore } }])
+  let result = withoutCertificates(values, 'external-etcd')
+  result = mergeValuesInOrder([result, { controlPlane: { backingStore } }])
   for (const [key, certificateItems] of Object.entries(persistence)) {
     const path = `${statefulSetPath}.persistence.${key}`
-    const otherItems = asList(getDottedValue(values, path))
+    const otherItems = asList(getDottedValue(result, path))
     // Other features append their volumes. With the certificate in front, the list is the same whether the
     // user chose the store or such a feature first.
-    values = withDottedValue(values, path, [...certificateItems, ...otherItems])
+    result = withDottedValue(result, path, [...certificateItems, ...otherItems])
   }
-  return values
+  return result
 }
 
 /** Allows the control plane's volume claim, and copies the settings of `sourceClaim` to it. */
@@ -214,16 +224,12 @@ function storeDataInControlPlaneClaim(values: JsonObject, sourceClaim: Json | un
 }
 
 /** Copies size, storage class and retention policy from `sourceClaim` to the claim at `claimPath`. */
-function copyClaimSettings(
-  inputValues: JsonObject,
-  claimPath: string,
-  sourceClaim: Json | undefined,
-): JsonObject {
-  let values = inputValues
+function copyClaimSettings(values: JsonObject, claimPath: string, sourceClaim: Json | undefined): JsonObject {
+  let result = values
   for (const key of claimSettingKeys) {
-    values = withDottedValue(values, `${claimPath}.${key}`, getAtPath(sourceClaim ?? null, [key]))
+    result = withDottedValue(result, `${claimPath}.${key}`, getAtPath(sourceClaim ?? null, [key]))
   }
-  return values
+  return result
 }
 
 /** Adds three etcd members as in the preset, with a disruption budget if the values have budgets. */
@@ -236,11 +242,11 @@ function withEtcdMembers(values: JsonObject, presetInput: PresetInput): JsonObje
 }
 
 /** Lets the etcd members run on the nodes that were chosen for the control plane. */
-function copySchedulingToEtcd(inputValues: JsonObject): JsonObject {
-  let values = inputValues
+function copySchedulingToEtcd(values: JsonObject): JsonObject {
+  let result = values
   for (const key of ['nodeSelector', 'tolerations', 'priorityClassName']) {
-    const controlPlaneValue = getDottedValue(values, `${statefulSetPath}.scheduling.${key}`)
-    values = withDottedValue(values, `${etcdStatefulSetPath}.scheduling.${key}`, controlPlaneValue)
+    const controlPlaneValue = getDottedValue(result, `${statefulSetPath}.scheduling.${key}`)
+    result = withDottedValue(result, `${etcdStatefulSetPath}.scheduling.${key}`, controlPlaneValue)
   }
-  return values
+  return result
 }

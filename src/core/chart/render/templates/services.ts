@@ -12,6 +12,10 @@ import { buildMonitorLabel } from './monitoring.ts'
 // `Template` returns the objects that Helm would render from the file that its comment names. The `emulate…`
 // helpers return what YAML reads from the text that the original template prints. `context.versionSpecific`
 // has the functions that differ between chart versions.
+//
+// Each Service has the release name in its selector, but each original template prints that name in its own
+// way. We must do the same, because the results differ for unusual names. For example, the name `123` without
+// quotes becomes a number.
 
 const serviceSection = 'controlPlane.service'
 const specSection = `${serviceSection}.spec`
@@ -51,6 +55,7 @@ function buildServiceSpec(context: TemplateContext): ServiceSpec {
   if (!hasUserSelector && context.versionSpecific.deploysControlPlanePods(context)) {
     chartFields.selector = {
       app: 'vcluster',
+      // Older charts print the name without quotes.
       release: context.versionSpecific.getSelectorReleaseName(context),
     }
   }
@@ -71,6 +76,7 @@ function buildServicePorts(context: TemplateContext): ServicePort[] {
     nodePort: readNodePort('httpsNodePort'),
     protocol: 'TCP',
   }
+  // The extra ports depend on the chart version. The newest chart has those of `buildSleepModeWakePorts`.
   const ports = [httpsPort, ...versionSpecific.buildExtraServicePorts(context)]
   const proxiesKubelets = isTruthyInGo(context.getValue('networking.advanced.proxyKubelets.byHostname'))
   if (!proxiesKubelets || isLoadBalancer(context)) return ports
@@ -97,7 +103,7 @@ function isLoadBalancer(context: TemplateContext): boolean {
 
 /**
  * With Istio, builds the port for requests that wake a sleeping virtual cluster. As in the chart, it has the
- * node port of `https`. The newest chart version uses this function as its `buildExtraServicePorts`.
+ * node port of `https`.
  */
 export function buildSleepModeWakePorts(context: TemplateContext): readonly ServicePort[] {
   if (!isTruthyInGo(context.getValue('integrations.istio.enabled'))) return []
@@ -125,6 +131,7 @@ export const headlessServiceTemplate: Template = (context) => {
       publishNotReadyAddresses: true,
       ports: [{ name: 'https', port: 443, targetPort: 8443, protocol: 'TCP' }, ...embeddedEtcdPorts],
       clusterIP: 'None',
+      // The template prints `"{{ .Release.Name }}"`, so YAML resolves any escapes in the name.
       selector: { app: 'vcluster', release: printAndParseInQuotes(release.name) },
     },
   } satisfies Service
@@ -144,7 +151,7 @@ export const etcdServiceTemplate: Template = (context) => {
     spec: {
       type: 'ClusterIP',
       ports: buildEtcdPorts(),
-      // Older charts print the release name without quotes in some places, so `123` becomes a number.
+      // Some older charts print the name without quotes in the objects of etcd.
       selector: { app: 'vcluster-etcd', release: getReleaseLabelForPlace(context, 'etcd') },
     },
   } satisfies Service
@@ -166,6 +173,7 @@ export const etcdHeadlessServiceTemplate: Template = (context) => {
       publishNotReadyAddresses: true,
       ports: buildEtcdPorts(),
       clusterIP: 'None',
+      // Here every chart version keeps the name exactly as it is.
       selector: { app: 'vcluster-etcd', release: context.release.name },
     },
   } satisfies Service
