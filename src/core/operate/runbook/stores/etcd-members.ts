@@ -70,7 +70,7 @@ export function buildReplaceMemberBlocks(
   // plane.
   const { deployedContainer } = access
   const isEmbeddedEtcd = deployedContainer === undefined
-  // vCluster first tries to repair an embedded member by itself.
+  // vCluster's documentation demands this wait before the data of an embedded member is deleted.
   if (isEmbeddedEtcd)
     blocks.push(runbookBlock.text(t`Wait until the member has been failing for 10 minutes.`))
 
