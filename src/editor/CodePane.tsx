@@ -1,11 +1,5 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
-import {
-  type FoldRange,
-  carryOverFolds,
-  findAutoFoldRanges,
-  findVisibleLine,
-  isFoldHidingLine,
-} from './fold-ranges.ts'
+import { type FoldRange, carryOverFolds, findVisibleLine } from './fold-ranges.ts'
 import {
   createEditor,
   type Editor,
@@ -17,11 +11,14 @@ import './editor.css'
 import { readFolds, setFolds } from './folding.ts'
 import { type LanguageService, registerLanguage } from './language-service.ts'
 import { monaco } from './monaco.ts'
+import { type LineRequest, showLine } from './show-line.ts'
 import { restoreFileFormat, stripBomAndCrlf } from './text.ts'
+
+export type { LineRequest } from './show-line.ts'
 
 // The React component that shows a text in the Monaco editor, with markers, highlighted lines and folds.
 
-/** Position of a finding in the text. Lines and columns start at 1. */
+/** An underline in the text, with its message. Lines and columns start at 1. */
 export interface EditorMarker {
   readonly severity: 'error' | 'warning' | 'info'
   readonly message: string
@@ -31,31 +28,15 @@ export interface EditorMarker {
   readonly endColumn: number
 }
 
-/** A line to go to, starting at 1. Pass a new object to repeat the request. */
-export interface LineRequest {
-  readonly line: number
-  /** The lines up to this one are scrolled into view too, as far as they fit. */
-  readonly lastLine?: number
-  /**
-   * If this is set, the editor only scrolls: `top` puts the line at the top, and `middle` centres it if it is
-   * out of view. If it is unset, the editor also selects the line and takes the focus.
-   */
-  readonly scrollOnlyAlignment?: 'top' | 'middle'
-}
-
 export interface CodePaneProps {
   /** Accessible name: `values.yaml`. */
   readonly label: string
   readonly text: string
   /** YAML by default. */
   readonly syntax?: 'yaml' | 'plaintext'
-  /** Underlines for findings. */
+  /** Underlines for the findings of the rules. */
   readonly markers?: readonly EditorMarker[]
-  /**
-   * Underlines from the last check of the text, which the user may have edited after that check. Monaco moves
-   * them along with the edits. They are kept apart from `markers`, so that new findings do not move them
-   * back.
-   */
+  /** Underlines for problems in the text that the user is typing, such as syntax errors. */
   readonly draftMarkers?: readonly EditorMarker[]
   /** Highlighted lines, starting at 1. */
   readonly highlightedLines?: readonly number[]
@@ -70,8 +51,9 @@ export interface CodePaneProps {
   /** Called when the user moves the cursor to a line. */
   readonly onCursorMove?: (line: number, isClick: boolean) => void
   /**
-   * Matches the start of blocks that stay folded until the user opens them. The fold begins on the last line
-   * of a match, and group 1 identifies the block.
+   * Matches the first lines of each block that stays folded until the user opens it. For example, it may
+   * match a manifest from `kind: CronJob` to `spec:`. The lines below `spec:` are then folded. The pattern's
+   * first group must give each block a name, by which it is recognised after an edit.
    */
   readonly autoFoldPattern?: RegExp
   readonly theme: 'light' | 'dark'
@@ -80,23 +62,6 @@ export interface CodePaneProps {
   readonly editCallbacks?: EditorCallbacks | undefined
   /** Provides completion and hover help. */
   readonly languageService?: LanguageService
-}
-
-const noMarkers: readonly EditorMarker[] = []
-
-// Monaco keeps a separate set of markers for each "owner", which is just a name.
-const ownerOfMarkers = 'findings'
-const ownerOfDraftMarkers = 'problems'
-
-function toMarkerData(marker: EditorMarker): monaco.editor.IMarkerData {
-  return {
-    severity: marker.severity === 'error' ? monaco.MarkerSeverity.Error : monaco.MarkerSeverity.Warning,
-    message: marker.message,
-    startLineNumber: marker.startLine,
-    startColumn: marker.startColumn,
-    endLineNumber: marker.endLine,
-    endColumn: marker.endColumn,
-  }
 }
 
 /**
@@ -175,12 +140,20 @@ const omittedLinesStyle = {
   marginClassName: 'wizard-gap-line',
 }
 
+const noMarkers: readonly EditorMarker[] = []
+
+// Monaco keeps a separate set of underlines for each "owner", which is just a name. While the user types,
+// Monaco moves the underlines along with the text. Setting a set again resets its positions. So findings and
+// problems have their own sets, and an update of one set leaves the other in place.
+const findingsOwner = 'findings'
+const problemsOwner = 'problems'
+
 /** Keeps the editor's syntax, underlines, position, line marks and theme in step with the props. */
 function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
-  const { languageService, markers = noMarkers, draftMarkers = noMarkers } = props
+  const { languageService, markers: findings = noMarkers, draftMarkers: problems = noMarkers } = props
   useEffect(() => showSyntax(editor, props.syntax ?? 'yaml'), [editor, props.syntax])
-  useEffect(() => showMarkers(editor, ownerOfMarkers, markers), [editor, markers])
-  useEffect(() => showMarkers(editor, ownerOfDraftMarkers, draftMarkers), [editor, draftMarkers])
+  useEffect(() => showMarkers(editor, findingsOwner, findings), [editor, findings])
+  useEffect(() => showMarkers(editor, problemsOwner, problems), [editor, problems])
   useEffect(
     () => (editor && languageService ? registerLanguage(editor, languageService) : undefined),
     [editor, languageService],
@@ -217,80 +190,22 @@ function showSyntax(editor: Editor | null, syntax: string): void {
   if (model) monaco.editor.setModelLanguage(model, syntax)
 }
 
-/** Opens the folds that hide a line. If `autoFoldPattern` is given, the folds that match it stay closed. */
-function unfoldLine(editor: Editor, line: number, autoFoldPattern?: RegExp): void {
-  const folds = readFolds(editor)
-  if (!folds.some((fold) => isFoldHidingLine(fold, line))) return
-  const autoFoldFirstLines = new Set(
-    findAutoFoldRanges(editor.getValue(), autoFoldPattern).map((block) => block.firstLine),
-  )
-  const remainingFolds = folds.filter(
-    (fold) => !isFoldHidingLine(fold, line) || autoFoldFirstLines.has(fold.firstLine),
-  )
-  if (remainingFolds.length < folds.length) setFolds(editor, remainingFolds)
-}
-
-/** Scrolls only if the lines are not in view. They are centred, or start near the top if they do not fit. */
-function scrollToLines(editor: Editor, line: number, lastLine: number): void {
-  const { Immediate } = monaco.editor.ScrollType
-  const lineHeightPx = editor.getOption(monaco.editor.EditorOption.lineHeight)
-  const folds = readFolds(editor)
-  const findTopPx = (lineNumber: number): number =>
-    editor.getTopForLineNumber(findVisibleLine(folds, lineNumber))
-  const marginPx = 2 * lineHeightPx
-  const top = findTopPx(line) - marginPx
-  const bottom = findTopPx(lastLine) + marginPx
-  const viewTop = editor.getScrollTop()
-  const viewHeight = editor.getLayoutInfo().height
-  const isOutOfView = top < viewTop || bottom > viewTop + viewHeight
-  if (isOutOfView) {
-    const centredViewTop = (top + bottom - viewHeight) / 2
-    // If the lines do not fit, centring would hide the first of them, so the view never starts below `top`.
-    editor.setScrollTop(Math.min(top, centredViewTop), Immediate)
-  }
-  editor.setScrollLeft(0, Immediate)
-}
-
-/** Selects the requested line, or only scrolls to it. */
-function showLine(editor: Editor, request: LineRequest, autoFoldPattern: RegExp | undefined): void {
-  const { line, lastLine = line, scrollOnlyAlignment: alignment } = request
-  const model = editor.getModel()
-  if (!model || line > model.getLineCount()) return
-  if (alignment === undefined) {
-    // A selected line must be visible, so even the automatic folds are opened.
-    unfoldLine(editor, line)
-    scrollToLines(editor, line, lastLine)
-    editor.setSelection(new monaco.Range(line, 1, line, model.getLineMaxColumn(line)))
-    editor.focus()
-    return
-  }
-
-  // A request that only scrolls must not move the text away from a user who is reading it.
-  const isReadOnly = editor.getOption(monaco.editor.EditorOption.readOnly)
-  const isUserReading = isReadOnly && editor.hasTextFocus()
-  if (isUserReading) return
-  if (alignment === 'top') {
-    scrollLineToTop(editor, line)
-  } else {
-    unfoldLine(editor, line, autoFoldPattern)
-    scrollToLines(editor, line, lastLine)
-  }
-  // The cursor follows only in a read-only text. In an editable one, it stays where the user types.
-  if (isReadOnly) editor.setPosition({ lineNumber: line, column: 1 })
-}
-
-function scrollLineToTop(editor: Editor, line: number): void {
-  const visibleLinesAbove = 2
-  const firstVisibleLine = line - visibleLinesAbove
-  const top = firstVisibleLine > 1 ? editor.getTopForLineNumber(firstVisibleLine) : 0
-  editor.setScrollTop(top, monaco.editor.ScrollType.Immediate)
-}
-
 /** Underlines errors and warnings. Monaco replaces only the earlier markers that have the same `owner`. */
 function showMarkers(editor: Editor | null, owner: string, markers: readonly EditorMarker[]): void {
   const model = editor?.getModel()
   const visibleMarkers = markers.filter(({ severity }) => severity !== 'info')
   if (model) monaco.editor.setModelMarkers(model, owner, visibleMarkers.map(toMarkerData))
+}
+
+function toMarkerData(marker: EditorMarker): monaco.editor.IMarkerData {
+  return {
+    severity: marker.severity === 'error' ? monaco.MarkerSeverity.Error : monaco.MarkerSeverity.Warning,
+    message: marker.message,
+    startLineNumber: marker.startLine,
+    startColumn: marker.startColumn,
+    endLineNumber: marker.endLine,
+    endColumn: marker.endColumn,
+  }
 }
 
 /**

@@ -6,7 +6,12 @@ import type { LogSource, Symptom } from './symptom.ts'
 // causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster,
 // `$POD` by the affected pod, and `$HOST` by the hostname in the message.
 //
-// If a log shows several symptoms, `rankedAs` decides which of them is taken as the cause of the others.
+// If a log shows several symptoms, the one with the highest rank is taken as the cause of the others.
+// `rankedAs` gives a symptom the rank of a typical fault, and does not describe the symptom itself. This file
+// uses these ranks, the highest first: `container-cannot-start`, `store-or-dependency-failure`,
+// `feature-failure`, `client-request-failure`, `effect-of-another-fault`, `works-as-configured`.
+//
+// A symptom with `alsoOccursWithoutVcluster` can come from any Kubernetes cluster.
 
 /** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
 const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']
@@ -85,6 +90,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, docker air-gapped.
   {
     id: 'context-unreachable',
+    // Nothing works without a connection, so this ranks as high as a container that cannot start.
     rankedAs: 'container-cannot-start',
     onlyFromSources: ['cli'],
     patterns: [cliRequestFailedPattern],
@@ -195,6 +201,7 @@ export const connectionSymptoms: readonly Symptom[] = [
       },
       {
         title: '$HOST is the name of a Service, which exists only inside its cluster',
+        // This cause applies if the name was looked up outside a cluster, such as on the user's computer.
         dnsLookupOrigin: 'outside',
         lintRuleId: 'export-server-missing',
         checkCommand: 'kubectl config view --minify',
@@ -211,6 +218,7 @@ export const connectionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The cluster that asks has no Service $HOST',
+        // This cause applies if a program in a cluster has looked up the name.
         dnsLookupOrigin: 'inside',
         checkCommand: 'kubectl get service --all-namespaces',
         outputIfConfirmed: 'The list of the cluster in which this program runs lacks the Service.',
@@ -304,6 +312,7 @@ export const connectionSymptoms: readonly Symptom[] = [
     rankedAs: 'client-request-failure',
     onlyFromSources: clientPrograms,
     alsoOccursWithoutVcluster: true,
+    // Many faults give these messages, so no cause is named until other output points to one.
     needsEvidenceToPickCause: true,
     patterns: [
       /default backend - 404/,
@@ -422,6 +431,7 @@ export const connectionSymptoms: readonly Symptom[] = [
     rankedAs: 'effect-of-another-fault',
     onlyFromSources: clientPrograms,
     alsoOccursWithoutVcluster: true,
+    // Both the host cluster and the virtual cluster can send this message. The diagnosis adds a note on that.
     mayComeFromEitherApiServer: true,
     patterns: apiServerUnavailablePatterns,
     meaning: 'The API server answers, but is not ready. Its log shows why.',
@@ -434,6 +444,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   },
   {
     id: 'port-forward-ended',
+    // A port forward is temporary by design, so its end is no fault of the cluster.
     rankedAs: 'works-as-configured',
     alsoOccursWithoutVcluster: true,
     patterns: forwardEndedPatterns,

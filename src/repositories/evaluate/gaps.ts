@@ -1,46 +1,29 @@
-import { textDefinesVcluster, hasVclusterInName, stripYamlComments } from './about-vcluster.ts'
-import {
-  findReachablePaths,
-  hasFluxOrArgoApiGroup,
-  isFolderPath,
-  isKustomizationFile,
-  listReferencedPaths,
-} from './referenced-paths.ts'
+import { hasVclusterInName, stripYamlComments } from './about-vcluster.ts'
+import { assessGap, hasVclusterInSourceField } from './assess-gap.ts'
+import { findReachablePaths } from './referenced-paths.ts'
 import {
   indexRepositoryReferences,
   readTextUnlessMarkdown,
-  repoUrlFieldPattern,
   type RepositoryReferenceIndex,
 } from './reference-index.ts'
 import { isTemplateFile, type Repository } from './repository.ts'
 import type { RepositoryGap } from './traced-cluster.ts'
 
 // A gap is a part of the repository that we could not evaluate, such as a broken file or a remote chart. Most
-// gaps have nothing to do with vCluster. This module picks those that can hide or change a virtual cluster,
-// by following the references between files.
-//
-// A path "leads to" a virtual cluster if it refers to a file of that cluster, directly or through other
-// files.
+// gaps have nothing to do with vCluster. This module picks those that can hide or change a virtual cluster.
 //
 // The code that reports a gap can set two marks on it:
 // - `isAboutVcluster`: the part seems to install vCluster.
 // - `isOurLimitation`: nothing is known to be broken. The part only needs something that we do not have or do
 //   not run.
 
-interface GapAssessment {
-  /** Whether the gap can hide or change a virtual cluster. */
-  readonly isRelevant: boolean
-  /**
-   * The files and folders that the gap affects directly. The files that they refer to belong to the gap as
-   * well.
-   */
-  readonly affectedPaths: readonly string[]
-}
-
 /**
- * Lists the gaps that can hide or change a virtual cluster, each with the files that belong to it. A gap is
- * kept if the references between files link it to a virtual cluster, or if it is known to concern vCluster
- * anyway.
+ * Lists the gaps that can hide or change a virtual cluster, each with the files that belong to it. Each gap
+ * goes through three steps:
+ * 1. It is dropped if it has the mark `isAboutVcluster`, but the files that it uses disprove that mark.
+ * 2. It is kept if it has that mark, if it uses a file of vCluster, or if references link it to a virtual
+ *    cluster.
+ * 3. A gap that is kept gets the complete list of its files.
  * @param filesOfEvaluatedClusters the files from which the successfully evaluated virtual clusters take their
  *   name, version or values
  */
@@ -53,186 +36,47 @@ export function findRelevantGaps(
   const index = indexRepositoryReferences(repository, filesOfEvaluatedClusters)
   const relevantGaps: RepositoryGap[] = []
   for (const gap of gaps) {
-    if (isWronglyMarkedAsAboutVcluster(gap, index)) continue
-    const { isRelevant, affectedPaths } = assessGap(gap, index)
-    if (isRelevant || isKnownToConcernVcluster(gap, index))
-      relevantGaps.push(completeGap(gap, affectedPaths, index))
+    if (isMarkDisproved(gap, index)) continue
+    const { isRelevant: isLinkedToCluster, affectedPaths } = assessGap(gap, index)
+    const shouldKeep = isLinkedToCluster || gap.isAboutVcluster || usesVclusterFile(gap, index)
+    if (shouldKeep) relevantGaps.push(completeGap(gap, affectedPaths, index))
   }
   return relevantGaps
 }
 
 /**
- * Checks whether a gap has the mark `isAboutVcluster`, although none of the files that it uses could install
+ * Checks whether a gap has the mark `isAboutVcluster`, although none of the files that it uses mentions
  * vCluster.
  */
-function isWronglyMarkedAsAboutVcluster(
+function isMarkDisproved(
   { isAboutVcluster, usedFiles }: RepositoryGap,
   index: RepositoryReferenceIndex,
 ): boolean {
   if (!isAboutVcluster || !usedFiles) return false
-  return !usedFiles.some((file) => mayInstallVcluster(file, index))
+  return !usedFiles.some((file) => mentionsVcluster(file, index))
 }
 
-/**
- * Checks whether the text of a file suggests that it installs vCluster. In a Helm template, "vcluster" must
- * be in a chart, path or URL field. In any other file, the word counts everywhere, because a template can
- * take its chart from any key of a values file.
- */
-function mayInstallVcluster(
+function mentionsVcluster(
   file: string,
   { repository, filesWithVclusterChartOrValues }: RepositoryReferenceIndex,
 ): boolean {
   if (filesWithVclusterChartOrValues.has(file)) return true
   const text = stripYamlComments(readTextUnlessMarkdown(repository, file))
-  return isTemplateFile(repository, file) ? hasVclusterInSourceField(text) : hasVclusterInName(text)
-}
-
-/** Matches a field that says what an object installs, such as `chart: vcluster` or `path: apps/web`. */
-const sourceFieldPattern = /\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi
-
-/** Checks whether the chart, path or URL of an object is named after vCluster. */
-function hasVclusterInSourceField(text: string): boolean {
-  const sourceFields = text.match(sourceFieldPattern) ?? []
-  return sourceFields.some(hasVclusterInName)
+  // In a Helm template, the word "vcluster" counts only in a chart, path or URL field.
+  if (isTemplateFile(repository, file)) return hasVclusterInSourceField(text)
+  // In other files, it counts anywhere. For example, a values file may say `app: vcluster`, and a template
+  // may use that value as the name of a chart.
+  return hasVclusterInName(text)
 }
 
 /**
- * Checks whether a gap is marked as being about vCluster, or uses a file with the vCluster chart or its
- * values. The gap's own file does not count here.
+ * Checks whether a gap uses a file with the vCluster chart or its values. The gap's own file does not count.
  */
-function isKnownToConcernVcluster(
+function usesVclusterFile(
   gap: RepositoryGap,
   { filesWithVclusterChartOrValues }: RepositoryReferenceIndex,
 ): boolean {
-  if (gap.isAboutVcluster) return true
   return (gap.usedFiles ?? []).some((file) => file !== gap.file && filesWithVclusterChartOrValues.has(file))
-}
-
-/** Judges a gap by the file that it is in, and by the references to and from that file. */
-function assessGap(gap: RepositoryGap, index: RepositoryReferenceIndex): GapAssessment {
-  const { file } = gap
-  const isFolderOrAbsentFile = !index.repository.files.has(file)
-  if (isFolderOrAbsentFile) {
-    const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterInName(file)
-    return { isRelevant, affectedPaths: [file] }
-  }
-  if (isInBrokenFile(gap, index.repository)) return assessBrokenFile(file, index)
-  return isKustomizationFile(file) ? assessKustomizationGap(gap, index) : assessObjectGap(gap, index)
-}
-
-function isInBrokenFile({ file, isOurLimitation }: RepositoryGap, repository: Repository): boolean {
-  // A template is rarely valid YAML. If we merely cannot run it, it does not count as broken.
-  const isUnsupportedTemplate = isOurLimitation && isTemplateFile(repository, file)
-  if (isUnsupportedTemplate) return false
-  return !repository.isValidYaml(file)
-}
-
-/**
- * Lists a broken file and all that fails with it. For example, a broken `base/app.yaml` breaks
- * `base/kustomization.yaml`, then the folder `base`, and then each kustomization that includes that folder.
- */
-function listFailingPaths(brokenFile: string, index: RepositoryReferenceIndex): readonly string[] {
-  const listDirectlyFailingPaths = (failingPath: string): readonly string[] =>
-    index.listReferrers(failingPath).filter((referrer) => {
-      if (isKustomizationFile(referrer)) return true
-      // In the index, a folder refers to its files. The folder fails only if its kustomization fails.
-      return isFolderPath(referrer) && isKustomizationFile(failingPath)
-    })
-  return [...findReachablePaths([brokenFile], listDirectlyFailingPaths)]
-}
-
-/** Judges a gap in a file that is not valid YAML. */
-function assessBrokenFile(file: string, index: RepositoryReferenceIndex): GapAssessment {
-  const failingPaths = listFailingPaths(file, index)
-  const blocksWayToVcluster = failingPaths.some((path) => index.pathsLeadingToAnyVcluster.has(path))
-  const isUsedByVclusterFile = index
-    .listReferrers(file)
-    .some((referrer) => index.filesWithVclusterChartOrValues.has(referrer))
-  return { isRelevant: blocksWayToVcluster || isUsedByVclusterFile, affectedPaths: failingPaths }
-}
-
-/** Matches a resource outside of the repository, such as `https://…`, `git@…` or `…?ref=v1`. */
-const remoteAddressPattern = /:\/\/|\bgit@|\bgithub\.com\/|\?ref=/
-
-/** Judges a gap in a kustomization.yaml. */
-function assessKustomizationGap(
-  { file, line }: RepositoryGap,
-  index: RepositoryReferenceIndex,
-): GapAssessment {
-  const { documentText, lineText } = index.findDocument(file, line ?? 1)
-  const isRemoteResource = line !== undefined && remoteAddressPattern.test(lineText)
-  // A kustomization may list a remote resource beside a virtual cluster that was evaluated successfully. That
-  // resource changes nothing about the cluster, so it matters only if its own address names vCluster.
-  const leadsToEvaluatedCluster = index.pathsLeadingToEvaluatedCluster.has(file)
-  if (isRemoteResource && leadsToEvaluatedCluster) {
-    return { isRelevant: hasVclusterInName(lineText), affectedPaths: [file] }
-  }
-  // Any other gap matters if the kustomization leads to a virtual cluster, whether or not that was evaluated.
-  const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterInName(documentText)
-  return { isRelevant, affectedPaths: [file] }
-}
-
-/** Judges a gap in a Kubernetes object, such as an Application or a HelmRelease, by that object alone. */
-function assessObjectGap(gap: RepositoryGap, index: RepositoryReferenceIndex): GapAssessment {
-  const objectText = index.findDocument(gap.file, gap.line ?? 1).documentText
-  const references = listObjectReferences(gap, objectText, index.repository)
-  const isRelevant =
-    textDefinesVcluster(objectText) ||
-    isNamedAfterVcluster(objectText, references, index) ||
-    references.some((path) => index.pathsLeadingToAnyVcluster.has(path)) ||
-    mayHoldVclusterValues(gap.file, objectText, index)
-  return { isRelevant, affectedPaths: references }
-}
-
-/** Lists the files and folders to which the object with the gap refers. */
-function listObjectReferences(
-  gap: RepositoryGap,
-  objectText: string,
-  repository: Repository,
-): readonly string[] {
-  const references = listReferencedPaths(repository, gap.file, objectText)
-  // The references of a Helm template include the Chart.yaml of its chart, because a broken template makes
-  // the whole chart fail. A template that we merely cannot run does not make the chart fail.
-  if (gap.isOurLimitation) return references.filter((path) => !path.endsWith('Chart.yaml'))
-  return references
-}
-
-/** Checks whether an object has "vcluster" in a place that hints at what it installs. */
-function isNamedAfterVcluster(
-  objectText: string,
-  references: readonly string[],
-  index: RepositoryReferenceIndex,
-): boolean {
-  // In a repository named `vcluster-fleet`, each `repoURL` that points to the repository itself contains
-  // "vcluster", whatever is installed. So such URLs are removed. If the object installs a folder that exists
-  // here, its URL is taken to be that of this repository.
-  const installsLocalFolder = references.some(isFolderPath)
-  const textWithoutOwnUrl = objectText.replaceAll(repoUrlFieldPattern, (field) => {
-    const isOwnUrl = installsLocalFolder || index.isOwnRepoUrlField(field)
-    return isOwnUrl ? '' : field
-  })
-  // An Argo CD Application may be named after the virtual cluster into which it installs something else. So
-  // only its chart, path and URL count.
-  const isArgoObject = objectText.includes('argoproj.io/')
-  return isArgoObject ? hasVclusterInSourceField(textWithoutOwnUrl) : hasVclusterInName(textWithoutOwnUrl)
-}
-
-const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/
-
-/**
- * Checks whether the object with the gap may hold values of a virtual cluster. That is so in two cases:
- * - An evaluated virtual cluster takes something from the same file.
- * - The object is a ConfigMap or Secret. Such an object gets a gap only when we try to read the values of a
- *   virtual cluster from it.
- */
-function mayHoldVclusterValues(
-  file: string,
-  objectText: string,
-  { filesOfEvaluatedClusters }: RepositoryReferenceIndex,
-): boolean {
-  // In a Flux or Argo CD object, `kind: Secret` is only a reference, as in `valuesFrom`.
-  if (hasFluxOrArgoApiGroup(objectText)) return false
-  return filesOfEvaluatedClusters.has(file) || configMapOrSecretPattern.test(objectText)
 }
 
 /**
@@ -255,9 +99,10 @@ function completeGap(
 
 /** Checks whether a gap is about a folder that should be in this repository, but is not. */
 function isMissingFolderOfOwnRepository(gap: RepositoryGap, index: RepositoryReferenceIndex): boolean {
-  // Only a gap about a missing folder has this URL. Any other gap gets `?`, which is the URL of no
-  // repository.
-  const url = gap.expectedRepositoryUrl ?? '?'
-  // The index compares whole YAML fields.
+  // Only a gap about a missing folder says in which repository the folder should be.
+  const urlOfNoRepository = '?'
+  const url = gap.expectedRepositoryUrl ?? urlOfNoRepository
+  // The index knows this repository's URL only in the form of a YAML field, such as
+  // `repoURL: https://example.com/fleet`.
   return index.isOwnRepoUrlField(`repoURL:${url}`)
 }

@@ -28,12 +28,6 @@ import {
   type UpgradeWorkaround,
   findUpgradeWorkaround,
 } from './corrections.ts'
-import {
-  describeEtcdChange,
-  describeKubernetesChange,
-  describeApproximatedCharts,
-  isKubernetesUnchanged,
-} from './image-versions.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import {
   formatRedactedSetting,
@@ -42,6 +36,7 @@ import {
   listUserChangedPaths,
   isSetByUser,
 } from './changed-settings.ts'
+import { addVersionNotes, hasEffect } from './version-notes.ts'
 
 // Builds the table that shows a change to a running virtual cluster: one row for each changed setting, with
 // its old and new value and its effects. The row without a path, the "version row", is for the chart version.
@@ -65,7 +60,7 @@ export interface ChangedValueRow {
   readonly furtherExplanations: readonly string[]
   /** The edits that keep the old value of the setting; null if we do not offer that. */
   readonly keepOldValueFix: ValueCorrection | null
-  /** What to do if a plain upgrade cannot make the change. */
+  /** If a plain upgrade cannot make the change, this says what can: manual `steps`, or a `new-cluster`. */
   readonly upgradeWorkaround?: UpgradeWorkaround | undefined
   /** Names what the change permanently removes; missing if it removes nothing. */
   readonly lossTitle?: string
@@ -84,26 +79,25 @@ interface SettingEffects {
   readonly effects: readonly ChangeEffect[]
 }
 
-/**
- * The effects that belong to the whole change, and therefore to no row. In these IDs, `away` means
- * unavailable for a while, and `rolling` means that pods restart one at a time.
- */
+/** The effects that belong to the whole change, and therefore to no row. */
 export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
-  'half-applied',
-  'two-control-planes',
-  'api-down',
-  'rollout-stuck',
-  'api-away',
-  'service-restarts',
-  'services-restart',
-  'container-replaced',
-  'etcd-away',
+  // The upgrade fails, or may fail:
+  'half-applied', // Helm applies only a part of the change.
+  'two-control-planes', // The old and the new control plane both keep running.
+  'api-down', // The new pods do not start, and the API stays unavailable.
+  'rollout-stuck', // The new pods exit, and an old pod still serves the API.
+  // The upgrade works, and these effects say what restarts:
+  'api-away', // The API is unavailable for a short time.
+  'service-restarts', // Standalone restarts on its only machine.
+  'services-restart', // Standalone restarts on one machine after the other.
+  'container-replaced', // The Docker driver replaces its container.
+  'etcd-away', // etcd is unavailable for a short time.
   'etcd-perhaps-away',
-  'workload-replaced',
-  'rolling',
+  'workload-replaced', // Helm creates a new workload for the control plane, and deletes the old one.
+  'rolling', // The pods restart one at a time.
   'etcd-rolling',
   'etcd-perhaps-rolling',
-  'two-syncers',
+  'two-syncers', // An old and a new pod run side by side for a moment.
   'no-restart',
 ])
 
@@ -144,11 +138,6 @@ function buildRowsWithEffects(
     const isVersionRow = !row.path
     return isVersionRow && !isRejectedByHelm ? addVersionNotes(row, oldRelease, newRelease, effects) : row
   })
-}
-
-/** The `name` of an effect is its ID. */
-function hasEffect(effects: readonly ChangeEffect[], ...effectIds: readonly EffectId[]): boolean {
-  return effects.some(({ name }) => effectIds.includes(name))
 }
 
 /**
@@ -215,7 +204,8 @@ function groupEffectsPerSetting(
   const isNewChart = oldRelease.catalog.chartVersion !== newRelease.catalog.chartVersion
   const fallbackPath = isNewChart ? null : guessCausingSetting(changedPaths)
   for (const effect of effectsToAssign) {
-    // No setting removes the Namespace, so that effect goes to the row without a path.
+    // This effect arises if the user removes the release's Namespace from Git. No setting causes that, and
+    // the version row is the only row that is not about a setting.
     if (effect === namespacePrunedEffect) addEntry(null, [effect])
     else addEntry(findCauseOfEffect(effect, oldRelease, newRelease, changedPaths) ?? fallbackPath, [effect])
   }
@@ -272,7 +262,8 @@ function buildRow(
 
 /** Returns the words that replace a new value that looks like the old one, for example after redaction. */
 function describeInvisibleChange(worstEffect: ChangeEffect | undefined): string {
-  // An upgrade can pass through a chart version that lacks the setting. Its feature is off during that time.
+  // An upgrade can pass through an intermediate chart version that lacks the setting. The setting's feature
+  // is then off for that part of the way from the old to the new version.
   const isMissingInIntermediateChart = worstEffect?.name === 'setting-dropped'
   return isMissingInIntermediateChart ? t`off on the way` : t`changed`
 }
@@ -298,19 +289,6 @@ function addLoss(row: ChangedValueRow, losses: readonly LostProtection[]): Chang
 }
 
 /**
- * Adds a sentence about the restart to a refused change that has manual steps as a workaround. The user would
- * not expect a restart otherwise, because the heading of the group `refused` does not mention one.
- */
-function addRestartNote(row: ChangedValueRow, effects: readonly ChangeEffect[]): ChangedValueRow {
-  const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
-  if (!needsManualSteps) return row
-  const restartNote = describeRestartAfterOrphaning(effects)
-  return restartNote === null
-    ? row
-    : { ...row, furtherExplanations: [...row.furtherExplanations, restartNote] }
-}
-
-/**
  * Describes the restart that follows the manual step of "orphaning": the user deletes a StatefulSet or
  * Service, but leaves the pods running. Returns null if no effect asks for orphaning, or if nothing restarts.
  */
@@ -326,61 +304,17 @@ export function describeRestartAfterOrphaning(effects: readonly ChangeEffect[]):
   return `${t`The upgrade replaces the control-plane pods.`} ${summariseEffect('api-away')}`
 }
 
-/** Adds notes to the version row, mainly on the versions of Kubernetes and etcd. */
-function addVersionNotes(
-  row: ChangedValueRow,
-  oldRelease: RenderedRelease,
-  newRelease: RenderedRelease,
-  effects: readonly ChangeEffect[],
-): ChangedValueRow {
-  // If the upgrade would skip a Kubernetes version, that effect already says so, and the upgrade plan
-  // postpones the new version.
-  const kubernetesNotes = hasEffect(effects, 'kubernetes-skips')
-    ? []
-    : describeKubernetesChange(oldRelease, newRelease)
-  const notes = [
-    ...kubernetesNotes,
-    ...describeEtcdChange(oldRelease, newRelease),
-    ...describeApproximatedCharts(oldRelease, newRelease),
-  ]
-  // If the row explains something worse than a restart, such as a refusal, the notes must not distract from
-  // it.
-  if (row.group !== 'restarts') return { ...row, furtherExplanations: [...row.furtherExplanations, ...notes] }
-
-  // The general sentence about a new Kubernetes minor is dropped if a note names the exact versions.
-  const dropGeneralSentence = (sentences: readonly string[]): readonly string[] =>
-    kubernetesNotes.length === 0
-      ? sentences
-      : sentences.filter((sentence) => sentence !== summariseEffect('kubernetes-minor'))
-
-  // The row's `explanation` describes the restart first, and then continues with the notes.
-  const restartSentences =
-    row.explanation === ''
-      ? describePlainRestart(oldRelease, newRelease, effects)
-      : dropGeneralSentence([row.explanation])
-  return {
-    ...row,
-    explanation: [...restartSentences, ...notes].join(' '),
-    furtherExplanations: dropGeneralSentence(row.furtherExplanations),
-  }
-}
-
-/** Returns the sentences for a new chart version whose only effect is a restart. */
-function describePlainRestart(
-  oldRelease: RenderedRelease,
-  newRelease: RenderedRelease,
-  effects: readonly ChangeEffect[],
-): readonly string[] {
-  const sentences = [describeRestartedComponents(effects)]
-  if (isKubernetesUnchanged(oldRelease, newRelease)) sentences.push(t`Kubernetes is unchanged.`)
-  return sentences
-}
-
-function describeRestartedComponents(effects: readonly ChangeEffect[]): string {
-  if (hasEffect(effects, 'etcd-away', 'etcd-rolling')) return t`The control plane and etcd restart.`
-  if (hasEffect(effects, 'etcd-perhaps-away', 'etcd-perhaps-rolling'))
-    return t`The control plane restarts, and etcd may restart.`
-  return t`Only the control plane restarts.`
+/**
+ * Adds the restart after orphaning to the row of a refused change that the user can make by manual steps. The
+ * user would not expect that restart, because the heading of the group `refused` does not mention one.
+ */
+function addRestartNote(row: ChangedValueRow, effects: readonly ChangeEffect[]): ChangedValueRow {
+  const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
+  if (!needsManualSteps) return row
+  const restartNote = describeRestartAfterOrphaning(effects)
+  return restartNote === null
+    ? row
+    : { ...row, furtherExplanations: [...row.furtherExplanations, restartNote] }
 }
 
 /**

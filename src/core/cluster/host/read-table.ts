@@ -40,10 +40,10 @@ const missingValuePattern = /^<(?:none|unset|unknown)>$/
 export function readTable(lines: readonly string[], cutWidth: number): PrintedTable {
   const grid = splitIntoCells(joinWrappedLines(lines), cutWidth)
   if (grid === null) return emptyTable
-  // Only the commands that the wizard suggests print KIND first. With that column, `joinWrappedLines` can
-  // tell where each row starts, so such a table has no broken rows.
-  const isWizardTable = grid.titles[0] === 'KIND'
-  if (!isWizardTable && hasBrokenRow(grid)) return emptyTable
+  // If the first column is KIND, each row starts with a kind such as `Node`. Wrapped lines are then always
+  // joined correctly. In any other table, a part of a wrapped line may be left over.
+  const mayHaveBrokenRows = grid.titles[0] !== 'KIND'
+  if (mayHaveBrokenRows && hasBrokenRow(grid)) return emptyTable
   return { columns: new Set(grid.titles), rows: iterateRows(grid) }
 }
 
@@ -61,15 +61,11 @@ function splitIntoCells(lines: readonly string[], cutWidth: number): CellGrid | 
   const rowLines = bodyLines.filter((line) => hasSeparatorsOfHeading(line, headingLine))
   const cellSeparation = detectCellSeparation(rowLines, heading)
   const rows = rowLines.map((line) => readTableCells(line, heading, cellSeparation))
+  const grid = { titles, rows, minCellCount: countRequiredCells(headingLine, titles.length) }
 
-  // If the last cell is empty, the tab before it may have been trimmed from the end of the line.
-  if (headingLine.includes('\t')) return { titles, rows, minCellCount: titles.length - 1 }
-  // With single spaces, each word is a cell, so any number of cells at the end may be missing.
-  if (!hasMultipleSpacesBetweenWords(headingLine)) return { titles, rows, minCellCount: 1 }
-
-  const grid = { titles, rows, minCellCount: titles.length }
-  // The terminal may have cut a word of the last column in half, so that column is dropped if any line is as
-  // long as `cutWidth`. The length of a line shows this only if the table still has its original spacing.
+  // A line as long as `cutWidth` was probably cut, perhaps in the middle of a word. We then drop the last
+  // column. The length says nothing if an editor or a chat has changed the spacing, so that the cells are no
+  // longer aligned below their titles.
   const hasOriginalSpacing = cellSeparation === 'aligned'
   const hasCutLine = cutWidth > 0 && [headingLine, ...rowLines].some((line) => line.length === cutWidth)
   return hasOriginalSpacing && hasCutLine ? dropLastColumn(grid) : grid
@@ -81,6 +77,16 @@ function hasSeparatorsOfHeading(line: string, headingLine: string): boolean {
   if (hasMultipleSpacesBetweenWords(headingLine)) return hasMultipleSpacesBetweenWords(line)
   // The titles are separated by single spaces, so any line can be a row.
   return true
+}
+
+/** Returns how many cells a complete row has at least. That depends on what separates the cells. */
+function countRequiredCells(headingLine: string, columnCount: number): number {
+  // Tabs: if the last cell is empty, the tab before it may have been trimmed from the end of the line.
+  if (headingLine.includes('\t')) return columnCount - 1
+  // Several spaces, as kubectl prints them: every cell must be there.
+  if (hasMultipleSpacesBetweenWords(headingLine)) return columnCount
+  // Single spaces: an empty cell leaves no trace, so any number of cells may be missing.
+  return 1
 }
 
 function dropLastColumn(grid: CellGrid): CellGrid {

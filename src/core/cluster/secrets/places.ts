@@ -19,16 +19,19 @@ export interface KnownPlace {
   readonly key: string
   /** This place in the merged schemas of all chart versions. It is unset if they do not reach this deep. */
   readonly schemaNode?: PathTreeNode<unknown> | undefined
-  /** This is set within the settings that the chart passes to Kubernetes. */
+  /**
+   * The type of the value, such as `Toleration`. It is set within the settings that the chart passes to
+   * Kubernetes.
+   */
   readonly kubernetesType?: KubernetesType | undefined
   /**
-   * The pattern that a safe value matches, such as a quantity for `limits.cpu`. Most places have no pattern
-   * of their own.
+   * The pattern that a safe value matches, such as a quantity for `limits.cpu`. If it is unset, the caller
+   * judges the value by `key` and `kubernetesType`.
    */
   readonly safeValuePattern?: RegExp | undefined
   /**
-   * Whether the user chose the key. Such a key is safe only with a safe value, because it could otherwise be
-   * a secret that was typed on a line of its own.
+   * Whether the user chose the key, as with the name of a label. Such a key is safe only together with a safe
+   * value. For example, in `hunter2: null`, the key may be a password that was pasted by mistake.
    */
   readonly isUserKey?: boolean
 }
@@ -39,8 +42,9 @@ const anyKey = '*'
 const listItemKey = '[]'
 
 /**
- * The Kubernetes types of the settings that the schemas leave open, by `key` or by `parent.key`. `[]Volume`
- * is a list of volumes.
+ * The Kubernetes types of the settings that the schemas leave open, by `key` or by `parent.key`. Each is a
+ * "type text": the name of a type in Go's notation, in which `[]Volume` is a list of volumes. Parsing a type
+ * text gives a `KubernetesType`, which has the type texts of its fields or items.
  */
 const kubernetesTypesByKey = new Map(
   Object.entries({
@@ -183,8 +187,8 @@ function findUserKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
   if (parent.key === 'byName' && namespacedNamePattern.test(key)) {
     return { key, safeValuePattern: namespacedNamePattern, isUserKey: true }
   }
-  // Below a custom resource, such as `certificates.cert-manager.io`, the schema continues. It calls every
-  // such resource `*`, and so does the place.
+  // In `customResources`, the user names a resource such as `certificates.cert-manager.io`. The schemas
+  // describe the settings below any such name under the key `*`, so we continue there.
   if (parent.key === 'customResources' && key.includes('.') && namespacedNamePattern.test(key)) {
     return { key: anyKey, schemaNode: parent.schemaNode?.children.get(anyKey), isUserKey: true }
   }

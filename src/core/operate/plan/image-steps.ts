@@ -57,30 +57,35 @@ export function buildDigestReplacementSteps(
 }
 
 /**
- * Checks whether the user must look up the digest for the tag at `path` in a release that the plan applies.
- * That is so if a new tag still has the old digest, or if the plan has replaced a pinned tag by one without a
- * digest.
+ * Checks whether the user must look up a digest for the tag at `path`. `plannedRelease` is one of the
+ * releases that the plan applies. The plan may have written its tag.
  */
-function needsNewDigest(
-  { runningRelease, newRelease }: PlanInput,
-  release: RenderedRelease,
-  path: Path,
-): boolean {
-  const { tag, digest } = readTagSetting(release.overrides, path)
-  if (tag === '') return false
-  const { values: runningValues } = migrateRunningOverrides(runningRelease.overrides, release.catalog)
-  const runningSetting = readTagSetting(runningValues, path)
-  if (digest !== '') {
-    const hasOldDigest = digest === runningSetting.digest
-    const hasNewTag = tag !== runningSetting.tag
-    return hasOldDigest && hasNewTag
-  }
-  // The tag has no digest. That is fine if the user pins no digest here, or has written this very tag without
-  // one.
-  const userSettings = [runningSetting, readTagSetting(newRelease.overrides, path)]
-  const isPinnedByUser = userSettings.some((setting) => setting.digest !== '')
-  const isWrittenByUser = userSettings.some((setting) => setting.tag === tag && setting.digest === '')
-  return isPinnedByUser && !isWrittenByUser
+function needsNewDigest(input: PlanInput, plannedRelease: RenderedRelease, path: Path): boolean {
+  const planned = readTagSetting(plannedRelease.overrides, path)
+  if (planned.tag === '') return false
+  // The running values are migrated to the planned chart, in case the setting had another path before.
+  const { values: runningValues } = migrateRunningOverrides(
+    input.runningRelease.overrides,
+    plannedRelease.catalog,
+  )
+  const running = readTagSetting(runningValues, path)
+
+  // A digest is outdated if the tag has changed without it, as from `v1@sha256:abc` to `v2@sha256:abc`.
+  if (planned.digest !== '') return planned.digest === running.digest && planned.tag !== running.tag
+
+  const userSettings = [running, readTagSetting(input.newRelease.overrides, path)]
+  return hasPlanDroppedDigest(planned.tag, userSettings)
+}
+
+/**
+ * Checks whether it is the plan's doing that a tag has no digest. For example, the user goes from
+ * `v1@sha256:abc` to `v3@sha256:def`, and the plan passes through `v2`.
+ * @param userSettings what the user has written in the running and in the new values
+ */
+function hasPlanDroppedDigest(tagWithoutDigest: string, userSettings: readonly TagSetting[]): boolean {
+  const isUsersOwnTag = userSettings.some(({ tag, digest }) => tag === tagWithoutDigest && digest === '')
+  if (isUsersOwnTag) return false
+  return userSettings.some(({ digest }) => digest !== '')
 }
 
 function readTagSetting(overrides: RenderedRelease['overrides'], path: Path): TagSetting {
@@ -94,11 +99,7 @@ export function buildMirrorSteps(input: PlanInput, upgrades: readonly PlannedUpg
   return blocks.length > 0 ? [{ id: 'mirror', title: t`Copy the new images to your registry`, blocks }] : []
 }
 
-/**
- * Returns the instructions to copy the images that an upgrade adds. An unseen chart is a patch release whose
- * templates we lack, and can only approximate. If one of the two charts is unseen, we cannot tell which
- * images are new, so all of them are copied.
- */
+/** Returns the instructions to copy the images that an upgrade adds. */
 function buildMirrorBlocks(
   input: PlanInput,
   { from: releaseBefore, to: releaseAfter, targetVersionLabel }: PlannedUpgrade,
@@ -110,8 +111,10 @@ function buildMirrorBlocks(
 
   const blocks: RunbookBlock[] = []
   let imagesToCopy = listImages(input, releaseAfter)
-  const unseenChartVersions = listApproximatedChartVersions(releaseBefore, releaseAfter)
-  if (unseenChartVersions.length > 0) {
+  // We lack the templates of some patch releases, and can only approximate these charts. We then cannot tell
+  // which images are new, so all images are copied.
+  const hasApproximatedChart = listApproximatedChartVersions(releaseBefore, releaseAfter).length > 0
+  if (hasApproximatedChart) {
     blocks.push(buildCopyAllImagesAdvice(releaseBefore, releaseAfter))
   } else {
     // The field `to` of an image is the name of its copy in the user's registry.
@@ -139,8 +142,8 @@ function listImages({ config: { cluster } }: PlanInput, release: RenderedRelease
 }
 
 /**
- * Tells the user to copy all images, because one of the two charts is unseen. Each release on GitHub has a
- * file that lists its images. Source: Justfile of loft-sh/vcluster.
+ * Tells the user to copy all images, because we can only approximate the old or the new chart. Each release
+ * on GitHub has a file that lists its images. Source: Justfile of loft-sh/vcluster.
  */
 function buildCopyAllImagesAdvice(
   releaseBefore: RenderedRelease,
@@ -148,8 +151,8 @@ function buildCopyAllImagesAdvice(
 ): RunbookBlock {
   const oldVersion = releaseBefore.catalog.chartVersion
   const newVersion = releaseAfter.catalog.chartVersion
-  const isNewChartSeen = canRenderChartExactly(releaseAfter.catalog)
-  if (isNewChartSeen) {
+  const isOnlyOldChartApproximated = canRenderChartExactly(releaseAfter.catalog)
+  if (isOnlyOldChartApproximated) {
     return runbookBlock.text(
       t`We have not seen chart ${oldVersion}, so any image may be new. Copy all images of ${newVersion}.`,
     )
