@@ -1,6 +1,12 @@
 import { StrictMode } from 'react'
 import { renderToString } from 'react-dom/server'
-import { buildValuesFileText, loadCatalog, assessReadiness, getSupportStatus } from '../core/index.ts'
+import {
+  buildValuesFileText,
+  type Config,
+  loadCatalog,
+  assessReadiness,
+  getSupportStatus,
+} from '../core/index.ts'
 import {
   computeDefaultConfigFields,
   type VisitorDefaults,
@@ -32,26 +38,21 @@ export interface PrerenderedPage {
   readonly resultsExpiryDate: string
 }
 
-/**
- * `App` renders an empty element with this attribute in place of the lazily loaded diagram. The text is the
- * end of its opening tag, after which the diagram is inserted.
- */
-const diagramSlotTagEnd = 'data-first-verdict="picture">'
-
-/** How far ahead the expiry date is set if nothing is known that would outdate the results. */
-const distantExpiryYears = 2
-
 /** Puts the global store into the state that a new visitor gets, and renders the page from that store. */
 export async function prerender(): Promise<PrerenderedPage> {
-  const visitorDefaults = await computeVisitorDefaults()
-  const { values: configFields } = visitorDefaults
-  // This sets `initialConfig`, so it must run before the store is filled.
+  // 1. `initialConfig` is a global variable, and at first has little more than the recommended chart version.
+  //    Compute the remaining fields, such as the overrides of the default starting point.
+  const configFields = await computeDefaultConfigFields(initialConfig)
+  const valuesFileText = await buildDefaultValuesFile({ ...initialConfig, ...configFields })
+  const visitorDefaults: VisitorDefaults = { values: configFields, file: valuesFileText }
+
+  // 2. Add these fields to `initialConfig`, and fill the store with the completed config.
   await initialiseVisitorDefaults(visitorDefaults)
   await initialiseState(initialConfig)
+
+  // 3. Check the config, and render the page with the results.
   const checkResults = await runChecks()
   setPrecomputedResults(checkResults)
-
-  // In the embedded JSON, the check results have the key `verdict`.
   const json = toScriptSafeJson({ ...visitorDefaults, verdict: checkResults })
   return {
     html: renderPageWithDiagram(),
@@ -60,19 +61,10 @@ export async function prerender(): Promise<PrerenderedPage> {
   }
 }
 
-/** Computes the configuration of a new visitor, and the text of its values file. */
-async function computeVisitorDefaults(): Promise<VisitorDefaults> {
-  const configFields = await computeDefaultConfigFields(initialConfig)
-  const catalog = await loadCatalog(configFields.chart)
-  if (!catalog) throw new Error(`Chart ${configFields.chart} is not offered`)
-  const valuesFileText = buildValuesFileText(
-    { ...initialConfig, ...configFields },
-    catalog,
-    configFields.overrides,
-  )
-  // The embedded JSON has the fields of the config under `values`, and the text of the values file under
-  // `file`.
-  return { values: configFields, file: valuesFileText }
+async function buildDefaultValuesFile(config: Config): Promise<string> {
+  const catalog = await loadCatalog(config.chart)
+  if (!catalog) throw new Error(`Chart ${config.chart} is not offered`)
+  return buildValuesFileText(config, catalog, config.overrides)
 }
 
 async function runChecks(): Promise<PrecomputedResults> {
@@ -94,9 +86,15 @@ function renderPageWithDiagram(): string {
       <App />
     </StrictMode>,
   )
-  // The diagram loads lazily, so it is rendered separately and inserted into its empty slot.
-  return pageHtml.replace(diagramSlotTagEnd, (tagEnd) => tagEnd + renderToString(<Diagram />))
+  // The diagram loads lazily, so the page has only an empty slot for it:
+  //   <fieldset … data-first-verdict="picture"></fieldset>
+  // The attribute marks an element that shows precomputed check results. We put the diagram into that slot.
+  const endOfOpeningTag = 'data-first-verdict="picture">'
+  return pageHtml.replace(endOfOpeningTag, () => endOfOpeningTag + renderToString(<Diagram />))
 }
+
+/** How far ahead the expiry date is set if nothing is known that would outdate the results. */
+const distantExpiryYears = 2
 
 /**
  * Returns the day on which the check results become outdated. Rules use the date only to check whether the

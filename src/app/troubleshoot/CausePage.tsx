@@ -30,12 +30,9 @@ import { hasOpenValuesFile } from './diagnosis-input.ts'
 
 // The Troubleshoot page for one possible cause of an error: the setting behind it, a command that confirms
 // it, and the steps that fix it.
-
-/** The URL of this page is `#broken`. The failure simulation returns to it. */
-const troubleshootViewId = 'broken'
-
-/** Matches the position where a command starts after a colon, as in `Run this: kubectl get pods`. */
-const commandStartPattern = /(?<=: )(?=(?:kubectl|docker|journalctl|sudo) )/
+//
+// One special cause is that a node of the host cluster has failed (`cause.failedNode`). Its only repair step
+// is to run the wizard's failure simulation for that node, which needs a values file.
 
 interface CausePageProps {
   /** The error message that was recognised in the pasted text. */
@@ -52,6 +49,8 @@ interface RepairProps {
 }
 
 export function CausePage({ recognisedMessage, cause, causeIndex }: CausePageProps): React.JSX.Element {
+  // The fields of a diagnosis have short names, because they are published as JSON. This page gives them
+  // longer ones.
   const { excerpt, means: meaning, also: otherSymptoms, conflict: otherClusterNote } = recognisedMessage
   const isFileForOtherCluster = otherClusterNote !== null
   const allCommands = [cause.check.command, ...cause.steps.flatMap(({ commands }) => commands)]
@@ -89,6 +88,9 @@ function listNotes({ notes, condition }: CauseAnswer, otherClusterNote: string |
   if (condition) texts.push(condition.text)
   return texts
 }
+
+/** Matches the position where a command starts after a colon, as in `Run this: kubectl get pods`. */
+const commandStartPattern = /(?<=: )(?=(?:kubectl|docker|journalctl|sudo) )/
 
 /** Shows a note. A command at its end gets its own block, so that it can be copied. */
 function CauseNote({ text }: { readonly text: string }): React.JSX.Element {
@@ -181,8 +183,8 @@ interface RepairStepItemProps extends RepairProps {
 }
 
 /**
- * Shows a step with its commands. A failed node has only one step, which is to simulate the failure. If a
- * values file is open, a button for that simulation replaces the commands.
+ * Shows a step with its commands. For a failed node, a button that opens the simulation replaces the commands
+ * if a values file is open.
  */
 function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemProps): React.JSX.Element {
   const { text, commands, runbook: runbookChapter, changes: changesCluster } = step
@@ -194,16 +196,7 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
       <div className={styles['step']}>{text}</div>
       {changesCluster && <p className={commandStyles['warning']}>{messages.changesCluster()}</p>}
       {canSimulateFailure ? (
-        <Button
-          variant="primary"
-          onClick={() =>
-            openWhatIfForFailedNode({
-              realNodeName: failedNode.name,
-              simulatedNodeName: failedNode.simulated,
-              returnViewId: troubleshootViewId,
-            })
-          }
-        >
+        <Button variant="primary" onClick={() => openSimulation(failedNode)}>
           {messages.simulateFailure()}
         </Button>
       ) : (
@@ -216,6 +209,18 @@ function RepairStepItem({ step, cause, isFileForOtherCluster }: RepairStepItemPr
       )}
     </li>
   )
+}
+
+/** The URL of this page is `#broken`. The failure simulation returns to it. */
+const troubleshootViewId = 'broken'
+
+function openSimulation(failedNode: NonNullable<CauseAnswer['failedNode']>): void {
+  // The simulation numbers its nodes from 1. `simulated` is the number that stands for the real node.
+  openWhatIfForFailedNode({
+    realNodeName: failedNode.name,
+    simulatedNodeName: failedNode.simulated,
+    returnViewId: troubleshootViewId,
+  })
 }
 
 interface FixButtonProps {

@@ -18,7 +18,8 @@ import {
 } from './report-findings.ts'
 
 // Formats the findings of `lint` for people: `FILE:LINE:COLUMN severity rule message` for each finding,
-// grouped by severity, and then a summary.
+// grouped by severity, and then a summary. A "configuration" is one checked set of values, and its `verdict`
+// is the result of the check.
 
 /** The escape codes of terminals for red, yellow and blue. */
 const colourCodesBySeverity: Readonly<Record<Severity, number>> = { error: 31, warning: 33, info: 34 }
@@ -31,12 +32,6 @@ const flagsByHostFact: Readonly<Record<OptionalFactId, string>> = {
   kubeVersion: '--kube-version',
   licence: '--licence',
 }
-
-/** Matches `file:3:1 error` at the start of a line. */
-const findingStartPattern = /^(?<position>\S.*?:\d+:\d+ )(?<severity>error|warning|info)(?= )/gm
-/** Matches a backslash that continues a shell command on the next line, with the space around it. */
-const lineContinuationPattern = / \\\n\s*/g
-const nonEmptyLineStartPattern = /^(?=.)/gm
 
 /** `coverage` says how much of the folders was checked, and is null if the user named only files. */
 export function formatLintTextReport(
@@ -55,17 +50,18 @@ export function formatLintTextReport(
   const hostChecks = configurations.flatMap(({ verdict }) => verdict.manualHostChecks)
   if (options.verbose && hostChecks.length > 0) sections.push(formatHostChecks(hostChecks))
 
+  // The summary tells the user how many more findings `--all` would print than this report does.
   const hiddenCount = allFindings.length - printedFindings.length
   const summaryParts = [formatFindingCounts(allFindings, printedFindings, hiddenCount)]
   const uncheckedPartsText = formatUncheckedPartCount(allFindings)
   if (uncheckedPartsText !== null) summaryParts.push(uncheckedPartsText)
 
-  // The hint names options, such as `--nodes`, that would make findings more precise. If all findings are
-  // printed, the hint gets a section below them. Otherwise the hint may be about a hidden finding, so it goes
-  // into the summary, next to the number of hidden findings.
+  // An example of this hint is "add --nodes for more precise findings".
   const missingFlagsHint = formatMissingFlagsHint(configurations)
   if (missingFlagsHint !== null) {
+    // The hint normally stands below the findings that it is about.
     if (hiddenCount === 0) sections.push(`${missingFlagsHint}\n`)
+    // If those findings may be hidden, the hint stands in the summary, which mentions the hidden ones.
     if (hiddenCount > 0) summaryParts.push(missingFlagsHint)
   }
 
@@ -133,6 +129,10 @@ function formatHostChecks(hostChecks: readonly HostCheck[]): string {
   return `check on the host cluster first\n${[...uniqueTexts].join('')}`
 }
 
+/** Matches a backslash that continues a shell command on the next line, with the space around it. */
+const lineContinuationPattern = / \\\n\s*/g
+const nonEmptyLineStartPattern = /^(?=.)/gm
+
 function formatHostCheck({ title, command, help }: HostCheck): string {
   const oneLineCommand = command.replaceAll(lineContinuationPattern, ' ')
   const indentedManifest =
@@ -144,12 +144,11 @@ function formatHostCheck({ title, command, help }: HostCheck): string {
 function formatMissingFlagsHint(configurations: readonly LocatedConfiguration[]): string | null {
   const missingFlags = new Set<string>()
   for (const { locatedFindings, verdict } of configurations) {
+    // The facts that the user has stated about the host cluster. A fact is null if it was not stated.
+    const statedFacts = verdict.config?.cluster
     for (const { finding } of locatedFindings) {
       const { missingFact } = finding
-      if (!missingFact) continue
-      // In a config, `cluster` holds the facts that the user has stated about the host cluster.
-      const isFactUnstated = verdict.config?.cluster[missingFact] === null
-      if (isFactUnstated) missingFlags.add(flagsByHostFact[missingFact])
+      if (missingFact && statedFacts?.[missingFact] === null) missingFlags.add(flagsByHostFact[missingFact])
     }
   }
   if (missingFlags.size === 0) return null
@@ -181,6 +180,7 @@ function formatFindingCounts(
   let text = `${errorsText}, ${warningsText}, ${infoCount} info`
 
   if (hiddenCount !== 0) {
+    // Only `info` findings are ever hidden. The text says "them" if the count covers all of those.
     const hiddenText = hiddenCount === infoCount ? 'them' : `${hiddenCount} more`
     text += ` (--all prints ${hiddenText})`
   }
@@ -197,6 +197,9 @@ function formatUncheckedPartCount(allFindings: readonly LocatedFinding[]): strin
 function formatCountWithNoun(count: number, singular: string, plural: string): string {
   return `${count} ${count === 1 ? singular : plural}`
 }
+
+/** Matches `file:3:1 error` at the start of a line. */
+const findingStartPattern = /^(?<position>\S.*?:\d+:\d+ )(?<severity>error|warning|info)(?= )/gm
 
 /** Colours the word `error`, `warning` or `info` of each finding. The text must have no escape codes yet. */
 function colourSeverities(text: string): string {

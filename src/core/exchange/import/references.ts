@@ -14,19 +14,21 @@ import type { ImportNote } from './result.ts'
 // A release can also refer to a file. Files are wrapped as pseudo-objects of the kind `File`, so that one
 // list, `objects`, holds both the files and the Kubernetes objects.
 
-/** Identifies one key in the data of an object, which is usually a Secret or a ConfigMap. */
+/**
+ * Says where some values come from. Usually that is one key in the data of a Secret or ConfigMap.
+ *
+ * Values can also come from a source that we cannot read, such as a URL. The reference then has no `key`, and
+ * its `kind` and `name` only describe the source for a message.
+ */
 export interface DataKeyReference {
   readonly kind: string
   readonly name: string
   /** Null if it is not known. */
   readonly namespace: string | null
-  /**
-   * Null if the source has no keys that we can read. Such a reference only serves to be shown in a message.
-   */
   readonly key: string | null
 }
 
-/** Limits the work for a huge input. Further references are ignored. Each key in `keys` counts as one. */
+/** Limits the work for a huge input. Further references are ignored. */
 const maxReferences = 20
 
 /**
@@ -47,7 +49,7 @@ export function parseValuesReferences(
   if (keyRef) return [keyRef]
 
   const name = readNonEmptyText(item, ['name'])
-  if (name === null) return [createUnknownReference(item, namespace)]
+  if (name === null) return [referToUnreadableSource(item, namespace)]
   return listDataKeys(item, defaultKey).map((key) => ({
     kind: readNonEmptyText(item, ['kind']) ?? 'Secret',
     name,
@@ -75,12 +77,10 @@ function parseKeyRef(item: Json, namespace: string | null, defaultKey: string): 
 
 const maxShownItemLength = 80
 
-/**
- * Creates a reference for an item of an unknown form. The reference matches no object. A message shows it as
- * `source {"url":…}`.
- */
-function createUnknownReference(item: Json, namespace: string | null): DataKeyReference {
-  return { kind: t`source`, name: JSON.stringify(item).slice(0, maxShownItemLength), namespace, key: null }
+/** Creates the reference for an item of an unknown form. A message shows it as `source {"url":…}`. */
+function referToUnreadableSource(item: Json, namespace: string | null): DataKeyReference {
+  const itemExcerpt = JSON.stringify(item).slice(0, maxShownItemLength)
+  return { kind: t`source`, name: itemExcerpt, namespace, key: null }
 }
 
 function listDataKeys(item: Json, defaultKey: string): readonly string[] {
@@ -229,15 +229,15 @@ export function readReferencedValues(
 ): ReferencedValues {
   const referenced = findReferencedText(objects, reference)
   const source = describeReference(reference)
-  if (!referenced) return { values: {}, notes: [buildValuesElsewhereNote(source, path)], usedObjects: [] }
+  const missingValuesNote = buildValuesElsewhereNote(source, path)
+  if (!referenced) return { values: {}, notes: [missingValuesNote], usedObjects: [] }
+
+  const usedObjects = [referenced.sourceObject]
   const parsed = readValues(referenced.text)
-  if (parsed.ok) return { values: parsed.values, notes: [], usedObjects: [referenced.sourceObject] }
+  if (parsed.ok) return { values: parsed.values, notes: [], usedObjects }
+  // Invalid values are just as unknown to us as missing ones. So the note is the same, except for its text.
   const message = t`The values in ${source} cannot be read: ${getYamlErrorReason(parsed)}`
-  return {
-    values: {},
-    notes: [{ ...buildValuesElsewhereNote(source, path), message }],
-    usedObjects: [referenced.sourceObject],
-  }
+  return { values: {}, notes: [{ ...missingValuesNote, message }], usedObjects }
 }
 
 /**

@@ -13,37 +13,19 @@ import { HelmError } from './helm-error.ts'
 // "Folding" is how YAML joins the lines of a scalar.
 
 const unicodeBreakPattern = /[\u0085\u2028\u2029]/
-const allUnicodeBreaksPattern = new RegExp(unicodeBreakPattern, 'g')
-
-/** Any character that ends a line for Go: LF, CR or a Unicode break. */
-const breakCharacter = String.raw`[\n\r\u0085\u2028\u2029]`
-/** Matches each line break, and counts CRLF as one. */
-const lineBreakPattern = new RegExp(String.raw`(?:\r\n|${breakCharacter})`, 'g')
-/**
- * Matches a "run": one or more line breaks, with the spaces and tabs around them. The lookbehind makes a
- * match start only at the first of several spaces, which keeps the search linear.
- */
-const breakRunPattern = new RegExp(String.raw`(?<![ \t])(?:[ \t]*${lineBreakPattern.source})+[ \t]*`, 'g')
-/** Matches `---` or `...` at the start of a line. */
-const documentMarkerPattern = new RegExp(String.raw`(?:^|${breakCharacter})(?:---|\.\.\.)(?:\s|$)`)
-const leadingBlankLinesPattern = /^(?:[ \t]*\r?\n)+/
-/** Matches whitespace at the end of a text. The lookbehind keeps the search linear. */
-const trailingWhitespacePattern = /(?<![ \t\r\n])[ \t\r\n]+$/
-
-/** Returns a line break as Go reads it. U+2028 and U+2029 are preserved, and any other becomes a newline. */
-function normalizeBreak(lineBreak: string): string {
-  return lineBreak === '\u2028' || lineBreak === '\u2029' ? lineBreak : '\n'
-}
 
 export const hasUnicodeBreaks = (text: string): boolean => unicodeBreakPattern.test(text)
 
 /**
  * Replaces the Unicode breaks with newlines, so that js-yaml can parse the text. All offsets stay the same.
  */
-export const replaceUnicodeBreaks = (text: string): string => text.replaceAll(allUnicodeBreaksPattern, '\n')
+export const replaceUnicodeBreaks = (text: string): string => text.replaceAll(/[\u0085\u2028\u2029]/g, '\n')
 
 /** Removes blank lines at the start. The first line with text keeps its indentation. */
-export const trimLeadingBlankLines = (text: string): string => text.replace(leadingBlankLinesPattern, '')
+export const trimLeadingBlankLines = (text: string): string => text.replace(/^(?:[ \t]*\r?\n)+/, '')
+
+/** Matches whitespace at the end of a text. The lookbehind keeps the search linear. */
+const trailingWhitespacePattern = /(?<![ \t\r\n])[ \t\r\n]+$/
 
 /**
  * Removes spaces, tabs and newlines at the end. `trimEnd` would also remove no-break spaces and byte order
@@ -52,29 +34,44 @@ export const trimLeadingBlankLines = (text: string): string => text.replace(lead
 export const trimTrailingAsciiWhitespace = (text: string): string =>
   text.replace(trailingWhitespacePattern, '')
 
+/** Matches each line break of Go: CRLF, LF, CR or a Unicode break. */
+const lineBreakPattern = /\r\n|[\n\r\u0085\u2028\u2029]/g
+
 /**
- * Corrects the events of all scalars that have Unicode breaks in `originalText`. An event holds no value,
- * only offsets into the source text. So each corrected value is appended to the source text, escaped as in a
- * double-quoted scalar. The event then gets the offsets of the appended value.
+ * Matches a "run": one or more line breaks, with the spaces and tabs around them. The lookbehind makes a
+ * match start only at the first of several spaces, which keeps the search linear.
+ */
+const breakRunPattern = /(?<![ \t])(?:[ \t]*[\n\r\u0085\u2028\u2029])+[ \t]*/g
+
+/** Returns a line break as Go reads it. U+2028 and U+2029 are preserved, and any other becomes a newline. */
+function normalizeBreak(lineBreak: string): string {
+  return lineBreak === '\u2028' || lineBreak === '\u2029' ? lineBreak : '\n'
+}
+
+/**
+ * Corrects all scalars that have Unicode breaks in `originalText`. Returns new events, and the source text
+ * that belongs to them.
+ *
+ * We cannot store a corrected value in its event, because an event only points to a part of the source text.
+ * Correcting the value in place would move everything behind it. So the corrected values are added at the end
+ * of the source text, and their events point there.
  * @throws HelmError if a double-quoted scalar is invalid, for example because `---` follows a Unicode break
  */
 export function restoreUnicodeBreaks(
   events: readonly Event[],
   originalText: string,
 ): { readonly events: Event[]; readonly source: string } {
-  let extendedText = `${originalText}\n`
+  let source = `${originalText}\n`
   const correctedEvents = events.map((event) => {
     if (event.type !== EVENT_ID.SCALAR) return event
     const escapedValue = correctScalar(event, originalText)
     if (escapedValue === null) return event
-    const valueStart = extendedText.length
-    extendedText += escapedValue
-    const valueEnd = extendedText.length
-    // `fast` is a flag of js-yaml's events. If it stayed true, js-yaml would copy the content without
-    // decoding its escapes.
-    return { ...event, valueStart, valueEnd, style: SCALAR_STYLE.DOUBLE_QUOTED, fast: false }
+    const newPosition = { valueStart: source.length, valueEnd: source.length + escapedValue.length }
+    source += escapedValue
+    // js-yaml decodes escapes only in a double-quoted scalar, and only if the flag `fast` is off.
+    return { ...event, ...newPosition, style: SCALAR_STYLE.DOUBLE_QUOTED, fast: false }
   })
-  return { events: correctedEvents, source: extendedText }
+  return { events: correctedEvents, source }
 }
 
 /**
@@ -87,8 +84,8 @@ function correctScalar(event: ScalarEvent, originalText: string): string | null 
   if (isEmptyValue) return null
   const rawValue = originalText.slice(event.valueStart, event.valueEnd)
   if (!hasUnicodeBreaks(rawValue)) return null
-  if (event.style !== SCALAR_STYLE.DOUBLE_QUOTED)
-    return escapeForQuotes(readPlainSingleQuotedOrBlockScalar(rawValue, event))
+  const isDoubleQuoted = event.style === SCALAR_STYLE.DOUBLE_QUOTED
+  if (!isDoubleQuoted) return escapeForQuotes(readScalarWithoutEscapes(rawValue, event))
   const escapedValue = foldQuotedLines(rawValue)
   if (escapedValue === null) throw new HelmError('manifest', 'a document marker inside of a text')
   return escapedValue
@@ -99,8 +96,8 @@ function escapeForQuotes(text: string): string {
   return JSON.stringify(text).slice(1, -1)
 }
 
-/** Reads a scalar that is not double-quoted. In these styles, a backslash is an ordinary character. */
-function readPlainSingleQuotedOrBlockScalar(rawValue: string, event: ScalarEvent): string {
+/** Reads a scalar in any of the styles in which a backslash is an ordinary character. */
+function readScalarWithoutEscapes(rawValue: string, event: ScalarEvent): string {
   if (event.style === SCALAR_STYLE.LITERAL_BLOCK) return readBlockLines(rawValue, event)
   if (event.style === SCALAR_STYLE.FOLDED_BLOCK) {
     // A `>` block folds only the line breaks between two lines that are not indented.
@@ -125,9 +122,12 @@ function readBlockLines(rawValue: string, { indent, chomping }: ScalarEvent): st
 
 function removeIndentation(lines: string, width: number): string {
   if (width <= 0) return lines
-  const indentationPattern = new RegExp(`(?<=^|${breakCharacter}) {1,${width}}`, 'g')
+  const indentationPattern = new RegExp(String.raw`(?<=^|[\n\r\u0085\u2028\u2029]) {1,${width}}`, 'g')
   return lines.replace(indentationPattern, '')
 }
+
+/** Matches `---` or `...` at the start of a line. */
+const documentMarkerPattern = /(?:^|[\n\r\u0085\u2028\u2029])(?:---|\.\.\.)(?:\s|$)/
 
 /**
  * Folds the content of a double-quoted scalar. The line breaks that remain are written as escapes such as

@@ -42,19 +42,30 @@ const defaultFlags = {
   '--oidc-groups-prefix': defaultGroupsPrefix,
 }
 
-/**
- * What turning OIDC off removes: all its flags, the volume and mount of the CA, and the RBAC binding for the
- * group of administrators.
- */
-const oidcValues: OwnedValues = {
+// The settings of OIDC are items in lists that have other items too, such as the arguments of the API server.
+// A "selector" has a test for each such list, which picks out the items to remove when a switch is turned
+// off.
+
+/** Selects the flag, the volume and the mount of the CA certificate. */
+const issuerCaSelector: OwnedValues = { ownsItemByListPath: buildMountedFileItemMatchers(issuerCaFile) }
+
+/** Selects everything that belongs to OIDC. */
+const oidcSelector: OwnedValues = {
   ownsItemByListPath: {
+    // The items of the CA certificate, and with `flagPrefix` all other OIDC flags too.
     ...buildMountedFileItemMatchers(issuerCaFile, { flagPrefix: '--oidc-' }),
+    // The RBAC binding for the group of administrators.
     [virtualClusterManifestsPath]: isWizardAdministratorBinding,
   },
 }
 
-/** What turning off the private CA removes: its flag, volume and mount. */
-const issuerCaValues: OwnedValues = { ownsItemByListPath: buildMountedFileItemMatchers(issuerCaFile) }
+/**
+ * Returns the path by which the form refers to one flag of the API server: the path of the list of arguments,
+ * followed by the name of the flag.
+ */
+function getFlagPath(flagName: string): string {
+  return `${apiServerArgsPath}.${flagName}`
+}
 
 const isOidcOn: ConfigCondition = (_, { effectiveValues }) => hasFlagWithPrefix(effectiveValues, '--oidc-')
 
@@ -77,9 +88,8 @@ const hasGroupsWithoutDefaultPrefix: ConfigCondition = (_, { effectiveValues }) 
 const oidcSwitch: QuestionEntry = defineSwitch(
   {
     questionId: 'oidc',
-    // Findings about these paths are shown at the switch. A path can address one flag as if it were a key.
-    // The other OIDC flags have fields of their own.
-    paths: [`${apiServerArgsPath}.--oidc-groups-prefix`],
+    // The groups prefix has no field of its own, so findings about it are shown at this switch.
+    paths: [getFlagPath('--oidc-groups-prefix')],
     title: 'Sign-in with OIDC',
     help: 'Users sign in at your identity provider.',
   },
@@ -90,8 +100,9 @@ const oidcSwitch: QuestionEntry = defineSwitch(
 const privateCaSwitch = defineSwitch(
   {
     questionId: 'oidc-ca',
-    paths: [`${apiServerArgsPath}.${issuerCaFile.flagName}`],
+    paths: [getFlagPath(issuerCaFile.flagName)],
     title: 'Issuer uses a private CA',
+    // "Install" is the step of the wizard that shows the command to create a ConfigMap from that file.
     help: 'Save its certificate as oidc-ca.crt for Install.',
     when: isOidcOn,
   },
@@ -162,7 +173,7 @@ const administratorFields: readonly FieldEntry[] = [
  */
 export const oidcSetUp: SetUp = {
   question: oidcSwitch,
-  ...oidcValues,
+  ...oidcSelector,
   listHostChecks: createConfigMapCheckLister(issuerCaFile),
   listPostInstallSteps: buildOidcKubeconfigSteps,
 }
@@ -191,7 +202,7 @@ function hasDefaultGroupsPrefix(values: JsonObject): boolean {
 
 function buildOidcEdits(state: FormState, isOn: boolean): readonly Edit[] {
   const { overrides } = state.config
-  const newOverrides = isOn ? withDefaultFlags(overrides) : withoutOwnedValues(overrides, oidcValues)
+  const newOverrides = isOn ? withDefaultFlags(overrides) : withoutOwnedValues(overrides, oidcSelector)
   return diffOverridesToEdits(state, newOverrides)
 }
 
@@ -207,6 +218,6 @@ function buildIssuerCaEdits(state: FormState, isOn: boolean): readonly Edit[] {
   const { overrides } = state.config
   const newOverrides = isOn
     ? withFileMountedForApiServer(overrides, issuerCaFile)
-    : withoutOwnedValues(overrides, issuerCaValues)
+    : withoutOwnedValues(overrides, issuerCaSelector)
   return diffOverridesToEdits(state, newOverrides)
 }

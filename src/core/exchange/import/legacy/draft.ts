@@ -26,8 +26,10 @@ export interface ConversionDraft {
   /** Checks whether the new chart has a setting and accepts it. */
   chartHasSetting(key: string): boolean
   /**
-   * Chooses among the keys that a setting had over time. Returns the first that the new chart has, or else
-   * the one from the nearest chart version.
+   * Chooses among the keys that a setting had over time, and returns the first that the new chart has.
+   *
+   * The new chart may have none of them, because the setting was added later or is already gone. The result
+   * is then the key that is nearest in time: the oldest key or the newest key, respectively.
    */
   chooseKeyForChart(keysNewestFirst: readonly string[]): string
   /** Converts a value to the type that the new chart expects. Returns null if that is impossible. */
@@ -44,8 +46,8 @@ interface WriteOptions {
 }
 
 /**
- * Once there are this many notes, further dropped values get none, so that the list stays readable. The
- * conversion table alone has about 200 rows.
+ * Once there are this many notes, further dropped values get none, so that the list stays readable. The limit
+ * is well above the roughly 200 old settings that we know, so only an unusual input reaches it.
  */
 const noteLimitForDroppedValues = 500
 
@@ -62,11 +64,10 @@ export function startConversionDraft(
     findKnownSettingNode(knownSettings, toNewPath(key))
   const chartHasSetting = (key: string): boolean =>
     existsInMinor(findSettingNode(key), catalog.minor) && !catalog.rejected.includes(key)
-  const isNewerThanChart = (key: string): boolean => {
-    const lifetime = findSettingNode(key)?.data
-    // A key that no chart version has counts as older than every chart.
-    const firstMinorWithKey = lifetime?.first ?? '0.0'
-    return compareMinors(firstMinorWithKey, catalog.minor) > 0
+  const isAddedAfterChart = (key: string): boolean => {
+    // A node's `data` has the first and the last chart version with that setting.
+    const firstMinorWithKey = findSettingNode(key)?.data?.first
+    return firstMinorWithKey !== undefined && compareMinors(firstMinorWithKey, catalog.minor) > 0
   }
   return {
     distro,
@@ -75,10 +76,12 @@ export function startConversionDraft(
     toNewPath,
     chartHasSetting,
     chooseKeyForChart(keysNewestFirst) {
+      const keyOfChart = keysNewestFirst.find(chartHasSetting)
+      if (keyOfChart !== undefined) return keyOfChart
       const [newestKey = ''] = keysNewestFirst
       const oldestKey = keysNewestFirst.at(-1) ?? ''
-      const isChartOlderThanAllKeys = keysNewestFirst.every(isNewerThanChart)
-      return keysNewestFirst.find(chartHasSetting) ?? (isChartOlderThanAllKeys ? oldestKey : newestKey)
+      const isSettingAddedLater = keysNewestFirst.every(isAddedAfterChart)
+      return isSettingAddedLater ? oldestKey : newestKey
     },
     coerceValue: (path, value) => coerceToChartTypes(value, path, catalog),
     writeValue(path, value, options = {}) {
