@@ -25,6 +25,11 @@ import { messages } from './messages.ts'
 
 // The row in which the user selects the vCluster version to upgrade to. It also says which one is
 // recommended.
+//
+// The config stores the selection as a chart ID, which is a minor version such as `0.36`, or the ID of a
+// chart that the user uploaded. That cannot express an upgrade from 0.36.0 to 0.36.1, which stays within the
+// minor version. For such an upgrade, the chart ID remains `0.36`, and the running release gets the flag
+// `isPatched`. Despite its name, the flag means that the user wants the latest patch release.
 
 interface VersionOption {
   readonly value: string
@@ -41,18 +46,14 @@ export function TargetVersion({
 }): React.JSX.Element {
   const selectId = useId()
   const config = useWizard((state) => state.config)
-  // A chart ID is a minor version such as `0.36`, or the ID of a chart that the user uploaded. A selection is
-  // queued until it can be applied, but is shown at once.
+  // A selection is queued until it can be applied, but is shown at once.
   const selectedChartId = useQueuedAnswer('chart') ?? config.chart
-  const catalog = useWizard((state) => state.catalog)
+  const selectedCatalog = useWizard((state) => state.catalog)
   const isUploadedChart = isChartPackageId(selectedChartId)
   const uploadedChartOptions = isUploadedChart
     ? [{ value: selectedChartId, label: formatChartTitle(selectedChartId) }]
     : []
-  // `isPatched` means that the user wants to upgrade to the latest patch release of the running minor
-  // version.
-  const isPatchUpgradeRequested = runningRelease.isPatched
-  const isLatestPatchSelected = selectedChartId === runningRelease.chart && isPatchUpgradeRequested
+  const isLatestPatchSelected = selectedChartId === runningRelease.chart && runningRelease.isPatched
   const recommendedMinor = recommendChartMinor(config)
   const isUpgradeRecommended = !isUploadedChart && compareMinors(recommendedMinor, selectedChartId) > 0
   const adviceId = `${selectId}-advice`
@@ -83,31 +84,26 @@ export function TargetVersion({
         className={styles['target']}
         aria-describedby={adviceId}
         value={isLatestPatchSelected ? latestPatchOption : selectedChartId}
-        options={[...uploadedChartOptions, ...listVersionOptions(runningRelease, catalog, config)]}
+        options={[...uploadedChartOptions, ...listVersionOptions(runningRelease, selectedCatalog, config)]}
         onChange={(event) => selectVersion(event.target.value, runningRelease)}
       />
     </LabelledRow>
   )
 }
 
-/**
- * Stores the selected option. The latest patch release has no chart ID of its own: the config keeps the
- * running minor version, and the flag `isPatched` of the running release asks for the upgrade to the patch
- * release.
- */
+/** Stores the selected option: first the flag `isPatched`, and then the chart ID. */
 function selectVersion(optionValue: string, runningRelease: RunningReleaseState): void {
-  const shouldUpgradeToPatch = optionValue === latestPatchOption
-  const chartId = shouldUpgradeToPatch ? runningRelease.chart : optionValue
-  const latestPatchFlagChange = {
-    cluster: { previous: { ...runningRelease, isPatched: shouldUpgradeToPatch } },
-  }
+  const wantsLatestPatch = optionValue === latestPatchOption
+  const chartId = wantsLatestPatch ? runningRelease.chart : optionValue
+  const releaseWithFlag = { ...runningRelease, isPatched: wantsLatestPatch }
+  // Another version can change other settings too. The page lists them below the control with this ID.
+  const controlId = 'chart'
   dispatch(
     [
-      { type: 'edit', patch: latestPatchFlagChange },
+      { type: 'edit', patch: { cluster: { previous: releaseWithFlag } } },
       { type: 'answer', question: 'chart', answer: chartId },
     ],
-    // If the actions change other settings too, a note below the control with this ID lists them.
-    { controlId: 'chart' },
+    { controlId },
   )
 }
 
@@ -117,12 +113,12 @@ function selectVersion(optionValue: string, runningRelease: RunningReleaseState)
  */
 function listVersionOptions(
   runningRelease: RunningReleaseState,
-  catalog: Catalog,
+  selectedCatalog: Catalog,
   config: Config,
 ): readonly VersionOption[] {
   const { chart: runningMinor, version: runningVersion } = runningRelease
-  const latestPatchVersion = getLatestPatchCatalog(catalog).chartVersion
-  const isRunningMinorSelected = catalog.minor === runningMinor
+  const latestPatchVersion = getLatestPatchCatalog(selectedCatalog).chartVersion
+  const isRunningMinorSelected = selectedCatalog.minor === runningMinor
   const canOfferPatch =
     isRunningMinorSelected &&
     runningVersion !== undefined &&

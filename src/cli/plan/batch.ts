@@ -36,14 +36,6 @@ const sideSchema = createObjectSchema({
 const requestSchema = createObjectSchema({ from: sideSchema, to: sideSchema })
 type ChangeRequest = SchemaOutput<typeof requestSchema>
 
-const identityFields = ['name', 'namespace', 'storageNamespace'] as const
-
-/**
- * Rendered releases by chart version and values, because consecutive lines are often about the same cluster.
- */
-const releaseCache = new Map<string, RenderedRelease>()
-const maxCachedReleases = 64
-
 /** Answers each line of `plan --batch` with the effects of its change. */
 export function answerPlanBatch(lines: readonly string[]): Promise<string> {
   return answerJsonLines(lines, { requestSchema, answerRequest: answerChange })
@@ -62,26 +54,43 @@ async function answerChange(request: ChangeRequest): Promise<object> {
   if (!runningChart) return toErrorAnswer(describeUnknownChart(from.chart))
   if (isReleaseReplaced(request)) return { effects: [toEffectJson(releaseReplacedEffect)] }
 
+  // A version such as `v0.30.3` serves as the minor 0.30, because its patch number is ignored in comparisons.
+  const firstInstalledMinor = from.created === null ? null : stripVersionPrefix(from.created)
   const runningRelease = {
     ...renderWithCache(from.chart, runningChart, runningValues.values),
-    firstInstalledMinor: from.created && stripVersionPrefix(from.created),
+    firstInstalledMinor,
   }
   const newRelease = renderWithCache(to.chart, newChart, newValues.values)
-  // The effects depend on which new settings are invalid, so the rules run first. They need the charts of
-  // both releases.
-  const { errors } = collectFindingsForReport(
-    {
-      config: defaultConfig,
-      runningRelease,
-      chart: { ...newChart, runningChart },
-      getLintEnvironment: createCliDeriveOptions,
-    },
-    newRelease,
+  // The effects depend on which settings the change makes invalid.
+  const invalidPaths = findNewlyInvalidPaths(
+    { release: runningRelease, chart: runningChart },
+    { release: newRelease, chart: newChart },
   )
-  // The first path of a finding is its most relevant one.
-  const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
   return { effects: listChangeEffects(runningRelease, newRelease, invalidPaths).map(toEffectJson) }
 }
+
+interface RenderedSide {
+  readonly release: RenderedRelease
+  readonly chart: LoadedChart
+}
+
+/** Lints both sides, and returns the paths of the errors that only the new side has. */
+function findNewlyInvalidPaths(runningSide: RenderedSide, newSide: RenderedSide) {
+  const lintInput = {
+    // A request says nothing about the host cluster, so the rules get the defaults.
+    config: defaultConfig,
+    runningRelease: runningSide.release,
+    // The rules expect the running chart as a field of the new chart.
+    chart: { ...newSide.chart, runningChart: runningSide.chart },
+    // The rules run with the same options as in the other commands.
+    getLintEnvironment: createCliDeriveOptions,
+  }
+  const { errors } = collectFindingsForReport(lintInput, newSide.release)
+  // The first path of a finding is its most relevant one.
+  return errors.flatMap(({ paths }) => paths.slice(0, 1))
+}
+
+const identityFields = ['name', 'namespace', 'storageNamespace'] as const
 
 /**
  * Another name or namespace makes it another release. A field that a side omits is null, and does not count.
@@ -97,10 +106,17 @@ function toErrorAnswer(message: string): object {
   return { error: { kind: 'schema', message } }
 }
 
+/**
+ * Rendered releases by chart version and values, because consecutive lines are often about the same cluster.
+ */
+const releaseCache = new Map<string, RenderedRelease>()
+const maxCachedReleases = 64
+
 function renderWithCache(chartVersion: string, chart: LoadedChart, values: JsonObject): RenderedRelease {
   const cacheKey = `${chartVersion} ${JSON.stringify(values)}`
   const cachedRelease = releaseCache.get(cacheKey)
   if (cachedRelease) return cachedRelease
+  // This renders with exactly the version that `chart` was loaded with.
   const release = renderReleaseWithGivenPatchVersion(defaultConfig, chart, values, nodeJsEncodings)
   if (releaseCache.size >= maxCachedReleases) releaseCache.clear()
   releaseCache.set(cacheKey, release)

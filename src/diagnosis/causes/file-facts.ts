@@ -19,11 +19,14 @@ export interface ValuesFileFacts {
   readonly values: JsonObject | null
   readonly effectiveValues: JsonObject | null
   readonly chartVersion: string | null
-  /** For an error about a missing RBAC permission: whether the rendered roles grant that permission. */
+  /**
+   * For an error such as `cannot list resource "nodes"`: true if the roles that the chart renders do grant
+   * that permission, and false if they lack it.
+   */
   readonly isDeniedPermissionRendered: boolean | null
   /**
-   * The IDs of the lint rules that confirm a cause. Such a rule is named by a possible cause of the error,
-   * and has a finding at the setting that the error message names.
+   * The IDs of the lint rules that confirm a cause. For example, a cause of "unknown field" names the rule
+   * `value-key-unknown`. The rule confirms that cause if it reports the same setting as the error message.
    */
   readonly violatedRuleIds: readonly string[]
   /**
@@ -35,36 +38,58 @@ export interface ValuesFileFacts {
   readonly adaptPathToComponent: (path: string) => string | null
 }
 
+/** What the chart makes of the values file: the effective values, manifests and findings. */
 type ValuesAnalysis = NonNullable<DiagnosisInput['valuesAnalysis']>
 
+/**
+ * Collects the facts for one error. The investigation holds the user's input, and all that is known about the
+ * error so far.
+ */
 export function collectValuesFileFacts(investigation: ProblemInvestigation): ValuesFileFacts {
-  const { input, problemDetails, diagnosedCluster, outputWithClusters, referenceData } = investigation
-  const { subject: faultyObject, lineIndex } = problemDetails.problem
-  // The values file is ignored if the error is about a different virtual cluster than the file, or about an
-  // object that belongs to no virtual cluster.
-  const isFileUnrelated =
-    diagnosedCluster.isDifferentFromRequested || diagnosedCluster.isObjectOutsideVcluster
-  const values = isFileUnrelated ? null : input.values
-  // The analysis has the chart's defaults, manifests and findings. Without a host cluster, the chart is not
-  // used.
+  const { input, problemDetails, outputWithClusters } = investigation
+  const values = isFileRelatedToError(investigation) ? input.values : null
+  // Without a host cluster, the chart is not used.
   const hasHostCluster = !outputWithClusters.deploymentMode
   const analysis = values && hasHostCluster ? input.valuesAnalysis : undefined
-  const outputLines = outputWithClusters.evidence.faultCandidateLines
-  const errorLine = outputLines[lineIndex] ?? ''
   return {
     values,
     effectiveValues: analysis ? resolveAutoPolicies(analysis) : null,
     chartVersion: findChartVersion(investigation),
-    isDeniedPermissionRendered: doRolesGrantDeniedPermission(analysis?.manifests ?? [], errorLine),
+    isDeniedPermissionRendered: doRolesGrantDeniedPermission(
+      analysis?.manifests ?? [],
+      getErrorLine(investigation),
+    ),
     violatedRuleIds: values && analysis ? listViolatedRuleIds(problemDetails, values, analysis) : [],
-    adaptPathToComponent: (path) =>
-      adaptSettingPath(
-        path,
-        guessComponent(faultyObject),
-        diagnosedCluster.hasEmbeddedEtcd,
-        referenceData.findSettingVersions,
-      ),
+    adaptPathToComponent: (path) => adaptPathToFaultyComponent(path, investigation),
   }
+}
+
+/**
+ * Returns false if the error is about another virtual cluster than the user's file, or about an object that
+ * belongs to no virtual cluster.
+ */
+function isFileRelatedToError({ diagnosedCluster }: ProblemInvestigation): boolean {
+  return !diagnosedCluster.isDifferentFromRequested && !diagnosedCluster.isObjectOutsideVcluster
+}
+
+/** Returns the line of the pasted output that shows the error. */
+function getErrorLine({ outputWithClusters, problemDetails }: ProblemInvestigation): string {
+  return outputWithClusters.evidence.faultCandidateLines[problemDetails.problem.lineIndex] ?? ''
+}
+
+function adaptPathToFaultyComponent(
+  path: string,
+  { problemDetails, diagnosedCluster, referenceData }: ProblemInvestigation,
+): string | null {
+  // The subject of a problem is the object that the error line is about, such as a pod.
+  const component = guessComponent(problemDetails.problem.subject)
+  // `findSettingVersions` tells which chart versions have a setting.
+  return adaptSettingPath(
+    path,
+    component,
+    diagnosedCluster.hasEmbeddedEtcd,
+    referenceData.findSettingVersions,
+  )
 }
 
 /** Lists the conditions on the values that a cause requires, and those that only make it more likely. */

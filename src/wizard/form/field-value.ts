@@ -38,25 +38,24 @@ export function buildFieldEdits(
   state: FormState,
   value: Json | undefined,
 ): readonly Edit[] {
-  const { lens, listMirroredPaths } = field
+  const { lens } = field
   const paths = [setting.path, ...resolveMirrorPaths(field, state)]
   if (!lens) return paths.map((path) => buildEdit(path, value))
-  const hasMirrors = listMirroredPaths !== undefined
-  if (hasMirrors) {
-    // For example, one flag goes into the argument lists of several components. The lists can have different
-    // other flags, so each list is edited on its own.
-    return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
-  }
+
+  // `readWholeSetting` needs the type of a setting, but we know only the paths of the mirrors. So a field
+  // with mirrors edits each override as it is, without default items.
+  const hasMirrors = field.listMirroredPaths !== undefined
+  if (hasMirrors) return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
+
   const newWholeSetting = lens.write(readWholeSetting(setting, state), value)
   return [buildEdit(setting.path, newWholeSetting)]
 }
 
 /**
- * Returns the edits that write the part of a lens into the overrides of a setting and its mirrors. It never
- * copies default items of a list into the overrides. The summary uses it to repeat a value that it has read
- * from the user's overrides.
+ * Returns the edits that give a field with a lens a new value, but never copy the default items of a list.
  *
- * It is meant for fields with a lens. For any other field, the edits reset the settings.
+ * The summary needs this to reproduce the user's overrides exactly. For example, if the user's list has only
+ * one flag, the reproduced list must not gain the default flags.
  */
 export function buildLensOverrideEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,
@@ -65,9 +64,9 @@ export function buildLensOverrideEdits(
 ): readonly Edit[] {
   const { lens } = field
   const paths = [field.path.split('.'), ...resolveMirrorPaths(field, state)]
-  return paths.map((path) =>
-    lens ? buildOverridePartEdit(path, lens, state, value) : buildEdit(path, undefined),
-  )
+  // No caller passes a field without a lens, but the type allows it.
+  if (!lens) return paths.map((path) => buildEdit(path, undefined))
+  return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
 }
 
 function resolveMirrorPaths(

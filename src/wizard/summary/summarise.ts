@@ -54,20 +54,22 @@ export function summariseConfig(
   { getCatalog, renderManifests }: ActionEnvironment,
 ): ConfigSummary {
   const environment = { getCatalog, renderManifests: memoizePerObject(renderManifests) }
-  const config = withoutSecretsAndUnusedInput(configWithSecrets)
-  const state = buildFormState(asNewCluster(config), environment)
+  const realConfig = withoutSecretsAndUnusedInput(configWithSecrets)
+  // The answers are read from a neutral config, so that the sender and the recipient of a link see the same
+  // summary.
+  const neutralConfig = toNeutralConfig(realConfig)
+  const state = buildFormState(neutralConfig, environment)
   const values = state.view.minimalOverrides
   const { defaults } = state.catalog
 
   const { result: replayedState, rows: replayedRows } = replayAnswers(state, environment)
   const unexplainedSettings = listDifferingSettingsAndManifests(replayedState.view.minimalOverrides, values)
-
   const answerRows = refineAnswerRows(replayedRows, unexplainedSettings)
-  // The installation rows describe the real release and not a new cluster, so they use `config`. Only the
-  // starting point is the inferred one.
-  const inferredStartingPoint = state.config.start
-  const installationRows = buildInstallationRows({ ...config, start: inferredStartingPoint })
-  const names = listReleaseNames(config)
+
+  // The rows about the installation describe the real release. But they must name the starting point on which
+  // the answers are based.
+  const installationRows = buildInstallationRows({ ...realConfig, start: state.config.start })
+  const names = listReleaseNames(realConfig)
   return {
     title: names.join(', '),
     clusterCount: names.length,
@@ -76,6 +78,30 @@ export function summariseConfig(
     values,
     defaults,
   }
+}
+
+/**
+ * Redacts the secrets. Also drops what the summary does not need: the text of the editor, and the user's
+ * earlier answers, which `aside` keeps for going back.
+ */
+function withoutSecretsAndUnusedInput(config: Config): Config {
+  return redactConfig({ ...config, text: '', invalidText: null, aside: [] }).config
+}
+
+/**
+ * Returns the config without host facts and without a running release, and with the starting point that is
+ * nearest to the values.
+ */
+function toNeutralConfig(config: Config): Config {
+  const newClusterConfig = {
+    ...config,
+    host: null,
+    release: { ...config.release, isUpgrade: false },
+    cluster: { ...config.cluster, previous: null },
+  }
+  // The replay generates the file of the starting point itself, so no text is needed here.
+  const startingPoint = { ...findNearestPreset(newClusterConfig), text: '' }
+  return { ...newClusterConfig, start: startingPoint }
 }
 
 /** Groups the listed rows under their headings. Empty sections are left out. */
@@ -94,29 +120,9 @@ const installationStepIds: ReadonlySet<string> = new Set(['start', 'host', 'inst
 
 function getSectionTitle({ stepId, summaryOptions }: SummaryRow): string {
   if (installationStepIds.has(stepId)) return t`Installation`
+  // "Operation" has the optional steps, and the answers that reviewers always look for, such as the backups.
   const isStepOptional = wizardStepOutlines.find((step) => step.id === stepId)?.isOptional
   return isStepOptional || summaryOptions?.isAlwaysListed ? t`Operation` : t`Control plane`
-}
-
-/** Redacts the secrets. Also drops the text of the editor, and the answers that the user has set aside. */
-function withoutSecretsAndUnusedInput(config: Config): Config {
-  return redactConfig({ ...config, text: '', invalidText: null, aside: [] }).config
-}
-
-/**
- * Drops the host facts and the running release, and infers the starting point from the values, so that sender
- * and recipient of a link see the same summary.
- */
-function asNewCluster(config: Config): Config {
-  const newClusterConfig = {
-    ...config,
-    host: null,
-    release: { ...config.release, isUpgrade: false },
-    cluster: { ...config.cluster, previous: null },
-  }
-  // The replay generates the file of the starting point itself, so no text is needed here.
-  const startingPoint = { ...findNearestPreset(newClusterConfig), text: '' }
-  return { ...newClusterConfig, start: startingPoint }
 }
 
 /**
@@ -149,8 +155,8 @@ function shouldListEvenIfImplied(
   { isCode, summaryOptions = {} }: SummaryRow,
   listedGroups: ReadonlySet<string>,
 ): boolean {
-  // Only the row of an answer is listed this way. The row of a form field, whose value is shown as code, is
-  // not.
+  // A row that shows YAML belongs to a form field below a question. It has the options of that question, but
+  // they are meant only for the row of the answer.
   if (isCode) return false
   const { isAlwaysListed, listedWithGroup: group } = summaryOptions
   if (isAlwaysListed) return true

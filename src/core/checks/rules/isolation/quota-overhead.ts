@@ -24,7 +24,7 @@ const containerKeyPattern = /^(?<kind>requests|limits)\.(?<resource>cpu|memory|e
 /** Matches quota keys such as `gp3.storageclass.storage.k8s.io/requests.storage`. */
 const storageClassKeyPattern =
   /^.+\.storageclass\.storage\.k8s\.io\/(?:requests\.storage|persistentvolumeclaims)$/
-const podAndClaimTotalKeys = ['requests.storage', 'count/persistentvolumeclaims', 'count/pods']
+const otherPodAndClaimKeys = ['requests.storage', 'count/persistentvolumeclaims', 'count/pods']
 
 /**
  * Computes how much of a quota key the virtual cluster itself uses, or returns null if that is unknown. The
@@ -32,15 +32,17 @@ const podAndClaimTotalKeys = ['requests.storage', 'count/persistentvolumeclaims'
  */
 export function computeQuotaOverhead(context: RuleContext, quotaKey: string): number | null {
   const key = normaliseQuotaKey(quotaKey)
-  // Placeholders of other tools, such as `${REPLICAS}`, are left out of the values for rendering these
-  // objects.
+  // A placeholder such as `${REPLICAS}` could make the rendering fail, so the chart is rendered without them.
   const objects = listObjectsRenderedWithoutPlaceholders(context)
   const isChartRendered = objects.length > 0
   if (!isChartRendered) return null
+  // The chart renders no pods, and usually no volume claims. What they use follows from the templates and
+  // replicas of the workloads.
   if (isPodOrClaimKey(key)) {
     const overheadByKey = computeQuotaUsage(objects, context.values, context.release.namespace)
     return overheadByKey.get(key) ?? 0
   }
+  // Other objects, as in `count/secrets`, are simply counted.
   if (!key.startsWith(countPrefix)) return null
   const resource = key.slice(countPrefix.length)
   return countOverheadObjects(context).get(resource) ?? 0
@@ -48,7 +50,7 @@ export function computeQuotaOverhead(context: RuleContext, quotaKey: string): nu
 
 function isPodOrClaimKey(key: string): boolean {
   return (
-    containerKeyPattern.test(key) || storageClassKeyPattern.test(key) || podAndClaimTotalKeys.includes(key)
+    containerKeyPattern.test(key) || storageClassKeyPattern.test(key) || otherPodAndClaimKeys.includes(key)
   )
 }
 
@@ -101,9 +103,10 @@ function pluralizeKind(kind: string): string {
 
 /**
  * Counts the objects that the control plane, its controllers and Kubernetes create in the namespace after the
- * installation. Sources: pkg/certs/ensure.go, pkg/setup/controllers.go and pkg/leaderelection of
- * loft-sh/vcluster v0.36.1. Objects that these files do not create were counted with Kubernetes 1.34.3 and
- * Helm 4.2.0.
+ * installation.
+ *
+ * Sources: pkg/certs/ensure.go, pkg/setup/controllers.go and pkg/leaderelection of loft-sh/vcluster v0.36.1.
+ * The remaining numbers were observed with Kubernetes 1.34.3 and Helm 4.2.0.
  */
 function countRuntimeObjects(context: RuleContext): Readonly<Record<string, number>> {
   const dnsLocation = getDnsLocation(context.values)
