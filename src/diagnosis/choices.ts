@@ -24,6 +24,10 @@ export interface SymptomChoice {
 
 interface ChoiceDefinition {
   readonly id: string
+  /**
+   * The English title. Its wording also decides where the choice is offered: a title that mentions Helm, a
+   * pod or a similar object is not offered for Standalone and Docker.
+   */
   readonly title: string
   /** `$VC` stands for the release name, and `$NS` for its namespace. */
   readonly commandTemplate: string | null
@@ -40,17 +44,6 @@ interface ChoiceGroup {
   readonly title: string
   readonly choices: readonly ChoiceDefinition[]
 }
-
-const maxSuggestedChoices = 3
-
-/** Matches everything between words: all characters except letters, digits and hyphens. */
-const wordSeparatorPattern = /[^\p{L}\d-]+/gu
-
-/**
- * The subject of an error is the Kubernetes object that the error is about. No error has been pasted yet, so
- * the subject is unknown.
- */
-const unknownSubject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
 
 /** The groups are in the order of the page. */
 export const symptomChoiceGroups: readonly ChoiceGroup[] = [
@@ -192,16 +185,29 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
 ]
 
 /**
+ * Returns the names that replace `$VC` and `$NS` in a command. An unknown name becomes `NAME` or `NAMESPACE`.
+ */
+function resolveReleaseNames({ name, namespace }: NonNullable<DiagnosisInput['release']>): PlaceholderValues {
+  // Other placeholders come from the object that a pasted error is about. No error has been pasted yet.
+  const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
+  return resolvePlaceholderValues({
+    subject: unknownObject,
+    // This is the source of `$VC`.
+    cluster: name === undefined ? null : { name, namespace },
+    // This is the source of `$NS`, which may be known although the name is not.
+    namespace,
+  })
+}
+
+/**
  * Lists the choices. Their commands use the names of the release, as far as they are known. `deploymentMode`
  * is null on a host cluster.
  */
 export function listSymptomChoices(
-  { name, namespace }: NonNullable<DiagnosisInput['release']> = {},
+  release: NonNullable<DiagnosisInput['release']> = {},
   deploymentMode: DeploymentMode | null = null,
 ): readonly SymptomChoice[] {
-  // The namespace is also passed on its own, because it may be known although the name is not.
-  const cluster = name === undefined ? null : { name, namespace }
-  const names = resolvePlaceholderValues({ subject: unknownSubject, cluster, namespace })
+  const names = resolveReleaseNames(release)
   return symptomChoiceGroups.flatMap((group) =>
     group.choices
       .filter((choice) => isPossibleInMode(choice, deploymentMode))
@@ -213,6 +219,8 @@ export function listSymptomChoices(
       })),
   )
 }
+
+const maxSuggestedChoices = 3
 
 /**
  * Finds the choices that fit a description in a person's own words, the best match first. For example, "my
@@ -240,8 +248,8 @@ function listChoiceDefinitions(): readonly ChoiceDefinition[] {
 }
 
 /**
- * Without a host cluster, there is no Helm release and no pod of the control plane. The English title tells
- * whether a choice is about such a thing.
+ * Checks whether a choice can apply. For example, "Pod stays Pending" cannot apply without a host cluster,
+ * because the control plane then has no pod.
  */
 function isPossibleInMode({ title }: ChoiceDefinition, deploymentMode: DeploymentMode | null): boolean {
   const hasHostCluster = deploymentMode === null
@@ -267,6 +275,9 @@ function formatCommand(
   const releaseName = names.VC
   return formatHostlessLogCommand(deploymentMode, releaseName)
 }
+
+/** Matches everything between words: all characters except letters, digits and hyphens. */
+const wordSeparatorPattern = /[^\p{L}\d-]+/gu
 
 /**
  * Returns the IDs of the choices whose keywords occur in a description, the one with the most keywords first.

@@ -125,30 +125,21 @@ function OpenOrTroubleshootView({ viewId }: ViewProps): React.JSX.Element {
   return <LazyOpenExisting />
 }
 
-/**
- * Puts the steps on the left, the form in the middle and the output (the generated files) on the right.
- *
- * The output hides the form in two cases:
- * - A narrow screen shows only one column. It shows the output if the view `output` is selected.
- * - On a wide screen, the user can maximise the output.
- */
-function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewProps): React.JSX.Element {
-  const viewId = useAvailableViewId(requestedViewId)
+/** Puts the steps on the left, the form in the middle and the output (the generated files) on the right. */
+function ConfigureLayout({ viewId: viewIdInUrl, lastStepId }: ConfigureViewProps): React.JSX.Element {
+  const viewId = useAvailableViewId(viewIdInUrl)
   const outputLayout = useOutputPaneLayout()
   useGlobalShortcuts()
-  const isOutputViewSelected = viewId === 'output'
   // The view "What if" widens the form column and hides the output, so the output cannot be maximised there.
   const isOutputMaximised = outputLayout.mode === 'maximised' && viewId !== 'what-if'
-  // Watching the screen width costs phones a second render, so it is watched only if the output may hide the
-  // form. Otherwise, `isNarrowScreen` is false.
-  const mayHideForm = isOutputViewSelected || isOutputMaximised
-  const isNarrowScreen = useIsNarrowScreen({ isEnabled: mayHideForm })
-  const isFormHidden = isNarrowScreen ? isOutputViewSelected : isOutputMaximised
-
-  // The view `output` has no form of its own, so the form column keeps the last step.
-  const formViewId = isOutputViewSelected ? lastStepId : viewId
+  const isFormHidden = useIsFormHidden({ isOutputViewSelected: viewId === 'output', isOutputMaximised })
   // The skip link leads to the ID `main`. If the form is hidden, the output gets that ID.
   const formElementId = isFormHidden ? undefined : 'main'
+  // Only the view of all settings gets a placeholder while it loads. Around a prerendered form, a placeholder
+  // would delay hydration, and React would then overwrite what the user has typed.
+  const loadingFallback = viewId === 'settings' && busyPlaceholder
+  // After each copy or download, `OnExportContext` warns if a form field has invalid text, which the file
+  // lacks.
   return (
     <OnExportContext value={warnIfExportOmitsInputs}>
       <div
@@ -159,8 +150,8 @@ function ConfigureLayout({ viewId: requestedViewId, lastStepId }: ConfigureViewP
       >
         <StepList currentViewId={viewId} />
         <main className={styles['form']} id={formElementId} tabIndex={-1}>
-          <LazyPart key={viewId} loadingFallback={viewId === 'settings' && busyPlaceholder}>
-            <FormColumn viewId={formViewId} lastStepId={lastStepId} />
+          <LazyPart key={viewId} loadingFallback={loadingFallback}>
+            <FormColumn viewId={viewId} lastStepId={lastStepId} />
           </LazyPart>
         </main>
         <OutputColumn layout={outputLayout} isMainRegion={isFormHidden} />
@@ -180,7 +171,28 @@ function useAvailableViewId(requestedViewId: string): string {
   return requestedViewId
 }
 
-function FormColumn({ viewId, lastStepId }: ConfigureViewProps): React.JSX.Element {
+/**
+ * Checks whether the output hides the form:
+ * - A narrow screen has only one column, which shows the output if the view `output` is selected.
+ * - A wide screen shows both, unless the user has maximised the output.
+ */
+function useIsFormHidden({
+  isOutputViewSelected,
+  isOutputMaximised,
+}: {
+  readonly isOutputViewSelected: boolean
+  readonly isOutputMaximised: boolean
+}): boolean {
+  const isFormVisibleAtAnyWidth = !isOutputViewSelected && !isOutputMaximised
+  // Watching the width costs phones a second render, so the width is watched only if it matters.
+  const isNarrowScreen = useIsNarrowScreen({ isEnabled: !isFormVisibleAtAnyWidth })
+  if (isFormVisibleAtAnyWidth) return false
+  return isNarrowScreen ? isOutputViewSelected : isOutputMaximised
+}
+
+function FormColumn({ viewId: selectedViewId, lastStepId }: ConfigureViewProps): React.JSX.Element {
+  // The view `output` has no form of its own, so the form column keeps the last step.
+  const viewId = selectedViewId === 'output' ? lastStepId : selectedViewId
   if (viewId === 'settings') return <LazySettings />
   const hasFooter = viewId !== 'what-if'
   return (

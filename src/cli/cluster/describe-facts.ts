@@ -95,11 +95,15 @@ export function summarizeFacts(facts: HostFacts): string {
   return `${parts.join(', ')}. ${describeUsableNodes(nodes, listUsableHostNodes(facts) ?? [])}`
 }
 
+/**
+ * Checks whether we know if a node takes ordinary pods, such as those of vCluster. The host facts store the
+ * answer as `runsControlPlane`, which is null if the output of kubectl lacks the taints of the node.
+ */
+const isNodeUsabilityKnown = (node: HostNode): boolean => node.runsControlPlane !== null
+
 /** Says how many nodes can run the control plane of a virtual cluster, and why the others cannot. */
 function describeUsableNodes(nodes: readonly HostNode[], usableNodes: readonly HostNode[]): string {
-  // Without the taints of a node, it is not known whether the node takes ordinary pods.
-  const areTaintsUnknown = nodes.some((node) => node.runsControlPlane === null)
-  const hedge = areTaintsUnknown ? 'probably ' : ''
+  const hedge = nodes.every(isNodeUsabilityKnown) ? '' : 'probably '
   const unusableNodes = nodes.filter((node) => !usableNodes.includes(node))
   if (unusableNodes.length === 0) return `All can ${hedge}run the control plane of a virtual cluster.`
 
@@ -119,7 +123,8 @@ function formatReasonCounts(unusableNodes: readonly HostNode[]): string {
 }
 
 function explainUnusableNode(node: HostNode): string {
-  if (node.isControlPlane) return 'for the control plane of the host'
+  const isReservedForHostCluster = node.isControlPlane
+  if (isReservedForHostCluster) return 'for the control plane of the host'
   if (!node.ready) return 'not ready'
   if (!node.schedulable) return 'cordoned'
   return node.os === 'windows' ? 'with Windows' : 'tainted'

@@ -36,7 +36,10 @@ const outsideInputPatterns = [
 interface ModuleVariables {
   /** The values that need no `-var-file`. */
   readonly defaults: ReadonlyMap<string, Json>
-  /** The values in the folder's `.tfvars` file. It is empty unless there is exactly one such file. */
+  /**
+   * The values in the `.tfvars` file of the module's own folder. Empty unless that folder has exactly one
+   * such file.
+   */
   readonly valuesFromFile: ReadonlyMap<string, Json>
 }
 
@@ -80,7 +83,6 @@ function mayGetOutsideInputs(folder: string, files: readonly NamedFile[]): boole
 }
 
 function callsModule({ name, text }: NamedFile, moduleFolder: string): boolean {
-  // Only the `source` of each call matters, so no other files are passed to fill in its variables.
   const moduleCalls = findModuleCalls(text, name)
   return moduleCalls.some(
     ({ source }) => toNormalizedPath(getFolderPath(name), source) === toNormalizedPath(moduleFolder),
@@ -88,6 +90,8 @@ function callsModule({ name, text }: NamedFile, moduleFolder: string): boolean {
 }
 
 function readModuleVariables(fileName: string, moduleFiles: readonly NamedFile[]): ModuleVariables {
+  // The importer looks up other files among Kubernetes objects, so each file is wrapped in an object of the
+  // kind `File`.
   const fileObjects = moduleFiles.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
   const fileText = moduleFiles.find(({ name }) => name === fileName)?.text ?? ''
   return {
@@ -112,16 +116,18 @@ function listExplicitVarFiles(moduleFolder: string, files: readonly NamedFile[])
   })
 }
 
-/**
- * Checks whether we know what to pass as `-var-file`. Without such files, nothing is passed. A single file is
- * passed if we have read its values, and it overrides no default. Among several files, we cannot choose.
- */
+/** Checks whether we know what to pass as `-var-file`: either nothing, or one particular file. */
 function isVarFileCertain(
   explicitVarFiles: readonly NamedFile[],
   { defaults, valuesFromFile }: ModuleVariables,
 ): boolean {
   if (explicitVarFiles.length === 0) return true
-  if (explicitVarFiles.length > 1 || valuesFromFile.size === 0) return false
+  // Among several files, we cannot choose.
+  if (explicitVarFiles.length > 1) return false
+  // We read a `.tfvars` file only in the module's own folder. So there are no values for `envs/prod.tfvars`,
+  // for example.
+  const hasReadValues = valuesFromFile.size > 0
+  if (!hasReadValues) return false
   // If the file overrides a default, the module has different results with and without it, and we cannot tell
   // which the user applies.
   const overridesDefault = [...valuesFromFile.keys()].some((name) => hasContent(defaults.get(name)))

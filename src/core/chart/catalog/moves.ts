@@ -22,18 +22,6 @@ interface SettingMigration {
   readonly firstDroppedPath: Path | undefined
 }
 
-/** How many levels are searched below the section in which the user wrote an unknown key. */
-const maxSearchedLevels = 3
-
-/** If a resource can be synced in both directions, the first of these sections wins. */
-const syncDirectionPaths: readonly Path[] = [
-  ['sync', 'toHost'],
-  ['sync', 'fromHost'],
-]
-
-const backingStoreKeyPattern = /etcd|backingstore|database/i
-const dnsKeyPattern = /coredns/i
-
 /**
  * Finds the move that fixes one rejected setting. Returns null if there is nowhere to move it.
  * @param path the rejected setting, or a section of rejected settings
@@ -86,8 +74,10 @@ function suggestMoveToSubsection(
   { path, value }: PathValue,
   catalog: Catalog,
 ): SuggestedMove | null {
-  // A key that another chart version has at this path is not misplaced.
-  const existsInOtherVersion = findSettingInOtherVersions(getBuiltInChartMinor(catalog), path) !== null
+  // A key that another chart version has at this path is not misplaced. The minor version is undefined for a
+  // chart that the user has uploaded.
+  const chartMinor = getBuiltInChartMinor(catalog)
+  const existsInOtherVersion = findSettingInOtherVersions(chartMinor, path) !== null
   if (existsInOtherVersion) return null
   const correctPath = findKeyInSubsections(catalog, path)
   if (!correctPath || changesComponent(path, correctPath)) return null
@@ -113,11 +103,14 @@ export function findSuccessors(catalog: Catalog, removedPath: Path): readonly Pa
         isSameJson(oldPath, sectionPath) && successorPaths.some((path) => supportsSetting(catalog, path)),
     )
     if (!entry) continue
-    // A section may have several successors. Prefer those that end with the same key as the user's setting:
-    // `platform.apiKey` for `external.platform.apiKey`.
-    const keyInSection = removedPath.at(depth)
-    const sameKeySuccessors = entry.successorPaths.filter((path) => path.at(-1) === keyInSection)
-    return sameKeySuccessors.length > 0 ? sameKeySuccessors : entry.successorPaths
+    const isEntryForSettingItself = depth === removedPath.length
+    if (isEntryForSettingItself) return entry.successorPaths
+
+    // A section may have a successor for each of its keys. For example, the section `external.platform` has
+    // the key `apiKey`, whose successor is `platform.apiKey`.
+    const keyInSection = removedPath[depth]
+    const successorsOfKey = entry.successorPaths.filter((path) => path.at(-1) === keyInSection)
+    return successorsOfKey.length > 0 ? successorsOfKey : entry.successorPaths
   }
   return []
 }
@@ -131,10 +124,19 @@ export function changesComponent(oldPath: Path, newPath: Path): boolean {
   return !staysInSection && classifyComponent(oldPath) !== classifyComponent(newPath)
 }
 
+const backingStoreKeyPattern = /etcd|backingstore|database/i
+const dnsKeyPattern = /coredns/i
+
 function classifyComponent(path: Path): 'store' | 'dns' | 'other' {
   if (path.some((key) => backingStoreKeyPattern.test(key))) return 'store'
   return path.some((key) => dnsKeyPattern.test(key)) ? 'dns' : 'other'
 }
+
+/** If a resource can be synced in both directions, the first of these sections wins. */
+const syncDirectionPaths: readonly Path[] = [
+  ['sync', 'toHost'],
+  ['sync', 'fromHost'],
+]
 
 /**
  * Looks for an unknown key further down in the schema: `sync.ingresses` gives `sync.toHost.ingresses`, and
@@ -144,25 +146,43 @@ function classifyComponent(path: Path): 'store' | 'dns' | 'other' {
 function findKeyInSubsections(catalog: Catalog, unknownPath: Path): Path | null {
   const parentPath = unknownPath.slice(0, -1)
   if (parentPath.length === 0) return null
-  const lowerCaseKey = unknownPath.at(-1)?.toLowerCase()
-  const endsInSameKey = (path: Path): boolean => path.at(-1)?.toLowerCase() === lowerCaseKey
-  const listChildPaths = (path: Path): readonly Path[] =>
-    listSchemaKeys(catalog, path).map((key) => [...path, key])
+  const unknownKey = unknownPath.at(-1) ?? ''
 
   // `statefulset` is a typo of its sibling `statefulSet`, not a misplaced key.
-  const siblingPaths = listChildPaths(parentPath)
-  if (siblingPaths.some(endsInSameKey)) return null
+  const siblingPaths = listChildPaths(catalog, parentPath)
+  if (siblingPaths.some((path) => endsWithKey(path, unknownKey))) return null
 
-  // A key such as `sync.secrets` matches in both directions of the sync. That does not count as ambiguous,
-  // because `syncDirectionPaths` lists the preferred direction first.
-  const isParentSyncSection = parentPath.join('.') === 'sync'
-  let pathsOfLevel = isParentSyncSection ? syncDirectionPaths : siblingPaths
-  for (let level = 0; level < maxSearchedLevels; level++) {
-    pathsOfLevel = pathsOfLevel.flatMap(listChildPaths)
-    const [firstMatch, ...otherMatches] = pathsOfLevel.filter(endsInSameKey)
-    if (!firstMatch) continue
-    const isAmbiguous = otherMatches.length > 0 && !isParentSyncSection
-    return isAmbiguous ? null : firstMatch
+  // A key such as `sync.secrets` exists in both directions of the sync. The preferred direction is searched
+  // first.
+  if (parentPath.join('.') === 'sync') {
+    const [preferredMatch] = findNearestMatches(catalog, syncDirectionPaths, unknownKey)
+    return preferredMatch ?? null
   }
-  return null
+  const [match, ...otherMatches] = findNearestMatches(catalog, siblingPaths, unknownKey)
+  return match && otherMatches.length === 0 ? match : null
+}
+
+const maxSearchedLevels = 3
+
+/**
+ * Searches for a key below some sections, level by level. Returns all matches of the first level that has
+ * any.
+ */
+function findNearestMatches(catalog: Catalog, sectionPaths: readonly Path[], key: string): readonly Path[] {
+  let pathsOfLevel = sectionPaths
+  for (let level = 0; level < maxSearchedLevels; level++) {
+    pathsOfLevel = pathsOfLevel.flatMap((path) => listChildPaths(catalog, path))
+    const matches = pathsOfLevel.filter((path) => endsWithKey(path, key))
+    if (matches.length > 0) return matches
+  }
+  return []
+}
+
+function listChildPaths(catalog: Catalog, path: Path): readonly Path[] {
+  return listSchemaKeys(catalog, path).map((key) => [...path, key])
+}
+
+/** Ignores the letter case. */
+function endsWithKey(path: Path, key: string): boolean {
+  return path.at(-1)?.toLowerCase() === key.toLowerCase()
 }

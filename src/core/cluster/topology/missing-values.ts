@@ -18,8 +18,9 @@ interface UserInput {
   /** Describes the input in the to-do comment of the values file, which is never translated. */
   readonly todoCommentText: string
   /**
-   * Whether the input fills in only a part of a setting. The path of the input is then the path of the
-   * setting, followed by a name for that part, such as `…nodeSelector.POOL`.
+   * Set if the setting already exists, and has a placeholder that the input replaces. For example, a node
+   * selector may have a pool label with an empty value. The path of such an input is the path of the setting,
+   * followed by a name for the placeholder: `…nodeSelector.POOL`.
    */
   readonly isPlaceholderInSetting?: true
   /** Returns the paths at which the effective values need this input and lack it. */
@@ -67,8 +68,9 @@ export function findUnnamedClaimPaths(values: JsonObject): readonly Path[] {
 const apiServerArgsPath = [...valuePaths.k8sDistro, 'apiServer', 'extraArgs']
 
 /**
- * The required OIDC flags that are missing although another OIDC flag is set. A missing flag has no list
- * index, so its path ends with its name: `…extraArgs.--oidc-client-id`.
+ * Returns the paths of the required OIDC flags that are missing although another OIDC flag is set. Such a
+ * flag is not in the list at all, not even as a placeholder. So its path has the name of the flag instead of
+ * a list index: `…extraArgs.--oidc-client-id`.
  */
 export function findMissingOidcFlags(
   values: JsonObject,
@@ -100,6 +102,10 @@ const lacksNodePoolName = (values: JsonObject): boolean =>
 function hasExamplePoolLabel(values: JsonObject): boolean {
   return Boolean(read.object(values, nodeSelectorPath)[placeholderPoolLabel])
 }
+
+// A node selector has two placeholders, which need different paths.
+const poolNamePlaceholderPath = [...nodeSelectorPath, 'POOL']
+const poolLabelPlaceholderPath = [...nodeSelectorPath, 'LABEL']
 
 const apiAddressTexts = { title: () => t`Address of the API`, todoCommentText: 'the address of the API' }
 
@@ -145,14 +151,14 @@ const requiredInputs: readonly UserInput[] = [
     help: () => t`Its name in your host cluster`,
     todoCommentText: 'the name of your node pool',
     isPlaceholderInSetting: true,
-    findMissingPaths: (values) => (lacksNodePoolName(values) ? [[...nodeSelectorPath, 'POOL']] : []),
+    findMissingPaths: (values) => (lacksNodePoolName(values) ? [poolNamePlaceholderPath] : []),
   },
   {
     title: () => t`Label of the pool`,
     help: () => t`The node label that contains the name of the pool.`,
     todoCommentText: 'the label of your node pool',
     isPlaceholderInSetting: true,
-    findMissingPaths: (values) => (hasExamplePoolLabel(values) ? [[...nodeSelectorPath, 'LABEL']] : []),
+    findMissingPaths: (values) => (hasExamplePoolLabel(values) ? [poolLabelPlaceholderPath] : []),
   },
   {
     title: () => t`Snapshot location`,
@@ -193,8 +199,8 @@ export const findMissingUserInputs = (values: JsonObject): readonly UserInputAtP
   )
 
 /**
- * Inputs that may stay empty, so that the values do not show whether one is missing. The wizard asks for such
- * an input only if a starting point or the user has put a to-do comment for it into the values file.
+ * Inputs that only some users need. For example, an empty registry is normal, but not for a cluster without
+ * internet access. The wizard asks for such an input only if the values file has a to-do comment for it.
  */
 export const optionalUserInputs: readonly UserInputAtPath[] = [
   {

@@ -13,9 +13,12 @@ import type { ImportReader, ReaderInput } from './reader.ts'
 // Import readers for values files and Kubernetes objects. Each returns a release, a failure, or null to pass
 // the text on to the next reader. The readers run in the order in which they appear in this file.
 //
-// All readers get the same result from `getParsedYaml`. It sorts the YAML documents into Kubernetes objects
-// and "plain maps", which are all other maps. It also tries to select the release for vCluster among the
-// documents.
+// All readers get the same result from `getParsedYaml`:
+// - The YAML documents are sorted into `kubernetesObjects` and `plainMaps`, which are all other maps.
+// - `releasesInObjects` has a release, or a failure, for each Kubernetes object that installs a chart.
+// - The plain maps with vCluster settings together form one more release.
+// - `selectedRelease` is the release for vCluster among all of these. It is a failure if none can be chosen,
+//   and null if there is no release at all.
 
 const maxUnreadableDocumentNotes = 5
 
@@ -33,19 +36,18 @@ export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
 
 /** Returns the selected release if it comes from the plain maps, as in a values file. */
 export const readPlainValuesRelease: ImportReader = (input) => {
-  const {
-    selectedPlainValuesRelease: release,
-    firstSyntaxFailure,
-    plainMaps,
-    parsedDocuments,
-  } = input.getParsedYaml()
+  const parsedYaml = input.getParsedYaml()
+  // This is `selectedRelease` if that comes from the plain maps, and otherwise null.
+  const release = parsedYaml.selectedPlainValuesRelease
   if (!release) return null
-  if (firstSyntaxFailure) return firstSyntaxFailure
+  if (parsedYaml.firstSyntaxFailure) return parsedYaml.firstSyntaxFailure
 
   // Helm rejects a values file with a document that is not a map, such as a list. We reject it only if the
-  // caller wants Helm's behaviour, and the whole text is meant as a values file.
+  // caller wants Helm's behaviour.
+  const { plainMaps, parsedDocuments } = parsedYaml
   const hasNonMapDocument = plainMaps.length < parsedDocuments.length
-  if (hasNonMapDocument && input.options.shouldReadLikeHelm && release.isValuesFile) {
+  const isWholeTextValuesFile = release.isValuesFile
+  if (isWholeTextValuesFile && hasNonMapDocument && input.options.shouldReadLikeHelm) {
     const helmFailure = findHelmReadFailure(input.text)
     if (helmFailure) return helmFailure
   }
@@ -77,18 +79,20 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   getDocuments,
   getParsedYaml,
 }) => {
+  if (!options.shouldReadLikeHelm) return null
   const { plainMaps, canBeValuesFile } = getParsedYaml()
-  // A text can be a values file if all its documents are readable, and none is a Kubernetes object.
-  if (!options.shouldReadLikeHelm || !canBeValuesFile) return null
+  // A text with a syntax error or a Kubernetes object cannot be a values file.
+  if (!canBeValuesFile) return null
   if (plainMaps.some(({ object }) => isChartFile(object))) return null
   // A single unknown key is probably a typo. A file with several unknown keys probably belongs to another
   // tool, unless the user has named the chart.
   const hasSingleKey = Object.keys(plainMaps[0]?.object ?? {}).length === 1
   const isChartNamed = options.chart !== undefined
   if (!hasSingleKey && !isChartNamed) return null
-  const fileContents = { documents: getDocuments(), plainMaps, canBeValuesFile }
-  // Helm merges all maps of a values file, so all of them are passed as the maps to merge.
-  return mergeMapsIntoRelease(text, fileContents, plainMaps)
+  const wholeFile = { documents: getDocuments(), plainMaps, canBeValuesFile }
+  // No map has a known setting by which we could select it. So all maps are merged, as Helm does it.
+  const selectedMaps = wholeFile.plainMaps
+  return mergeMapsIntoRelease(text, wholeFile, selectedMaps)
 }
 
 function findHelmReadFailure(text: string): ImportFailure | null {
