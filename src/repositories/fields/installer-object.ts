@@ -10,7 +10,13 @@ import type { FieldRole, FieldRoleSpec, FieldTable } from './tables/field-table.
 // applies, generates or calls the release object or another owner.
 //
 // A table gives each field of these objects a role. This file lists the fields whose role calls for a
-// comparison. Three roles do not:
+// comparison:
+// - `version`, `policy` and `host`: the field decides the chart version, the handling of removals and syncs,
+//   or the host cluster.
+// - `origin`: the field points to content that we cannot see, as a repository URL does.
+// - `unchecked`: we know nothing about the effect of a change.
+//
+// The other roles need no comparison:
 // - `harmless`: the field cannot affect a running release.
 // - `input`: the release's name or values are computed from the field, and are compared instead.
 // - `folder-input`: like `input`, but the field refers to other files, which must have been evaluated.
@@ -37,8 +43,8 @@ export interface InstallerObject {
    */
   readonly directOwnerKeys?: readonly string[] | undefined
   /**
-   * Set if another object refers to this one, as a HelmRelease refers to its HelmRepository. If both versions
-   * of the repository have this object, only its content matters, and not its name.
+   * The field of another object that refers to this one. For a HelmRepository, that is the `sourceRef` of the
+   * HelmRelease.
    */
   readonly referringField?: {
     /** The pairing key of the referring object. */
@@ -119,11 +125,14 @@ interface FieldNode {
   readonly isOptionOrFinalizer: boolean
 }
 
+function isTable(roleSpec: FieldRoleSpec): roleSpec is FieldTable {
+  return typeof roleSpec === 'object'
+}
+
 /** Descends as far as the tables go, and yields the fields that are set. */
 function* walkLeaves(node: FieldNode): Generator<FieldNode> {
   if (isUnset(node.value)) return
-  const table = typeof node.roleSpec === 'object' ? node.roleSpec : null
-  const children = table ? listChildren(node, table) : null
+  const children = isTable(node.roleSpec) ? listChildren(node, node.roleSpec) : null
   if (children === null) {
     yield node
     return
@@ -141,54 +150,52 @@ function resolveRole(
   { roleSpec, value, pathWithoutIndexes }: FieldNode,
   definition: InstallerDefinition,
 ): InstallerField['role'] | null {
-  // The table expects fields below this value, but the value has none. The role `unchecked` says that we know
-  // nothing about the effect of a change.
-  if (typeof roleSpec === 'object') return 'unchecked'
+  // A table expects fields below this value, but the value has none.
+  if (isTable(roleSpec)) return 'unchecked'
   const fieldName = pathWithoutIndexes.at(-1) ?? ''
   const role = typeof roleSpec === 'function' ? roleSpec(value, fieldName) : roleSpec
-  // If the other files were not evaluated, a change has an unknown effect. The role `origin` says that a
-  // field points to content that we cannot see, as a repository URL does.
+  // If the other files were not evaluated, we cannot see their content.
   if (role === 'folder-input') return definition.isWholeFolderEvaluated ? null : 'origin'
   return role === 'input' || role === 'harmless' ? null : role
 }
 
 /**
- * Lists the entries of a map, the items of a list, or the options in a text such as
- * `Prune=false,Replace=true`. Returns null for other texts.
+ * Lists the entries of a map, the items of a list, or the options in a text. Returns null for a text without
+ * options.
  */
 function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[] | null {
-  const { value, path, pathWithoutIndexes } = parent
-  const createChild = (key: string, childValue: TracedValue): FieldNode => ({
-    value: childValue,
-    // The entry `*` of a table stands for all keys that the table does not list.
-    roleSpec: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
-    path: [...path, key],
-    pathWithoutIndexes: [...pathWithoutIndexes, key],
-    isOptionOrFinalizer: false,
-  })
-  if (value.kind === 'map') return [...value.entries].map(([key, child]) => createChild(key, child))
-  if (value.kind === 'list') {
-    // The table of a list applies to each of its items. A text item such as `Replace=true` gets no index. Its
-    // name, `Replace`, is added to the path instead, when the text is split into options.
-    return value.items.map((item, index) => ({
-      ...parent,
-      value: item,
-      path: item.kind === 'scalar' ? path : [...path, String(index)],
-      isOptionOrFinalizer: false,
-    }))
-  }
+  const { value } = parent
+  if (value.kind === 'map')
+    return [...value.entries].map(([key, child]) => createChild(parent, table, key, child))
+  if (value.kind === 'list') return value.items.map((item, index) => createListItem(parent, item, index))
 
-  // The value is a text, with options or finalizers separated by commas.
+  // A text such as `Prune=false,Replace=true` is treated like the map `{Prune: false, Replace: true}`.
   const children: FieldNode[] = []
   for (const text of String(value.value).split(',')) {
     const option = parseOption(text.trim())
     if (!option) return null
-    children.push({
-      ...createChild(option.name, { ...value, value: option.setting }),
-      isOptionOrFinalizer: true,
-    })
+    const child = createChild(parent, table, option.name, { ...value, value: option.setting })
+    children.push({ ...child, isOptionOrFinalizer: true })
   }
   return children
+}
+
+function createChild(parent: FieldNode, table: FieldTable, key: string, value: TracedValue): FieldNode {
+  return {
+    value,
+    // The entry `*` of a table stands for all keys that the table does not list.
+    roleSpec: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
+    path: [...parent.path, key],
+    pathWithoutIndexes: [...parent.pathWithoutIndexes, key],
+    isOptionOrFinalizer: false,
+  }
+}
+
+/** The table of a list applies to each of its items, so an item keeps the `roleSpec` of the list. */
+function createListItem(list: FieldNode, item: TracedValue, index: number): FieldNode {
+  // A text gets no index, so that `syncOptions: [Replace=true]` ends up with the path `syncOptions.Replace`.
+  const path = item.kind === 'scalar' ? list.path : [...list.path, String(index)]
+  return { ...list, value: item, path, isOptionOrFinalizer: false }
 }
 
 /** Matches a capitalised option, such as `Replace=true`. */

@@ -13,20 +13,23 @@ import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.
 
 // Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git.
 //
-// That depends on the "chain" of objects that install the cluster, which is its `gitOpsOwners`. A chain is
-// listed from the inside out. For example, it has a HelmRelease, the Kustomization that applies the
-// HelmRelease, and a root Kustomization that applies the first Kustomization. The "owner" of an object is the
-// next object in the chain. An owner "prunes" if it deletes the objects that have disappeared from Git.
+// That depends on the chain of objects that install the cluster (its `gitOpsOwners`), listed from the inside
+// out. For example:
+// 1. a HelmRelease;
+// 2. its owner: the Kustomization that applies the HelmRelease;
+// 3. the owner of that Kustomization: a root Kustomization.
 //
-// An "obstacle" is any outcome other than `uninstalled`. It names the object that stops the deletion. The
-// kind `kept` stops it for certain. With any other kind, such as waiting for a manual sync, the deletion may
-// still happen.
+// The cluster is uninstalled only if the deletion travels down the whole chain. A setting such as
+// `prune: false` is an obstacle on that way.
 
 /** What a commit does to one object of the chain. */
 interface ObjectChange {
   readonly oldObject: GitOpsObject
-  /** The object as it is when Flux or Argo CD applies the commit. Null if the commit removes the object. */
-  readonly newObject: GitOpsObject | null
+  /**
+   * The version of the object that is in force when the commit is applied. Null if the commit removes the
+   * object.
+   */
+  readonly objectInForce: GitOpsObject | null
 }
 
 /**
@@ -41,8 +44,8 @@ export function predictRemoval(
     // The HelmRelease at the start of the chain installs only this cluster, so it was removed with the
     // cluster.
     const isClusterHelmRelease = index === 0 && oldObject.kind === 'HelmRelease'
-    if (isClusterHelmRelease) return { oldObject, newObject: null }
-    return { oldObject, newObject: findObjectAfterChange(oldObject, cluster, oldSnapshot, newSnapshot) }
+    if (isClusterHelmRelease) return { oldObject, objectInForce: null }
+    return { oldObject, objectInForce: findObjectAfterChange(oldObject, cluster, oldSnapshot, newSnapshot) }
   })
   return decideOutcome(changes)
 }
@@ -64,13 +67,14 @@ export function predictOutcomeOfMove(
   const changes = cluster.gitOpsOwners.map((oldObject, index): ObjectChange => {
     // To the former owner, the objects that have moved look removed.
     const hasMoved = index < ownerIndex
-    if (hasMoved) return { oldObject, newObject: null }
-    const updatedObject = findObjectAfterChange(oldObject, cluster, oldSnapshot, newSnapshot)
-    if (!updatedObject) return { oldObject, newObject: null }
-    // The object remains, but Flux may apply the commit before the object gets its new spec. So an object
-    // that pruned before the commit may prune once more, even if the commit sets `prune: false`.
-    const wasPruning = findObstacleToPruning(oldObject) === null
-    return { oldObject, newObject: wasPruning ? oldObject : updatedObject }
+    if (hasMoved) return { oldObject, objectInForce: null }
+    const newObject = findObjectAfterChange(oldObject, cluster, oldSnapshot, newSnapshot)
+    if (!newObject) return { oldObject, objectInForce: null }
+    // Flux may apply the commit while the old version of the object is still in force. For example, a commit
+    // moves the cluster and also sets `prune: false`, but the old version prunes first. So we assume the
+    // worse case: the old version, if it prunes.
+    const doesOldObjectPrune = findObstacleToPruning(oldObject) === null
+    return { oldObject, objectInForce: doesOldObjectPrune ? oldObject : newObject }
   })
   return decideOutcome(changes)
 }
@@ -78,8 +82,11 @@ export function predictOutcomeOfMove(
 /**
  * Decides whether the virtual cluster is uninstalled. Returns null for an empty chain. An uninstall takes two
  * things:
- * 1. The owner of the outermost removed object prunes.
+ * 1. The owner of the outermost removed object prunes, which means that it deletes what has left Git.
  * 2. Each removed object passes the deletion on to the object that it has installed.
+ *
+ * Each obstacle is expressed as the outcome that it would cause, such as `kept`, with the object that is
+ * responsible.
  */
 function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null {
   const chain = changes.map(({ oldObject }) => oldObject)
@@ -89,9 +96,9 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
 
   // If an object is removed, all objects further inside count as removed too. So the chain splits into a
   // removed inner part and a remaining outer part.
-  const removedCount = changes.findLastIndex(({ newObject }) => newObject === null) + 1
+  const removedCount = changes.findLastIndex(({ objectInForce }) => objectInForce === null) + 1
   const [firstRemaining] = changes.slice(removedCount)
-  const remainingOwner = firstRemaining?.newObject
+  const remainingOwner = firstRemaining?.objectInForce
   // If the whole chain is removed, no owner is left that could delete the outermost object.
   const ownerObstacle: RemovalOutcome | null = remainingOwner
     ? findObstacleToPruning(remainingOwner)
@@ -99,6 +106,8 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
 
   const obstacles = listObstaclesOfRemovedObjects(chain, removedCount)
   if (ownerObstacle) obstacles.unshift(ownerObstacle)
+  // Only `kept` stops the deletion for certain. Other obstacles, such as waiting for a manual sync, may only
+  // delay it.
   const certainObstacle = obstacles.find(({ kind }) => kind === 'kept')
   return certainObstacle ?? obstacles[0] ?? { kind: 'uninstalled', decidingObject: innermostObject }
 }
@@ -135,12 +144,20 @@ function findObjectAfterChange(
   oldSnapshot: RepositorySnapshot,
   newSnapshot: RepositorySnapshot,
 ): GitOpsObject | null {
-  // 1. The object remains if it still installs a cluster. `comparisonKey` names the file in which an
-  //    installation starts, so that an object of the same name in another overlay does not count.
-  const installedClusters = newSnapshot.clusters.filter(
-    (other) => other.isInstallerFound && other.comparisonKey === cluster.comparisonKey,
+  // `isInstallerFound` is true if something in the repository installs a cluster, false if nothing does, and
+  // null if we cannot tell.
+  const installedClusters = newSnapshot.clusters.filter(({ isInstallerFound }) => isInstallerFound === true)
+  const clustersWithoutInstaller = newSnapshot.clusters.filter(
+    ({ isInstallerFound }) => isInstallerFound === false,
   )
-  const installedObject = findInChains(object, installedClusters)
+
+  // 1. The object remains if it still installs a cluster. But `clusters/eu` and `clusters/us` may each have
+  //    an object of this name. So we search only the clusters with the same `comparisonKey`, which is the
+  //    outermost file of their chain, such as `clusters/eu/sync.yaml`.
+  const siblingClusters = installedClusters.filter(
+    ({ comparisonKey }) => comparisonKey === cluster.comparisonKey,
+  )
+  const installedObject = findInChains(object, siblingClusters)
   if (installedObject) return installedObject
 
   // 2. The object is removed if its file no longer contains it.
@@ -148,10 +165,7 @@ function findObjectAfterChange(
   if (!newContent) return null
 
   // 3. The object is also removed if nothing applies its file any more, for example because the file is
-  //    commented out in a kustomization.yaml. `isInstallerFound` is then false, whereas null means unknown.
-  const clustersWithoutInstaller = newSnapshot.clusters.filter(
-    ({ isInstallerFound }) => isInstallerFound === false,
-  )
+  //    commented out in a kustomization.yaml.
   if (findInChains(object, clustersWithoutInstaller)) return null
 
   // 4. The object remains. If it is unchanged in its file, `object` is more exact, because it includes the

@@ -25,24 +25,17 @@ import { updateSetUps } from './update-set-ups.ts'
 // values.
 
 /**
- * What is saved for an answer. The field names are stored in links and drafts:
- * - `plain` has the "written values": those that the answer writes by itself.
- * - `wanted` has the user's values for the same settings.
- * - `facts` has what the user had stated about the nodes, the zones and the installer.
- * - `isVerbatim` is true if `updateSetUps` must be skipped after restoring.
+ * What is saved for an answer. The names of the fields are stored in links and drafts, so they cannot change:
+ * - `plain`: the "written values", which the answer writes by itself, such as etcd without flags.
+ * - `wanted`: the "user values" of the same settings, such as etcd with the user's flags.
+ * - `facts`: what the user had stated about the nodes, the zones and the installer.
+ * - `isVerbatim`: whether the set-ups must leave the restored values as they are.
  */
 export type SavedValues = Omit<SavedAnswer, 'choice' | 'answer'>
 
-/** The config just before and just after an answer has written its settings. */
-interface ConfigsAroundAnswer {
-  readonly configBefore: Config
-  readonly configAfter: Config
-}
-
 /**
- * Returns what must be saved to get from `writtenConfig` to `userConfig`. `writtenConfig` is what an answer
- * gives by itself, such as deployed etcd without flags. `userConfig` is what the user had with that answer,
- * such as deployed etcd with flags.
+ * Returns what must be saved to get from `writtenConfig`, which has the written values, to `userConfig`,
+ * which has the user values.
  */
 export function findValuesToSave(
   { writtenConfig, userConfig }: { readonly writtenConfig: Config; readonly userConfig: Config },
@@ -58,46 +51,50 @@ export function findValuesToSave(
     savedValues = { ...savedValues, facts: userFacts }
   if (changes.length === 0) return savedValues
 
-  // Restoring normally ends with `updateSetUps`, which may add settings that a set-up needs. But the user
-  // must get back exactly the saved values. So the update is tried here, and is skipped later if it changes
-  // anything. If it changes nothing, it returns `userConfig` itself.
-  const wouldUpdateChangeValues = updateSetUps(writtenConfig, userConfig, environment) !== userConfig
-  return wouldUpdateChangeValues ? { ...savedValues, isVerbatim: true } : savedValues
+  // After restoring, the set-ups normally add the settings that they need. That must not alter what the user
+  // had. So we check now whether the set-ups would alter it. `updateSetUps` returns the same object if they
+  // would not.
+  const wouldSetUpsAlterValues = updateSetUps(writtenConfig, userConfig, environment) !== userConfig
+  return wouldSetUpsAlterValues ? { ...savedValues, isVerbatim: true } : savedValues
 }
 
 /**
- * Merges saved values into the config that an answer has just written. Settings that the user has changed
- * since the values were saved are kept.
+ * The config just before and just after the user has returned to an answer, and the answer has written its
+ * settings.
+ */
+interface ConfigsAroundAnswer {
+  readonly configBefore: Config
+  readonly configAfter: Config
+}
+
+/**
+ * Merges saved values into the config that an answer has just written.
+ *
+ * Normally, a setting now has the written value that was saved, and simply gets the user value instead. If
+ * the setting has a third value, that is a "conflict". The user value then wins only if the third value comes
+ * from the answer. If the third value was there before the answer, it may be a later edit by the user, and
+ * stays.
  */
 export function restoreSavedValues(
-  savedValues: SavedValues,
+  { plain: writtenValues, wanted: userValues, facts: userFacts, isVerbatim }: SavedValues,
   configsAroundAnswer: ConfigsAroundAnswer,
   environment: ActionEnvironment,
 ): Config {
-  const {
-    plain: writtenValues,
-    wanted: userValues,
-    facts: userFacts,
-    isVerbatim: shouldSkipSetUps,
-  } = savedValues
   const { configBefore, configAfter } = configsAroundAnswer
 
-  // The values may have been saved with a newer chart, so settings that this chart lacks are dropped. If the
-  // answer has switched the chart, the values were saved with that same chart, and nothing is dropped.
-  const hasSwitchedChart = configAfter.chart !== configBefore.chart
-  const valuesToRestore = hasSwitchedChart
+  // The user may have chosen an older chart since the values were saved, so settings that the chart lacks are
+  // dropped. That is not needed if the answer itself selects the chart, because returning to the answer also
+  // brings back its chart.
+  const hasAnswerSelectedChart = configAfter.chart !== configBefore.chart
+  const valuesToRestore = hasAnswerSelectedChart
     ? userValues
     : dropUnsupportedSettings(userValues, configAfter.chart)
 
-  // The merge calls `mayOverwrite` for each conflict. A conflict is a setting that has a saved value, but
-  // whose current value is no longer the written value that was saved with it. There are two possible causes:
-  // - The user has edited the setting. That edit must stay.
-  // - The answer writes another value today. That value may be overwritten.
-  // `itemKey` is set if the conflict is about one item of a list.
-  const mayOverwrite = (conflict: PathChange, itemKey?: string): boolean =>
+  // The merge asks this for each conflict. `itemKey` is set if the conflict is about one item of a list.
+  const mayOverwrite = ({ path, after: userValue }: PathChange, itemKey?: string): boolean =>
     itemKey === undefined
-      ? mayOverwriteSetting(conflict, configsAroundAnswer)
-      : mayOverwriteListItem(conflict.path, itemKey, configsAroundAnswer)
+      ? mayOverwriteSetting(path, userValue, configBefore)
+      : mayOverwriteListItem(path, itemKey, configsAroundAnswer)
   const overrides = mergeValuesThreeWay({
     current: configAfter.overrides,
     base: writtenValues,
@@ -109,22 +106,18 @@ export function restoreSavedValues(
     configAfter,
     userFacts ? { overrides, cluster: userFacts } : { overrides },
   )
-  return shouldSkipSetUps ? restoredConfig : updateSetUps(configAfter, restoredConfig, environment)
+  return isVerbatim ? restoredConfig : updateSetUps(configAfter, restoredConfig, environment)
 }
 
-/** Checks whether the user's saved value may replace a setting that is in conflict. */
-function mayOverwriteSetting(conflict: PathChange, { configBefore }: ConfigsAroundAnswer): boolean {
-  // `conflict` is the change from the written value to the user's saved value. If the user had removed the
-  // setting, the current value stays.
-  const hadUserRemovedSetting = conflict.after === undefined
-  if (hadUserRemovedSetting) return false
-  const wasAddedByAnswer = !hasSetting(configBefore, conflict.path)
+/** Checks whether the user value wins a conflict about a setting. */
+function mayOverwriteSetting(path: Path, userValue: Json | undefined, configBefore: Config): boolean {
+  // The user had removed the written value, but that says nothing against a different value.
+  if (userValue === undefined) return false
+  const wasAddedByAnswer = !hasSetting(configBefore, path)
   return wasAddedByAnswer
 }
 
-/**
- * Checks whether a saved list item, such as a flag or a manifest, may replace the item that is in conflict.
- */
+/** Checks whether the user value wins a conflict about a list item, such as a flag or a manifest. */
 function mayOverwriteListItem(
   listPath: Path,
   itemKey: string,

@@ -33,16 +33,19 @@ const maxLineLength = 2000
 
 /** Matches the key in `NAME: a`. */
 const yamlKeyPattern = /^(?<name>[\w-]+):(?= )/
+
+/** Matches what may precede a name: `export `, `override `, `def `, `$` or `$env:`. */
+const namePrefixPattern = /(?:export|override|def)[ \t]+|\$(?:env:)?/
+/** Matches Make's `:=` and `?=`. */
+const makeOperatorPattern = /[ \t]*(?<makeOperator>[:?]=)/
+/** Matches `=` and `+=` after a space. Without the space, they are shell syntax. */
+const spacedOperatorPattern = /[ \t]+(?<spacedOperator>\+?=)/
 /**
- * Matches the start of an assignment in Make, just, PowerShell or Groovy, such as `NAME :=` or `$env:NAME =`.
+ * Matches the start of an assignment in Make, just, PowerShell or Groovy, such as `export NAME :=` or
+ * `$env:NAME =`. It does not match the comparisons `==` and `=~`.
  */
 const nonShellAssignmentPattern = new RegExp(
-  [
-    /^(?:(?:export|override|def)[ \t]+|\$(?:env:)?)?/.source,
-    /(?<name>[A-Za-z_][\w-]*)/.source,
-    /(?:[ \t]*(?<makeOperator>[:?]=)|[ \t]+(?<spacedOperator>\+?=))/.source, // Without a space before them, `=` and `+=` are shell syntax.
-    /(?![=~])/.source, // `==` and `=~` are comparisons.
-  ].join(''),
+  String.raw`^(?:${namePrefixPattern.source})?(?<name>[A-Za-z_][\w-]*)(?:${makeOperatorPattern.source}|${spacedOperatorPattern.source})(?![=~])`,
 )
 
 /**
@@ -115,17 +118,21 @@ function parseNonShellValue(
 /** Matches `: "${SIZE:=small}"`, which sets a variable if it has no value. */
 const defaultAssignmentPattern = /^:[ \t]+"?(?<expansion>\$\{(?<name>[A-Za-z_]\w*):?=[^{}]*\})/
 
-const statementStartSource = [
-  /^(?:[-$][ \t]+)?/.source, // The start of the line, with an optional list dash or prompt.
-  /(?<condition>&&|\|\||\bthen\b|\belse\b|\)(?=[ \t]))[ \t]*/.source, // The `)` ends a pattern of `case`.
-  /;[ \t]*/.source,
-].join('|')
+/** The places in a line at which a shell statement can start. */
+const statementStartPatterns = [
+  // At the start of the line, also after a list dash or prompt: `- A=1`, `$ A=1`.
+  /^(?:[-$][ \t]+)?/,
+  // After a condition: `&& A=1`, `|| A=1`, `then A=1`, `else A=1`, or `prod) A=1` in a `case`.
+  /(?<condition>&&|\|\||\bthen\b|\belse\b|\)(?=[ \t]))[ \t]*/,
+  // After another statement: `; A=1`.
+  /;[ \t]*/,
+]
+const anyStatementStart = statementStartPatterns.map(({ source }) => source).join('|')
 /** Matches `export `, `declare -r ` or the `ARG ` of a Dockerfile. */
-const declarationKeywordSource = /(?:export|local|readonly|declare|typeset|set|ARG|ENV)[ \t]+(?:-\w+[ \t]+)*/
-  .source
-/** Matches what precedes `NAME=` in a shell statement, such as `&& export `. */
+const declarationKeywordPattern = /(?:export|local|readonly|declare|typeset|set|ARG|ENV)[ \t]+(?:-\w+[ \t]+)*/
+/** Matches a statement up to the name that it assigns: the `&& export ` of `&& export A=1`. */
 const assignmentLeadInPattern = new RegExp(
-  String.raw`(?:${statementStartSource})(?:${declarationKeywordSource})?(?=[A-Za-z_]\w*\+?=)`,
+  String.raw`(?:${anyStatementStart})(?:${declarationKeywordPattern.source})?(?=[A-Za-z_]\w*\+?=)`,
   'g',
 )
 
@@ -143,18 +150,19 @@ function* parseShellStatements(
     yield { name, value: { text: expandShellVariables(expansion, findVariable) } }
   }
 
-  let endOfLastValueInLine = 0
+  // All offsets here count from the start of the script.
+  let lastValueEnd = 0
   for (const leadIn of content.matchAll(assignmentLeadInPattern)) {
+    const statementStart = contentOffset + leadIn.index
     // In `A="x; B=1"`, the `; ` looks like the start of a statement, but belongs to the value of A.
-    const isInsideEarlierValue = leadIn.index < endOfLastValueInLine
-    if (isInsideEarlierValue) continue
-    const nameStartInLine = leadIn.index + leadIn[0].length
-    const nameStartInScript = contentOffset + nameStartInLine
-    const textFromName = scriptText.slice(nameStartInScript, nameStartInScript + maxShellAssignmentsLength)
+    const isInsideLastValue = statementStart < lastValueEnd
+    if (isInsideLastValue) continue
+    const nameStart = statementStart + leadIn[0].length
+    const textFromName = scriptText.slice(nameStart, nameStart + maxShellAssignmentsLength)
     const { assignments, readLength } = parseLeadingAssignments(textFromName, findVariable)
     const followsCondition = leadIn.groups?.['condition'] !== undefined
     for (const assignment of assignments) yield { ...assignment, followsCondition }
-    endOfLastValueInLine = nameStartInLine + readLength
+    lastValueEnd = nameStart + readLength
   }
 }
 
@@ -166,8 +174,8 @@ const commandStartPattern = /^[ \t]+[\w./"$]/
 const commandSearchLength = 80
 
 /**
- * Parses `A=1 B=(2 3)` at the start of a text. The list is empty if a command follows, because the variables
- * then apply only to that command.
+ * Parses `A=1 B=(2 3)` at the start of a text, and says how many characters it has read. The list is empty if
+ * a command follows, because the variables then apply only to that command.
  */
 function parseLeadingAssignments(
   text: string,
@@ -202,12 +210,13 @@ function readStringValue(
 ): ValueAndEnd {
   const word = matchAtOffset(shellWordPattern, text, valueOffset)?.[0] ?? ''
   const endOffset = valueOffset + word.length
-  // If an unquoted `$(…)` spans several lines, the word ends at the `$`, and the bracket comes next.
-  const endsBeforeBracket = text.charAt(endOffset) === '('
+  // `shellWordPattern` includes an unquoted `$(…)` only if it ends on the same line. For a longer command,
+  // the word is just the `$`, and the `(` is the next character.
+  const isCommandOfSeveralLines = text.charAt(endOffset) === '('
   // `$(dirname "$0")` is only the folder of the script. We replace it first, so that
   // `"$(dirname "$0")/values.yaml"` stays a path instead of becoming unknown output.
   const startsWithQuotedCommand = replaceScriptFolderCommands(word).startsWith('"$(')
-  const isCommandOutput = word.startsWith('`') || endsBeforeBracket || startsWithQuotedCommand
+  const isCommandOutput = word.startsWith('`') || isCommandOfSeveralLines || startsWithQuotedCommand
   const valueText = isCommandOutput ? createShellPlaceholder(name) : unquoteShellWord(word, findVariable)
   return { value: { text: valueText }, endOffset }
 }

@@ -36,10 +36,6 @@ const charactersPerWorkStep = 10
 // An "action" is an expression in a template. The operator writes it as `<< … >>`, and Go as `{{ … }}`.
 const actionOpening = '<<'
 const actionClosing = '>>'
-/** Matches a string that consists of one input, such as `<< inputs.name | quote >>`. */
-const singleInputPattern = /^<< *inputs\.(?<inputName>[\w.]+) *(?:\| *\w+ *)?>>$/
-/** Matches the word `inputs`, but not in `myinputs`, `.inputs`, `$inputs` or `"inputs"`. */
-const inputsWordPattern = /(?<![\w.$"])inputs\b/g
 
 export const isResourceSet = (object: TracedMap): boolean =>
   isKind(object, 'fluxcd.controlplane.io', 'ResourceSet')
@@ -125,35 +121,45 @@ function renderResourcesTemplate(
 ): readonly TracedValue[] {
   const template = getTracedString(section, ['resourcesTemplate'])
   if (!template) return []
-  const result = parseEmbeddedYaml(renderText(template, context))
+  const result = parseEmbeddedYaml(renderAsText(template, context))
   if (!result.ok) throw new NotEvaluatedError(t`The template fails: ${result.message}`)
   return result.documents
 }
 
 /** Renders the templates in the keys and values of one item of `resources`. */
 function renderResource(resource: TracedValue, context: RenderContext): TracedValue {
-  const renderValue = (scalar: TracedScalar) => renderScalar(scalar, context)
-  const renderKey = (key: TracedScalar) => String(renderText(key, context).value)
-  // Each input must get an object of its own, even if the resource has no templates and so stays unchanged.
+  // A resource without templates would come back as the very same object. Later steps tell objects apart by
+  // their identity, so each rendering starts from a copy.
   const resourceCopy = { ...resource }
-  return mapScalarsAndKeys(resourceCopy, renderValue, renderKey)
+  return mapScalarsAndKeys(
+    resourceCopy,
+    (value) => renderAsTypedValue(value, context),
+    (key) => String(renderAsText(key, context).value),
+  )
 }
 
 /**
- * The operator renders the YAML text of a resource, so a string such as `<< inputs.count >>` can become a
- * number.
+ * Renders a value of a resource, which may change its type. For example, the string `<< inputs.count >>` can
+ * become the number 3.
+ *
+ * The reason is that the operator prints the whole resource as YAML, renders that text, and parses the
+ * result. We take the same three steps for each value by itself, so that the value keeps its file and line.
  */
-function renderScalar(scalar: TracedScalar, context: RenderContext): TracedValue {
+function renderAsTypedValue(scalar: TracedScalar, context: RenderContext): TracedValue {
   const template = scalar.value
   if (typeof template !== 'string' || !template.includes(actionOpening)) return scalar
   // YAML prints a string of several lines as a block, which stays a string whatever is filled in.
-  if (template.includes('\n')) return renderText(scalar, context)
-  const yamlTemplate = { ...scalar, value: printSingleLineYaml(template) }
-  const renderedYaml = String(renderText(yamlTemplate, context).value)
-  const result = parseYamlFieldValue(renderedYaml)
-  if (!result.ok) throw new NotEvaluatedError(t`The template fails: ${result.message}`)
-  return traceJson(result.value, findSingleInputLocation(template, context.input) ?? scalar.location)
+  if (template.includes('\n')) return renderAsText(scalar, context)
+
+  const printedYaml = { ...scalar, value: printSingleLineYaml(template) }
+  const renderedYaml = String(renderAsText(printedYaml, context).value)
+  const parsedYaml = parseYamlFieldValue(renderedYaml)
+  if (!parsedYaml.ok) throw new NotEvaluatedError(t`The template fails: ${parsedYaml.message}`)
+  return traceJson(parsedYaml.value, findSingleInputLocation(template, context.input) ?? scalar.location)
 }
+
+/** Matches a string that consists of one input, such as `<< inputs.name | quote >>`. */
+const singleInputPattern = /^<< *inputs\.(?<inputName>[\w.]+) *(?:\| *\w+ *)?>>$/
 
 /** Returns the line of the input, if a template consists of just one. */
 function findSingleInputLocation(template: string, input: TracedMap): FileLine | undefined {
@@ -162,10 +168,14 @@ function findSingleInputLocation(template: string, input: TracedMap): FileLine |
   return getTracedValue(input, inputName.split('.'))?.location
 }
 
-function renderText(scalar: TracedScalar, { renderer, input }: RenderContext): TracedScalar {
+/** Fills the input into a template. The result is always text. */
+function renderAsText(scalar: TracedScalar, { renderer, input }: RenderContext): TracedScalar {
   if (!String(scalar.value).includes(actionOpening)) return scalar
   return renderer.render(convertToGoTemplate(scalar), input)
 }
+
+/** Matches the word `inputs`, but not in `myinputs`, `.inputs`, `$inputs` or `"inputs"`. */
+const inputsWordPattern = /(?<![\w.$"])inputs\b/g
 
 /**
  * Converts a template of the operator to a normal Go template: `app-<< inputs.name >>` becomes

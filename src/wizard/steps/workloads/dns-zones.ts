@@ -33,7 +33,6 @@ const annotationsPath = 'controlPlane.statefulSet.pods.annotations'
 const volumesPath = 'controlPlane.statefulSet.persistence.addVolumes'
 const mountsPath = 'controlPlane.statefulSet.persistence.addVolumeMounts'
 const configMapKey = 'ConfigMap/coredns-custom'
-const dnsPorts = ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol }))
 
 /** The setting in which the file with the zones is kept. */
 interface FileStorage {
@@ -112,46 +111,6 @@ export const dnsZonesSetUp: SetUp = {
   },
 }
 
-/** One setting of the network policy, with the rules that it must contain. */
-interface PolicyRuleList {
-  /** The dotted path of the setting; null if the chart does not have it. */
-  readonly path: string | null
-  /** The rules. */
-  readonly items: readonly Json[]
-}
-
-/**
- * Returns `ruleLists` with one more egress rule, which lets CoreDNS reach the DNS servers of the zones.
- * Embedded CoreDNS runs in the control plane, so the rule then goes into the list of the control plane.
- * Otherwise it goes into the list of the workloads.
- * @param egressPaths the paths of those two lists
- */
-export function withDnsServerEgressRule<RuleList extends PolicyRuleList>(
-  egressPaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
-  values: JsonObject,
-  ruleLists: readonly RuleList[],
-): readonly RuleList[] {
-  const egressPath = isCorednsEmbedded(values) ? egressPaths.controlPlaneEgress : egressPaths.workloadEgress
-  return ruleLists.map((ruleList) => {
-    if (ruleList.path !== egressPath) return ruleList
-    const peers = listDnsServerPeers(values)
-    if (peers.length === 0) return ruleList
-    return { ...ruleList, items: [...ruleList.items, { to: peers, ports: dnsPorts }] }
-  })
-}
-
-/** Returns a network policy peer for each DNS server: `{ ipBlock: { cidr: '10.0.0.2/32' } }`. */
-function listDnsServerPeers(values: JsonObject): readonly JsonObject[] {
-  const serverTexts = Object.values(readServersByZone(values)).filter((text) => typeof text === 'string')
-  const servers = new Set(serverTexts.flatMap((text) => text.split(/\s+/)))
-  const peers: JsonObject[] = []
-  for (const server of servers) {
-    const address = parseIpAddress(server, { isStrict: true })
-    if (address) peers.push({ ipBlock: { cidr: `${server}/${address.addressBits}` } })
-  }
-  return peers
-}
-
 /** Lets the field edit the zones as a map, although the setting holds them as the text of a file. */
 function buildZonesLens(storage: FileStorage): Lens {
   return {
@@ -222,25 +181,35 @@ function addOrRemoveVolume(oldValues: JsonObject, newValues: JsonObject): JsonOb
   return withoutOwnedValues(newValues, { ownsItemByListPath: zonesVolumeTestsByListPath })
 }
 
+/**
+ * Sets our item in the list at `listPath`, or removes our item if `content` is undefined.
+ * @param keyOrder the keys of our item and of the items of other set-ups, in the order in which they must
+ *   stand. With a fixed order, the list is the same whichever set-up the user chooses first.
+ */
+function withOwnItem(
+  values: JsonObject,
+  listPath: string,
+  { key, content }: { readonly key: string; readonly content: Json | undefined },
+  keyOrder: readonly string[],
+): JsonObject {
+  // In general, an item can span several `elements` of a list. Ours is one element, or none once it is
+  // removed.
+  const elements = content === undefined ? [] : [content]
+  return withKeyedItem(values, listPath, { key, elements }, keyOrder)
+}
+
 /** Adds the volume and the mount that present the annotation to the control plane as a file. */
 function withAnnotationVolume(values: JsonObject): JsonObject {
-  const downwardApiItem = {
+  const annotationFile = {
     path: fileName,
     fieldRef: { fieldPath: `metadata.annotations['${annotationName}']` },
   }
-  const volume = { name: volumeName, downwardAPI: { items: [downwardApiItem] } }
+  const volume = { name: volumeName, downwardAPI: { items: [annotationFile] } }
   const mount = { name: volumeName, mountPath: importedFolder, readOnly: true }
-  // Other set-ups add volumes for the API server. With a fixed order, it does not matter which set-up comes
-  // first.
-  const sortOrder = [volumeName, ...apiServerVolumeOrder]
-  // The `elements` of an item are its content, here one list entry.
-  const valuesWithVolume = withKeyedItem(
-    values,
-    volumesPath,
-    { key: volumeName, elements: [volume] },
-    sortOrder,
-  )
-  return withKeyedItem(valuesWithVolume, mountsPath, { key: volumeName, elements: [mount] }, sortOrder)
+  // Our volume stands before the volumes that other set-ups add for the API server.
+  const keyOrder = [volumeName, ...apiServerVolumeOrder]
+  const valuesWithVolume = withOwnItem(values, volumesPath, { key: volumeName, content: volume }, keyOrder)
+  return withOwnItem(valuesWithVolume, mountsPath, { key: volumeName, content: mount }, keyOrder)
 }
 
 /** Returns the ConfigMap `coredns-custom` from the manifests, or a new one without data. */
@@ -261,20 +230,16 @@ function readConfigMap(manifests: Json | undefined): JsonObject {
 function withFileInConfigMap(manifests: Json | undefined, fileText: string | undefined): Json | undefined {
   const configMap = readConfigMap(manifests)
   const data = setOrRemoveKey(configMap['data'], fileName, fileText)
-  const configMapTexts = data ? [`${dumpYamlFragment({ ...configMap, data })}\n`] : []
-  // Another set-up adds a manifest that grants access to administrators. With a fixed order, it does not
-  // matter which set-up comes first.
-  const sortOrder = [configMapKey, administratorBindingKey]
-  // `withKeyedItem` takes all Helm values, so we wrap the manifests in values that have nothing else. An item
-  // without elements is removed.
-  const oldValues = withDottedValue({}, virtualClusterManifestsPath, manifests)
-  const newValues = withKeyedItem(
-    oldValues,
-    virtualClusterManifestsPath,
-    { key: configMapKey, elements: configMapTexts },
-    sortOrder,
-  )
-  return getDottedValue(newValues, virtualClusterManifestsPath)
+  const configMapText = data ? `${dumpYamlFragment({ ...configMap, data })}\n` : undefined
+  // Our ConfigMap stands before the manifest with which another set-up grants access to administrators.
+  const keyOrder = [configMapKey, administratorBindingKey]
+
+  // A field hands us only its own setting, but `withOwnItem` edits whole Helm values. So we put the setting
+  // into otherwise empty values, edit them, and take the setting out again.
+  const path = virtualClusterManifestsPath
+  const oldValues = withDottedValue({}, path, manifests)
+  const newValues = withOwnItem(oldValues, path, { key: configMapKey, content: configMapText }, keyOrder)
+  return getDottedValue(newValues, path)
 }
 
 /**
@@ -287,4 +252,49 @@ function setOrRemoveKey(
 ): JsonObject | undefined {
   const entries = Object.entries({ ...asMap(map), [key]: text }).filter(([, value]) => value !== undefined)
   return entries.length > 0 ? (Object.fromEntries(entries) as JsonObject) : undefined
+}
+
+// The user can turn on a network policy, which would keep CoreDNS from reaching the DNS servers of the zones.
+// The rest of this file provides the rule that allows this traffic.
+
+/** One setting of the network policy, with the rules that it must contain. */
+interface PolicyRuleList {
+  /** The dotted path of the setting; null if the chart does not have it. */
+  readonly path: string | null
+  /** The rules. */
+  readonly items: readonly Json[]
+}
+
+const dnsPorts = ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol }))
+
+/**
+ * Adds an egress rule for the DNS servers of the zones to the network policy.
+ * @param egressPaths the settings with the egress rules of the control plane, and of the workloads
+ * @param ruleLists all settings of the policy. They may have further fields of the caller, which are kept.
+ */
+export function withDnsServerEgressRule<RuleList extends PolicyRuleList>(
+  egressPaths: Readonly<Record<'controlPlaneEgress' | 'workloadEgress', string | null>>,
+  values: JsonObject,
+  ruleLists: readonly RuleList[],
+): readonly RuleList[] {
+  // Embedded CoreDNS runs in the control plane. Otherwise, CoreDNS is one of the workloads.
+  const egressPath = isCorednsEmbedded(values) ? egressPaths.controlPlaneEgress : egressPaths.workloadEgress
+  return ruleLists.map((ruleList) => {
+    if (ruleList.path !== egressPath) return ruleList
+    const peers = listDnsServerPeers(values)
+    if (peers.length === 0) return ruleList
+    return { ...ruleList, items: [...ruleList.items, { to: peers, ports: dnsPorts }] }
+  })
+}
+
+/** Returns a network policy peer for each DNS server: `{ ipBlock: { cidr: '10.0.0.2/32' } }`. */
+function listDnsServerPeers(values: JsonObject): readonly JsonObject[] {
+  const serverTexts = Object.values(readServersByZone(values)).filter((text) => typeof text === 'string')
+  const servers = new Set(serverTexts.flatMap((text) => text.split(/\s+/)))
+  const peers: JsonObject[] = []
+  for (const server of servers) {
+    const address = parseIpAddress(server, { isStrict: true })
+    if (address) peers.push({ ipBlock: { cidr: `${server}/${address.addressBits}` } })
+  }
+  return peers
 }

@@ -7,6 +7,11 @@ import { rateChangeEffects, reportChangeEffects } from './effect-findings.ts'
 // These rules warn about changes to a virtual cluster that is already running. Other code compares the
 // running values with the new ones and lists the "effects" of the change, such as `service-removed`. Each
 // rule here only names the effects that it reports, and supplies the texts.
+//
+// The IDs of effects are published, so they keep their terse names. Some endings recur:
+// - `-fixed`: the setting cannot change after the installation.
+// - `-refused` and `-unchecked`: vCluster rejects the change, or accepts it although it does harm.
+// - `-back` and `-skips`: a downgrade, or an upgrade that skips a minor version.
 
 /** The definition of a rule that reports certain effects of a change. */
 interface EffectRule extends Omit<Rule, 'severity' | 'check' | 'examples'> {
@@ -41,8 +46,8 @@ const effectRules: readonly EffectRule[] = [
     isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['store-refused', 'store-unchecked', 'store-perhaps-unchecked', 'store-copy-unsupported'],
-    // `ha-sqlite-replicas` checks the replicas against the new store, but the cluster has to keep its old
-    // store.
+    // `ha-sqlite-replicas` reports several replicas with SQLite. After a forbidden change to SQLite, that
+    // would only distract: the change must be reverted anyway.
     hidesAllFindingsOf: ['ha-sqlite-replicas'],
     title: 'The store of a running cluster cannot be changed',
     why: 'Virtual clusters installed before 0.33 reject another store and exit. Later ones start empty, which deletes all workloads.',
@@ -60,7 +65,10 @@ const effectRules: readonly EffectRule[] = [
     id: 'store-change-empty',
     isSkippedIfPlatformChoosesStore: true,
     alsoInDeploymentModes: ['standalone', 'docker'],
-    effects: ['tenant-emptied', 'tenant-scrambled'],
+    effects: [
+      'tenant-emptied', // The store starts empty, and all workloads are deleted.
+      'tenant-scrambled', // The store starts empty, and old objects come back.
+    ],
     // `ha-sqlite-replicas` is hidden for the same reason as above. `store-change` is hidden because this rule
     // reports the same change, and also names the damage.
     hidesAllFindingsOf: ['ha-sqlite-replicas', 'store-change'],
@@ -79,6 +87,7 @@ const effectRules: readonly EffectRule[] = [
   {
     id: 'other-place',
     alsoInDeploymentModes: ['standalone', 'docker'],
+    // The "other place" is another address of the external database or etcd.
     effects: ['other-place'],
     title: 'The store address would change',
     why: 'If the new database or etcd is empty, the syncer deletes all workloads. Migrate the data first.',
@@ -234,8 +243,12 @@ const effectRules: readonly EffectRule[] = [
   {
     id: 'private-nodes-vpn-change',
     alsoInDeploymentModes: ['standalone', 'docker'],
-    // "Fixed" means fixed at installation. `way-fixed` is the change from pods to Standalone.
-    effects: ['vpn-fixed', 'node-mode-fixed', 'way-fixed', 'machines-fixed'],
+    effects: [
+      'vpn-fixed',
+      'node-mode-fixed', // Private nodes are turned on or off.
+      'way-fixed', // A virtual cluster that runs as pods would become Standalone.
+      'machines-fixed', // A setting changes that Standalone accepts only at installation.
+    ],
     title: 'The node type of a running cluster cannot be changed',
     why: 'Private nodes and their VPN are set up at installation. Only "vcluster create --upgrade" rejects a change of the VPN; Helm, Argo CD, Flux and Terraform accept any change.',
     docs: [cliSource, `${vclusterRepository} config/config.go@v0.30.5 (ValidateVPNChanges)`],
@@ -320,6 +333,7 @@ const effectRules: readonly EffectRule[] = [
     id: 'rootless-switch',
     effects: ['files-of-another-user'],
     title: 'The control plane would run as a different user',
+    // "They" are the existing files on the volume. The message of the finding names them.
     why: 'They belong to the old user. With fsGroup, the kubelet makes them readable and writable for the new one when it mounts the volume.',
     docs: ['kubernetes/website content/en/docs/tasks/configure-pod-container/security-context.md'],
     badExamples: [
@@ -330,7 +344,10 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'output-restart-note',
-    effects: ['api-away', 'rolling'],
+    effects: [
+      'api-away', // The API is unavailable during the restart.
+      'rolling', // The pods restart one at a time.
+    ],
     title: 'The upgrade restarts the control plane',
     why: 'Its pods carry a hash of all values, so any change replaces them. Workloads keep running.',
     docs: [`${vclusterRepository} chart/templates/_vclusterconfighash.tpl@v0.36.1`],
