@@ -29,6 +29,15 @@ import { buildDiagnosisInput } from './diagnosis-input.ts'
 // - The pasted text has a known error message (`recognisedMessage`), but does not show its cause.
 // - The pasted text has no known error message (`inconclusiveResult`).
 // - The user has chosen a symptom from a list. Both of these results are then null.
+//
+// The results keep the short field names of the published JSON output. These are the ones used here:
+// - `answers`: the possible causes of a known message
+// - `means`: what a known message proves
+// - `next`: the command whose output the diagnosis wants next
+// - `never`: what the user must not do if a cause applies
+// - `also`: the other symptoms in the pasted text
+// - `choices`: the symptoms that may fit the user's own description
+// - `conflict`: a warning that the user's values file is for another virtual cluster than the pasted text
 
 interface OutputRequest {
   /** The title of the symptom, if the user chose one. */
@@ -44,7 +53,6 @@ export function RequestOutputPage(): React.JSX.Element {
   const { recognisedMessage, inconclusiveResult } = useDiagnosisState()
   const { symptomTitle, explanation, command, thingsNotToDo = [] } = useOutputRequest()
   const result = recognisedMessage ?? inconclusiveResult
-  // A warning that the user's values file is for another virtual cluster than the pasted text.
   const clusterConflictText = result?.conflict ?? null
   const isFileForOtherCluster = clusterConflictText !== null
   const otherSymptoms = result?.also ?? []
@@ -59,6 +67,7 @@ export function RequestOutputPage(): React.JSX.Element {
         <BackButton />
       </div>
       <ClusterConflictNote text={clusterConflictText} />
+      {/* Asks for the name and namespace of the virtual cluster, if the command still lacks them. */}
       <NameFields commands={command === null ? [] : [command]} />
       <OutputForm command={command} />
       {inconclusiveResult?.setting && (
@@ -70,6 +79,7 @@ export function RequestOutputPage(): React.JSX.Element {
         <WhatNotToDo texts={thingsNotToDo} />
       </div>
       <CollapsedSymptomList title={messages.otherSymptomsHeading()} symptoms={otherSymptoms} />
+      {/* Lets the user start again by choosing from all known symptoms. */}
       <Symptoms title={messages.requestPageSymptomsHeading()} likelySymptoms={likelySymptoms} />
     </>
   )

@@ -22,10 +22,13 @@ import { isWritableFile } from './values-places.ts'
 
 // Drafts new texts for the user's files. A task (`ClusterEditTask`) holds the changes to one virtual cluster.
 //
-// A setting can often be written to several files, such as a Kustomize base or its overlay. So the caller
-// checks whether a draft gives each virtual cluster the intended values. If not, that counts as a failed
-// attempt of the task, and the caller asks for a new draft. The number of failed attempts decides which file
-// the new draft tries.
+// A setting can often be written to several files, such as a Kustomize base or its overlay, and the first
+// choice may be wrong. So the caller works in attempts:
+// 1. It asks this file for a draft.
+// 2. It checks whether the draft gives each virtual cluster the intended values.
+// 3. If not, it asks again, and passes the number of failed attempts of each task. After one failed attempt,
+//    the draft tries the best file that only this virtual cluster reads; after two, the second best; and so
+//    on.
 
 /** Why one setting, or the chart version, cannot be written. */
 export interface SettingObstacle {
@@ -49,9 +52,8 @@ interface Draft {
   /** The new text of each edited file. */
   readonly textByFile: Map<NamedFile, string>
   /**
-   * The tasks that cannot be written completely. If there are any, the caller discards the texts and drafts
-   * again without these tasks. A task that is blocked after a failed attempt has an empty list, because no
-   * single setting is to blame.
+   * The tasks that cannot be written completely, each with the obstacles to show to the user. If there are
+   * such tasks, the caller discards the texts and drafts again without these tasks.
    */
   readonly obstaclesByBlockedTask: Map<ClusterEditTask, readonly SettingObstacle[]>
 }
@@ -76,7 +78,7 @@ export async function draftEdits(
   failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>,
 ): Promise<Draft> {
   const draft = draftInPlaceEdits(fileSharing, failedAttemptsByTask)
-  await unblockTasksByRewriting(draft)
+  await unblockTasksByRewriting(draft, failedAttemptsByTask)
   const allTasks = failedAttemptsByTask.keys()
   blockTasksThatExposeSecrets(draft, allTasks)
   return draft
@@ -103,6 +105,7 @@ function draftInPlaceEdits(
     const isBlocked = failedAttemptCount >= maxAttemptsPerTask || obstacles.length > 0
     if (isBlocked) {
       const hasFailedBefore = failedAttemptCount > 0
+      // After a failed attempt, no single setting is to blame, so no obstacle is shown.
       draft.obstaclesByBlockedTask.set(task, hasFailedBefore ? [] : obstacles)
       continue
     }
@@ -182,9 +185,13 @@ function chooseVersionEdit(
  * can be edited: with values that are not plain YAML, such as a Terraform heredoc, and with values that are
  * not traced to their lines.
  */
-async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: Draft): Promise<void> {
+async function unblockTasksByRewriting(
+  { textByFile, obstaclesByBlockedTask }: Draft,
+  failedAttemptsByTask: ReadonlyMap<ClusterEditTask, number>,
+): Promise<void> {
   for (const [task, obstacles] of obstaclesByBlockedTask) {
-    if (!mayRewriteClusterFile(task, obstacles)) continue
+    const isFirstAttempt = failedAttemptsByTask.get(task) === 0
+    if (!isFirstAttempt || !mayRewriteClusterFile(task, obstacles)) continue
     const { file } = task.cluster
     const currentText = textByFile.get(file) ?? file.text
     const newText = await rewriteClusterFile(task, currentText)
@@ -195,8 +202,6 @@ async function unblockTasksByRewriting({ textByFile, obstaclesByBlockedTask }: D
 }
 
 function mayRewriteClusterFile(task: ClusterEditTask, obstacles: readonly SettingObstacle[]): boolean {
-  const isBlockedAfterFailedAttempt = obstacles.length === 0
-  if (isBlockedAfterFailedAttempt) return false
   const hasOnlyIndirectObstacles = obstacles.every(({ reason }) => reason === 'indirect')
   return hasOnlyIndirectObstacles && isWritableFile(task.cluster.file) && !task.changes.some(replacesVariable)
 }
@@ -212,8 +217,10 @@ async function rewriteClusterFile(task: ClusterEditTask, text: string): Promise<
       task.newChartVersion === null ? text : setHeaderVersion(text, task.newChartVersion)
     return patchValuesText(textWithVersion, task.newOverrides)
   }
-  // The file may install several releases. We select ours by the most exact identifier that it has.
+  // A file that installs several releases has an ID for each. Without an ID, we select our release by its
+  // name, or else by the label under which the user sees the virtual cluster.
   const releaseId = releaseIdInFile ?? importedRelease.release.name ?? uniqueLabel
+  // The release may take values from objects in other files, such as ConfigMaps. The import needs these too.
   const readOptions = { release: releaseId, objectsFromOtherFiles: importedRelease.usedObjects }
   const releaseInFile = await importFileText(text, readOptions)
   // Read alone, the file may give other values than it does within the repository. Then some values come from

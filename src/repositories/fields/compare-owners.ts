@@ -18,46 +18,56 @@ import {
 //
 // An object is the same before and after the change if it has the same `pairingKey`.
 
-/** Reports a lost owner and lost sources. For Terraform, it reports a changed address instead. */
+/** A release of Terraform has only an address. Any other release has owners and sources. */
 export function reportLostOwnersAndSources(comparison: InstallerComparison): readonly InstallerChange[] {
   if (comparison.after.definition.tool === 'Terraform') return reportChangedAddress(comparison)
   return [...reportLostOwner(comparison), ...reportLostSources(comparison)]
 }
 
-/**
- * Reports the first owner that no longer applies the object that it applied before.
- *
- * The owners form a chain. For example, the Kustomization `root` applies the Kustomization `apps`, and `apps`
- * applies a HelmRelease. The old and the new chain are compared from the release outwards: first `apps`, then
- * `root`.
- */
-function reportLostOwner(comparison: InstallerComparison): readonly InstallerChange[] {
-  const newDefinition = comparison.after.definition
-  const oldOwners = comparison.before.definition.objects.filter(({ isOwner }) => isOwner)
-  const newOwners = newDefinition.objects.filter(({ isOwner }) => isOwner)
+/** The owner of `appliedObject` was `oldOwner`, and is now `newOwner`, if there is any. */
+interface OwnerChange {
+  readonly appliedObject: InstallerObject
+  readonly oldOwner: InstallerObject
+  readonly newOwner: InstallerObject | undefined
+}
 
+/**
+ * Finds the changed owner that is nearest to the release.
+ *
+ * The owners form a chain that starts at the release. For example, the Kustomization `apps` applies a
+ * HelmRelease, and the Kustomization `root` applies `apps`. The chain is then `apps`, `root`.
+ */
+function findOwnerChange({ before, after }: InstallerComparison): OwnerChange | null {
+  const oldChain = before.definition.objects.filter(({ isOwner }) => isOwner)
+  const newChain = after.definition.objects.filter(({ isOwner }) => isOwner)
   // The first object of a definition is the release object, such as the HelmRelease.
-  let appliedObject = newDefinition.objects[0]
-  for (const [index, oldOwner] of oldOwners.entries()) {
-    const newOwner = newOwners[index]
-    if (newOwner && newOwner.pairingKey === oldOwner.pairingKey) {
-      // This owner is unchanged. Next, check who applies this owner.
-      appliedObject = newOwner
-      continue
-    }
-    // Two Kustomizations can apply the same object, but a chain shows only one of them. If the old owner is
-    // the one that is not shown, nothing is lost.
-    const isStillOwner = appliedObject.directOwnerKeys?.includes(oldOwner.pairingKey)
-    if (isStillOwner) return []
-    return [
-      {
-        ...locateObject('owner', appliedObject, newDefinition),
-        ...judgeLostOwner(oldOwner, comparison),
-        ...formatOwnerNames(oldOwner, newOwner),
-      },
-    ]
+  const [releaseObject] = after.definition.objects
+  for (const [index, oldOwner] of oldChain.entries()) {
+    const newOwner = newChain[index]
+    if (newOwner?.pairingKey === oldOwner.pairingKey) continue
+    // Each owner applies the one before it in the chain. The first owner applies the release object.
+    const unchangedOwners = newChain.slice(0, index)
+    return { appliedObject: unchangedOwners.at(-1) ?? releaseObject, oldOwner, newOwner }
   }
-  return []
+  return null
+}
+
+/** Reports an owner that no longer applies the object that it applied before. */
+function reportLostOwner(comparison: InstallerComparison): readonly InstallerChange[] {
+  const change = findOwnerChange(comparison)
+  if (!change) return []
+  const { appliedObject, oldOwner, newOwner } = change
+  // Several Kustomizations can apply the same object. A chain has only one of them, but `directOwnerKeys` has
+  // all.
+  const isStillOwner = appliedObject.directOwnerKeys?.includes(oldOwner.pairingKey)
+  if (isStillOwner) return []
+  return [
+    {
+      ...locateObject('owner', appliedObject, comparison.after.definition),
+      ...judgeLostOwner(oldOwner, comparison),
+      ...formatOwnerNames(oldOwner, newOwner),
+    },
+  ]
 }
 
 function formatOwnerNames(
@@ -77,8 +87,10 @@ function formatOwnerNames(
  * if we have the whole repository. Source: fluxcd.io/flux/faq, "How can I safely move resources from one dir
  * to another?"
  */
-function judgeLostOwner(owner: InstallerObject, comparison: InstallerComparison): Verdict {
-  const outcome = owner.kind === 'Kustomization' ? comparison.predictOwnerLoss?.(owner) : null
+function judgeLostOwner(owner: InstallerObject, { predictOwnerLoss }: InstallerComparison): Verdict {
+  // The comparison offers a prediction only if it has the whole repository.
+  const hasWholeRepository = predictOwnerLoss !== undefined
+  const outcome = hasWholeRepository && owner.kind === 'Kustomization' ? predictOwnerLoss(owner) : null
   if (!outcome) {
     return createUnknownVerdict(
       t`The old owner may delete the release. That is not checked, so the effect is unknown.`,

@@ -70,14 +70,17 @@ function satisfiesAlternative(version: SemanticVersion, comparisons: readonly Co
 
 function satisfiesComparison(version: SemanticVersion, comparison: Comparison): boolean {
   const { operator, target, precision } = comparison
+  if (precision === 'none') return satisfiesLoneWildcard(version, comparison)
   const order = compareVersions(version, target)
+  // A "series" is all versions of one major or minor version, such as `1.x` or `1.2`.
+  const targetsSeries = precision !== 'patch'
+  const isInSeries = targetsSeries && isInTargetSeries(version, comparison)
   switch (operator) {
     case '!=':
-      return targetsSeries(comparison) ? differsFromSeries(version, comparison) : order !== 0
+      return targetsSeries ? differsFromSeries(version, comparison) : order !== 0
     case '>':
       // `>1.2` starts at 1.3.0, not at 1.2.1.
-      if (targetsSeries(comparison) && isInTargetSeries(version, comparison)) return false
-      return order > 0
+      return order > 0 && !isInSeries
     case '<':
       return order < 0
     case '>=':
@@ -85,29 +88,42 @@ function satisfiesComparison(version: SemanticVersion, comparison: Comparison): 
       return order >= 0
     case '<=':
     case '=<':
-      // `<=1.2` includes 1.2.9. Unlike for `>`, a lone `x` also counts here, as the series 0.0.x.
-      if (precision !== 'patch' && isInTargetSeries(version, comparison)) return true
-      return order <= 0
+      // `<=1.2` includes 1.2.9.
+      return order <= 0 || isInSeries
     case '^':
       return order >= 0 && isWithinCaretLimit(version, comparison)
     case '':
     case '=':
-      if (precision === 'patch') return order === 0
-      return order >= 0 && isWithinTildeLimit(version, comparison)
+      return targetsSeries ? order >= 0 && isInSeries : order === 0
     default:
-      // The remaining operators are `~` and `~>`.
-      return order >= 0 && isWithinTildeLimit(version, comparison)
+      // The remaining operators are `~` and `~>`. For a series, they mean the same as `=`.
+      return order >= 0 && (targetsSeries ? isInSeries : isWithinTildeLimit(version, target))
   }
 }
 
-/**
- * A series is all versions of one major or minor version, such as `1.x` or `1.2.x`. A lone `x` is not one;
- * most operators read it as 0.0.0.
- */
-function targetsSeries({ precision }: Comparison): boolean {
-  return precision === 'major' || precision === 'minor'
+/** Checks a comparison whose version is only a wildcard, such as `x` or `>=*`. Its target is 0.0.0. */
+function satisfiesLoneWildcard(version: SemanticVersion, comparison: Comparison): boolean {
+  const order = compareVersions(version, comparison.target)
+  switch (comparison.operator) {
+    case '!=':
+      return order !== 0
+    case '>':
+      return order > 0
+    case '<':
+      return order < 0
+    case '<=':
+    case '=<':
+      // The Go library accepts every patch release of 0.0 here.
+      return version.major === 0 && version.minor === 0
+    case '^':
+      return order >= 0 && isWithinCaretLimit(version, comparison)
+    default:
+      // The remaining operators, such as `=`, `>=` and `~`, have no upper limit.
+      return order >= 0
+  }
 }
 
+/** Checks a version against a target such as `1.x` or `1.2.x`. */
 function isInTargetSeries(version: SemanticVersion, { target, precision }: Comparison): boolean {
   if (version.major !== target.major) return false
   return precision === 'major' || version.minor === target.minor
@@ -122,12 +138,10 @@ function differsFromSeries(version: SemanticVersion, comparison: Comparison): bo
   return comparison.precision === 'minor' && version.prerelease !== comparison.target.prerelease
 }
 
-/** `~1.2.3` ends before 1.3.0, and `~1` before 2.0.0. `~0.0.0` and `x` have no upper limit. */
-function isWithinTildeLimit(version: SemanticVersion, comparison: Comparison): boolean {
-  const { major, minor, patch } = comparison.target
-  const isTargetZero = major === 0 && minor === 0 && patch === 0
-  if (isTargetZero && !targetsSeries(comparison)) return true
-  return isInTargetSeries(version, comparison)
+/** `~1.2.3` ends before 1.3.0. As an exception, `~0.0.0` has no upper limit. */
+function isWithinTildeLimit(version: SemanticVersion, target: SemanticVersion): boolean {
+  const isTargetZero = target.major === 0 && target.minor === 0 && target.patch === 0
+  return isTargetZero || (version.major === target.major && version.minor === target.minor)
 }
 
 /**

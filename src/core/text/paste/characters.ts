@@ -1,65 +1,22 @@
 import { t } from '../../../i18n/index.ts'
 import { isBlankLine, type PasteRepairResult, repairEachLine } from './paste-repair.ts'
+import { straightenQuotesInLine } from './straighten-quotes.ts'
 
 // Repair steps for pasted text that replace the special characters of web pages and word processors. Each
 // step returns the repaired lines with a message, or null if there is nothing to repair.
 
+function isComment(line: string): boolean {
+  return /^\s*#/.test(line)
+}
+
 /** Zero-width spaces, the byte order mark, the soft hyphen, and the marks for the direction of text. */
-const invisibleCharacter = String.raw`[\u200b\u2060\ufeff\u00ad\u200e\u200f\u202a-\u202e\u2066-\u2069]`
+const invisibleCharacterSource = String.raw`[\u200b\u2060\ufeff\u00ad\u200e\u200f\u202a-\u202e\u2066-\u2069]`
 /**
- * Matches a zero-width joiner or non-joiner at the start of a word, or directly after another joiner or
- * non-joiner. Within a word, some languages need these characters.
+ * A zero-width joiner or non-joiner at the start of a word, or directly after another joiner or non-joiner.
+ * Within a word, some languages need these characters.
  */
-const strayJoiner = String.raw`(?<=^|[\s\u200c\u200d])[\u200c\u200d]`
-const invisibleCharacterPattern = new RegExp(`${invisibleCharacter}|${strayJoiner}`, 'g')
-
-/** The no-break space and the typographic spaces, for use in a character class. */
-const specialSpaces = String.raw`\u00a0\u2000-\u200a\u202f\u205f\u3000`
-const anySpace = `[ ${specialSpaces}]`
-const specialSpacePattern = new RegExp(`[${specialSpaces}]`)
-const allSpecialSpacesPattern = new RegExp(`[${specialSpaces}]`, 'g')
-const indentation = `^${anySpace}+`
-const spacesAfterColonOrDash = `(?<=[:-])${anySpace}+`
-/** The lookbehind lets a match start only at the first of several spaces, which keeps the search fast. */
-const trailingSpaces = `(?<!${anySpace})${anySpace}+$`
-/** Matches the spaces that are part of YAML's syntax, and so must be regular ones. */
-const yamlSyntaxSpacesPattern = new RegExp(`${indentation}|${spacesAfterColonOrDash}|${trailingSpaces}`, 'g')
-const quotedString = String.raw`"(?:\\.|[^"\\])*"|'[^']*'`
-const stringOrSpecialSpacesPattern = new RegExp(`${quotedString}|[${specialSpaces}]+`, 'g')
-
-/** Matches `name =` and `block "label" {`. */
-const terraformStatementPattern = /^\s*["\w.-]+(?:\s+"[^"]*")*\s*[={]/
-const closingBracketPattern = /^\s*[}\])]/
-/** Matches `helm …` and `$ sudo ./vcluster …`. */
-const commandPattern = /^\s*(?:[$>#]\s+)?(?:sudo\s+)?(?:\S*[/\\])?(?:helm|vcluster)\s/
-/** Matches the single backslash that continues a command on the next line. */
-const lineContinuationPattern = /[^\\]\\$/
-
-/** Matches any line that may need straight quotes or `-`. It is only a quick test before the repair. */
-const curlyQuoteOrDashPattern = /[‘’‚‛′“”„‟″]|^\s*[–—•]\s/
-/** Matches a long dash or a bullet that starts a list item. */
-const listBulletPattern = /^(?<indentation>\s*)[–—•](?=\s)/
-/** Matches a line that ends with `|` or `>-`, and so starts a text of several lines. */
-const blockScalarHeaderPattern = /(?:^|[ \t:-])[|>][-+\d]*[ \t]*(?:#.*)?$/
-
-/**
- * Splits `  - name: value # comment` into the indentation with list dashes, the key, the colon and the rest.
- */
-const linePartsPattern =
-  /^(?<prefix>[ \t]*(?:- +)*)(?:(?<key>[^\s:#'"][^:#'"]*|"[^"]*"|'[^']*')(?<colon>:[ \t]+|:$))?(?<rest>.*)$/s
-const valueAndCommentPattern = /^(?<value>.*?)(?<comment>[ \t]+#.*)?$/s
-
-const doubleQuotes = '“”„‟″"'
-/**
- * Matches a whole key or value in double or single quotes. Either quote may be a straight one, as in
- * `“text"`. The low quotes `„` and `‚` can only open a text.
- */
-const quotedScalarPattern = /^[“”„‟″"][^“”„‟″"]*[“”‟″"]$|^[‘’‚‛′'][^‘’‚‛′']*[‘’‛′']$/
-/**
- * Matches each item of `[“a”, ‘b’]`. A closing quote cannot start a match, so that the text between two items
- * is not taken for one.
- */
-const curlyQuotedItemPattern = /[“„‟″][^“”„‟″"]*[”“‟″]|[‘‚‛′][^‘’‚‛′']*[’‘‛′]/g
+const strayJoinerSource = String.raw`(?<=^|[\s\u200c\u200d])[\u200c\u200d]`
+const invisibleCharacterPattern = new RegExp(`${invisibleCharacterSource}|${strayJoinerSource}`, 'g')
 
 export function removeInvisibleCharacters(lines: readonly string[]): PasteRepairResult | null {
   return repairEachLine(
@@ -76,6 +33,25 @@ export function replaceSpecialSpaces(lines: readonly string[]): PasteRepairResul
     (line, index) => repairSpacesInLine(line, lines[index - 1] ?? ''),
   )
 }
+
+/** The no-break space and the typographic spaces, for use in a character class. */
+const specialSpacesSource = String.raw`\u00a0\u2000-\u200a\u202f\u205f\u3000`
+const specialSpacePattern = new RegExp(`[${specialSpacesSource}]`)
+const allSpecialSpacesPattern = new RegExp(`[${specialSpacesSource}]`, 'g')
+
+const anySpaceSource = `[ ${specialSpacesSource}]`
+const indentationSource = `^${anySpaceSource}+`
+const spacesAfterColonOrDashSource = `(?<=[:-])${anySpaceSource}+`
+/** The lookbehind lets a match start only at the first of several spaces, which keeps the search fast. */
+const trailingSpacesSource = `(?<!${anySpaceSource})${anySpaceSource}+$`
+/** Matches the spaces that are part of YAML's syntax, and so must be regular ones. */
+const yamlSyntaxSpacesPattern = new RegExp(
+  `${indentationSource}|${spacesAfterColonOrDashSource}|${trailingSpacesSource}`,
+  'g',
+)
+
+const quotedStringSource = String.raw`"(?:\\.|[^"\\])*"|'[^']*'`
+const stringOrSpecialSpacesPattern = new RegExp(`${quotedStringSource}|[${specialSpacesSource}]+`, 'g')
 
 /**
  * In Terraform and commands, any special space outside of a string is an error. In YAML, it can be part of an
@@ -95,10 +71,23 @@ function toRegularSpaces(spaces: string): string {
   return spaces.replaceAll(allSpecialSpacesPattern, ' ')
 }
 
+/** Matches `name =` and `block "label" {`. */
+const terraformStatementPattern = /^\s*["\w.-]+(?:\s+"[^"]*")*\s*[={]/
+const closingBracketPattern = /^\s*[}\])]/
+/** Matches `helm …` and `$ sudo ./vcluster …`. */
+const commandPattern = /^\s*(?:[$>#]\s+)?(?:sudo\s+)?(?:\S*[/\\])?(?:helm|vcluster)\s/
+/** Matches the single backslash that continues a command on the next line. */
+const lineContinuationPattern = /[^\\]\\$/
+
 function isTerraformOrCommand(line: string, previousLine: string): boolean {
   const isTerraform = terraformStatementPattern.test(line) || closingBracketPattern.test(line)
   return isTerraform || commandPattern.test(line) || lineContinuationPattern.test(previousLine)
 }
+
+/** Matches any line that may need straight quotes or `-`. It is only a quick test before the repair. */
+const curlyQuoteOrDashPattern = /[‘’‚‛′“”„‟″]|^\s*[–—•]\s/
+/** Matches a long dash or a bullet that starts a list item. */
+const listBulletPattern = /^(?<indentation>\s*)[–—•](?=\s)/
 
 /**
  * Replaces the curly quotes, long dashes and bullets of word processors where YAML needs straight quotes and
@@ -113,10 +102,13 @@ export function replaceCurlyQuotesAndDashes(lines: readonly string[]): PasteRepa
       t`The text has curly quotes or long dashes, as word processors write them. YAML needs straight quotes and "-".`,
     (line, index) => {
       if (blockScalarLineIndices.has(index) || isComment(line)) return line
-      return straightenLine(line.replace(listBulletPattern, '$<indentation>-'))
+      return straightenQuotesInLine(line.replace(listBulletPattern, '$<indentation>-'))
     },
   )
 }
+
+/** Matches a line that ends with `|` or `>-`, and so starts a text of several lines. */
+const blockScalarHeaderPattern = /(?:^|[ \t:-])[|>][-+\d]*[ \t]*(?:#.*)?$/
 
 /** Returns the indices of the lines that are the content of a `|` or `>` block. */
 function findBlockScalarLines(lines: readonly string[]): ReadonlySet<number> {
@@ -133,33 +125,4 @@ function findBlockScalarLines(lines: readonly string[]): ReadonlySet<number> {
     }
   }
   return indices
-}
-
-function straightenLine(line: string): string {
-  const { prefix = '', key = '', colon = '', rest = '' } = linePartsPattern.exec(line)?.groups ?? {}
-  const { value = '', comment = '' } = valueAndCommentPattern.exec(rest)?.groups ?? {}
-  return prefix + straightenScalar(key) + colon + straightenValue(value) + comment
-}
-
-function straightenValue(value: string): string {
-  const isInBrackets = value.startsWith('[') || value.startsWith('{')
-  // Next to straight quotes, the curly ones may be the content of a string.
-  const hasStraightQuotes = /["']/.test(value)
-  if (isInBrackets && !hasStraightQuotes)
-    return value.replaceAll(curlyQuotedItemPattern, straightenOuterQuotes)
-  return straightenScalar(value)
-}
-
-function straightenScalar(scalar: string): string {
-  return quotedScalarPattern.test(scalar) ? straightenOuterQuotes(scalar) : scalar
-}
-
-/** Converts `“text”` to `"text"`, and `‘text’` to `'text'`. */
-function straightenOuterQuotes(quotedText: string): string {
-  const quote = doubleQuotes.includes(quotedText.charAt(0)) ? '"' : "'"
-  return quote + quotedText.slice(1, -1) + quote
-}
-
-function isComment(line: string): boolean {
-  return /^\s*#/.test(line)
 }

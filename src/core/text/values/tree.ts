@@ -13,9 +13,6 @@ import {
 
 /** Matches a list index without leading zeros, such as `0` or `12`. */
 const listIndexPattern = /^(?:0|[1-9]\d{0,8})$/
-const digitsPattern = /^\d+$/
-/** Matches a key that a formatted path can show without quotes, such as `toHost`. */
-const plainKeyPattern = /^[\w-]+$/
 
 /** Returns the list index in a path segment, or null if it is not one. */
 function parseListIndex(segment: string): number | null {
@@ -47,6 +44,9 @@ export function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
 const hasSameItems = (a: JsonArray, b: JsonArray): boolean =>
   a.length === b.length && a.every((item, index) => isSameJson(item, b[index]))
 
+const digitsPattern = /^\d+$/
+/** Matches a key that a formatted path can show without quotes, such as `toHost`. */
+const plainKeyPattern = /^[\w-]+$/
 /** A key may be as long as the file, but messages must stay short. */
 const maxKeyLength = 80
 
@@ -116,32 +116,37 @@ function replaceAtDepth(node: Json | undefined, path: Path, depth: number, value
  * the nearest list or the root. Returns the same object if there is nothing at the path.
  */
 export function unsetAtPath(values: JsonObject, path: Path): JsonObject {
-  const changedValues = removeAtDepth(values, path, 0)
-  if (changedValues === undefined) return {}
-  return isObject(changedValues) ? changedValues : values
+  const isRootPath = path.length === 0
+  if (isRootPath) return {}
+  if (getAtPath(values, path) === undefined) return values
+  return asMap(removeAtDepth(values, path, 0))
 }
 
-/** Returns the node without the value at the path, or undefined if nothing is left. */
-function removeAtDepth(node: Json, path: Path, depth: number): Json | undefined {
-  const segment = path[depth]
-  const isEndOfPath = segment === undefined
-  if (isEndOfPath) return undefined
-  const oldChild = getChild(node, segment)
-  if (oldChild === undefined) return node
-  const newChild = removeAtDepth(oldChild, path, depth + 1)
-  if (newChild === oldChild) return node
-  if (!isObject(node)) {
-    // The node has a child but is no map, so it is a list.
-    const index = parseListIndex(segment) ?? 0
+/**
+ * Returns a map or list without the value at the path, which must exist. `depth` is the number of segments
+ * that lead to this node.
+ */
+function removeAtDepth(node: Json | undefined, path: Path, depth: number): Json {
+  const segment = path[depth] ?? ''
+  const isLastSegment = depth === path.length - 1
+  if (Array.isArray(node)) {
     const list = node as JsonArray
-    const isItemItselfRemoved = depth === path.length - 1
-    // An item that only lost its last key stays as an empty map, so that the other items keep their index.
-    return isItemItselfRemoved ? list.toSpliced(index, 1) : list.with(index, newChild ?? {})
+    const index = Number(segment)
+    if (isLastSegment) return list.toSpliced(index, 1)
+    // An item that loses its last key stays as an empty map, so that the other items keep their index.
+    return list.with(index, removeAtDepth(list[index], path, depth + 1))
   }
-  const map = { ...node }
-  if (newChild === undefined) delete map[segment]
+
+  const map = { ...asMap(node) }
+  if (isLastSegment) {
+    delete map[segment]
+    return map
+  }
+  const newChild = removeAtDepth(getChild(node, segment), path, depth + 1)
+  const hasBecomeEmptyMap = isObject(newChild) && Object.keys(newChild).length === 0
+  if (hasBecomeEmptyMap) delete map[segment]
   else setOwnProperty(map, segment, newChild)
-  return Object.keys(map).length === 0 ? undefined : map
+  return map
 }
 
 const pathCache = new Map<string, Path>()
@@ -227,25 +232,27 @@ function collectChanges(
   changes: PathChange[],
 ): void {
   if (before === after) return
-  const oldMap = getMapToCompare(before, after)
-  const newMap = getMapToCompare(after, before)
-  if (!oldMap || !newMap) {
+  if (!shouldCompareKeyByKey(before, after)) {
     if (!isSameJson(before, after)) changes.push({ path, before, after })
     return
   }
+  // A missing side becomes an empty map.
+  const oldMap = asMap(before)
+  const newMap = asMap(after)
   for (const key of new Set([...Object.keys(newMap), ...Object.keys(oldMap)]))
-    collectChanges(getAtPath(oldMap, [key]), getAtPath(newMap, [key]), [...path, key], changes)
+    collectChanges(getChild(oldMap, key), getChild(newMap, key), [...path, key], changes)
 }
 
 /**
- * Returns the map to compare key by key for one side of a change, or null if that side is compared as a
- * whole.
+ * Two maps are compared key by key. So is a map that is added or removed, unless it is empty: adding or
+ * removing `{}` is a change, although no key differs.
  */
-function getMapToCompare(value: Json | undefined, otherSide: Json | undefined): JsonObject | null {
-  // Compared with a map, a missing value counts as an empty map.
-  if (value === undefined) return isObject(otherSide) ? {} : null
-  if (!isObject(value)) return null
-  // Adding or removing `{}` is a change, although no key differs.
-  const isEmptyMapOnOneSide = otherSide === undefined && Object.keys(value).length === 0
-  return isEmptyMapOnOneSide ? null : value
+function shouldCompareKeyByKey(before: Json | undefined, after: Json | undefined): boolean {
+  if (before === undefined) return isMapWithKeys(after)
+  if (after === undefined) return isMapWithKeys(before)
+  return isObject(before) && isObject(after)
+}
+
+function isMapWithKeys(value: Json | undefined): boolean {
+  return isObject(value) && Object.keys(value).length > 0
 }

@@ -2,7 +2,6 @@ import { GoRegex } from '../../../core/text/go/regex/regex.ts'
 import { inputLimits } from '../../../core/text/values/limits.ts'
 import { metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
-  getTracedValue,
   getTracedMap,
   mergeTraced,
   setInTracedMap,
@@ -13,6 +12,7 @@ import {
   type TracedMap,
 } from '../traced.ts'
 import type { TransformerConfiguration, GroupVersionKind } from './configuration.ts'
+import { createMetadataTest } from './label-selector.ts'
 
 // Defines the objects of a Kustomize build, helpers that change them, and the selectors with which patches
 // and replacements find them.
@@ -103,26 +103,35 @@ export function updateResource(resource: Resource, object: TracedMap): Resource 
   }
 }
 
+/** Adds the `labels` and `annotations` of `additions` to the metadata of an object. */
+export function addLabelsAndAnnotations(object: TracedMap, additions: TracedMap): TracedMap {
+  let result = object
+  for (const field of ['labels', 'annotations']) {
+    const newEntries = getTracedMap(additions, [field])
+    if (!newEntries) continue
+    const oldEntries = getTracedMap(result, ['metadata', field])
+    result = setInTracedMap(
+      result,
+      ['metadata', field],
+      oldEntries ? mergeTraced(oldEntries, newEntries) : newEntries,
+    )
+  }
+  return result
+}
+
 /** Returns the group, version and kind, such as `helm.toolkit.fluxcd.io/v2 HelmRelease`. */
 const formatType = (object: TracedValue): string =>
   `${getStringOrEmpty(object, ['apiVersion'])} ${getStringOrEmpty(object, ['kind'])}`
 
-/**
- * Where a selector is written:
- * - `patch`: in the `target` of a patch.
- * - `replacement`: in the `select` or `reject` of a replacement, which choose the objects to change.
- * - `source`: in the `source` of a replacement, which chooses the object to copy from.
- */
-type SelectorPlace = 'patch' | 'replacement' | 'source'
-
 export interface Selector {
+  /** Decides whether the selector selects a resource. */
+  readonly matches: (resource: Resource) => boolean
   /**
-   * The exact name and namespace that a matching resource must have, so that candidates can be looked up
-   * without testing all resources. Each is null if the selector omits it, or has a regular expression.
+   * The next two fields only speed up the search: a caller can look up the resources with this name and
+   * namespace, instead of testing all resources. A field is null if the selector allows more than one value.
    */
   readonly name: string | null
   readonly namespace: string | null
-  readonly matches: (resource: Resource) => boolean
 }
 
 /**
@@ -138,13 +147,58 @@ export function createIdentitySelector(object: TracedMap): Selector {
   return { name, namespace, matches: hasSameTypeAndIdentity }
 }
 
+/**
+ * Where a selector is written:
+ * - `patch`: in the `target` of a patch.
+ * - `replacement`: in the `select` or `reject` of a replacement, which choose the objects to change.
+ * - `source`: in the `source` of a replacement, which chooses the object to copy from.
+ */
+type SelectorPlace = 'patch' | 'replacement' | 'source'
+
+interface SelectorRules {
+  readonly allowsRegularExpressions: boolean
+  /**
+   * If false, the selector sees only the current and the oldest identity of a resource. For example, after
+   * the renames `a` to `b` to `c`, it sees `c` and `a`.
+   */
+  readonly seesAllIdentities: boolean
+}
+
+const rulesByPlace: Readonly<Record<SelectorPlace, SelectorRules>> = {
+  patch: { allowsRegularExpressions: true, seesAllIdentities: false },
+  replacement: { allowsRegularExpressions: true, seesAllIdentities: true },
+  source: { allowsRegularExpressions: false, seesAllIdentities: true },
+}
+
+/** One field of a selector, such as `name`. */
+interface SelectorField {
+  readonly matches: (text: string) => boolean
+  /** The only text that matches. Null if the field is missing, or is a regular expression. */
+  readonly exactText: string | null
+}
+
+/** Matches a text without the syntax of regular expressions, such as `team-a`. */
+const plainTextPattern = /^[\w-]*$/
+
+function parseSelectorField(selector: TracedValue, fieldName: string, rules: SelectorRules): SelectorField {
+  const pattern = getTracedString(selector, [fieldName])?.value
+  // A missing field matches everything.
+  if (pattern === undefined) return { matches: () => true, exactText: null }
+  const isRegularExpression = rules.allowsRegularExpressions && !plainTextPattern.test(pattern)
+  if (!isRegularExpression) return { matches: (text) => text === pattern, exactText: pattern }
+  const regex = new GoRegex(`^(?:${pattern})$`)
+  // An equal text matches too. For example, the pattern `a+b` also finds the name `a+b`.
+  return { matches: (text) => text === pattern || regex.matches(text), exactText: null }
+}
+
 /** Creates a selector from its fields in a kustomization, such as `{ kind: HelmRelease, name: team-.+ }`. */
 export function parseKustomizeSelector(selector: TracedValue, place: SelectorPlace): Selector {
-  const matchesGroup = createFieldTest(selector, 'group', place)
-  const matchesVersion = createFieldTest(selector, 'version', place)
-  const matchesKind = createFieldTest(selector, 'kind', place)
-  const matchesName = createFieldTest(selector, 'name', place)
-  const matchesNamespace = createFieldTest(selector, 'namespace', place)
+  const rules = rulesByPlace[place]
+  const groupField = parseSelectorField(selector, 'group', rules)
+  const versionField = parseSelectorField(selector, 'version', rules)
+  const kindField = parseSelectorField(selector, 'kind', rules)
+  const nameField = parseSelectorField(selector, 'name', rules)
+  const namespaceField = parseSelectorField(selector, 'namespace', rules)
   const matchesLabels = createMetadataTest(getTracedString(selector, ['labelSelector'])?.value, 'labels')
   const matchesAnnotations = createMetadataTest(
     getTracedString(selector, ['annotationSelector'])?.value,
@@ -155,58 +209,28 @@ export function parseKustomizeSelector(selector: TracedValue, place: SelectorPla
     const { group, version, kind } = parseGroupVersionKind(object)
     // We made up the placeholder of a Helm chart, so no selector of the user can be meant for it.
     if (kind === helmChartPlaceholderKind) return false
-    const visibleIdentities = listVisibleIdentities(resource, place)
+    const visibleIdentities = listVisibleIdentities(resource, rules)
     return (
-      matchesGroup(group) &&
-      matchesVersion(version) &&
-      matchesKind(kind) &&
-      visibleIdentities.some((identity) => matchesName(identity.name)) &&
-      visibleIdentities.some((identity) => matchesNamespace(identity.namespace)) &&
+      groupField.matches(group) &&
+      versionField.matches(version) &&
+      kindField.matches(kind) &&
+      visibleIdentities.some((identity) => nameField.matches(identity.name)) &&
+      visibleIdentities.some((identity) => namespaceField.matches(identity.namespace)) &&
       matchesLabels(object) &&
       matchesAnnotations(object)
     )
   }
-  return {
-    name: readLiteralField(selector, 'name', place),
-    namespace: readLiteralField(selector, 'namespace', place),
-    matches: matchesResource,
-  }
+  return { name: nameField.exactText, namespace: namespaceField.exactText, matches: matchesResource }
 }
 
-/**
- * Lists the identities under which a selector can find a resource. A patch sees only the current and the
- * oldest identity. For example, after the renames `a` to `b` to `c`, a patch sees `c` and `a`.
- */
-function listVisibleIdentities(resource: Resource, place: SelectorPlace): readonly Identity[] {
-  const identities = listCurrentAndFormerIdentities(resource)
-  // The list starts with the current identity, followed by the oldest.
-  return place === 'patch' ? identities.slice(0, 2) : identities
-}
-
-/** Matches a text without the syntax of regular expressions, such as `team-a`. */
-const plainTextPattern = /^[\w-]*$/
-
-/** Returns a field of a selector if it is plain text, and null if it is missing or a regular expression. */
-function readLiteralField(selector: TracedValue, field: string, place: SelectorPlace): string | null {
-  const text = getTracedString(selector, [field])?.value
-  if (text === undefined) return null
-  const allowsRegularExpressions = place !== 'source'
-  const isRegularExpression = allowsRegularExpressions && !plainTextPattern.test(text)
-  return isRegularExpression ? null : text
-}
-
-/** Creates a test of whether a text matches one field of a selector. A missing field matches everything. */
-function createFieldTest(
-  selector: TracedValue,
-  field: string,
-  place: SelectorPlace,
-): (text: string) => boolean {
-  const pattern = getTracedString(selector, [field])?.value
-  if (pattern === undefined) return () => true
-  if (readLiteralField(selector, field, place) !== null) return (text) => text === pattern
-  const regex = new GoRegex(`^(?:${pattern})$`)
-  // An equal text matches too. For example, the pattern `a+b` also finds the name `a+b`.
-  return (text) => text === pattern || regex.matches(text)
+function listVisibleIdentities(
+  resource: Resource,
+  { seesAllIdentities }: SelectorRules,
+): readonly Identity[] {
+  if (seesAllIdentities) return listCurrentAndFormerIdentities(resource)
+  const currentIdentity = getResourceIdentity(resource.object)
+  const [oldestIdentity] = resource.formerIdentities
+  return oldestIdentity ? [currentIdentity, oldestIdentity] : [currentIdentity]
 }
 
 /** Splits the `apiVersion` of an object: `apps/v1` has the group `apps`, and `v1` has an empty group. */
@@ -218,60 +242,4 @@ export function parseGroupVersionKind(object: TracedValue): GroupVersionKind {
     version: apiVersion.slice(slashIndex + 1),
     kind: getStringOrEmpty(object, ['kind']),
   }
-}
-
-/** One condition of a label selector, such as `tier=prod`, `!legacy` or `env in (a, b)`. */
-interface SelectorTerm {
-  readonly key: string
-  /** Null if the term is only about whether the key exists. */
-  readonly values: readonly string[] | null
-  readonly isNegated: boolean
-}
-
-/** Matches one term of a label selector, such as `!legacy` or `env in (a, b)`. */
-const termPattern =
-  /^\s*(?<negation>!?)\s*(?<key>[^\s=!]+)\s*(?<operator>==?|!=|in\b|notin\b)?\s*(?<operand>.*?)\s*$/
-
-/** Creates the test for a label or annotation selector such as `tier=prod,!legacy,env in (a, b)`. */
-function createMetadataTest(
-  selectorText: string | undefined,
-  metadataField: 'labels' | 'annotations',
-): (object: TracedMap) => boolean {
-  if (selectorText === undefined) return () => true
-  const commaOutsideParentheses = /,(?![^(]*\))/
-  const terms = selectorText.split(commaOutsideParentheses).map(parseSelectorTerm)
-  return (object) =>
-    terms.every(({ key, values, isNegated }) => {
-      const path = ['metadata', metadataField, key]
-      const hasKey = getTracedValue(object, path) !== undefined
-      const isMatch = hasKey && (values === null || values.includes(getStringOrEmpty(object, path)))
-      return isNegated ? !isMatch : isMatch
-    })
-}
-
-function parseSelectorTerm(text: string): SelectorTerm {
-  const { negation, key = '', operator, operand = '' } = termPattern.exec(text)?.groups ?? {}
-  const operandWithoutParentheses = operand.replace(/^\(|\)$/g, '')
-  const values = operandWithoutParentheses.split(/\s*,\s*/)
-  return {
-    key,
-    values: operator ? values : null,
-    isNegated: negation === '!' || operator === '!=' || operator === 'notin',
-  }
-}
-
-/** Adds the `labels` and `annotations` of `additions` to the metadata of an object. */
-export function addLabelsAndAnnotations(object: TracedMap, additions: TracedMap): TracedMap {
-  let result = object
-  for (const field of ['labels', 'annotations']) {
-    const newEntries = getTracedMap(additions, [field])
-    if (!newEntries) continue
-    const oldEntries = getTracedMap(result, ['metadata', field])
-    result = setInTracedMap(
-      result,
-      ['metadata', field],
-      oldEntries ? mergeTraced(oldEntries, newEntries) : newEntries,
-    )
-  }
-  return result
 }
