@@ -32,7 +32,7 @@ const labelsPath = ['metadata', 'labels']
  */
 const periodPattern = /(?<assignment>\{\{-?\s*\$backupPeriod\s*:=\s*)(?<seconds>\d+)/
 
-/** The lines of the Helm template that describe the release and its backing store. */
+/** The lines of the Helm template that define short names for the release and its backing store. */
 const storeVariableLines = [
   '{{- $name := .Release.Name }}',
   '{{- $ns := .Release.Namespace }}',
@@ -47,11 +47,22 @@ const storeVariableLines = [
   '{{- $quorum := add1 (div $members 2) }}',
 ]
 
+// The later lines of the template use these variables under longer names.
+/** Whether the backing store is deployed etcd. */
+const isEtcdDeployed = '$deployed'
+/** The settings of the pods that hold the data. */
+const dataPods = '$pods'
+
+/**
+ * The flags of embedded etcd, unless etcd is deployed. Helm's `or` returns its first argument that is set. So
+ * with deployed etcd, the result is `true`, which contains no flags.
+ */
+const embeddedEtcdFlagsIfInUse = `(or ${isEtcdDeployed} $store.etcd.embedded.extraArgs)`
+
 /** The steps of a Helm pipeline that finds etcd's size limit in its environment variables and flags. */
 const sizeLimitPipeline = [
-  // The third item is the flags of embedded etcd. With deployed etcd, these flags must be ignored, so the
-  // `or` yields just `true` instead.
-  'list $pods.env $pods.extraArgs (or $deployed $store.etcd.embedded.extraArgs)',
+  // Write all places that can set the limit into one text.
+  `list ${dataPods}.env ${dataPods}.extraArgs ${embeddedEtcdFlagsIfInUse}`,
   'toJson',
   'lower',
   // Take the text up to the last `--quota-backend-bytes` or `ETCD_QUOTA_BACKEND_BYTES`, then its number.
@@ -61,19 +72,22 @@ const sizeLimitPipeline = [
   'default "2147483648"',
 ]
 
+const persistence = `${dataPods}.persistence`
+const isPersistenceOff = `and (eq (toString ${persistence}.volumeClaim.enabled) "false") (not ${persistence}.volumeClaimTemplates)`
+const isStoreExternal = 'or $store.database.external.enabled ($store.etcd.external).enabled'
+
 /**
- * The lines that define `$claims`, a pattern for the names of the volume claims that hold the data. It is
- * empty if there are no such claims. Later lines override earlier ones.
+ * The lines that define `$claims`, a pattern for the names of the volume claims that hold the data. An empty
+ * pattern means that there are no such claims. The first line sets the usual pattern, and each later line
+ * replaces it in one special case.
  */
 const claimVariableLines = [
   // The chart's own claims have names such as `data-team-a-etcd-0`.
   '{{- $claims := print "data-" $name "(-etcd)?-[0-9]+" }}',
-  // If persistence is off, there are no claims.
-  '{{- if and (eq (toString $pods.persistence.volumeClaim.enabled) "false") (not $pods.persistence.volumeClaimTemplates) }}{{ $claims = "" }}{{ end }}',
+  `{{- if ${isPersistenceOff} }}{{ $claims = "" }}{{ end }}`,
   // If the user provides a data volume, its claim counts. Not every kind of volume has a claim.
-  '{{- range $pods.persistence.dataVolume }}{{ $claims = (.persistentVolumeClaim).claimName }}{{ end }}',
-  // An external backing store has no claim.
-  '{{- if or $store.database.external.enabled ($store.etcd.external).enabled }}{{ $claims = "" }}{{ end }}',
+  `{{- range ${persistence}.dataVolume }}{{ $claims = (.persistentVolumeClaim).claimName }}{{ end }}`,
+  `{{- if ${isStoreExternal} }}{{ $claims = "" }}{{ end }}`,
 ]
 
 /** The lines of the Helm template that define all variables which the alerts use. */
@@ -81,7 +95,7 @@ const variableLines = [
   ...storeVariableLines,
   `{{- $sizeLimit := ${sizeLimitPipeline.join(' | ')} }}`,
   ...claimVariableLines,
-  // In these cases, CoreDNS does not run as the usual pods in the host namespace.
+  // In these cases, CoreDNS does not run as the usual pods in the host namespace. `$cp` is the control plane.
   '{{- $dnsElsewhere := or $cp.coredns.embedded $cp.coredns.overwriteManifests (.Values.privateNodes).enabled (.Values.sync.toHost.namespaces).enabled (.Values.experimental.multiNamespaceMode).enabled }}',
 ]
 

@@ -20,6 +20,10 @@ import { readKubernetesTag, readEtcdTagWithDigest, readEtcdTag } from './release
 // vCluster tests only upgrades by one minor version, so going from 0.30 to 0.33 takes intermediate upgrades
 // to 0.31 and 0.32. This file works out the values and effects of each, on the way from the running release
 // to the target release.
+//
+// 1. Draft one release for each chart on the way, by migrating the running values to that chart.
+// 2. Correct the values of each draft, so that the upgrade to it is safe.
+// 3. List the effects of each upgrade.
 
 /** The upgrade to an intermediate version, with the running values adapted to it. */
 export interface IntermediateUpgrade extends Upgrade {
@@ -31,10 +35,13 @@ export interface IntermediateUpgrade extends Upgrade {
 
 /** The charts of an upgrade, and how to render them. */
 export interface UpgradeCharts {
-  /** The chart at the end of the upgrade. It also carries the running chart and the intermediate charts. */
+  /**
+   * The chart at the end of the upgrade. The other charts are loaded together with it, and are stored in its
+   * fields `runningChart` and `intermediateCharts`.
+   */
   readonly targetChart: LoadedChart
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
-  /** Returns the corrections that the rules' findings call for in the values of an intermediate version. */
+  /** Runs the lint rules on a release, and returns the corrections for their findings. */
   readonly listRuleCorrections?: (release: RenderedRelease) => readonly ValueCorrection[]
 }
 
@@ -53,7 +60,9 @@ interface UpgradeDraft {
 interface SurroundingReleases {
   /** Where the whole upgrade starts. */
   readonly runningRelease: RenderedRelease
+  /** The release right before the intermediate one, with its corrections. */
   readonly precedingRelease: RenderedRelease
+  /** The release right after the intermediate one, not corrected yet. */
   readonly followingRelease: RenderedRelease
   /** Where the whole upgrade ends. */
   readonly targetRelease: RenderedRelease
@@ -69,17 +78,18 @@ export function planIntermediateUpgrades(
 ): readonly IntermediateUpgrade[] {
   const drafts = listUpgradeDrafts(runningRelease, targetRelease, charts)
   // What an upgrade does to the backing store depends on the chart with which the virtual cluster was first
-  // installed. Only the running release allows an estimate of that chart, so all intermediate releases get
-  // this same estimate.
+  // installed. We can estimate that chart only from the running release. So the estimate is copied into every
+  // release from which an upgrade starts.
   const firstInstalledMinor = estimateFirstInstalledMinor(runningRelease)
+  const withEstimate = (release: RenderedRelease): RenderedRelease => ({ ...release, firstInstalledMinor })
+
   const upgrades: IntermediateUpgrade[] = []
-  let precedingRelease: RenderedRelease = { ...runningRelease, firstInstalledMinor }
   for (const [index, draft] of drafts.entries()) {
+    const precedingRelease = upgrades.at(-1)?.to ?? withEstimate(runningRelease)
     const followingRelease = drafts[index + 1]?.release ?? targetRelease
     const surroundings = { runningRelease, precedingRelease, followingRelease, targetRelease }
     const upgrade = planUpgrade(draft, surroundings, charts)
-    upgrades.push(upgrade)
-    precedingRelease = upgrade.to
+    upgrades.push({ ...upgrade, to: withEstimate(upgrade.to) })
   }
   return upgrades
 }
@@ -171,25 +181,44 @@ function planUpgrade(
   charts: UpgradeCharts,
 ): IntermediateUpgrade {
   const { precedingRelease } = surroundings
-  const render: RenderOverrides = (overrides) => charts.render(draft.chart, overrides)
-
-  // Each round of corrections starts from the result of the one before: image versions, findings of the
-  // rules, and what would damage the cluster.
-  const imageCorrections = listImageCorrections(draft.release, surroundings)
-  const releaseWithRightImages = renderWithCorrections(draft.release, imageCorrections, render)
-  const ruleCorrections = charts.listRuleCorrections?.(releaseWithRightImages) ?? []
-  const releaseAfterRuleCorrections = renderWithCorrections(releaseWithRightImages, ruleCorrections, render)
-  const damagePrevention = correctHarmfulEffects(precedingRelease, releaseAfterRuleCorrections, render)
-
-  const upgrade = analyseUpgrade(precedingRelease, damagePrevention.release)
+  const corrected = correctDraft(draft, surroundings, charts)
+  const upgrade = analyseUpgrade(precedingRelease, corrected.release)
   const effects = [...listIntermediateOnlyEffects(draft, precedingRelease), ...upgrade.effects]
   const helmRejectionEffects = effects.filter(({ name }) => name === 'chart-refuses')
   return {
     ...upgrade,
-    to: { ...damagePrevention.release, firstInstalledMinor: precedingRelease.firstInstalledMinor ?? null },
     effects,
-    valueCorrections: [...imageCorrections, ...ruleCorrections, ...damagePrevention.corrections],
-    unavoidableEffects: [...damagePrevention.unavoidableEffects, ...helmRejectionEffects],
+    valueCorrections: corrected.valueCorrections,
+    unavoidableEffects: [...corrected.unavoidableEffects, ...helmRejectionEffects],
+  }
+}
+
+interface CorrectedDraft extends Pick<IntermediateUpgrade, 'valueCorrections' | 'unavoidableEffects'> {
+  readonly release: RenderedRelease
+}
+
+/** Corrects the values of a draft in three rounds. Each round starts from the result of the one before. */
+function correctDraft(
+  draft: UpgradeDraft,
+  surroundings: SurroundingReleases,
+  charts: UpgradeCharts,
+): CorrectedDraft {
+  const render: RenderOverrides = (overrides) => charts.render(draft.chart, overrides)
+
+  // Round 1: the image versions must suit this point of the upgrade.
+  const imageCorrections = listImageCorrections(draft.release, surroundings)
+  let release = renderWithCorrections(draft.release, imageCorrections, render)
+
+  // Round 2: fix what the lint rules find.
+  const ruleCorrections = charts.listRuleCorrections?.(release) ?? []
+  release = renderWithCorrections(release, ruleCorrections, render)
+
+  // Round 3: avoid the effects that would harm the running virtual cluster, as far as values can.
+  const lastRound = correctHarmfulEffects(surroundings.precedingRelease, release, render)
+  return {
+    release: lastRound.release,
+    valueCorrections: [...imageCorrections, ...ruleCorrections, ...lastRound.corrections],
+    unavoidableEffects: lastRound.unavoidableEffects,
   }
 }
 
@@ -252,26 +281,25 @@ const imageTagPattern =
  */
 export function correctPinnedImageTag(
   runningRelease: RenderedRelease,
-  { overrides, catalog }: RenderedRelease,
+  newRelease: RenderedRelease,
 ): readonly ValueCorrection[] {
-  const pinnedTag = read.string(overrides, imageTagPath)
-  const {
-    prefix,
-    version: tagVersion,
-    minor: tagMinor,
-    suffix,
-  } = imageTagPattern.exec(pinnedTag)?.groups ?? {}
-  const runningCatalog = runningRelease.catalog
-  const isLeftAtRunningMinor = tagMinor === runningCatalog.minor && tagMinor !== catalog.minor
-  // In an upgrade from 0.33.1 to 0.33.4, the tag 0.33.1 is outdated, but the tag 0.33.2 is a deliberate
-  // choice.
-  const isLeftAtRunningPatch =
-    tagMinor === catalog.minor &&
-    tagVersion === runningCatalog.chartVersion &&
-    tagVersion !== catalog.chartVersion
-  if (!isLeftAtRunningMinor && !isLeftAtRunningPatch) return []
-  const newTag = `${prefix}${catalog.chartVersion}${suffix}`
+  const pinnedTag = read.string(newRelease.overrides, imageTagPath)
+  const { prefix, version, minor, suffix } = imageTagPattern.exec(pinnedTag)?.groups ?? {}
+  if (!isTagLeftBehind({ version, minor }, runningRelease.catalog, newRelease.catalog)) return []
+  const newTag = `${prefix}${newRelease.catalog.chartVersion}${suffix}`
   return toCorrections(t`Use the image of this chart`, { op: 'set', path: imageTagPath, value: newTag })
+}
+
+/** Checks whether a tag belongs to the running chart, and no longer fits the new chart. */
+function isTagLeftBehind(
+  tag: { readonly version: string | undefined; readonly minor: string | undefined },
+  runningCatalog: Catalog,
+  newCatalog: Catalog,
+): boolean {
+  // In an upgrade from 0.33 to 0.34, every tag of 0.33 is left behind.
+  if (tag.minor !== newCatalog.minor) return tag.minor === runningCatalog.minor
+  // In an upgrade from 0.33.1 to 0.33.4, only the tag 0.33.1 is. The tag 0.33.2 is a deliberate choice.
+  return tag.version === runningCatalog.chartVersion && tag.version !== newCatalog.chartVersion
 }
 
 const etcdTagPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')

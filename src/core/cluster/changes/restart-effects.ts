@@ -105,19 +105,18 @@ function hasReplicas(workload: Workload | null): workload is Workload {
 }
 
 /**
- * Checks whether two syncers may run at once although one of them was configured as the only replica. With a
- * StatefulSet, this happens only when it scales up from 1. With a Deployment, it happens in any rollout from
- * or to 1 replica, because old and new pods overlap.
+ * Checks whether two syncers may be active at once. Several replicas elect one leader, but a pod that was
+ * configured as the only replica skips that election. So the question is whether such a pod runs next to
+ * another pod.
  */
 function mayRunTwoSyncers(oldWorkload: Workload, newWorkload: Workload): boolean {
+  // A StatefulSet stops a pod before it replaces it. But when it scales up, it first adds the new pods.
   if (newWorkload.kind === 'StatefulSet') return oldWorkload.replicas === 1 && newWorkload.replicas > 1
+  // In a Deployment, old and new pods overlap.
   return oldWorkload.replicas === 1 || newWorkload.replicas === 1
 }
 
-/**
- * Deployed etcd restarts if its pods change. If we have no data about one of the charts, we cannot rule that
- * out.
- */
+/** Reports that deployed etcd restarts, or that we cannot rule that out. */
 function listEtcdRestartEffects(
   oldRelease: RenderedRelease,
   newRelease: RenderedRelease,
@@ -128,8 +127,10 @@ function listEtcdRestartEffects(
   const keepsQuorum = staysAvailable('etcd', oldEtcd, 'deployed-etcd')
   if (hasPodTemplateChanged(oldEtcd, newEtcd))
     return [createEtcdEffect(keepsQuorum ? 'etcd-rolling' : 'etcd-away')]
-  const areChartsKnown = listApproximatedChartVersions(oldRelease, newRelease).length === 0
-  if (areChartsKnown) return []
+  // If we lack the templates of a chart version, we approximate it with another patch release. The real chart
+  // may then have another etcd image.
+  const areChartsExact = listApproximatedChartVersions(oldRelease, newRelease).length === 0
+  if (areChartsExact) return []
   return [createEtcdEffect(keepsQuorum ? 'etcd-perhaps-rolling' : 'etcd-perhaps-away')]
 }
 
@@ -150,9 +151,11 @@ function listVolumeAccessEffects(
   ]
 }
 
-/** Checks for a claim for each pod (`claims`), or a single one for the workload (`claim`). */
 function hasDataOnClaim(workload: Workload): boolean {
-  return ['claims', 'claim'].includes(findDataLocation(workload).kind)
+  const { kind } = findDataLocation(workload)
+  const hasClaimPerPod = kind === 'claims'
+  const hasOneSharedClaim = kind === 'claim'
+  return hasClaimPerPod || hasOneSharedClaim
 }
 
 /** New scheduling rules may exclude the zone of the volume. */

@@ -73,14 +73,18 @@ export function buildHostlessApplyBlocks(
   filesAndVersion: FilesAndVersion,
 ): readonly RunbookBlock[] {
   const { deploymentMode } = input.runningRelease
-  // The installers `standalone` and `docker` have the same IDs as their deployment modes. We have not tested
-  // the upgrade commands of these two installers, so a warning comes first. With another installer, such as
-  // vCluster Platform, there is no warning.
-  const usesStandaloneOrDockerInstaller = input.installer.tool === deploymentMode
-  const needsWarning = usesStandaloneOrDockerInstaller && changesVersion(change)
+  const installerId = input.installer.tool
+  // Each deployment mode has an installer with the same ID: `standalone` or `docker`. We have not tested the
+  // upgrade commands of these two, so a warning comes first. Another installer, such as vCluster Platform,
+  // gets no warning.
+  const hasUntestedUpgrade = installerId === deploymentMode
+  const needsWarning = hasUntestedUpgrade && changesVersion(change)
+  // The usual commands for Standalone only replace the settings. A new version needs other commands.
+  const isStandaloneUpgrade = installerId === 'standalone' && changesVersion(change)
+  const target = describeTarget(input, change.newRelease, filesAndVersion)
   return [
     ...(needsWarning ? [buildUntestedUpgradeWarning({ deploymentMode })] : []),
-    ...buildInstallerBlocks(input, change, filesAndVersion),
+    ...(isStandaloneUpgrade ? buildStandaloneUpgradeBlocks(target) : buildUsualApplyBlocks(input, target)),
     runbookBlock.titledCommand(
       t`Check the service and its nodes`,
       buildHealthCheckCommands(input),
@@ -93,35 +97,35 @@ function changesVersion({ oldRelease, newRelease }: ReleaseChange): boolean {
   return oldRelease.catalog.chartVersion !== newRelease.catalog.chartVersion
 }
 
-/** Returns the installer's own commands that apply the new chart version and values. */
-function buildInstallerBlocks(
+/** Collects what the commands must name in order to install the new release. */
+function describeTarget(
   input: PlanInput,
-  change: ReleaseChange,
-  filesAndVersion: FilesAndVersion,
-): readonly RunbookBlock[] {
-  const { catalog, overrides } = change.newRelease
-  const { valuesFile = 'values.yaml', overridingValuesFiles = [], chartVersionVariable } = filesAndVersion
-  const installer = getInstallerForCommands(input)
-  const release = getReleaseForCommands(input)
+  { catalog, overrides }: RenderedRelease,
+  { valuesFile = 'values.yaml', overridingValuesFiles = [], chartVersionVariable }: FilesAndVersion,
+) {
   const chart = { chartVersion: chartVersionVariable ?? catalog.chartVersion }
-  const installerSupport = installerSupportById[installer.tool]
+  return { release: getReleaseForCommands(input), chart, overrides, valuesFile, overridingValuesFiles }
+}
 
-  // For Standalone, `operations.apply` below only replaces the settings. A new version needs the upgrade
-  // command instead.
-  const isStandaloneUpgrade = installer.tool === 'standalone' && changesVersion(change)
-  const standaloneInstaller = isStandaloneUpgrade ? findHostlessInstaller(installerSupport) : null
-  if (standaloneInstaller) {
-    const { steps: mergeSteps, file: mergedFile } = planStandaloneValuesFile(
-      valuesFile,
-      overridingValuesFiles,
-    )
-    const upgradeCommand = standaloneInstaller.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
-    return [
-      ...convertInstallerStepsToBlocks(mergeSteps),
-      runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),
-    ]
-  }
-  const { operations } = installerSupport
+type Target = ReturnType<typeof describeTarget>
+
+function buildStandaloneUpgradeBlocks(target: Target): readonly RunbookBlock[] {
+  const { release, chart, overrides, valuesFile, overridingValuesFiles } = target
+  const standaloneCommands = findHostlessInstaller(installerSupportById.standalone)
+  // Standalone always has these commands. The check is only for the type.
+  if (!standaloneCommands) return []
+  const { steps: mergeSteps, file: mergedFile } = planStandaloneValuesFile(valuesFile, overridingValuesFiles)
+  const upgradeCommand = standaloneCommands.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
+  return [
+    ...convertInstallerStepsToBlocks(mergeSteps),
+    runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),
+  ]
+}
+
+function buildUsualApplyBlocks(input: PlanInput, target: Target): readonly RunbookBlock[] {
+  const { release, chart, valuesFile, overridingValuesFiles } = target
+  const installer = getInstallerForCommands(input)
+  const { operations } = installerSupportById[installer.tool]
   return convertInstallerStepsToBlocks(
     operations.apply({ installer, release, chart, file: valuesFile, overridingValuesFiles, isPaused: false }),
   )
@@ -139,9 +143,14 @@ function findHostlessCluster(
   { catalog, overrides }: RenderedRelease,
 ): HostlessCluster | null {
   const config = { ...input.config, release: getReleaseForCommands(input) }
-  // `planMachines` derives the deployment mode from the installer. To make it use the mode of the running
-  // release, we describe a new installation whose installer (`tool`) is that mode: `standalone` or `docker`.
-  const newInstallation = { ...config.cluster, previous: null, tool: input.runningRelease.deploymentMode }
-  const machines = planMachines({ ...config, cluster: newInstallation, overrides })
+  // The machines must be those of the running deployment mode, but `planMachines` has no parameter for the
+  // mode. It takes the mode from the installer: from that of `previous`, or else from `tool`. So we clear
+  // `previous`, and set `tool` to the installer that has the same ID as the mode.
+  const clusterWithRunningMode = {
+    ...config.cluster,
+    previous: null,
+    tool: input.runningRelease.deploymentMode,
+  }
+  const machines = planMachines({ ...config, cluster: clusterWithRunningMode, overrides })
   return machines ? { config, catalog, machines } : null
 }

@@ -15,27 +15,28 @@ import { listLocalSubchartFolders } from './repository-chart.ts'
 // Guesses which files an Argo CD Application or ApplicationSet uses when we cannot evaluate it. Each template
 // parameter in its paths is treated as a wildcard.
 
-/** For the limit on the work for a repository, this many files count as one step. */
-const filesPerWorkStep = 10
-
 /** Matches a template parameter, such as `{{ .name }}`. */
 const templateParameterPattern = /\{\{[^{}]*\}\}/g
 /** Matches the brackets, braces and backslashes that have a meaning in a glob. */
 const globSyntaxPattern = /[[\]{}\\]/g
+
 /**
- * Matches the `$values/` in `$values/team.yaml`, also after a plugin's scheme such as `secrets://`. A name
- * that starts with `ARGOCD_` is a variable instead.
+ * Turns `teams/{{ .name }}.yaml` into `teams/*.yaml`. A parameter may stand for several folders. In a search
+ * for files, one `*` covers that, because it also matches slashes.
+ *
+ * All other braces, as well as brackets and backslashes, become `?`, which matches any one character.
  */
-const sourceRefPrefixPattern = /^(?:[\w+-]+:\/\/)?\$(?!ARGOCD_)[\w-]+\//
-/**
- * Matches a variable such as `$ARGOCD_APP_NAME` in a glob. Our globs have `?` in place of braces, so
- * `${ARGOCD_APP_NAME}` appears as `$?ARGOCD_APP_NAME?`.
- */
-const argoVariableInGlobPattern = /\$\??ARGOCD_\w+\??/g
-/** Matches the `[0].path` at the end of a field such as `git.files[0].path`. */
-const itemPathSuffixPattern = /\[\d+\]\.path$/
+function toGlob(pathTemplate: string): string {
+  return pathTemplate.replaceAll(templateParameterPattern, '*').replaceAll(globSyntaxPattern, '?')
+}
+
 /** Matches any character except a star, a dot and a slash. */
 const specificCharacterPattern = /[^*./]/
+
+/** A glob of only stars, dots and slashes would match everything, so it is no use as a guess. */
+function isSpecificGlob(glob: string): boolean {
+  return specificCharacterPattern.test(glob)
+}
 
 /** Lists the folders that an ApplicationSet might install, and the paths directly in them. */
 export function guessInstalledPaths(applicationSet: TracedMap, repository: Repository): readonly string[] {
@@ -43,6 +44,9 @@ export function guessInstalledPaths(applicationSet: TracedMap, repository: Repos
     .flatMap((source) => guessSourceFolders(source, repository))
     .flatMap((folder) => [folder, ...repository.listFolder(folder)])
 }
+
+/** For the limit on the work for a repository, this many files count as one step. */
+const filesPerWorkStep = 10
 
 /**
  * Lists the files that an Application or ApplicationSet might read: its own, those of its generators, its
@@ -77,13 +81,20 @@ function guessSourceFolders(source: TracedMap, repository: Repository): readonly
   return isSpecificGlob(glob) ? listMatchingFilesOrFolders(repository, toNormalizedPath(glob), 'folders') : []
 }
 
-/** Lists the globs in one field of all git generators, including those inside a `matrix` or `merge`. */
-function listGitGeneratorGlobs(argoObject: TracedMap, gitField: 'directories' | 'files'): readonly string[] {
+/** Matches the `[0].path` at the end of a field such as `git.files[0].path`. */
+const itemPathSuffixPattern = /\[\d+\]\.path$/
+
+/** Lists the globs in one list of all git generators, including those inside a `matrix` or `merge`. */
+function listGitGeneratorGlobs(argoObject: TracedMap, listName: 'directories' | 'files'): readonly string[] {
   const globs: string[] = []
   for (const generator of getTracedItems(argoObject, ['spec', 'generators'])) {
     for (const [dottedField, leaf] of walkTracedLeaves(generator)) {
-      const isInGitField = dottedField.replace(itemPathSuffixPattern, '').endsWith(`git.${gitField}`)
-      if (isInGitField) globs.push(toNormalizedPath(toGlob(getStringOrEmpty(leaf, []))))
+      // The field `matrix.generators[0].git.files[2].path` belongs to the list
+      // `matrix.generators[0].git.files`.
+      const dottedList = dottedField.replace(itemPathSuffixPattern, '')
+      if (!dottedList.endsWith(`git.${listName}`)) continue
+      const pathTemplate = leaf.kind === 'scalar' ? String(leaf.value ?? '') : ''
+      globs.push(toNormalizedPath(toGlob(pathTemplate)))
     }
   }
   return globs
@@ -99,6 +110,18 @@ function addSubchartFolders(folders: readonly string[], repository: Repository):
   return [...allFolders]
 }
 
+/**
+ * Matches the `$values/` in `$values/team.yaml`, also after a plugin's scheme such as `secrets://`. A name
+ * that starts with `ARGOCD_` is a variable instead.
+ */
+const sourceRefPrefixPattern = /^(?:[\w+-]+:\/\/)?\$(?!ARGOCD_)[\w-]+\//
+
+/**
+ * Matches a variable of Argo CD in a glob. The user writes `$ARGOCD_APP_NAME` or `${ARGOCD_APP_NAME}`. Since
+ * `toGlob` turns each brace into `?`, the second form arrives as `$?ARGOCD_APP_NAME?`.
+ */
+const argoVariableInGlobPattern = /\$\??ARGOCD_\w+\??/g
+
 function guessValuesFiles(source: TracedMap, repository: Repository): readonly string[] {
   const chartFolder = getTracedString(source, ['path'])?.value
   return getPlainStringList(source, ['helm', 'valueFiles']).flatMap((entry) => {
@@ -108,21 +131,6 @@ function guessValuesFiles(source: TracedMap, repository: Repository): readonly s
     if (isRelative && chartFolder === undefined) return []
     const fullPath = isRelative ? `${chartFolder}/${filePath}` : filePath
     const glob = toGlob(fullPath).replaceAll(argoVariableInGlobPattern, '*')
-    // A parameter may stand for several folders. One `*` covers that, because it also matches slashes in a
-    // search for files.
     return isSpecificGlob(glob) ? listMatchingFilesOrFolders(repository, toNormalizedPath(glob), 'files') : []
   })
-}
-
-/**
- * Turns `teams/{{ .name }}.yaml` into `teams/*.yaml`. Brackets, braces and backslashes become `?`, which
- * matches any character.
- */
-function toGlob(pathTemplate: string): string {
-  return pathTemplate.replaceAll(templateParameterPattern, '*').replaceAll(globSyntaxPattern, '?')
-}
-
-/** A glob of only stars, dots and slashes would match everything, so it is no use as a guess. */
-function isSpecificGlob(glob: string): boolean {
-  return specificCharacterPattern.test(glob)
 }

@@ -25,12 +25,10 @@ interface SourceIndex {
    */
   readonly gitNamesBySource: ReadonlyMap<string, ReadonlySet<string>>
   readonly bootstrapSources: ReadonlySet<string>
-  readonly bootstrapGitNames: ReadonlySet<string>
-  /**
-   * A source is listed if some Kustomization applies a subfolder of it, and this repository has that path
-   * too.
-   */
-  readonly sourcesWithLocalFolders: ReadonlySet<string>
+  /** The Git names of the bootstrap sources, which therefore are names of this repository. */
+  readonly gitNamesOfThisRepository: ReadonlySet<string>
+  /** The sources of which some Kustomization applies a subfolder that exists in this repository too. */
+  readonly sourcesWithMatchingSubfolder: ReadonlySet<string>
   /**
    * Finds an artifact, which is a source that an ArtifactGenerator builds by copying folders from other
    * sources. If several have the same name, the one closest to the given file wins.
@@ -71,15 +69,26 @@ export function getKustomizationSourceName(object: TracedMap): string {
  * another repository, even if this one has the same path.
  */
 export function findAppliedFolder(kustomization: TracedMap, repository: Repository): string | null {
+  const origin = findOriginOfAppliedFolder(kustomization, repository)
+  return origin && isInThisRepository(origin, kustomization, repository) ? origin.folder : null
+}
+
+/**
+ * Returns the source and the folder that a Kustomization applies. If that source is an artifact, returns the
+ * source and the folder from which the artifact was copied, or null if that is unclear.
+ */
+function findOriginOfAppliedFolder(
+  kustomization: TracedMap,
+  repository: Repository,
+): FluxSourceFolder | null {
   const sourceName = getKustomizationSourceName(kustomization)
   const folder = getKustomizationPath(kustomization)
   const sourceKind = getStringOrEmpty(kustomization, ['spec', 'sourceRef', 'kind'])
-  // Artifacts are indexed without a namespace.
+  // The search goes by kind and name. So it finds nothing for an ordinary source, such as a GitRepository.
+  // The index does not record the namespaces of artifacts.
   const sourceReference = { kind: sourceKind, name: sourceName, namespace: '' }
   const artifact = getSourceIndex(repository).findArtifact(sourceReference, kustomization.location.file)
-  // If the source is an artifact, what counts is the source and folder from which it was copied.
-  const origin = artifact ? findFolderCopiedToArtifact(artifact, folder) : { sourceName, folder }
-  return origin && isInThisRepository(origin, kustomization, repository) ? origin.folder : null
+  return artifact ? findFolderCopiedToArtifact(artifact, folder) : { sourceName, folder }
 }
 
 /**
@@ -93,21 +102,25 @@ function isInThisRepository(
 ): boolean {
   const hasSuchFolder = repository.listFolder(folder).length > 0
   if (!hasSuchFolder) return false
-  const { gitNamesBySource, bootstrapSources, bootstrapGitNames, sourcesWithLocalFolders } =
+  const { gitNamesBySource, bootstrapSources, gitNamesOfThisRepository, sourcesWithMatchingSubfolder } =
     getSourceIndex(repository)
+  // Flux installs itself from this repository.
   if (bootstrapSources.has(sourceName)) return true
 
-  const gitNames = gitNamesBySource.get(sourceName)
-  const canCompareGitNames = gitNames !== undefined && bootstrapGitNames.size > 0
-  if (canCompareGitNames) return [...gitNames].some((gitName) => bootstrapGitNames.has(gitName))
+  // If we know the URLs of both the source and this repository, they decide.
+  const gitNamesOfSource = gitNamesBySource.get(sourceName)
+  if (gitNamesOfSource && gitNamesOfThisRepository.size > 0) {
+    return [...gitNamesOfSource].some((gitName) => gitNamesOfThisRepository.has(gitName))
+  }
 
   // This repository has the same subfolder, which is unlikely to be a coincidence.
   const isSubfolder = folder !== ''
   if (isSubfolder) return true
 
-  // The Kustomization applies the root, which every repository has. So we go by the other Kustomizations: a
-  // source is this repository if a subfolder that they apply from it exists here.
-  if (sourcesWithLocalFolders.size > 0) return sourcesWithLocalFolders.has(sourceName)
+  // The Kustomization applies the root, which every repository has. So we go by the other Kustomizations. If
+  // one applies the subfolder `apps` of a source, and `apps` exists here, then that source is this
+  // repository.
+  if (sourcesWithMatchingSubfolder.size > 0) return sourcesWithMatchingSubfolder.has(sourceName)
 
   // Applying the root of this repository with a `targetNamespace` would move all objects, including the
   // Kustomization itself, into that namespace. That is unlikely to be meant.
@@ -116,21 +129,27 @@ function isInThisRepository(
 
 function indexSources(repository: Repository): SourceIndex {
   const objects = readObjectsOfFluxFiles(repository)
-  const gitNamesBySource = indexGitNames(objects)
+  const gitNamesBySource = indexGitNamesBySource(objects)
   const bootstrapSources = new Set(['flux-system'])
-  const sourcesWithLocalFolders = new Set<string>()
+  const sourcesWithMatchingSubfolder = new Set<string>()
   for (const kustomization of objects.filter(isFluxKustomization)) {
     const sourceName = getKustomizationSourceName(kustomization)
     const folder = getKustomizationPath(kustomization)
-    const isLocalSubfolder = folder !== '' && repository.listFolder(folder).length > 0
-    if (isLocalSubfolder) sourcesWithLocalFolders.add(sourceName)
+    const isMatchingSubfolder = folder !== '' && repository.listFolder(folder).length > 0
+    if (isMatchingSubfolder) sourcesWithMatchingSubfolder.add(sourceName)
     if (isBootstrapKustomization(kustomization)) bootstrapSources.add(sourceName)
   }
-  const bootstrapGitNames = new Set(
+  const gitNamesOfThisRepository = new Set(
     [...bootstrapSources].flatMap((sourceName) => [...(gitNamesBySource.get(sourceName) ?? [])]),
   )
   const findArtifact = createClosestFolderObjectFinder(objects.flatMap(listGeneratedArtifacts))
-  return { gitNamesBySource, bootstrapSources, bootstrapGitNames, sourcesWithLocalFolders, findArtifact }
+  return {
+    gitNamesBySource,
+    bootstrapSources,
+    gitNamesOfThisRepository,
+    sourcesWithMatchingSubfolder,
+    findArtifact,
+  }
 }
 
 /** Reads the valid YAML files that mention an API group of Flux, with the YAML rules of Kustomize. */
@@ -152,13 +171,15 @@ function isBootstrapKustomization(kustomization: TracedMap): boolean {
   )
 }
 
-function indexGitNames(objects: readonly TracedMap[]): SourceIndex['gitNamesBySource'] {
+function indexGitNamesBySource(objects: readonly TracedMap[]): SourceIndex['gitNamesBySource'] {
   const gitNamesBySource = new Map<string, Set<string>>()
   for (const object of objects) {
     const gitName = readGitName(object)
     if (gitName === null) continue
-    // The object is a GitRepository, or a FluxInstance, which is both a Kustomization and its source.
-    const sourceName = isFluxKustomization(object)
+    // The object is a GitRepository or a FluxInstance. A FluxInstance with a path to sync creates a source,
+    // and gives it the name that its Kustomization refers to.
+    const isSyncingFluxInstance = isFluxInstance(object) && isFluxKustomization(object)
+    const sourceName = isSyncingFluxInstance
       ? getKustomizationSourceName(object)
       : getStringOrEmpty(object, metadataNamePath)
     const gitNames = gitNamesBySource.get(sourceName) ?? new Set<string>()

@@ -277,20 +277,20 @@ export class Evaluator {
     }
   }
 
-  /**
-   * Reads a chain of fields, such as `.a.b.c`. A key that a map has is read directly, and yields nil if its
-   * value is null or undefined. `evaluateMember` handles missing keys, methods and all other receivers.
-   */
+  /** Reads a chain of fields, such as `.a.b.c`. */
   private followPath(dot: GoValue, start: GoValue, fieldNames: readonly string[]): GoValue {
     let value = start
     for (const name of fieldNames) {
-      if (isGoMap(value) && Object.hasOwn(value, name)) value = value[name] ?? null
+      if (isGoMap(value)) value = readMapKey(value, name, this.environment.missingKey)
       else value = this.evaluateMember(dot, value, name, noArguments)
     }
     return value
   }
 
-  /** Evaluates `.name` on a receiver, which calls a method or reads a field. */
+  /**
+   * Evaluates `.name` as a method or a field of a receiver. Only a `GoObject` has such members. For any other
+   * receiver, the result is an error or no value.
+   */
   private evaluateMember(
     dot: GoValue,
     receiver: GoValue,
@@ -298,21 +298,29 @@ export class Evaluator {
     callArguments: CallArguments,
   ): GoValue {
     const { missingKey } = this.environment
+    if (receiver instanceof GoObject) return this.evaluateObjectMember(dot, receiver, name, callArguments)
     if (receiver === null) throw createGoError(`nil pointer evaluating interface {}.${name}`)
     if (receiver === undefined) {
       if (missingKey === 'error') throw createGoError(`nil data; no entry for key "${name}"`)
       return undefined
     }
-    const method = receiver instanceof GoObject ? receiver.methods[name] : undefined
+    rejectArgumentsOfField(name, callArguments)
+    throw createMissingFieldError(name, receiver)
+  }
+
+  private evaluateObjectMember(
+    dot: GoValue,
+    object: GoObject,
+    name: string,
+    callArguments: CallArguments,
+  ): GoValue {
+    const method = object.methods[name]
     if (method) return this.evaluateCall(dot, name, method, callArguments)
-    // Unwrapping throws if we support the object only in part. That error must come before the one about
-    // arguments.
-    const objectFields = unwrapGoObject(receiver)
-    if (countArguments(callArguments) > 0) throw createGoError(`${name} is not a method but has arguments`)
-    if (isGoMap(receiver)) return readMapField(receiver, name, missingKey)
-    // A `GoObject` keeps its fields in a map. Unlike a missing key of a map, a missing field always fails.
-    if (isGoMap(objectFields) && Object.hasOwn(objectFields, name)) return objectFields[name]
-    throw createGoError(`can't evaluate field ${name} in type ${getGoType(receiver)}`)
+    // Reading the fields throws if we support the object only in part.
+    const fields = object.data
+    rejectArgumentsOfField(name, callArguments)
+    if (isGoMap(fields) && Object.hasOwn(fields, name)) return fields[name]
+    throw createMissingFieldError(name, object)
   }
 
   private evaluateFunctionByName(dot: GoValue, name: string, callArguments: CallArguments): GoValue {
@@ -400,17 +408,35 @@ function nilToNoValue(value: GoValue): GoValue {
   return value ?? undefined
 }
 
-/**
- * Reads `.name` of a map. With `missingkey=zero`, a missing key yields the zero value of the map's entries.
- */
-function readMapField(map: GoMap, name: string, missingKey: MissingKeyMode): GoValue {
-  if (!Object.hasOwn(map, name)) {
-    if (missingKey === 'error') throw createGoError(`map has no entry for key "${name}"`)
-    if (missingKey === 'default') return undefined
+/** Reads `.name` of a map. */
+function readMapKey(map: GoMap, name: string, missingKey: MissingKeyMode): GoValue {
+  if (Object.hasOwn(map, name)) return map[name] ?? null
+  switch (missingKey) {
+    case 'error':
+      throw createGoError(`map has no entry for key "${name}"`)
+    case 'default':
+      return undefined
+    case 'zero':
+      return readMissingKeyAsZero(map, name)
   }
-  // Helm's `.Values` has the Go type `common.Values`, whose method `AsMap` returns it as an ordinary map.
+}
+
+/**
+ * Returns the zero value of the map's entries, such as nil. The one exception is `.Values.AsMap`. It looks
+ * like a missing key, but is a method of Helm's type `common.Values`, and returns the values as an ordinary
+ * map.
+ */
+function readMissingKeyAsZero(map: GoMap, name: string): GoValue {
   const isAsMapCall = name === 'AsMap' && getGoType(map) === 'common.Values'
   return isAsMapCall ? { ...map } : getMapEntryOrZeroValue(map, name)
+}
+
+function rejectArgumentsOfField(name: string, callArguments: CallArguments): void {
+  if (countArguments(callArguments) > 0) throw createGoError(`${name} is not a method but has arguments`)
+}
+
+function createMissingFieldError(name: string, receiver: GoValue): Error {
+  return createGoError(`can't evaluate field ${name} in type ${getGoType(receiver)}`)
 }
 
 function countArguments({ expressions, pipedArgument }: CallArguments): number {
