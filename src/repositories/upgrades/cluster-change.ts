@@ -115,10 +115,12 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
     unreadableValuesNotes: blockersWithUnreadableValues.map(({ text }) => text),
     installerReport: cluster.installerReport,
   }
-  // The pull request must not show values from a Secret. The lines of a file are left out if the file has
-  // this mark, whose type allows only true or undefined.
-  const hasValuesFromSecret = cluster.importedRelease.hasValuesFromSecret || undefined
-  const changedFiles = editResult.changedFiles.map((file) => ({ ...file, hasValuesFromSecret }))
+  // The pull request must not show values from a Secret. For a file with this mark, the Markdown has a note
+  // instead of the changed lines.
+  const secretMark = cluster.importedRelease.hasValuesFromSecret
+    ? ({ hasValuesFromSecret: true } as const)
+    : {}
+  const changedFiles = editResult.changedFiles.map((file) => ({ ...file, ...secretMark }))
   return formatPullRequestComment(change, changedFiles, listMarkdownNotes(cluster, editResult))
 }
 
@@ -132,10 +134,9 @@ function listMarkdownNotes(
 ): readonly string[] {
   const notes: string[] = []
   if (versionFromComment) notes.push(describeVersionFromComment(versionFromComment))
-  // If values come from a Secret, a note must say that lines are left out. `formatPullRequestComment` adds
-  // that note if there is a changed file. Without one, the note is added here, in place of the manual
-  // instructions.
-  if (importedRelease.hasValuesFromSecret && changedFiles.length === 0) {
+  const areAllEditsManual = changedFiles.length === 0
+  if (areAllEditsManual && importedRelease.hasValuesFromSecret) {
+    // The instructions are then the only description of the changed lines, and could reveal the Secret.
     notes.push(t`The changed lines are left out, because some values come from a Secret.`)
   } else {
     const manualInstructions = blockedClusterEdits.flatMap(listManualInstructions)
@@ -187,7 +188,10 @@ function toDesiredState({
   importedRelease,
   nextUpgrade,
 }: UpgradableCluster): DesiredClusterState {
-  const values = mergeKeepingWrittenDefaults(importedRelease.values, {
+  // The upgrade's values omit settings that repeat a chart default. If the files have such a setting, it
+  // stays.
+  const valuesInFiles = importedRelease.values
+  const values = mergeKeepingWrittenDefaults(valuesInFiles, {
     overrides: nextUpgrade.values,
     catalog: nextUpgrade.to.catalog,
   })

@@ -25,9 +25,14 @@ import {
 
 // Decides whether a single file is about vCluster, and imports it if so. A repository has many other YAML
 // files, and values files have no `kind`, so this relies on names and typical keys.
+//
+// Two imported tests of a file's content matter most:
+// - `mayConcernVcluster` is a quick and generous test, which only rules files out.
+// - `textDefinesVcluster` is strict: the text must install the chart, or have settings that only vCluster
+//   has. `jsonDefinesVcluster` is the same test for parsed YAML.
 
-/** A file with its path, as the user sees it. */
 export interface NamedFile {
+  /** The path as the user sees it, such as `../repo/apps/values.yaml`. */
   readonly name: string
   readonly text: string
   /** Null if the file is binary or was not read. Its text is then empty. */
@@ -54,10 +59,7 @@ export const looksLikeValuesFile = ({ name, text }: NamedFile): boolean =>
 export interface FileContext {
   /** Whether the user said that this file is about vCluster. */
   readonly isNamedByUser?: boolean
-  /**
-   * The path of the file within the repository. The file's `name` may also include folders above the
-   * repository.
-   */
+  /** The path within the repository, such as `apps/values.yaml`. The default is the file's `name`. */
   readonly filePath?: string
   /** The text of the Chart.yaml in the same folder. */
   readonly chartYamlText?: string | undefined
@@ -79,11 +81,10 @@ export async function importIfAboutVcluster(
 ): Promise<ImportResult | null> {
   const { name, text, encoding } = file
   if (ignoredFilePattern.test(name) || !mayConcernVcluster(`${name}\n${text}`)) return null
-  // A chart counts as unrelated unless it has vCluster as a dependency, or the user says that the file is
-  // about vCluster. A copy of vCluster's own chart has no such dependency, so it counts as unrelated too.
-  const isInUnrelatedChart =
-    !isNamedByUser && chartYamlText !== undefined && !hasVclusterDependency(chartYamlText)
-  // The values.yaml of such a chart describes no virtual cluster. It holds only the defaults of the chart.
+  // The file may be part of a Helm chart. We care about a chart only if it has vCluster as a dependency.
+  const isInChartWithoutDependency = chartYamlText !== undefined && !hasVclusterDependency(chartYamlText)
+  const isInUnrelatedChart = isInChartWithoutDependency && !isNamedByUser
+  // The values.yaml of an unrelated chart holds only defaults. That includes a copy of the vCluster chart.
   if (isInUnrelatedChart && valuesYamlPattern.test(name)) return null
   const content = parseMap(text)
   if (arePlatformValues(content) && !jsonDefinesVcluster(content)) return null

@@ -48,18 +48,18 @@ export function performAction(config: Config, action: Action, environment: Actio
 
 /**
  * Decides the purpose after an action. The wizard guesses the purpose from the values until the user states
- * it, but that guess must not change as a side effect. For example, "Highly available" stays production after
- * a switch to SQLite.
+ * it. That guess must not change as a side effect of other edits. For example, "Highly available" stays
+ * production after a switch to SQLite.
  */
 function settlePurpose(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
+  // `start` records where the values came from. A patch sets it only when the user opens a file.
   const opensFile = Boolean(patch.start)
-  const editsPurposeField = Boolean(patch.cluster?.intent)
-  const isPurposeStated = opensFile || editsPurposeField || action.type === 'team'
+  const purposeInPatch = patch.cluster?.intent
+  const isPurposeStated = opensFile || Boolean(purposeInPatch) || action.type === 'team'
   if (isPurposeStated) return markPurposeAsUserChosen(newConfig)
 
   const isStartingPointAnswer = action.type === 'answer' && action.question === presetQuestion.id
   const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== oldConfig.start.presetId
-  // This keeps the old purpose, or takes that of the new starting point.
   return preventPurposeSideEffect(oldConfig, newConfig, { hasNewStartingPoint })
 }
 
@@ -88,11 +88,8 @@ function runActionHandler(
       return handleAnswer(config, action, environment)
     case 'field':
       return handleFieldInput(config, action, environment)
-    case 'team': {
-      // Choosing a team's values counts as giving the answer `team` to the question of the starting point.
-      const startingPointQuestion = buildTeamQuestion(action)
-      return changeAnswer(config, startingPointQuestion, 'team', environment)
-    }
+    case 'team':
+      return startFromTeamValues(config, action, environment)
     case 'name':
       return applyPatchWithFollowUps(config, buildRenamePatch(config, action.name), environment)
     case 'fix': {
@@ -108,11 +105,18 @@ function runActionHandler(
   }
 }
 
-/**
- * Applies an answer. The normal way is `changeAnswerWithRebase`, which changes the answer and can also undo
- * it cleanly: answering A, answering B and taking back A gives the same result as B alone. Two special cases
- * come first.
- */
+/** Replaces the starting point with the values that the user's team provides. */
+function startFromTeamValues(
+  config: Config,
+  teamValues: Extract<Action, { type: 'team' }>,
+  environment: ActionEnvironment,
+): Config {
+  // This is the question about the starting point, with one further answer, `team`, that writes these values.
+  const questionWithTeamAnswer = buildTeamQuestion(teamValues)
+  return changeAnswer(config, questionWithTeamAnswer, 'team', environment)
+}
+
+/** Applies the answer that the user has picked. Two special cases come before the normal one. */
 function handleAnswer(config: Config, action: AnswerAction, environment: ActionEnvironment): Config {
   // Special case 1: the answer also answers other questions. For example, choosing EKS also switches from
   // Standalone to a host cluster. Only the questions that actions name by an ID can do that.
@@ -124,7 +128,7 @@ function handleAnswer(config: Config, action: AnswerAction, environment: ActionE
   const { question, answer } = resolveQuestionAndAnswer(config, action)
   const formState = buildFormState(config, environment)
   // Special case 2: the user has edited the settings of the current answer, and now picks that answer again.
-  // Its settings are then written again.
+  // The answer does not change, so the question only writes its settings once more.
   const isRepeatingOutdatedAnswer =
     question.isAnswerOutdated?.(formState) && question.read(formState) === answer
   if (isRepeatingOutdatedAnswer) {
@@ -132,6 +136,8 @@ function handleAnswer(config: Config, action: AnswerAction, environment: ActionE
     return updateSetUps(config, rewrittenConfig, environment)
   }
 
+  // Normal case: change the answer. The "rebase" matters only if the user goes back to an earlier answer. As
+  // in Git, the answers given since then are undone first, and given again afterwards.
   return changeAnswerWithRebase(config, question, answer, environment)
 }
 

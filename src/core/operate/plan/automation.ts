@@ -11,9 +11,9 @@ import {
 import { getRunningStateFile, getNewStateFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, type PlanStep, getInstallerForCommands } from './input.ts'
 
-// Argo CD, Flux and Terraform can sync or roll back a release by themselves. This file builds the steps of an
-// upgrade plan that pause this automation, so that it does not interfere with the upgrade, and that resume it
-// afterwards.
+// Some installers change a release by themselves. Argo CD syncs automatically, and Flux and Terraform can
+// roll back automatically. This file builds the steps of an upgrade plan that pause this automation, so that
+// it does not interfere with the upgrade, and that resume it afterwards.
 
 type AutomationControls = NonNullable<ReturnType<typeof getInstallerOperations>['automaticRollbackOrSync']>
 
@@ -24,9 +24,15 @@ export interface PauseAndResumeSteps {
   readonly resumeStep: PlanStep | null
 }
 
+/** Returns what the installer does by itself. */
+function getAutomationKind(controls: AutomationControls): 'argo-cd-syncs' | 'rollbacks' {
+  // Syncing is all that Argo CD does by itself, so it is the one installer that this setting pauses entirely.
+  return controls.turningOffPausesInstaller ? 'argo-cd-syncs' : 'rollbacks'
+}
+
 /**
- * Returns the steps that the caller must put before and after `steps`; null if the automation cannot
- * interfere. It can if an upgrade cannot be rolled back, or if automatic syncs would undo a manual step.
+ * Returns the steps that the caller must put before and after `steps`, or null if no pause is needed. A pause
+ * is needed if an upgrade cannot be rolled back, or if automatic syncs would undo a manual step.
  */
 export function buildPauseAndResumeSteps(
   input: PlanInput,
@@ -37,8 +43,8 @@ export function buildPauseAndResumeSteps(
   const controls = getInstallerOperations(installer).automaticRollbackOrSync
   if (!controls) return null
   const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
-  const needsPause =
-    hasIrreversibleUpgrade || (isAboutAutomaticSyncs(controls) && steps.some(isStepUndoneBySync))
+  const wouldSyncUndoStep = getAutomationKind(controls) === 'argo-cd-syncs' && steps.some(isStepUndoneBySync)
+  const needsPause = hasIrreversibleUpgrade || wouldSyncUndoStep
   if (!needsPause) return null
   if (hasFileWithoutAutomation(input)) return buildVerifyOnlySteps(controls, installer)
   return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
@@ -57,15 +63,6 @@ function buildVerifyOnlySteps(
   }
 }
 
-/**
- * Checks whether the controls are those for the automatic syncs of Argo CD. Only there, turning the
- * automation off pauses the whole installer. The controls of the other installers are for automatic
- * rollbacks.
- */
-function isAboutAutomaticSyncs(controls: AutomationControls | undefined): boolean {
-  return controls?.turningOffPausesInstaller === true
-}
-
 /** Checks whether a step makes a change in the cluster that a sync would undo. */
 function isStepUndoneBySync({ blocks }: PlanStep): boolean {
   return isUndoneByGitOps({ programCalls: listProgramCalls(blocks) })
@@ -77,21 +74,19 @@ function hasFileWithoutAutomation({ hasInstallerFile, installer }: PlanInput): b
 }
 
 function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanStep {
+  const isAboutRollbacks = getAutomationKind(controls) === 'rollbacks'
   const blocks: RunbookBlock[] = []
   // Without the user's file, we do not know whether automatic rollbacks are on at all.
-  const canBeSkipped = !input.hasInstallerFile && !isAboutAutomaticSyncs(controls)
+  const canBeSkipped = isAboutRollbacks && !input.hasInstallerFile
   if (canBeSkipped) blocks.push(runbookBlock.text(t`Skip this if your file has no ${controls.setting}.`))
   blocks.push(...convertInstallerStepsToBlocks([controls.buildTurnOffStep(getInstallerForCommands(input))]))
-  const title = isAboutAutomaticSyncs(controls)
-    ? t`Turn off automatic syncs`
-    : t`Turn off automatic rollbacks`
+  const title = isAboutRollbacks ? t`Turn off automatic rollbacks` : t`Turn off automatic syncs`
   return { id: 'automation-off', title, blocks }
 }
 
 function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const title = isAboutAutomaticSyncs(controls)
-    ? t`Turn on automatic syncs again`
-    : t`Turn on automatic rollbacks again`
+  const isAboutRollbacks = getAutomationKind(controls) === 'rollbacks'
+  const title = isAboutRollbacks ? t`Turn on automatic rollbacks again` : t`Turn on automatic syncs again`
   // An installer without a step of its own only needs its setting back in the user's file.
   const installerStep = controls.buildTurnOnStep?.(getInstallerForCommands(input))
   const blocks = installerStep
@@ -151,12 +146,16 @@ export function keepArgoCdPaused<Step extends PlanStep>(
 function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | null {
   const installer = getInstallerForCommands(input)
   const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
-  if (!isAboutAutomaticSyncs(controls) || !pauseAndResume) return null
-  if (hasFileWithoutAutomation(input) && controls?.buildVerifyOffStep) {
+  const isArgoCd = controls !== undefined && getAutomationKind(controls) === 'argo-cd-syncs'
+  if (!isArgoCd || !pauseAndResume) return null
+  if (hasFileWithoutAutomation(input) && controls.buildVerifyOffStep) {
     return convertInstallerStepsToBlocks([controls.buildVerifyOffStep(installer)])
   }
+  // The plan's first pause also tells the user to keep the pause in their files. A repetition needs only the
+  // commands, so it uses the installer's short pause step.
+  const shortPauseStep = pauseAndResume.pause(installer)
   const text = t`The applied file may have turned automatic syncs on. Pause again:`
-  return convertInstallerStepsToBlocks([{ ...pauseAndResume.pause(installer), text }])
+  return convertInstallerStepsToBlocks([{ ...shortPauseStep, text }])
 }
 
 /**

@@ -17,8 +17,6 @@ const forumOpeningPattern = /^[ \t]*\[(?<tagName>code)(?:=[^\]]*)?\][ \t]*$/i
 const htmlOpeningPattern = /^[ \t]*<(?<tagName>pre|code)\b[^>]*>(?:<code\b[^>]*>)?[ \t]*$/i
 /** Matches the closing fences that we recognise without their opening one: those of Markdown and Jira. */
 const loneClosingFencePattern = /^[ \t]*(?:`{3,}|~{3,}|\{(?:code|noformat)\})[ \t]*$/
-const onlyBackticksOrTildesPattern = /^[`~]+$/
-const leadingBracketPattern = /^[<{[]/
 
 /** Empties the fence lines of a code block around the whole text. Returns null if there are none. */
 export function removeCodeFence(lines: readonly string[]): PasteRepairResult | null {
@@ -60,16 +58,19 @@ function removeFenceLines(
 ): PasteRepairResult | null {
   const firstLine = lines[firstIndex] ?? ''
   const lastLine = lines[lastIndex] ?? ''
+  const openingFence = parseOpeningFence(firstLine)
+  const hasMatchingClosingFence =
+    openingFence !== null && lastIndex > firstIndex && closesFence(lastLine, openingFence)
   const fenceIndexes: number[] = []
-  if (isOpeningFence(firstLine)) fenceIndexes.push(firstIndex)
-  const isMatchingClosingFence = createClosingFenceTest(firstLine)
-  const hasMatchingFences = lastIndex > firstIndex && isMatchingClosingFence?.(lastLine) === true
-  if (hasMatchingFences || loneClosingFencePattern.test(lastLine)) fenceIndexes.push(lastIndex)
+  if (openingFence) fenceIndexes.push(firstIndex)
+  if (hasMatchingClosingFence || loneClosingFencePattern.test(lastLine)) fenceIndexes.push(lastIndex)
 
   const [reportedIndex] = fenceIndexes
   if (reportedIndex === undefined) return null
   // With a further fence in between, as in a guide with two code blocks, the text is not one block.
-  const hasInnerFence = lines.slice(firstIndex + 1, lastIndex).some(isOpeningFence)
+  const hasInnerFence = lines
+    .slice(firstIndex + 1, lastIndex)
+    .some((line) => parseOpeningFence(line) !== null)
   if (hasInnerFence) return null
   const shownFence = (lines[reportedIndex] ?? '').trim().slice(0, maxShownFenceLength)
   return {
@@ -78,20 +79,35 @@ function removeFenceLines(
   }
 }
 
-function isOpeningFence(line: string): boolean {
-  return createClosingFenceTest(line) !== null
+interface OpeningFence {
+  readonly isMarkdown: boolean
+  /** The text that ends the code block, such as `~~~` or `[/code]`. It is in lower case. */
+  readonly closingMark: string
+}
+
+/** Returns null if the line does not open a code block. */
+function parseOpeningFence(line: string): OpeningFence | null {
+  const markdownFence = markdownOpeningPattern.exec(line)?.groups?.['fence']
+  if (markdownFence !== undefined) return { isMarkdown: true, closingMark: markdownFence }
+  const closingTag = deriveClosingTag(line)
+  return closingTag === null ? null : { isMarkdown: false, closingMark: closingTag.toLowerCase() }
+}
+
+const onlyBackticksOrTildesPattern = /^[`~]+$/
+const leadingBracketPattern = /^[<{[]/
+
+function closesFence(line: string, { isMarkdown, closingMark }: OpeningFence): boolean {
+  const content = line.trim()
+  // In Markdown, the closing fence may be longer than the opening one.
+  if (isMarkdown) return content.startsWith(closingMark) && onlyBackticksOrTildesPattern.test(content)
+  // Other tags may come first on the line, as in `</code></pre>`.
+  return content.toLowerCase().endsWith(closingMark) && leadingBracketPattern.test(content)
 }
 
 /** If a line opens a code block, returns a test for the line that closes it. Otherwise, returns null. */
 export function createClosingFenceTest(openingLine: string): ((line: string) => boolean) | null {
-  const markdownFence = markdownOpeningPattern.exec(openingLine)?.groups?.['fence']
-  if (markdownFence !== undefined) {
-    return (line) => line.trim().startsWith(markdownFence) && onlyBackticksOrTildesPattern.test(line.trim())
-  }
-  const closingTag = deriveClosingTag(openingLine)?.toLowerCase()
-  if (closingTag === undefined) return null
-  // Other tags may come first on the line, as in `</code></pre>`.
-  return (line) => line.trim().toLowerCase().endsWith(closingTag) && leadingBracketPattern.test(line.trim())
+  const openingFence = parseOpeningFence(openingLine)
+  return openingFence ? (line) => closesFence(line, openingFence) : null
 }
 
 /**

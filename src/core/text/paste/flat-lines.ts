@@ -28,7 +28,11 @@ interface LevelWithDepth extends OpenLevel {
 }
 
 const indentStep = '  '
-/** Stands for a value whose structure is defined by Kubernetes, and not by the chart. */
+/**
+ * Stands for a "schemaless" value: one whose keys the chart does not describe, such as a Kubernetes object.
+ * It is a node of the tree without children, and without the `data` about chart versions that real settings
+ * have.
+ */
 const schemalessSetting: KnownSettingsTree = { data: null, children: new Map() }
 
 /** Matches `key: value`, with a plain, double-quoted or single-quoted key. */
@@ -128,40 +132,51 @@ function findChildSetting(parent: KnownSettingsTree, key: string): KnownSettings
 }
 
 /**
- * Returns the depth of the open map to which a key belongs, or null if that is not certain. The deepest map
- * that has a setting of this name wins, and otherwise a map that takes any key.
+ * Returns the depth of the open map to which a key belongs, or null if that is not certain. There are three
+ * kinds of map:
+ * - A described map has named settings. For example, `sync` has `toHost`.
+ * - A wildcard map has the child `*`, so the user chooses its keys.
+ * - A schemaless map may have any key too, but we know nothing about what is below that key.
  */
 function findKeyDepth(key: string, openLevels: readonly OpenLevel[]): number | null {
   // A map cannot have the same key twice.
   const candidates = openLevels
     .map((level, depth) => ({ ...level, depth }))
     .filter(({ usedKeys }) => !usedKeys.has(key))
-  const mapWithSetting = candidates.findLast(({ setting }) => setting.children.has(key))
-  if (!mapWithSetting) return findDepthOfUnknownKey(candidates)
-  const isTopLevelSetting = mapWithSetting.depth === 0
-  if (isTopLevelSetting) return mapWithSetting.depth
 
-  // A key such as `name` may be a setting of an outer map, but also a Kubernetes field of an open list item.
-  const schemalessMap = candidates.findLast(isSchemalessMap)
-  const mayBelongToListItem =
-    schemalessMap && schemalessMap.depth > mapWithSetting.depth && isListItem(schemalessMap.depth, openLevels)
-  return mayBelongToListItem ? null : mapWithSetting.depth
+  // The deepest described map that has this setting wins.
+  const describedMap = candidates.findLast(({ setting }) => setting.children.has(key))
+  if (!describedMap) return findDepthOfFreeKey(candidates)
+
+  // A top-level key, such as `sync`, is distinctive enough to be certain.
+  const { depth } = describedMap
+  if (depth === 0) return depth
+
+  // Any other key may also be a Kubernetes field. For example, `image` is a setting of `statefulSet`. But
+  // after the line `- name: a` in a schemaless list below `statefulSet`, it may just as well continue that
+  // item.
+  const deepestSchemalessDepth = candidates.findLast(isSchemalessMap)?.depth
+  if (deepestSchemalessDepth === undefined) return depth
+  const mayContinueListItem = deepestSchemalessDepth > depth && isListItem(deepestSchemalessDepth, openLevels)
+  return mayContinueListItem ? null : depth
 }
 
 /**
- * Returns the depth of the deepest map that takes any key: a schemaless map, or one with the child `*`.
- * Returns null if there is no such map, or if the choice is not certain.
+ * Returns the depth for a key that no open map describes. Returns null if no map takes such a key, or if the
+ * choice is not certain.
  */
-function findDepthOfUnknownKey(candidates: readonly LevelWithDepth[]): number | null {
-  const wildcardMap = candidates.findLast(({ setting }) => setting.children.has('*'))
-  const schemalessMaps = candidates.filter(isSchemalessMap)
-  const schemalessMap = schemalessMaps.at(-1)
-  if (!schemalessMap) return wildcardMap?.depth ?? null
-  if (wildcardMap && wildcardMap.depth > schemalessMap.depth) return wildcardMap.depth
-  // If the deepest schemaless map is still empty, the key must be its first key. Otherwise, the key could
-  // also belong to an outer schemaless map.
-  const mayBelongToOuterMap = schemalessMaps.length > 1 && schemalessMap.usedKeys.size > 0
-  return mayBelongToOuterMap ? null : schemalessMap.depth
+function findDepthOfFreeKey(candidates: readonly LevelWithDepth[]): number | null {
+  const deepestMap = candidates.findLast((level) => isSchemalessMap(level) || level.setting.children.has('*'))
+  if (!deepestMap) return null
+  const isWildcardMap = deepestMap.setting.children.has('*')
+  if (isWildcardMap) return deepestMap.depth
+
+  // The map is schemaless. If it is still empty, the key must be its first key.
+  if (deepestMap.usedKeys.size === 0) return deepestMap.depth
+  // With nested schemaless maps, there is no telling where the inner one ends. For example, after `a:`, `b:`
+  // and `c: 1`, the key `d` could belong to `b` or to `a`.
+  const areSchemalessMapsNested = candidates.filter(isSchemalessMap).length > 1
+  return areSchemalessMapsNested ? null : deepestMap.depth
 }
 
 function isSchemalessMap({ setting, isList }: OpenLevel): boolean {

@@ -32,11 +32,9 @@ import type { ObjectStore } from './object-store.ts'
 // Merges the `values` of a Flux HelmRelease with the ConfigMaps and Secrets in its `valuesFrom`.
 //
 // We cannot read a text that is encrypted or absent from the repository. Such a text, or such a part of a
-// text, is replaced by a placeholder like `${Secret db, key values.yaml}`. The field `encryptedText` tells
-// the cases apart:
-// - undefined: the text is readable.
-// - empty: the text is absent from the repository.
-// - anything else: the encrypted text that the placeholder replaces.
+// text, is replaced by a placeholder like `${Secret db, key values.yaml}`. The traced text is then marked
+// with the field `encryptedText`, which holds the ciphertext. An absent text has the mark too, with an empty
+// ciphertext.
 
 type MergedValues = Pick<
   TracedCluster,
@@ -51,8 +49,7 @@ interface MergeState {
   readonly gitOpsValuesFiles: string[]
 }
 
-/** The `encryptedText` of a text that is absent from the repository. */
-const absentEncryptedText = ''
+const noCiphertext = ''
 
 /** Checks whether the text, or at least a part of it, was replaced by a placeholder. */
 function hasUnreadablePart(referencedText: TracedString): boolean {
@@ -104,10 +101,11 @@ function mergeReferences(
 ): void {
   for (const reference of references) {
     const referencedText = readReferencedText(reference, release, store)
-    // `hasValuesFromSecret` makes our reports leave out values. It is set for every Secret, even a missing
-    // optional one. The exception is an unreadable Secret, for which a report shows only a placeholder.
-    const isUnreadable = referencedText !== null && hasUnreadablePart(referencedText)
-    if (reference.kind === 'Secret' && !isUnreadable) state.hasValuesFromSecret = true
+    // Our reports hide values if `hasValuesFromSecret` is set. To be safe, every reference to a Secret sets
+    // it. Only a Secret that was replaced by a placeholder does not, because a report then shows just the
+    // placeholder.
+    const isReplacedByPlaceholder = referencedText !== null && hasUnreadablePart(referencedText)
+    if (reference.kind === 'Secret' && !isReplacedByPlaceholder) state.hasValuesFromSecret = true
     if (referencedText) mergeReferencedText(state, reference, referencedText, repository)
   }
 }
@@ -137,7 +135,7 @@ function readReferencedText(
   if (reference.isOptional && !isFilledExternally) return null
   return createUnreadableTextPlaceholder(
     formatKeyReference(reference, reference.key),
-    absentEncryptedText,
+    noCiphertext,
     entryLocation,
   )
 }
@@ -171,9 +169,8 @@ function mergeReferencedText(
     state.values = mergeTraced(state.values, parsedValues)
   } else {
     const name = formatKeyReference(reference, reference.key)
-    const isEncrypted =
-      referencedText.encryptedText !== undefined && referencedText.encryptedText !== absentEncryptedText
-    state.unreadableValues.push({ name, encryptedText: isEncrypted ? referencedText.encryptedText : null })
+    // The list has null if there is no ciphertext, as for an absent or invalid text.
+    state.unreadableValues.push({ name, encryptedText: referencedText.encryptedText || null })
   }
 }
 
@@ -195,20 +192,29 @@ function setAtTargetPath(
   referencedText: TracedString,
   { targetPath, isLiteral }: { readonly targetPath: string; readonly isLiteral: boolean },
 ): TracedMap {
-  // `--set` splits a text at its commas, which would break a placeholder such as `${Secret db, key url}`. The
-  // text itself is searched too, because a placeholder that a Flux variable has brought in can lack
-  // `encryptedText`.
-  const containsPlaceholder =
-    hasUnreadablePart(referencedText) || hasEncryptedPlaceholder(referencedText.value)
-  const isTakenVerbatim = isLiteral || containsPlaceholder
+  // `--set` splits a text at its commas, which would break a placeholder such as `${Secret db, key url}`.
+  const isTakenVerbatim = isLiteral || containsPlaceholder(referencedText)
   const setOption = buildTargetPathOption(targetPath, referencedText.value, isTakenVerbatim)
   let values = baseValues
   for (const { pathSegments, value } of parseSetOption(setOption.text, setOption.kind).assignments) {
-    // A verbatim text is one value, so its lines need no locations of their own.
     const tracedValue = isTakenVerbatim
-      ? { ...referencedText, locateLine: undefined }
+      ? asSingleValue(referencedText)
       : traceJson(value, referencedText.location)
     values = setInTracedMap(values, pathSegments, tracedValue)
   }
   return values
+}
+
+function containsPlaceholder(text: TracedString): boolean {
+  if (hasUnreadablePart(text)) return true
+  // A Flux variable can bring a placeholder into a text that has no mark, so the characters are searched too.
+  return hasEncryptedPlaceholder(text.value)
+}
+
+/**
+ * A traced text can tell where in the file each of its lines is (`locateLine`). A text that becomes a single
+ * value needs only one location, so that function is dropped.
+ */
+function asSingleValue(text: TracedString): TracedString {
+  return { ...text, locateLine: undefined }
 }
