@@ -35,8 +35,9 @@ import { initialConfig } from './base/state/initial-config.ts'
 // - A "draft" in local storage, which is saved under the ID of a tab and outlives that tab.
 // - A share link in the URL fragment.
 //
-// While the user works, the page itself writes a share link into the URL, and marks it in the browser's
-// history entry. A link without that mark is an "external link": the user has opened or pasted it.
+// While the user works, the page itself writes a share link into the URL. With each URL that it writes, the
+// page saves the current view and output tab in the browser's history entry. So a link without a saved
+// history entry is an "external link": the user has opened or pasted it.
 
 /** What the page starts with. */
 interface SessionStart {
@@ -65,18 +66,19 @@ const importDraftsModule = () => import('./base/state/drafts.ts')
  */
 export async function startSession(): Promise<() => void> {
   const sessionEnd = new AbortController()
-  // `previousTabId` is the ID that the tab had before this page load. A duplicated tab gets a new `tabId`.
+  // `previousTabId` is the ID that the tab had before this page load. A reloaded tab keeps that ID, but a
+  // duplicated tab gets a new one.
   const { tabId, previousTabId } = await identifyTab()
   const start = await chooseSessionStart(previousTabId)
   await initialiseStore(start)
 
   const isReloaded = start.source === 'tab-state' && tabId === previousTabId
-  // After a reload, the tab state may have changes that were not saved in the draft yet.
-  const isNewerThanDraft = isReloaded && start.userConfig !== null && start.linkToShow === null
-  startSavingDrafts({ tabId, isNewerThanDraft, signal: sessionEnd.signal })
+  const showsUserConfig = start.userConfig !== null && start.linkToShow === null
+  // The last edits before a reload are in the tab state, but may not have reached the draft.
+  startSavingDrafts({ tabId, isNewerThanDraft: isReloaded && showsUserConfig, signal: sessionEnd.signal })
 
   if (start.linkToShow !== null) {
-    await openLinkAtCurrentView(start.linkToShow)
+    await openLinkAndKeepView(start.linkToShow)
   } else if (start.source === 'draft-of-link') {
     markLinkAsWrittenByThisTab()
     notify({ tone: 'info', text: t`Opened your draft for this address. Drafts leave out detected secrets.` })
@@ -104,46 +106,45 @@ async function chooseSessionStart(previousTabId: string): Promise<SessionStart> 
   // 1. An external link comes first, because the user has just opened it. Any work in this tab is kept.
   if (externalLink !== null) {
     if (tabConfig) return { userConfig: tabConfig, linkToShow: externalLink }
-    return chooseStartFromFragment(fragment)
+    return startWithLinkOrItsDraft(externalLink)
   }
 
   // 2. The tab state, unless its config cannot be loaded.
   const hasLoadingFailed = hasTabConfig && tabConfig === null
-  if (tabState !== null && !hasLoadingFailed) return restoreTabState(tabState, tabConfig, fragment)
+  if (tabState !== null && !hasLoadingFailed) {
+    // The tab state remembers a share link that the user was viewing and had not edited. That link is shown
+    // again, unless the user has removed the fragment from the URL.
+    const linkToShow = fragment === '' ? null : tabState.uneditedLinkFragment
+    return restoreTabState(tabState, tabConfig, linkToShow)
+  }
 
   // 3. The draft of this tab.
   const draftConfig = await loadDraftConfig(previousTabId)
   if (draftConfig) return { userConfig: draftConfig, linkToShow: null }
 
   // 4. A link that this tab wrote comes last, because it contains only a part of the configuration.
-  return chooseStartFromFragment(fragment)
+  if (isLinkFragment(fragment)) return startWithLinkOrItsDraft(fragment)
+  return { userConfig: null, linkToShow: null }
 }
 
-/**
- * Starts with the link in the URL, if there is one. If a draft belongs to that link, the draft is used
- * instead.
- */
-async function chooseStartFromFragment(fragment: string): Promise<SessionStart> {
-  if (!isLinkFragment(fragment)) return { userConfig: null, linkToShow: null }
-
-  const linkDraftConfig = await loadDraftOfLink(fragment)
-  if (linkDraftConfig) return { userConfig: linkDraftConfig, linkToShow: null, source: 'draft-of-link' }
-  return { userConfig: null, linkToShow: fragment }
+/** Starts with the draft that belongs to a link. Without such a draft, starts with the link itself. */
+async function startWithLinkOrItsDraft(link: string): Promise<SessionStart> {
+  const draftConfig = await loadDraftOfLink(link)
+  if (draftConfig) return { userConfig: draftConfig, linkToShow: null, source: 'draft-of-link' }
+  return { userConfig: null, linkToShow: link }
 }
 
 async function restoreTabState(
   tabState: TabState,
   userConfig: Config | null,
-  fragment: string,
+  linkToShow: string | null,
 ): Promise<SessionStart> {
   const undoConfigs = await Promise.all(tabState.undoSteps.map(loadTabConfig))
   return {
     userConfig,
     undoStack: undoConfigs.filter((config) => config !== null),
     invalidInputs: tabState.invalidInputs,
-    // If the tab showed a share link that the user had not edited, the link is shown again. The exception is
-    // a URL that no longer has a fragment.
-    linkToShow: fragment === '' ? null : tabState.uneditedLinkFragment,
+    linkToShow,
     source: 'tab-state',
   }
 }
@@ -160,8 +161,8 @@ async function loadDraftConfig(draftId: string): Promise<Config | null> {
 }
 
 /** Loads the latest draft for which this browser wrote the given link into the URL. */
-async function loadDraftOfLink(fragment: string): Promise<Config | null> {
-  const isDraftOfLink = (id: string): boolean => readLocalStorage(buildDraftUrlStorageKey(id)) === fragment
+async function loadDraftOfLink(link: string): Promise<Config | null> {
+  const isDraftOfLink = (id: string): boolean => readLocalStorage(buildDraftUrlStorageKey(id)) === link
   const draftIds = listLocalStorageKeys(draftStorageKeyPrefix).map((key) =>
     key.slice(draftStorageKeyPrefix.length),
   )
@@ -194,17 +195,23 @@ async function findLastSavedTime({ release }: Config): Promise<number | null> {
   return draft?.savedAtMs ?? null
 }
 
-/** Opens a link. If the user had gone on from it to another view before the reload, returns to that view. */
-async function openLinkAtCurrentView(link: string): Promise<void> {
-  const fragment = readFragment()
+/**
+ * Opens a link, and keeps the view that the URL names. For example, the user may have opened a link, gone on
+ * to `#findings`, and then reloaded the page.
+ */
+async function openLinkAndKeepView(link: string): Promise<void> {
+  // Opening the link changes the URL, so the fragment is read first.
+  const oldFragment = readFragment()
   await importAndOpenLink(link)
-  const isViewName = !isLinkFragment(fragment)
-  if (isViewName) replaceUrlFragment(fragment, { view: fragment, tab: 'values' })
+  const didUrlNameView = !isLinkFragment(oldFragment)
+  if (didUrlNameView) replaceUrlFragment(oldFragment, { view: oldFragment, tab: 'values' })
 }
 
-/** Gives the current URL a history entry of this tab, so that its link no longer counts as external. */
+/** Saves a history entry for the current URL, so that its link no longer counts as external. */
 function markLinkAsWrittenByThisTab(): void {
-  replaceUrlFragment(readFragment(), readSavedHistoryEntry() ?? { view: '', tab: 'values' })
+  // The empty view stands for the first step.
+  const historyEntry = readSavedHistoryEntry() ?? { view: '', tab: 'values' }
+  replaceUrlFragment(readFragment(), historyEntry)
 }
 
 /** Tells the user in a new tab that there are drafts of other tabs or earlier visits. */

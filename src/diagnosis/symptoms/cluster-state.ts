@@ -1,14 +1,17 @@
 import type { Symptom } from './symptom.ts'
 
 // Faults that show in the state of a cluster, and not in a single error message, each with its possible
-// causes and their repair. They have no `patterns`, because code detects them and then looks them up by their
-// ID. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
+// causes and their repair. Code detects these symptoms and then looks them up by their ID, so their own list
+// `patterns` is empty. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
 //
-// `rankedAs` names the group by which a symptom is ranked. If several symptoms match, the one in the earliest
-// group is taken as the cause of the others. The groups roughly follow the start of a virtual cluster.
-//
-// With `proofPatternForRepairCommands`, commands that change something stay hidden until the user pastes
-// output that matches this pattern.
+// The causes of a symptom can still have patterns, which are searched for in the text that the user pasted:
+// - A match of `supportingPatterns` makes the cause more likely.
+// - A match of `excludingPatterns` rules the cause out.
+
+// If several symptoms are found, the one with the earliest rank is taken as the cause of the others. Each
+// rank is named after a typical fault of that rank.
+const earlyRank = 'rejected-object'
+const lateRank = 'effect-of-another-fault'
 
 /**
  * Matches the annotation that the vCluster CLI or the runbook sets during a restore, with any quotes or
@@ -29,7 +32,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after a quota, a LimitRange and Pod Security had rejected the pod.
   {
     id: 'no-control-plane-pod',
-    rankedAs: 'effect-of-another-fault',
+    rankedAs: lateRank,
     patterns: [],
     meaning: 'This output shows no pod of the control plane.',
     causes: [
@@ -44,16 +47,17 @@ export const clusterStateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after "kubectl scale", and pkg/lifecycle/lifecycle.go for the annotations.
   {
     id: 'scaled-to-zero',
-    // The group is chosen only because it ranks early. A stopped control plane causes many other faults, so
-    // this symptom must come before them.
-    rankedAs: 'rejected-object',
+    // A stopped control plane causes many other faults, so this symptom must come before them.
+    rankedAs: earlyRank,
     patterns: [],
     meaning: 'The control plane is scaled to zero replicas.',
     causes: [
       {
         title: 'Someone paused it or scaled it down',
         excludingPatterns: [restoringAnnotationPattern],
-        // The command to resume is shown only once the annotations are visible, and show no restore.
+        // Resuming during a restore loses data. So the command to resume stays hidden until the pasted text
+        // matches this pattern, which proves that we have seen the annotations. The field takes the pattern
+        // as a string.
         proofPatternForRepairCommands: workloadDescriptionPattern.source,
         checkCommand: describeWorkloadCommand,
         outputIfConfirmed:
@@ -72,6 +76,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
       {
         title: 'A restore has not finished',
         supportingPatterns: [restoringAnnotationPattern],
+        // The commands to restore stay hidden until the pasted text shows the annotation.
         proofPatternForRepairCommands: restoringAnnotationPattern.source,
         checkCommand: describeWorkloadCommand,
         outputIfConfirmed: 'It has the annotation loft.sh/restoring or vcluster-wizard/restoring.',
@@ -88,7 +93,7 @@ export const clusterStateSymptoms: readonly Symptom[] = [
   },
   {
     id: 'endless-conflict',
-    rankedAs: 'effect-of-another-fault',
+    rankedAs: lateRank,
     patterns: [],
     meaning: 'The same object has not been synced for minutes, because another writer keeps changing it.',
     causes: [

@@ -7,8 +7,20 @@ import { combineAlternatives } from '../regexp-parts.ts'
 // the affected pod.
 //
 // `rankedAs` names the group of a symptom. If several symptoms match, their groups decide which one is the
-// main symptom. A cause without `appliesToComponents` applies to every object of a virtual cluster, but to
-// none outside it.
+// main symptom.
+//
+// These fields choose among the causes of a symptom:
+// - `appliesToComponents` lists the kinds of pod that can have the cause. `componentOutsideVcluster` stands
+//   for a pod that does not belong to any virtual cluster. The default is every pod of a virtual cluster.
+// - `requiredConditions` must all hold for the user's values.
+// - A match of `supportingPatterns` in the pasted text makes the cause more likely, but is not required.
+//   `supportingPatternStrength` gives such a match more weight.
+// - A match of `excludingPatterns` rules the cause out.
+
+/** Turns `/a/` and `/b/` into `/ab/`. */
+function joinPatterns(startPattern: RegExp, endPattern: RegExp): RegExp {
+  return new RegExp(startPattern.source + endPattern.source)
+}
 
 const maxCharactersBeforeReason = 900
 const maxImageNameLength = 200
@@ -110,6 +122,7 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Workloads have no pull secret',
+        // This cause also stays possible for a pod that we have not recognised as a part of vCluster.
         appliesToComponents: ['workload', 'coredns', componentOutsideVcluster],
         supportingPatterns: [syncedPodMentionPattern, corednsMentionPattern],
         suspectSettingPaths: ['controlPlane.advanced.workloadServiceAccount.imagePullSecrets'],
@@ -188,6 +201,8 @@ export const imageSymptoms: readonly Symptom[] = [
           },
         ],
       },
+      // This repeats the first cause for the pods of a virtual cluster. For those pods, the more specific
+      // causes above come first.
       {
         title: 'The name or tag of the image is wrong, or the registry lacks it',
         appliesToComponents: ['control-plane', 'etcd', 'coredns', 'workload'],
@@ -334,8 +349,3 @@ export const imageSymptoms: readonly Symptom[] = [
     ],
   },
 ]
-
-/** Turns `/a/` and `/b/` into `/ab/`. */
-function joinPatterns(startPattern: RegExp, endPattern: RegExp): RegExp {
-  return new RegExp(startPattern.source + endPattern.source)
-}

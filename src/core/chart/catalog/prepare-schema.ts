@@ -5,13 +5,17 @@ import { isPatternSafeInJavaScript, matchesGoPattern } from './schema-patterns.t
 // Prepares a JSON schema for the validation library. The library would match patterns with JavaScript's
 // engine, but Helm uses Go's. So each `pattern` becomes a `format`, for which the library lets us supply the
 // check.
+//
+// A pattern is "safe" if it is so simple that JavaScript matches it quickly, and with the same result as Go.
 
 type EditableSchema = Record<string, Json>
 
 /**
- * A subschema with patterns in `patternProperties` that are not safe for JavaScript's engine. A pattern for
- * keys cannot become a `format`. So before each validation, the caller replaces such a pattern with a safe
- * one that lists the matching keys.
+ * A subschema with unsafe patterns in `patternProperties`. These patterns match keys, and a `format` can only
+ * check values.
+ *
+ * The caller works around that before each validation. It matches the keys of the user's values as Go does.
+ * If the keys `a` and `b` match, it replaces the pattern with a safe one that matches exactly `a` and `b`.
  */
 export interface KeyPatternSubschema {
   readonly subschema: EditableSchema
@@ -22,7 +26,10 @@ interface PreparedSchema {
   /** This is a copy, because the library changes its input. */
   readonly schema: JsonObject
   readonly keyPatternSubschemas: readonly KeyPatternSubschema[]
-  /** Whether every `$ref` simply names a definition of this schema. */
+  /**
+   * Whether every `$ref` can be resolved by looking up its name in the definitions of this schema. The caller
+   * can then skip the library's slow resolution of references.
+   */
   readonly hasOnlyLocalReferences: boolean
 }
 
@@ -73,7 +80,7 @@ export function prepareSchemaForLibrary(
 function copySchema(schema: Json, copyState: CopyState): Json {
   if (Array.isArray(schema)) return schema.map((item: Json) => copySchema(item, copyState))
   if (!isObject(schema)) return schema
-  if (needsReferenceResolution(schema, copyState.rootSchema)) copyState.hasOnlyLocalReferences = false
+  if (hasComplexReferences(schema, copyState.rootSchema)) copyState.hasOnlyLocalReferences = false
 
   const { pattern, format, ...otherKeywords } = schema
   const copy: EditableSchema = Object.fromEntries(
@@ -87,9 +94,10 @@ function copySchema(schema: Json, copyState: CopyState): Json {
   return typeof pattern === 'string' ? addPatternAsFormat(copy, pattern) : copy
 }
 
-/** Checks whether a subschema has an ID of its own, or a reference other than a simple `#/$defs/Name`. */
-function needsReferenceResolution(schema: JsonObject, rootSchema: JsonObject): boolean {
+/** Checks whether a subschema makes references harder to resolve than a simple `#/$defs/Name`. */
+function hasComplexReferences(schema: JsonObject, rootSchema: JsonObject): boolean {
   const { $ref: reference } = schema
+  // Within a subschema that has an ID, `#` means that subschema instead of the root.
   const isSubschemaWithId = schema !== rootSchema && ('$id' in schema || 'id' in schema)
   const hasOtherKindOfReference = typeof reference === 'string' && !localReferencePattern.test(reference)
   return isSubschemaWithId || hasOtherKindOfReference || '$recursiveRef' in schema

@@ -24,6 +24,11 @@ import { parseYamlEvents } from './yaml.ts'
 // Builds our syntax tree (`YamlNode`) from the flat events of js-yaml's parser, and adds the offsets that the
 // events lack, such as those of dashes, colons and closing brackets. In an event, an offset of -1 means that
 // the part is missing.
+//
+// Each node has two ranges:
+// - `start` to `end` is the whole node, including its anchor, its tag and its punctuation.
+// - `unquotedStart` to `unquotedEnd` is the bare text, such as `a` in `"a"` or in `*a`. For a map or list,
+//   this range ends with the bare text of the last child. For an empty value, both offsets are -1.
 
 export type ScalarRange = readonly [start: number, end: number]
 
@@ -152,7 +157,6 @@ function readScalar(reader: EventReader, event: ScalarEvent, minOffset: number):
     ? createNode('empty', offsetAfterAnchorAndTag, offsetAfterAnchorAndTag)
     : createScalarNode(reader.source, event, offsetAfterAnchorAndTag)
   addAnchorAndTag(node, event, reader.source)
-  // For an empty value, both of these offsets are -1.
   node.unquotedStart = valueStart
   node.unquotedEnd = valueEnd
   if (!isEmpty) reader.scalars.push([valueStart, valueEnd])
@@ -210,8 +214,7 @@ function readCollection(reader: EventReader, event: CollectionEvent): YamlNode {
 
   const node = createNode(event.type === EVENT_MAPPING ? 'map' : 'list', event.start, end)
   addAnchorAndTag(node, event, source)
-  // `unquotedEnd` leaves out closing quotes and brackets, so a collection takes it from its last child. If
-  // the value of that child is empty, its offset is -1, and the start of the child counts instead.
+  // If the last child has an empty value, as in `{a: }`, the start of that child counts instead of -1.
   node.unquotedEnd = lastChild ? Math.max(lastChild.start, lastChild.value.unquotedEnd) : event.start
   node.isFlow = isFlow
   node.children = children
@@ -313,8 +316,6 @@ function readFlowItem(reader: EventReader, minOffset: number): ChildResult {
 }
 
 function createItem(start: number, afterIndicatorOffset: number, value: YamlNode): YamlChild {
-  // An edit inserts a colon before the value of a child whose `hasColon` is false, as for the key in `{a}`. A
-  // list item needs no colon, so it is marked as having one.
   return {
     key: '',
     keyAsWritten: '',
@@ -322,6 +323,7 @@ function createItem(start: number, afterIndicatorOffset: number, value: YamlNode
     isMerge: false,
     start,
     afterIndicatorOffset,
+    // A list item has no colon. But false would make an edit insert one, as it does for the key in `{a}`.
     hasColon: true,
     value,
   }

@@ -6,29 +6,28 @@ import {
   roleUnlessPlaceholder,
 } from './field-table.ts'
 
-// Gives each field of a Helmfile a role, which says what a change of the field means for a release:
-// - `input`, `version`: we compute the release's values or chart version from it, and compare the result.
+// Gives each field of a Helmfile a role, which says how an upgrade plan treats the field:
+// - `input`, `version`: we compute the release's values or chart version from the field, and compare the
+//   result.
+// - `origin`: the field says where the chart or the files come from. After a change, they may be other ones.
 // - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
-// - `origin`: a change has an unknown effect, usually because the field leads to the files or the chart.
 // - `policy`: the field decides whether something is removed, so a change is mentioned.
-// - `host`: it selects the host cluster.
-// - `harmless`: a change is ignored.
-// - `unchecked`: its effect is unknown. This is the role of a field that is not listed.
+// - `host`: the field selects the host cluster.
+// - `harmless`: the field is ignored.
+// - `unchecked`: we do not analyse the field, and the plan lists it under "Not checked". This is the default.
 //
-// A role can depend on the value: `harmlessIfOneOfElse(values, otherRole)` gives `harmless` if the value, as
-// text, is one of `values`. Otherwise it gives `otherRole`, which is `unchecked` by default.
-// `roleUnlessPlaceholder(role)` gives `origin` instead of `role` if another tool fills in the value.
+// A role can depend on the value of the field:
+// - `harmlessIfFalse` gives `harmless` for false, and otherwise `unchecked`.
+// - `harmlessOnlyFor(['Error'])` gives `harmless` for the value `Error`, and otherwise `unchecked`.
+// - `roleUnlessPlaceholder(role)` gives `origin` instead of `role` if another tool fills in the value.
+
+const harmlessIfFalseElseOrigin = harmlessIfOneOfElse(['false'], 'origin')
 
 /** The fields that a release can also get from `helmDefaults`. */
 const helmDefaultsFields: FieldTable = {
   kubeContext: 'host',
   keyring: 'origin',
-  ...assignRoleToFields(harmlessIfOneOfElse(['false'], 'origin'), [
-    'devel',
-    'insecureSkipTLSVerify',
-    'plainHttp',
-    'verify',
-  ]),
+  ...assignRoleToFields(harmlessIfFalseElseOrigin, ['devel', 'insecureSkipTLSVerify', 'plainHttp', 'verify']),
   cascade: harmlessIfOneOfElse(['background']),
   ...assignRoleToFields(uncheckedUnlessFalse, [
     'atomic',
@@ -71,8 +70,8 @@ const releaseFields: FieldTable = {
   ...helmDefaultsFields,
   ...assignRoleToFields('input', ['set', 'setString', 'setTemplate', 'values']),
   version: roleUnlessPlaceholder('version'),
-  // A changed name or namespace is normally reported as a replaced release, without a comparison of fields.
-  // Its role only matters if the old or the new one is not known.
+  // If we know both the old and the new name, a change is reported as a replaced release, and no fields are
+  // compared. So the role of `name` matters only if a name is unknown. The same holds for `namespace`.
   ...assignRoleToFields('origin', ['chart', 'name', 'namespace']),
   installed: (field) => {
     if (field.kind !== 'scalar' || typeof field.value !== 'boolean') return 'unchecked'

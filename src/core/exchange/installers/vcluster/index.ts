@@ -34,12 +34,14 @@ const installCommands: InstallCommands = {
       buildVclusterCreateCommand(config.release, chart, valuesOptions, [noConnectOption]).text,
   ),
   describeExpectedResult: () => t`The CLI installs the chart and does not wait for the pods.`,
-  // The CLI refuses a name that another virtual cluster has, but overwrites any other Helm release with that
-  // name (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`). We assume that the
-  // namespace `vcluster-NAME` contains no other releases, so nothing can be overwritten there.
+  // Says whether `vcluster create` could overwrite an existing Helm release of the same name.
+  //
+  // The CLI refuses the name of another virtual cluster, but overwrites the release of any other chart
+  // (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`).
   takesOverExistingRelease({ name, namespace }) {
-    const dedicatedNamespace = `vcluster-${name}`
-    return namespace !== dedicatedNamespace
+    // We assume that the namespace `vcluster-NAME` contains nothing but the virtual cluster.
+    const mayNamespaceHaveOtherReleases = namespace !== `vcluster-${name}`
+    return mayNamespaceHaveOtherReleases
   },
 }
 
@@ -70,18 +72,25 @@ const formatVersionNote = (chartMinor: string): string =>
 export const vclusterCliInstaller: InstallerSupport = {
   traits: { title: 'vCluster CLI', isCommand: true, validatesValues: true },
   description: () => t`One command of the vCluster CLI, with the values file.`,
-  folderInZip: '', // The files are at the top level of the zip with all download formats.
+  // The folder of these files in the zip with all download formats. Here, that is the top level.
+  folderInZip: '',
   install: installCommands,
-  commitEffect: null, // The files are not meant for Git.
-  adaptSecretsInstruction: null, // The usual advice is enough: keep the files with secrets out of Git.
-  licenceDelivery: 'login-or-secret', // The licence comes from a login to vCluster Platform, or from a Secret.
+  // What committing the files to Git does. Null means that the files are not meant for Git.
+  commitEffect: null,
+  // A function that rewords the advice to keep secrets out of Git. Null keeps the usual advice.
+  adaptSecretsInstruction: null,
+  // The licence comes from a login to vCluster Platform, or from a Secret.
+  licenceDelivery: 'login-or-secret',
+  // The install command reads the values from a file, and not from standard input.
   valuesSource: 'file',
+  // A fleet is either a list of names, or has one virtual cluster for each pull request.
   fleetSupport: {
     writeNamedFleet(input) {
       const chartMinor = input.chartVersion.split('.', 2).join('.')
       return writeFleetScript(fleetScriptCommands, input, [formatVersionNote(chartMinor)])
     },
     writePullRequestFleet: createPullRequestWorkflowWriter(fleetScriptCommands),
+    // For the CLI, the members of a fleet differ in only one detail: their values files.
     getMemberDetails: getFleetValuesFilesField,
   },
   operations: vclusterCliOperations,
