@@ -68,30 +68,35 @@ function reviseMap(valuesInText: JsonObject, overrides: JsonObject, defaults: Js
 
 /** Returns the new value for a key that the text has, or undefined if the key is to be removed. */
 function chooseKeyValue({ inText, inOverrides, inDefaults }: KeyValues): Json | undefined {
-  // Helm merges an override into a default only if both are maps. A missing override counts as an empty map.
-  const isMergedWithDefault = isObject(inDefaults) && (inOverrides === undefined || isObject(inOverrides))
-  if (isMergedWithDefault && isObject(inText)) {
-    const revisedMap = reviseMap(inText, inOverrides ?? {}, inDefaults)
-    const hasLostAllKeys = isEmpty(revisedMap) && !isEmpty(inText)
-    return hasLostAllKeys ? undefined : revisedMap
-  }
+  if (inOverrides === undefined) return keepRepeatedDefaults(inText, inDefaults)
 
-  if (inOverrides === undefined) {
-    // A key that is not overridden stays only if it repeats the default. A null never does, because Helm
-    // deletes the default for it.
-    const repeatsDefault = inDefaults !== undefined && inText !== null && isSameJson(inText, inDefaults)
-    return repeatsDefault ? inText : undefined
-  }
+  // Helm merges an override into a default only if both are maps. Any other override is written as it is.
+  if (!isObject(inOverrides) || !isObject(inDefaults)) return inOverrides
+  if (isObject(inText)) return reviseNestedMap(inText, inOverrides, inDefaults)
 
-  if (isObject(inDefaults) && isObject(inOverrides)) {
-    // The override is a map, but the text has another value, such as null. The new map gets only what differs
-    // from the defaults.
-    const newMap = minimiseOverrides(inDefaults, inOverrides)
-    return isEmpty(newMap) ? undefined : newMap
-  }
+  // The text has no map to revise, but a value such as null. The new map gets only what differs from the
+  // defaults.
+  const newMap = minimiseOverrides(inDefaults, inOverrides)
+  return isEmpty(newMap) ? undefined : newMap
+}
 
-  // Any other override replaces the default, and is written as it is.
-  return inOverrides
+/** Returns what remains of a key that is not overridden: only what repeats the default. */
+function keepRepeatedDefaults(inText: Json, inDefaults: Json | undefined): Json | undefined {
+  if (isObject(inText) && isObject(inDefaults)) return reviseNestedMap(inText, {}, inDefaults)
+  // A null repeats nothing, because Helm deletes the default for it.
+  if (inText === null || inDefaults === undefined) return undefined
+  return isSameJson(inText, inDefaults) ? inText : undefined
+}
+
+/** Works like `reviseMap`, but removes a map that loses its last key. */
+function reviseNestedMap(
+  valuesInText: JsonObject,
+  overrides: JsonObject,
+  defaults: JsonObject,
+): JsonObject | undefined {
+  const revisedMap = reviseMap(valuesInText, overrides, defaults)
+  const hasLostAllKeys = isEmpty(revisedMap) && !isEmpty(valuesInText)
+  return hasLostAllKeys ? undefined : revisedMap
 }
 
 function isEmpty(map: JsonObject): boolean {
@@ -102,9 +107,9 @@ function isEmpty(map: JsonObject): boolean {
  * Builds the change of the config after the user has typed in the editor.
  *
  * While the typed text is invalid YAML, `config.invalidText` holds it, and `config.text` keeps the last valid
- * text. The user can still edit the form during that time. Once the typed text is valid again, it is merged
- * with those edits, and the typed text wins conflicts.
- * @param textBeforeTyping what the editor showed before the user typed
+ * text.
+ * @param textBeforeTyping what the editor showed before the user typed: `config.text`, with the edits from
+ *   the form written into it
  */
 export function buildTypedTextPatch(
   config: Config,
@@ -113,15 +118,15 @@ export function buildTypedTextPatch(
 ): ConfigPatch {
   // The cache saves time, because `writeOverridesIntoText` parses the same text again.
   const typedDocument = parseValuesDocumentCached(typedText)
-  const wasInvalid = config.invalidText !== null
-  if (typedDocument) {
-    const overrides = wasInvalid ? mergeTextChanges(config, typedDocument.values) : typedDocument.values
-    return { text: typedText, invalidText: null, overrides }
+  const wasValid = config.invalidText === null
+  if (!typedDocument) {
+    // If the text has only just become invalid, what the editor showed before is the last valid text.
+    return wasValid ? { text: textBeforeTyping, invalidText: typedText } : { invalidText: typedText }
   }
-  if (wasInvalid) return { invalidText: typedText }
-  // The text has just become invalid, so the text before it is saved as the last valid one. `config.text` may
-  // be older than that, because edits in the form change only the overrides.
-  return { text: textBeforeTyping, invalidText: typedText }
+  // While the text was invalid, the user could still edit the form. Those edits stay, unless the typed text
+  // changes the same setting.
+  const overrides = wasValid ? typedDocument.values : mergeTextChanges(config, typedDocument.values)
+  return { text: typedText, invalidText: null, overrides }
 }
 
 /** Applies to the overrides the changes that were made to the text since it was last valid. */

@@ -8,6 +8,12 @@ import type { InstallerDefinition, InstallerField, InstallerObject } from './ins
 
 // The report about the fields of a release's installer, such as a Flux HelmRelease or an Argo CD Application,
 // and the functions that format it.
+//
+// Most fields are a key with a value. Two kinds of list items count as fields too, and their path ends with
+// their name:
+// - A sync option of Argo CD. `Replace=true` has the path `spec.syncPolicy.syncOptions.Replace` and the value
+//   `true`.
+// - A finalizer. It is only a name, so its value is that name too.
 
 /** A field of an installer's object, and where it is written. */
 interface FieldLocation extends FileLine {
@@ -77,9 +83,7 @@ export function locateField(
   { getFileName }: InstallerDefinition,
 ): FieldLocation {
   const { object, path, isOptionOrFinalizer, location } = installerField
-  // An Argo CD sync option such as `Replace=true` counts as a field, with the path
-  // `spec.syncPolicy.syncOptions.Replace`. A finalizer, too, has its name at the end of its path. The report
-  // leaves out that last key, and shows it as part of the value.
+  // The report shows the name of an option or a finalizer as part of the value, and not of the path.
   const shownPath = isOptionOrFinalizer ? path.slice(0, -1) : path
   return {
     field: formatPath(shownPath).slice(0, maxNameLength),
@@ -89,32 +93,33 @@ export function locateField(
   }
 }
 
-/** Matches the paths of the fields whose values are names or keywords. Any other text might be a secret. */
-const displayableFieldPattern =
-  /(?:^|\.)(?:chart|config_context|kubeContext|project|provider|providers\.helm|remediation\.strategy|driftDetection\.mode)$/
+/** Returns the value of a field for display, or null if it might be secret. */
+export function formatValueUnlessSecret(field: InstallerField): string | null {
+  const text = formatScalar(field)
+  const shownText = isSafeToShow(text, field) ? text : null
+  if (!field.isOptionOrFinalizer) return shownText
+
+  const name = field.path.at(-1) ?? ''
+  const isFinalizer = text === name
+  return isFinalizer ? name : `${name}=${shownText ?? '…'}`
+}
 
 /** Matches a reference to a Terraform provider, such as `${helm.staging}`. */
 const providerReferencePattern = /^\$\{(helm[\w.-]*)\}$/
 
-/** Returns the value of a field for display, or null if it might be secret. */
-export function formatValueUnlessSecret({
-  dottedPath,
-  path,
-  isOptionOrFinalizer,
-  value,
-}: InstallerField): string | null {
-  // Only scalars are ever shown. A Terraform provider such as `${helm.staging}` is shown as `helm.staging`.
-  const isScalar = value.kind === 'scalar'
-  const text = isScalar ? String(value.value).replace(providerReferencePattern, '$1') : ''
-  const isBoolean = /^(?:true|false)$/.test(text)
-  const isShortName = /^[\w./-]{1,60}$/.test(text)
-  const isShown = isBoolean || (displayableFieldPattern.test(dottedPath) && isShortName)
-  if (!isOptionOrFinalizer) return isShown ? text : null
+/** Returns the value as text, with `helm.staging` for `${helm.staging}`. It is empty for a map or list. */
+function formatScalar({ value }: InstallerField): string {
+  return value.kind === 'scalar' ? String(value.value).replace(providerReferencePattern, '$1') : ''
+}
 
-  // An option is shown as `Replace=true`. For a finalizer, the key and the value are both its name, so only
-  // the key is shown.
-  const key = path.at(-1) ?? ''
-  return key === text ? key : `${key}=${isShown ? text : '…'}`
+/** Matches the paths of the fields whose values are names or keywords. Any other text might be a secret. */
+const displayableFieldPattern =
+  /(?:^|\.)(?:chart|config_context|kubeContext|project|provider|providers\.helm|remediation\.strategy|driftDetection\.mode)$/
+
+function isSafeToShow(text: string, { dottedPath }: InstallerField): boolean {
+  if (text === 'true' || text === 'false') return true
+  const isShortName = /^[\w./-]{1,60}$/.test(text)
+  return isShortName && displayableFieldPattern.test(dottedPath)
 }
 
 export const isHarmful = ({ effect }: InstallerChange): boolean => effect?.severity === 'error'
@@ -156,8 +161,8 @@ const headlinesByEffect: Partial<Record<EffectId, () => string>> = {
 }
 
 /**
- * Returns a headline about the worst change among the installer's fields. Returns null if the headline should
- * be about the values instead: if only the values are harmful, or if there is no headline for that change.
+ * Returns a headline about the worst change among the installer's fields, or null if the fields deserve no
+ * headline.
  */
 export function findInstallerHeadline(
   { changes }: InstallerReport,
@@ -165,8 +170,8 @@ export function findInstallerHeadline(
 ): string | null {
   const [worstChange] = changes
   if (!worstChange) return null
-  const doValuesMatterMore = areValuesHarmful && !isHarmful(worstChange)
-  if (doValuesMatterMore) return null
+  // Harmful values get the headline, unless a field is harmful too.
+  if (areValuesHarmful && !isHarmful(worstChange)) return null
   if (worstChange.effect) {
     const getHeadline = headlinesByEffect[worstChange.effect.name]
     return getHeadline ? getHeadline() : null

@@ -1,11 +1,7 @@
 import { createClosingFenceTest } from '../../text/paste/code-block.ts'
 import { findEchoedFiles, type InlineFileContent } from './echoed-files.ts'
-import {
-  expandShellVariables,
-  fillCiTemplateVariables,
-  unquoteShellWord,
-  type ShellVariableLookup,
-} from './shell-words.ts'
+import { findHereDocumentDestination } from './here-document-destination.ts'
+import { expandShellVariables, fillCiTemplateVariables, type ShellVariableLookup } from './shell-words.ts'
 import { createVariableLookupByLine } from './variables.ts'
 
 export type { InlineFileContent } from './echoed-files.ts'
@@ -13,6 +9,7 @@ export type { InlineFileContent } from './echoed-files.ts'
 // Finds the files whose content is written inline in a script or guide: here-documents
 // (`cat > values.yaml <<EOF`), fenced code blocks, and the strings of `echo`. A here-string of PowerShell
 // (`@" … "@`) counts as a here-document.
+// Each inline file is returned as a `FileWrite`, which has its name, content and position.
 
 /** What the opening line of an inline file tells about the file. */
 interface FileOpening {
@@ -30,49 +27,13 @@ interface FileOpening {
 
 interface CodeBlockOpening extends FileOpening {
   readonly isYaml: boolean
-  /**
-   * A block with commands is not a file itself. A block counts as a script if its fence says so, or as soon
-   * as a here-document is found in it.
-   */
-  isScript: boolean
+  /** Whether the fence names a language for commands, such as `bash`. */
+  readonly hasScriptFence: boolean
 }
-
-type HereDocumentSyntax = Pick<FileOpening, 'shouldExpandShellVariables' | 'isClosingLine'>
 
 /** Limits the work of the patterns. No real script has a longer command. */
 const maxIntroductionLength = 1000
 
-/** Matches `<<EOF`, `<<-'EOF'` or `<<\EOF`, but not `<<<`. */
-const hereDocumentPattern = /(?<!<)<<-?[ \t]*(?<quote>["']|\\)?(?<delimiter>\w[\w-]*)["']?/
-/** Matches `@"` or `@'` at the end of a line. */
-const hereStringPattern = /@(?<quote>["'])[ \t]*$/
-/** Matches the `)` or `)"` after the delimiter of a here-document inside `"$(cat <<EOF`. */
-const substitutionEndPattern = /\)"?$/
-/** Matches `# cat` or `# helm`, where the `#` is the prompt of root and not a comment. */
-const rootPromptPattern = /^#\s*(?:cat|tee|helm|kubectl)\b/
-/**
- * Matches the variable that receives a here-document: `values=$(cat`, `$values = @"` or `read -r values`. It
- * also matches the base64 form that the wizard printed up to its version 1.4: `values=$(base64)`.
- */
-const destinationVariablePattern =
-  /(?<assignedName>\w+)[ \t]*=[ \t]*(?:"?\$\((?:cat\b|base64\))|@["']|\[Convert\]::ToBase64String\()|\bread\b.* (?<readName>\w+)\s*$/
-/**
- * Matches the file that receives a here-document: `> a.yaml`, `tee -a a.yaml` or `Out-File -FilePath a.yaml`.
- * It skips `2>` and files in `/dev/`.
- */
-const destinationFilePattern =
-  /(?:(?<!2)>|\btee[ \t]+(?:-a[ \t]+)?|\b(?:Out-File|Set-Content|Add-Content)[ \t]+(?:-(?:File)?Path[ \t]+)?)[ \t]*(?!\/dev\/)(?<fileName>(?:\$\(\w+\)|[^\s<>|&;()-])(?:\$\(\w+\)|[^\s<>|&;()])*)/i
-/** Matches the ways to append to a file, such as `>>` and `tee -a`. */
-const appendPattern = />>|\btee +-a\b|Add-Content|-Append\b/i
-/** Matches `cat` or `cat >&2` without a destination, which only shows the text to the user. */
-const printOnlyPattern = /^\s*cat\s*(?:1?>&2\s*)?$/
-/** Matches the opening fence of a block with commands, such as `~~~bash` or Jira's `{code:shell}`. */
-const scriptFencePattern =
-  /^\s*(?:[`~]{3,}|\{code:)[ \t]*(?:ba|z|k|c)?(?:sh|shell|console|powershell|ps1?|terminal|cmd|bat|dockerfile|make|makefile|shell-session)\b/i
-/** Matches the opening fence of a YAML block, such as `~~~yaml`. */
-const yamlFencePattern = /^\s*(?:[`~]{3,}|\{code:)[ \t{.]*(?:ya?ml|helm)\b/i
-/** Matches `config/values.yaml` in a sentence. */
-const yamlFileNamePattern = /(?<![\w./-])[\w./-]+\.ya?ml\b/
 const lineBreakPattern = /\r?\n/
 
 /** Finds the inline files of a text, in the order of their lines. */
@@ -108,39 +69,63 @@ export function joinInlineFilesAsYaml(text: string): string | null {
   return joinedLines.join('\n')
 }
 
-/**
- * Reads the lines from top to bottom. A code block becomes a file when it closes, unless it is a script. A
- * here-document, inside or outside of a block, becomes a file at once, and its lines are skipped.
- */
+type VariablesByLine = (lineIndex: number) => ShellVariableLookup
+
+/** The files of one here-document or code block, and the line at which it ends. */
+interface Section {
+  readonly files: readonly InlineFileContent[]
+  readonly closingIndex: number
+}
+
 function findHereDocumentsAndCodeBlocks(
   lines: readonly string[],
-  getLineVariables: (lineIndex: number) => ShellVariableLookup,
+  getLineVariables: VariablesByLine,
 ): readonly InlineFileContent[] {
-  const files: InlineFileContent[] = []
-  let currentBlock: CodeBlockOpening | null = null
-  for (let index = 0; index < lines.length; index++) {
-    if (currentBlock?.isClosingLine(lines[index] ?? '')) {
-      if (!currentBlock.isScript) files.push(buildFile(currentBlock, lines, index))
-      currentBlock = null
-      continue
-    }
-    const findVariable = getLineVariables(index)
-    // In YAML, `<<` is a merge key and does not open a here-document.
-    const hereDocument: FileOpening | null = currentBlock?.isYaml
-      ? null
-      : parseHereDocumentOpening(lines, index, findVariable)
-    if (hereDocument) {
-      if (currentBlock) currentBlock.isScript = true
-      const closingIndex = findClosingIndex(hereDocument, lines)
-      files.push(buildFile(hereDocument, lines, closingIndex))
-      index = closingIndex
-    } else if (!currentBlock) {
-      currentBlock = parseCodeBlockOpening(lines, index)
-    }
+  const sections: Section[] = []
+  let index = 0
+  while (index < lines.length) {
+    const section =
+      readHereDocument(lines, index, getLineVariables) ?? readCodeBlock(lines, index, getLineVariables)
+    if (section) sections.push(section)
+    index = section ? section.closingIndex + 1 : index + 1
   }
+  return sections.flatMap(({ files }) => files)
+}
+
+/** Returns null if no here-document opens at the line. */
+function readHereDocument(
+  lines: readonly string[],
+  openingIndex: number,
+  getLineVariables: VariablesByLine,
+): Section | null {
+  const opening = parseHereDocumentOpening(lines, openingIndex, getLineVariables(openingIndex))
+  if (!opening) return null
+  const closingIndex = findClosingIndex(opening, lines)
+  return { files: [buildFile(opening, lines, closingIndex)], closingIndex }
+}
+
+/**
+ * Returns null if no code block opens at the line. A block is either a file itself, or a script whose
+ * here-documents are the files.
+ */
+function readCodeBlock(
+  lines: readonly string[],
+  openingIndex: number,
+  getLineVariables: VariablesByLine,
+): Section | null {
+  const opening = parseCodeBlockOpening(lines, openingIndex)
+  if (!opening) return null
+  const hereDocumentFiles: InlineFileContent[] = []
+  let index = opening.contentStartIndex
   // A pasted text may end in the middle of a code block.
-  if (currentBlock && !currentBlock.isScript) files.push(buildFile(currentBlock, lines, lines.length))
-  return files
+  while (index < lines.length && !opening.isClosingLine(lines[index] ?? '')) {
+    // In YAML, `<<` is a merge key and does not open a here-document.
+    const hereDocument = opening.isYaml ? null : readHereDocument(lines, index, getLineVariables)
+    if (hereDocument) hereDocumentFiles.push(...hereDocument.files)
+    index = hereDocument ? hereDocument.closingIndex + 1 : index + 1
+  }
+  const isScript = opening.hasScriptFence || hereDocumentFiles.length > 0
+  return { files: isScript ? hereDocumentFiles : [buildFile(opening, lines, index)], closingIndex: index }
 }
 
 /** Returns the index of the closing line, or the number of lines if the text ends before it. */
@@ -153,6 +138,11 @@ function findClosingIndex(
   }
   return lines.length
 }
+
+/** Matches `<<EOF`, `<<-'EOF'` or `<<\EOF`, but not `<<<`. */
+const hereDocumentPattern = /(?<!<)<<-?[ \t]*(?<quote>["']|\\)?(?<delimiter>\w[\w-]*)["']?/
+/** Matches `# cat` or `# helm`, where the `#` is the prompt of root and not a comment. */
+const rootPromptPattern = /^#\s*(?:cat|tee|helm|kubectl)\b/
 
 function parseHereDocumentOpening(
   lines: readonly string[],
@@ -173,6 +163,11 @@ function parseHereDocumentOpening(
   return { ...syntax, introduction, contentStartIndex, isCodeBlock: false, findVariable }
 }
 
+type HereDocumentSyntax = Pick<FileOpening, 'shouldExpandShellVariables' | 'isClosingLine'>
+
+/** Matches the `)` or `)"` after the delimiter of a here-document inside `"$(cat <<EOF`. */
+const substitutionEndPattern = /\)"?$/
+
 function parseShellHereDocumentSyntax(openingLine: string): HereDocumentSyntax | null {
   const { quote, delimiter } = hereDocumentPattern.exec(openingLine)?.groups ?? {}
   if (delimiter === undefined) return null
@@ -182,6 +177,9 @@ function parseShellHereDocumentSyntax(openingLine: string): HereDocumentSyntax |
   }
 }
 
+/** Matches `@"` or `@'` at the end of a line. */
+const hereStringPattern = /@(?<quote>["'])[ \t]*$/
+
 function parseHereStringSyntax(openingLine: string): HereDocumentSyntax | null {
   const quote = hereStringPattern.exec(openingLine)?.groups?.['quote']
   if (quote === undefined) return null
@@ -190,6 +188,12 @@ function parseHereStringSyntax(openingLine: string): HereDocumentSyntax | null {
     isClosingLine: (line) => line.trimStart().startsWith(`${quote}@`),
   }
 }
+
+/** Matches the opening fence of a block with commands, such as `~~~bash` or Jira's `{code:shell}`. */
+const scriptFencePattern =
+  /^\s*(?:[`~]{3,}|\{code:)[ \t]*(?:ba|z|k|c)?(?:sh|shell|console|powershell|ps1?|terminal|cmd|bat|dockerfile|make|makefile|shell-session)\b/i
+/** Matches the opening fence of a YAML block, such as `~~~yaml`. */
+const yamlFencePattern = /^\s*(?:[`~]{3,}|\{code:)[ \t{.]*(?:ya?ml|helm)\b/i
 
 function parseCodeBlockOpening(lines: readonly string[], index: number): CodeBlockOpening | null {
   const line = lines[index] ?? ''
@@ -204,7 +208,7 @@ function parseCodeBlockOpening(lines: readonly string[], index: number): CodeBlo
     shouldExpandShellVariables: false,
     isClosingLine: closingFenceTest,
     isYaml: yamlFencePattern.test(line),
-    isScript: scriptFencePattern.test(line),
+    hasScriptFence: scriptFencePattern.test(line),
   }
 }
 
@@ -221,17 +225,22 @@ function getCodeBlockIntroduction(lines: readonly string[], fenceIndex: number):
 }
 
 function buildFile(opening: FileOpening, lines: readonly string[], closingIndex: number): InlineFileContent {
-  const { introduction, contentStartIndex, isCodeBlock } = opening
+  const { introduction, contentStartIndex, isCodeBlock, findVariable } = opening
   const contentLines = lines.slice(contentStartIndex, closingIndex)
-  // PowerShell names the destination on the closing line: `"@ | Out-File values.yaml`.
-  const closingLine = lines[closingIndex] ?? ''
   const indent = measureCommonIndent(contentLines)
   const resolvedLines = contentLines.map((line) => resolveVariables(line.slice(indent), opening))
+  const { name, isAppended, isOnlyPrinted } = isCodeBlock
+    ? { name: findYamlFileName(introduction), isAppended: false, isOnlyPrinted: false }
+    : findHereDocumentDestination({
+        command: introduction,
+        closingLine: lines[closingIndex] ?? '',
+        findVariable,
+      })
   return {
-    name: isCodeBlock ? findYamlFileName(introduction) : findHereDocumentDestination(opening, closingLine),
+    name,
     isCodeBlock,
-    isAppended: !isCodeBlock && appendPattern.test(`${introduction} ${closingLine}`),
-    isOnlyPrinted: !isCodeBlock && printOnlyPattern.test(introduction),
+    isAppended,
+    isOnlyPrinted,
     text: resolvedLines.map((line) => `${line}\n`).join(''),
     indent,
     firstLineIndex: contentStartIndex,
@@ -250,19 +259,9 @@ function resolveVariables(line: string, { shouldExpandShellVariables, findVariab
   return fillCiTemplateVariables(line, findVariable)
 }
 
+/** Matches `config/values.yaml` in a sentence. */
+const yamlFileNamePattern = /(?<![\w./-])[\w./-]+\.ya?ml\b/
+
 function findYamlFileName(text: string): string | null {
   return yamlFileNamePattern.exec(text)?.[0] ?? null
-}
-
-/** Returns the file that receives a here-document, `${NAME}` if a variable receives it, or else null. */
-function findHereDocumentDestination(
-  { introduction, findVariable }: FileOpening,
-  closingLine: string,
-): string | null {
-  const fileMatch = destinationFilePattern.exec(introduction) ?? destinationFilePattern.exec(closingLine)
-  const quotedFileName = fileMatch?.groups?.['fileName']
-  if (quotedFileName !== undefined) return unquoteShellWord(quotedFileName, findVariable)
-  const { assignedName, readName } = destinationVariablePattern.exec(introduction)?.groups ?? {}
-  const variableName = assignedName ?? readName
-  return variableName === undefined ? null : `\${${variableName}}`
 }

@@ -65,7 +65,9 @@ export const spreadConstraintRules: readonly Rule[] = [
       return [
         ...zoneConstraints.flatMap((constraint) => checkZoneCount(context, constraint)),
         ...nodeConstraints.flatMap((constraint) => checkNodeCount(context, constraint)),
-        ...zoneConstraints.flatMap((constraint) => checkUnevenZones(context, constraint)),
+        ...zoneConstraints
+          .filter(({ workload }) => hasConflictingPlacementRules(context, workload))
+          .map((constraint) => reportUnevenZones(context, constraint)),
       ]
     },
     examples: {
@@ -188,8 +190,11 @@ function checkZoneFailure(context: RuleContext, constraint: SpreadConstraint): r
 function checkZoneCount(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
   const { workload, path } = constraint
   const zoneCount = countFittingZones(context, workload)
-  const hasKnownZones = zoneCount > 0
-  if (!hasKnownZones || !hasTooFewDomains(constraint, zoneCount)) return []
+  // The count is 0 if there are no zones, or their number is unknown. `spread-zone-label-missing` covers
+  // both.
+  if (zoneCount === 0) return []
+  if (!hasTooFewDomains(constraint, zoneCount)) return []
+  // The names are null if the user has only stated a number of zones.
   const zoneNames = listFittingZones(context, workload)
   const zonesText = zoneNames ? `${zoneCount} (${zoneNames.join(', ')})` : zoneCount
   const message = t`The ${workload.podsDisplayName} need ${readMinDomains(constraint)} zones, but the host cluster has ${zonesText}.`
@@ -199,8 +204,10 @@ function checkZoneCount(context: RuleContext, constraint: SpreadConstraint): rea
 function checkNodeCount(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
   const { workload, path } = constraint
   const nodeCount = countFittingNodes(context, workload)
-  const hasKnownNodes = nodeCount !== null && nodeCount !== 0
-  if (!hasKnownNodes || !hasTooFewDomains(constraint, nodeCount)) return []
+  const isNodeCountUnknown = nodeCount === null
+  // If no node fits at all, another rule reports that.
+  if (isNodeCountUnknown || nodeCount === 0) return []
+  if (!hasTooFewDomains(constraint, nodeCount)) return []
   const message = t`The ${workload.podsDisplayName} need ${readMinDomains(constraint)} nodes, but only ${nodeCount} can run them.`
   return [{ paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }]
 }
@@ -219,9 +226,11 @@ function hasTooFewDomains(constraint: SpreadConstraint, domainCount: number): bo
  * all of them together.
  */
 const hasConflictingPlacementRules = cachePerWorkload((context, workload): boolean => {
-  const wantedPodCount = capSimulatedReplicas(workload.replicas)
+  // We simulate the scheduler, which puts the pods on as few nodes as the rules allow. To save time, the
+  // simulation places at most 100 pods.
+  const simulatedPodCount = capSimulatedReplicas(workload.replicas)
   const canRunAllPods = (placementRules: readonly PlacementRule[]): boolean =>
-    findWorstPlacement(context, workload, placementRules).runningPodCount >= wantedPodCount
+    findWorstPlacement(context, workload, placementRules).runningPodCount >= simulatedPodCount
 
   const allPlacementRules = readPlacementRules(workload)
   if (canRunAllPods(allPlacementRules)) return false
@@ -229,14 +238,14 @@ const hasConflictingPlacementRules = cachePerWorkload((context, workload): boole
 })
 
 /**
- * Reports a zone constraint that can be met only without the workload's other placement settings. For
- * example, 5 pods that need a node each cannot spread evenly over zones of 1, 1 and 3 nodes.
+ * Builds the finding for a zone constraint of a workload whose placement rules conflict. We blame the
+ * conflict on uneven zones. For example, 5 pods that need a node each cannot spread evenly over zones of 1, 1
+ * and 3 nodes.
  */
-function checkUnevenZones(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
+function reportUnevenZones(context: RuleContext, constraint: SpreadConstraint): RawFinding {
   const { workload, path } = constraint
-  if (!hasConflictingPlacementRules(context, workload)) return []
   const message = t`A zone has too few nodes for its share of the ${workload.podsDisplayName}, so some stay Pending.`
-  return [{ paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }]
+  return { paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }
 }
 
 function checkSelector(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
@@ -258,14 +267,15 @@ function checkZoneLabels(context: RuleContext, constraint: SpreadConstraint): re
   const { workload, path } = constraint
   // If no node fits at all, another rule reports that.
   if (computeHostNodeFit(context, workload)?.fitting.length === 0) return []
-  // If the zones of the nodes are not known, the number that the user has stated is used. Null means that
-  // both are unknown.
+  // The number of zones comes from the host facts, or else from the user's statement.
   const zoneCount = listFittingZones(context, workload)?.length ?? context.cluster.zones
-  if (zoneCount === null) {
+  const areZonesUnknown = zoneCount === null
+  if (areZonesUnknown) {
     const message = t`Without the label topology.kubernetes.io/zone on the nodes, the scheduler cannot place the ${workload.podsDisplayName}.`
     return [{ paths: [path], message, missingFact: 'zones' }]
   }
-  if (zoneCount > 0) return []
+  const haveNodesZoneLabels = zoneCount > 0
+  if (haveNodesZoneLabels) return []
   const message = t`No node has the label topology.kubernetes.io/zone, so the scheduler cannot place the ${workload.podsDisplayName}.`
   const severity = getPendingPodsSeverity(context)
   return [{ paths: [path], message, severity, fix: buildScheduleAnywayFix(context, constraint) }]

@@ -16,6 +16,17 @@ import { createFleetFile, fleetFolder, type FleetInput, type FleetMember } from 
 // contains the name of its virtual cluster, as a connection string may, each virtual cluster gets its own
 // secret file.
 
+/** `name` is the name of a virtual cluster. It matters only if the file is not shared. */
+function getSecretFilePath(name: string, { isShared }: { readonly isShared: boolean }): string {
+  return isShared ? secretValuesFile : `${secretsFolder}/${name}.values.yaml`
+}
+
+/** Checks whether all virtual clusters of a fleet have the same secret values. */
+function areSecretsShared({ getSecretValues }: FleetInput): boolean {
+  // Any two different names show whether the secrets depend on the name.
+  return isSameJson(getSecretValues?.('a'), getSecretValues?.('b'))
+}
+
 /**
  * Returns the file of shared values, a file for each virtual cluster, and the files of secret values. Helm,
  * the vCluster CLI and Terraform read the same files.
@@ -28,14 +39,37 @@ export function buildFleetValuesFiles(input: FleetInput): readonly DownloadFile[
   ]
 }
 
+/** The file starts with a comment that names the chart version. */
+function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, name: string): DownloadFile {
+  const overrides = getClusterOverrides(name)
+  const overridesYaml = Object.keys(overrides).length > 0 ? dumpYaml(overrides) : ''
+  return createFleetFile(
+    `clusters/${name}.yaml`,
+    `${chartVersionCommentPrefix}${chartVersion}\n${overridesYaml}`,
+  )
+}
+
+function buildSecretFiles(input: FleetInput): readonly DownloadFile[] {
+  const { fleet, getSecretValues } = input
+  // A fleet without secrets has no function to compute them.
+  if (!getSecretValues) return []
+  const isShared = areSecretsShared(input)
+  // If the secrets are shared, every name gives the same path, so the map gets only one entry.
+  const secretsByFilePath = new Map<string, JsonObject>()
+  for (const name of fleet.names)
+    secretsByFilePath.set(getSecretFilePath(name, { isShared }), getSecretValues(name))
+  return Array.from(secretsByFilePath, ([filePath, secrets]) =>
+    createFileWithSecretsWarning(filePath, dumpYaml(secrets)),
+  )
+}
+
 /**
  * Returns a list with the path of the virtual cluster's secret file, relative to the fleet's folder. The list
  * is empty if there are no secrets. `name` may be an expression, such as `$name`.
  */
 export function listRelativeSecretFilePaths(input: FleetInput, name: string): readonly string[] {
-  // A fleet without secrets has no function to compute them.
-  const hasSecretValues = input.getSecretValues !== null
-  return hasSecretValues ? [`../${getSecretFilePath(input, name)}`] : []
+  if (!input.getSecretValues) return []
+  return [`../${getSecretFilePath(name, { isShared: areSecretsShared(input) })}`]
 }
 
 export function explainAddingToFleet(input: FleetInput): string {
@@ -53,62 +87,28 @@ export function getFleetValuesFilesField({
   kind,
   secrets,
 }: FleetMember): Pick<InstallerDetails, 'valuesFiles'> {
-  // The kind `several` is a fleet with a list of names. The other kind has a virtual cluster for each pull
-  // request, and no files are written for those, because their names are not known in advance.
-  const hasFileForEachName = kind === 'several'
+  // A fleet of the kind `several` has a list of names. In a fleet of the kind `pull-requests`, the names are
+  // not known in advance, so a virtual cluster has no files of its own.
+  const hasOwnFiles = kind === 'several'
   const valuesFiles = [`${fleetFolder}/values.yaml`]
   if (secrets) {
-    const hasOwnSecretFile = hasFileForEachName && containsClusterName(secrets, name)
-    valuesFiles.push(hasOwnSecretFile ? getOwnSecretFilePath(name) : secretValuesFile)
+    // Here we have the secrets of only one virtual cluster, and cannot compare them with those of another. So
+    // we look for its name in them.
+    const hasOwnSecretFile = hasOwnFiles && containsClusterName(secrets, name)
+    valuesFiles.push(getSecretFilePath(name, { isShared: !hasOwnSecretFile }))
   }
-  if (hasFileForEachName) valuesFiles.push(`${fleetFolder}/clusters/${name}.yaml`)
+  if (hasOwnFiles) valuesFiles.push(`${fleetFolder}/clusters/${name}.yaml`)
   return { valuesFiles }
 }
 
-/** The file starts with a comment that names the chart version. */
-function buildClusterFile({ chartVersion, getClusterOverrides }: FleetInput, name: string): DownloadFile {
-  const overrides = getClusterOverrides(name)
-  const overridesYaml = Object.keys(overrides).length > 0 ? dumpYaml(overrides) : ''
-  return createFleetFile(
-    `clusters/${name}.yaml`,
-    `${chartVersionCommentPrefix}${chartVersion}\n${overridesYaml}`,
-  )
-}
-
-function buildSecretFiles(input: FleetInput): readonly DownloadFile[] {
-  const { fleet, getSecretValues } = input
-  if (!getSecretValues) return []
-  // If the secrets are shared, every name gives the same path, so the map gets only one entry.
-  const secretsByFilePath = new Map<string, JsonObject>()
-  for (const name of fleet.names) secretsByFilePath.set(getSecretFilePath(input, name), getSecretValues(name))
-  return Array.from(secretsByFilePath, ([filePath, secrets]) =>
-    createFileWithSecretsWarning(filePath, dumpYaml(secrets)),
-  )
-}
-
-function getSecretFilePath(input: FleetInput, name: string): string {
-  return areSecretsShared(input) ? secretValuesFile : getOwnSecretFilePath(name)
-}
-
-function getOwnSecretFilePath(name: string): string {
-  return `${secretsFolder}/${name}.values.yaml`
-}
-
-/**
- * Checks whether all virtual clusters have the same secret values, by computing the values for two arbitrary
- * names.
- */
-function areSecretsShared({ getSecretValues }: FleetInput): boolean {
-  return isSameJson(getSecretValues?.('a'), getSecretValues?.('b'))
-}
-
-/**
- * Checks whether the secret values of one virtual cluster contain its name, or the placeholder that the user
- * can type for the name. This replaces `areSecretsShared` if we know the secrets of only one virtual cluster.
- */
+/** Checks whether the secrets contain the name, or the placeholder that the user can type for the name. */
 function containsClusterName(secrets: JsonObject, name: string): boolean {
   const secretsJson = JSON.stringify(secrets)
-  // `replaceName` only replaces whole words, so the text changes exactly if it contains the word.
-  const containsWord = (word: string): boolean => replaceName(secretsJson, word, '') !== secretsJson
-  return containsWord(name) || containsWord(namePlaceholder)
+  return containsWholeWord(secretsJson, name) || containsWholeWord(secretsJson, namePlaceholder)
+}
+
+function containsWholeWord(text: string, word: string): boolean {
+  // `replaceName` replaces only whole words.
+  const textWithoutWord = replaceName(text, word, '')
+  return textWithoutWord !== text
 }

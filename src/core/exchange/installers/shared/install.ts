@@ -24,7 +24,11 @@ import type { DownloadFormat } from './target.ts'
 // Puts together the instructions for installing a virtual cluster from one download format, such as the files
 // for Helm or Flux, or plain manifests. The instructions are a list of steps, each with a title and commands.
 
-/** The virtual cluster to install. */
+/**
+ * The virtual cluster to install. Its inherited field `delivery` says how a command such as `helm install`
+ * gets the values: from a file, or as a text on its standard input. There is no `delivery` if the values are
+ * part of a manifest, such as a HelmRelease.
+ */
 export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'chart'> {
   readonly config: InstallContext['config'] & Pick<Config, 'chart' | 'confirmedChecks'>
   readonly effectiveValues: JsonObject
@@ -72,6 +76,7 @@ export function buildInstallSteps(
   )
   const hasUpgradeStage = stages.length > 1
   // If the commands could overwrite a release of the same name, the user must first check that none exists.
+  // An upgrade stage could, because it upgrades any release of that name.
   const canOverwriteRelease =
     request.mayOverwriteExistingRelease === true ||
     installer.takesOverExistingRelease(config.release) ||
@@ -92,20 +97,43 @@ export function buildInstallSteps(
   ]
 }
 
+// Usually the installer creates the namespace of the release. But an object in the namespace may be needed
+// before the installation. If that is an object of the user (`mustCreateNamespaceFirst`), the preparation
+// steps create the namespace. Otherwise, if it is the Secret of the licence, the licence step does.
+
+function isLicenceSecretInNamespace(
+  platformConnection: PlatformConnection | null,
+  { config }: InstallRequest,
+): boolean {
+  return platformConnection?.secret?.namespace === config.release.namespace
+}
+
+/** Returns the step that connects the virtual cluster to vCluster Platform, which provides the licence. */
+function buildLicenceStep(
+  platformConnection: PlatformConnection,
+  request: InstallRequest,
+  shell: Shell,
+): InstallStep {
+  const { title, reason, note } = platformConnection
+  const { namespace, isUpgrade } = request.config.release
+  const commands = platformConnection.commands.map(({ text }) => text)
+  const doesNamespaceExist = isUpgrade || mustCreateNamespaceFirst(request)
+  if (isLicenceSecretInNamespace(platformConnection, request) && !doesNamespaceExist) {
+    commands.unshift(formatCommandText('kubectl create namespace', namespace))
+  }
+  // `result` normally says what the user should see. Here it says which features need the licence.
+  return createInstallStep({ id: 'licence', title, result: reason, note }, commands, shell)
+}
+
 /** Returns the request with the further facts that the install commands need. */
 function buildInstallContext(
   request: InstallRequest,
   platformConnection: PlatformConnection | null,
 ): InstallContext {
-  // If the licence Secret is in the release's namespace, the licence step creates that namespace.
-  const isLicenceSecretInNamespace =
-    platformConnection?.secret?.namespace === request.config.release.namespace
-  const context = {
-    ...request,
-    isNamespaceCreated: mustCreateNamespaceFirst(request) || isLicenceSecretInNamespace,
-  }
-  // `delivery` says how a command such as `helm install` gets the values, for example with `--values -`. It
-  // is unset if the values are part of a manifest, such as a HelmRelease.
+  const isCreatedByEarlierStep =
+    mustCreateNamespaceFirst(request) || isLicenceSecretInNamespace(platformConnection, request)
+  const context = { ...request, isNamespaceCreated: isCreatedByEarlierStep }
+  // The options are `--values values.yaml`, for example.
   return request.delivery ? { ...context, valuesOptions: request.delivery.options } : context
 }
 
@@ -131,10 +159,12 @@ function buildStandaloneOrDockerSteps(
   request: InstallRequest,
   shell: Shell,
 ): readonly InstallStep[] {
+  // Standalone is installed on a server, so its installer has a command that saves the values there. Docker
+  // runs on the user's computer, and has no such command.
   const { saveValuesOnServerCommand } = installer
-  // The commands for Docker run on the user's computer. They always read a values file, because every upgrade
-  // needs the file again.
-  if (!saveValuesOnServerCommand) return buildStepsWithValuesFile(installer, request, shell)
+  const isDocker = !saveValuesOnServerCommand
+  // The commands for Docker always read a values file, because every upgrade needs the file again.
+  if (isDocker) return buildStepsWithValuesFile(installer, request, shell)
 
   // The commands for Standalone run on a Linux server, so they always use a POSIX shell. The user may have
   // chosen to paste the values there, instead of copying a file to the server.
@@ -177,23 +207,6 @@ function buildAddNodesSteps({ config }: InstallRequest, shell: Shell): readonly 
   return [
     createInstallStep({ id: 'nodes', title, result }, [formatCommandText('kubectl get', 'nodes')], shell),
   ]
-}
-
-/** Returns the step that connects the virtual cluster to vCluster Platform, which provides the licence. */
-function buildLicenceStep(
-  platformConnection: PlatformConnection,
-  request: InstallRequest,
-  shell: Shell,
-): InstallStep {
-  const { title, reason, note, secret } = platformConnection
-  const { namespace, isUpgrade } = request.config.release
-  const commands = platformConnection.commands.map(({ text }) => text)
-  const doesNamespaceExist = isUpgrade || mustCreateNamespaceFirst(request)
-  if (secret?.namespace === namespace && !doesNamespaceExist) {
-    commands.unshift(formatCommandText('kubectl create namespace', namespace))
-  }
-  // `result` normally says what the user should see. Here it says which features need the licence.
-  return createInstallStep({ id: 'licence', title, result: reason, note }, commands, shell)
 }
 
 /**
