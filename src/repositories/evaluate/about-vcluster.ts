@@ -5,7 +5,20 @@ import { parseYaml } from '../../core/text/values/yaml.ts'
 import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
 
 // Guesses from a file's text whether it has to do with vCluster, so that the rest of a repository is neither
-// parsed nor reported.
+// parsed nor reported. There are two tests:
+// 1. Does the text have any hint of vCluster? This test is quick, and accepts too much.
+// 2. Does the text "define" a virtual cluster, that is, install the chart or have its values? This test
+//    parses the text if it can.
+
+/**
+ * Matches `vcluster` and `apps/vclusters`, but not the names of related products, such as
+ * `vcluster-platform`.
+ */
+const vclusterNamePattern = /vcluster(?![-_]?(?:platform|hpm|control-plane|runtime)|\.loft\.sh)s?(?![a-z])/i
+
+export const hasVclusterInName = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
+
+// Test 1: hints.
 
 /**
  * Hints that a text is about vCluster. A values file need not contain that word, so typical settings count
@@ -29,45 +42,7 @@ const anyHintPattern = new RegExp(hintPatterns.map(({ source }) => source).join(
  */
 export const mayConcernVcluster = (text: string): boolean => anyHintPattern.test(text)
 
-/**
- * Matches `vcluster` and `apps/vclusters`, but not the names of related products, such as
- * `vcluster-platform`.
- */
-const vclusterNamePattern = /vcluster(?![-_]?(?:platform|hpm|control-plane|runtime)|\.loft\.sh)s?(?![a-z])/i
-
-export const hasVclusterInName = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
-
-/** The dotted paths of vCluster settings that other software does not have. */
-export const distinctiveSettings: readonly string[] = [
-  'controlPlane.distro',
-  'controlPlane.backingStore',
-  'controlPlane.statefulSet',
-  'controlPlane.hostPathMapper',
-  'sync.toHost',
-  'sync.fromHost',
-  'exportKubeConfig',
-  'privateNodes',
-]
-
-/**
- * Matches signs that a text installs the chart or has its values. It is for texts that cannot be parsed, such
- * as templates and broken files.
- */
-const definitionPattern = new RegExp(
-  [
-    // `chart: vcluster`, or a URL that ends with the name of the chart.
-    String.raw`\b(?:chart|url|repoURL)["']?[ \t]*[:=][ \t]*["']?[\w.:/-]{0,200}(?<![\w-])vcluster(?:-(?:pro|k8s|k0s|eks))?(?![\w./-])`,
-    // A dependency or release: `name: vcluster`, followed by a field such as `version`.
-    String.raw`\bname:[ \t]*["']?vcluster["']?\s*(?:,\s*)?(?:repo|repository|version|alias|releaseName):`,
-    // Settings of vCluster, also below the key of a wrapper chart.
-    String.raw`\b(?:backingStore|toHost|fromHost|exportKubeConfig)["']?:`,
-    String.raw`\bcontrolPlane["']?:[\s{]*(?:distro|statefulSet|\[)`,
-    String.raw`\bvcluster:\s+controlPlane:`,
-    // Objects of vCluster Platform and Cluster API.
-    String.raw`^kind:[ \t]*(?:VirtualCluster|VCluster)`,
-  ].join('|'),
-  'm',
-)
+// Test 2: definitions.
 
 /**
  * Checks whether a text installs the chart or has its values. A comment, a label or a schema that names
@@ -82,7 +57,7 @@ function documentDefinesVcluster(text: string): boolean {
   if (/^kind: CustomResourceDefinition\b/m.test(text)) return false
   const parsed = parseYaml(text)
   const isPlainYaml = parsed.ok && typeof parsed.value === 'object' && !text.includes('{{')
-  return isPlainYaml ? jsonDefinesVcluster(parsed.value) : definitionPattern.test(stripYamlComments(text))
+  return isPlainYaml ? jsonDefinesVcluster(parsed.value) : unparsedTextDefinesVcluster(text)
 }
 
 /**
@@ -92,7 +67,7 @@ function documentDefinesVcluster(text: string): boolean {
 export function jsonDefinesVcluster(value: Json, key = ''): boolean {
   if (typeof value === 'string') {
     const mayBeEmbeddedYaml = value.includes('\n')
-    if (mayBeEmbeddedYaml) return definitionPattern.test(stripYamlComments(value))
+    if (mayBeEmbeddedYaml) return unparsedTextDefinesVcluster(value)
     const isChartKey = /^(?:chart(?:_?name)?|url|repoURL)$/i.test(key)
     return isChartKey && isVclusterChart(value)
   }
@@ -102,6 +77,18 @@ export function jsonDefinesVcluster(value: Json, key = ''): boolean {
   if (isObject(value) && hasVclusterFields(value)) return true
   return Object.entries(value).some(([childKey, child]) => jsonDefinesVcluster(child, childKey))
 }
+
+/** The dotted paths of vCluster settings that other software does not have. */
+export const distinctiveSettings: readonly string[] = [
+  'controlPlane.distro',
+  'controlPlane.backingStore',
+  'controlPlane.statefulSet',
+  'controlPlane.hostPathMapper',
+  'sync.toHost',
+  'sync.fromHost',
+  'exportKubeConfig',
+  'privateNodes',
+]
 
 /** Recognises a virtual-cluster object, a reference to the chart, or values for it. */
 function hasVclusterFields(map: JsonObject): boolean {
@@ -114,6 +101,37 @@ function hasVclusterFields(map: JsonObject): boolean {
     ['repo', 'repository', 'version', 'alias', 'releaseName'].some(hasPath)
   if (hasChartName && hasChartReferenceField()) return true
   return distinctiveSettings.some(hasPath)
+}
+
+/** Matches `chart: loft/vcluster` or `url = "oci://example.com/vcluster"`. */
+const chartReferenceSource = [
+  // The key, `:` or `=`, and perhaps quotes.
+  String.raw`\b(?:chart|url|repoURL)["']?[ \t]*[:=][ \t]*["']?`,
+  // The repository, if any.
+  String.raw`[\w.:/-]{0,200}`,
+  // The name of the chart, as a whole word at the end.
+  String.raw`(?<![\w-])vcluster(?:-(?:pro|k8s|k0s|eks))?(?![\w./-])`,
+].join('')
+
+/** Matches in a text roughly what `jsonDefinesVcluster` finds in parsed YAML. */
+const definitionPattern = new RegExp(
+  [
+    chartReferenceSource,
+    // A dependency or release: `name: vcluster`, followed by a field such as `version`.
+    String.raw`\bname:[ \t]*["']?vcluster["']?\s*(?:,\s*)?(?:repo|repository|version|alias|releaseName):`,
+    // Settings of vCluster, also below the key of a wrapper chart.
+    String.raw`\b(?:backingStore|toHost|fromHost|exportKubeConfig)["']?:`,
+    String.raw`\bcontrolPlane["']?:[\s{]*(?:distro|statefulSet|\[)`,
+    String.raw`\bvcluster:\s+controlPlane:`,
+    // Objects of vCluster Platform and Cluster API.
+    String.raw`^kind:[ \t]*(?:VirtualCluster|VCluster)`,
+  ].join('|'),
+  'm',
+)
+
+/** Checks a text that we do not parse: a template, a broken file, or YAML inside a string. */
+function unparsedTextDefinesVcluster(text: string): boolean {
+  return definitionPattern.test(stripYamlComments(text))
 }
 
 export function stripYamlComments(text: string): string {
