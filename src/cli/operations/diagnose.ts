@@ -65,13 +65,13 @@ export const diagnoseOptions = {
 
 type DiagnosisInstaller = Required<DiagnosisInput>['installer']
 
-interface DiagnoseRequest extends OptionsWithInlineFiles<
-  OptionValues<typeof diagnoseOptions>,
-  'file' | 'cluster'
-> {
-  /**
-   * Where to read the pasted pods, events, log lines or output of a tool: a path, `-`, or a file in memory.
-   */
+type CommandLineOptions = OptionValues<typeof diagnoseOptions>
+
+/**
+ * The options above. The files of `file` and `cluster` may be given as texts in memory instead of as paths.
+ */
+interface DiagnoseRequest extends OptionsWithInlineFiles<CommandLineOptions, 'file' | 'cluster'> {
+  /** Not the pasted text itself, but where to read it: a path, `-`, or a file in memory. */
   readonly text: PathOrText
 }
 
@@ -88,11 +88,16 @@ export function runDiagnosis(
 
 async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<DiagnosisReport> {
   const teamFile = await loadTeamFile(io, request, request.file?.[0])
+  // `loadedRelease` has the values files, their chart, and the result of their import, which may be a
+  // failure.
   const loadedRelease = await loadOptionalRelease(request, io)
   const pastedFile = await readPathOrText(io, request.text)
   if (pastedFile.encoding === null) throw new UsageError(`${pastedFile.name} is not a text file`)
 
-  const input = buildDiagnosisInput(io, pastedFile.text, request, loadedRelease)
+  // `importedRelease` is the content of the values files. It is null unless their import has succeeded.
+  const importedRelease =
+    loadedRelease && printRemarksAndGetRelease(io, loadedRelease.inputFiles, loadedRelease.importResult)
+  const input = buildDiagnosisInput(pastedFile.text, request, loadedRelease, importedRelease)
   const diagnosis = await diagnoseWithHostFacts(input, request, io)
   return {
     diagnosis,
@@ -147,13 +152,11 @@ async function diagnoseWithHostFacts(
  * @throws UsageError
  */
 function buildDiagnosisInput(
-  io: ReadingIo,
   text: string,
   request: DiagnoseRequest,
   loadedRelease: LoadedRelease | null,
+  importedRelease: ImportedRelease | null,
 ): DiagnosisInput {
-  const importedRelease =
-    loadedRelease && printRemarksAndGetRelease(io, loadedRelease.inputFiles, loadedRelease.importResult)
   const { name, namespace } = loadedRelease ? getExplicitReleaseNames(loadedRelease) : request
   const chartVersion = importedRelease?.exactChartVersion
   const input: DiagnosisInput = {
@@ -178,21 +181,28 @@ function resolveInstallerDetails(
   request: DiagnoseRequest,
   importedRelease: ImportedRelease | null,
 ): DiagnosisInstaller {
-  let installer: DiagnosisInstaller = chooseInstaller(request.installer, importedRelease?.installer ?? null)
-  // The details below need an installer to belong to. If none is named, we assume Helm.
-  const defaultInstaller = { tool: 'helm' } as const
-
+  const namedInstaller = chooseInstaller(request.installer, importedRelease?.installer ?? null)
   // An installer such as Helmfile can pass more to Helm than the values that we have read.
-  if (importedRelease?.hasUnknownInputs) {
-    installer = { ...defaultInstaller, ...installer, areInputsKnown: false }
-  }
+  const hasUnknownInputs = importedRelease?.hasUnknownInputs
   // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
   const wrapperKey = importedRelease?.wrapperKey
-  if (wrapperKey !== undefined) installer = { ...defaultInstaller, ...installer, wrapper: wrapperKey }
-  return installer
+  if (!hasUnknownInputs && wrapperKey === undefined) return namedInstaller
+
+  // These details need an installer to belong to. If none is named, we assume Helm.
+  const { tool, ...namedDetails } = namedInstaller ?? { tool: 'helm' as const }
+  return {
+    tool,
+    ...namedDetails,
+    ...(hasUnknownInputs && { areInputsKnown: false }),
+    ...(wrapperKey !== undefined && { wrapper: wrapperKey }),
+  }
 }
 
-/** Renders the values and runs the rules. The name and namespace of the release do not matter for this. */
+/**
+ * Renders the values and runs the rules, to find evidence for or against each cause. The pasted text has not
+ * been diagnosed yet, so the release is still unknown. The values are therefore treated as a new installation
+ * with a default name.
+ */
 function renderAsNewInstallation(
   chart: LoadedChart,
   overrides: JsonObject,
@@ -253,7 +263,7 @@ function createSettingLookup(
   }
 }
 
-/** Finds what `lint --upgrade` would, that is, for a release that exists already. */
+/** Finds what `lint --upgrade` would, so that the findings and fixes suit a release that exists already. */
 function lintAsUpgrade(loadedRelease: LoadedRelease, teamFile: TeamFile | null): readonly Finding[] {
   const { importResult, inputFiles, chart } = loadedRelease
   const options = addTeamDefaults({ upgrade: true }, 'diagnose', teamFile)

@@ -39,12 +39,9 @@ export interface SectionedText {
   readonly events: PastedEvent[]
 }
 
-/** What a row of `helm history` inherits from the rows above it. */
-interface InheritedRevisionFacts {
-  /** The name of the release. */
-  readonly name: string | undefined
-  /** True if any of the older revisions failed. */
-  readonly hasFailure: boolean
+/** Splits a text at its commands, table headings, descriptions and Helm releases. */
+export function readSections(lines: readonly string[]): SectionedText {
+  return new SectionReader(lines).readAll()
 }
 
 /** Matches a line between the rows of a table, such as `-----+-----`. */
@@ -56,20 +53,19 @@ const helmTableTitlePattern = /^==> \S+\/(?<kind>\w+)(?:\(related\))?$/
 /** Matches `Upgrade "dev" failed` in a row of `helm history`. */
 const releaseInHistoryPattern = /(?:Upgrade|Release|Rollback) "(?<name>[^"]+)"/
 
-/** Splits a text at its commands, table headings, descriptions and Helm releases. */
-export function readSections(lines: readonly string[]): SectionedText {
-  return new SectionReader(lines).readAll()
-}
-
 /** Reads the lines from top to bottom, and keeps track of the current section. */
 class SectionReader {
   readonly #lines: readonly string[]
+  /** The same lines, but those that are configuration, such as the lines of a values file, are blank. */
+  readonly #linesWithoutConfiguration: readonly string[]
   readonly #result: SectionedText
   #section: OutputSection = { start: 0, command: null, describedObject: null, tableHeading: null }
   /** The release whose objects `helm status` is listing. */
   #helmRelease: PastedObject | null = null
-  /** The kind in the title of the current table of `helm status`; empty outside of that output. */
-  #helmTableKind = ''
+  /**
+   * `helm status` names the kind of each table in a title. This is the last such kind; null in other output.
+   */
+  #kindInHelmTitle: string | null = null
   /**
    * The line of the last `helm history` row that was read in the current section; null before the first row.
    */
@@ -77,8 +73,9 @@ class SectionReader {
 
   constructor(lines: readonly string[]) {
     this.#lines = lines
+    this.#linesWithoutConfiguration = clearConfigurationLines(lines)
     this.#result = {
-      faultCandidateLines: clearConfigurationLines(lines),
+      faultCandidateLines: [...this.#linesWithoutConfiguration],
       sections: [this.#section],
       objects: [],
       rowObjectsByLine: new Map(),
@@ -95,15 +92,14 @@ class SectionReader {
   /** Reads a command, a description or a single line, and returns the index of the line after it. */
   #readNextPart(lineIndex: number): number {
     const line = this.#lines[lineIndex] ?? ''
-    // The constructor has blanked the lines that are configuration, such as those of a values file.
-    const isConfiguration = line !== '' && this.#result.faultCandidateLines[lineIndex] === ''
+    const isConfiguration = line !== '' && this.#linesWithoutConfiguration[lineIndex] === ''
     if (isConfiguration || isDatedLogLine(line)) return lineIndex + 1
 
     const commandMatch = findCommandAtLine(this.#lines, lineIndex)
     if (commandMatch) {
       this.#startSection(lineIndex, { command: commandMatch.command })
       this.#helmRelease = null
-      this.#helmTableKind = ''
+      this.#kindInHelmTitle = null
       return commandMatch.end
     }
     if (isStartOfDescription(this.#lines, lineIndex)) {
@@ -153,7 +149,7 @@ class SectionReader {
       this.#helmRelease = helmRelease
       this.#startSection(lineIndex, { describedObject: helmRelease })
     } else if (kindInHelmTitle !== undefined) {
-      this.#helmTableKind = normalizeObjectKind(kindInHelmTitle)
+      this.#kindInHelmTitle = normalizeObjectKind(kindInHelmTitle)
     } else if (this.#section.tableHeading) {
       this.#readTableLine(line, lineIndex, this.#section.tableHeading)
     } else {
@@ -169,12 +165,12 @@ class SectionReader {
     }
     if (separatorLinePattern.test(line)) return
 
-    const isInHelmStatus = this.#helmTableKind !== ''
-    const expectedKind = isInHelmStatus ? this.#helmTableKind : getRequestedKind(this.#section.command)
+    const expectedKind = this.#kindInHelmTitle ?? getRequestedKind(this.#section.command)
     const tableLine = { line, lineIndex, heading, expectedKind }
     const object = isHelmHistoryRow(tableLine) ? this.#readHelmRevision(tableLine) : parseTableRow(tableLine)
     if (!object) return
-    if (isInHelmStatus) object.namespace ??= this.#helmRelease?.namespace
+    const isTableOfHelmStatus = this.#kindInHelmTitle !== null
+    if (isTableOfHelmStatus) object.namespace ??= this.#helmRelease?.namespace
     this.#addRow(object)
   }
 
@@ -184,8 +180,13 @@ class SectionReader {
    */
   #readHelmRevision(tableLine: TableLine): PastedObject | null {
     const { line, lineIndex } = tableLine
-    const olderRevision = this.#discardOlderRevision(lineIndex)
+    const olderLineIndex = this.#lastRevisionLineIndex
     this.#lastRevisionLineIndex = lineIndex
+    const olderRevision = olderLineIndex === null ? null : this.#removeLastRow(olderLineIndex)
+
+    // The error of an older revision is outdated. That error may fill all lines down to this row.
+    const lineIndexBelowHeading = this.#section.start + 1
+    this.#excludeFromFaultCandidates(olderLineIndex ?? lineIndexBelowHeading, lineIndex)
 
     // The table has no column for the name of the release.
     const { command } = this.#section
@@ -193,29 +194,21 @@ class SectionReader {
     const releaseName =
       nameInCommand ?? olderRevision?.name ?? releaseInHistoryPattern.exec(line)?.groups?.['name']
     const revision = parseTableRow(tableLine, releaseName)
-    if (revision && olderRevision?.hasFailure) revision.hasFailedRevision = true
+    const hasOlderFailure = olderRevision?.hasFailedRevision || olderRevision?.status === 'failed'
+    if (revision && hasOlderFailure) revision.hasFailedRevision = true
     return revision
   }
 
   /**
-   * Removes the revision above a row of `helm history` from the result. Returns what the row inherits from
-   * that revision, or null if there is no such revision.
+   * Takes the row that was added last out of the result, and returns its object. Returns null if that line
+   * gave no object.
    */
-  #discardOlderRevision(rowLineIndex: number): InheritedRevisionFacts | null {
-    const olderLineIndex = this.#lastRevisionLineIndex
-    // The error of an older revision is outdated. It may fill all lines down to the new row.
-    const lineIndexBelowHeading = this.#section.start + 1
-    this.#excludeFromFaultCandidates(olderLineIndex ?? lineIndexBelowHeading, rowLineIndex)
-    if (olderLineIndex === null) return null
-
-    const { rowObjectsByLine, objects } = this.#result
-    const olderRevision = rowObjectsByLine.get(olderLineIndex)
-    if (!olderRevision) return null
-    rowObjectsByLine.delete(olderLineIndex)
-    // The older revision is the object that was added last.
-    const removedObject = objects.pop()
-    const hasFailure = olderRevision.hasFailedRevision || olderRevision.status === 'failed'
-    return { name: removedObject?.name, hasFailure }
+  #removeLastRow(lineIndex: number): PastedObject | null {
+    const object = this.#result.rowObjectsByLine.get(lineIndex)
+    if (!object) return null
+    this.#result.rowObjectsByLine.delete(lineIndex)
+    this.#result.objects.pop()
+    return object
   }
 
   /** Reads a row that was pasted without its heading, or an event without its description. */

@@ -28,9 +28,13 @@ const k8sSection = 'controlPlane.distro.k8s'
 
 /**
  * From chart 0.25 on, the k8s distribution has one Kubernetes image, and `image.tag` sets its version. Older
- * charts have several images, and the setting `version` is the tag of all of them.
+ * charts have several images and no `image.tag`. There, the setting `version` is the tag of all images.
  */
-const firstChartMinorWithImageTag = 25
+const firstChartMinorWithOneImage = 25
+
+function hasSeveralKubernetesImages(release: RenderedRelease): boolean {
+  return usesK8sDistro(release) && getChartMinorNumber(release) < firstChartMinorWithOneImage
+}
 
 /**
  * Splits a Kubernetes upgrade that would skip minor versions into one upgrade for each. For example, from
@@ -76,30 +80,39 @@ export function buildIntermediateKubernetesEdit(
   targetRelease: RenderedRelease,
 ): Edit | null {
   const usesK8sThroughout = [runningRelease, intermediateRelease, targetRelease].every(usesK8sDistro)
-  if (!usesK8sThroughout || lacksImageTagSetting(intermediateRelease)) return null
+  if (!usesK8sThroughout || hasSeveralKubernetesImages(intermediateRelease)) return null
   // Some charts take the Kubernetes version of the host cluster, which we may only have guessed. A guessed
   // version cannot be compared with a known one.
   if (switchesToOrFromGuessedHostVersion(runningRelease, intermediateRelease)) return null
 
+  const wantedMinorNumber = chooseIntermediateMinorNumber(runningRelease, intermediateRelease, targetRelease)
+  const minorNumberWithoutEdit = readKubeMinorNumber(intermediateRelease)
+  if (!wantedMinorNumber || !minorNumberWithoutEdit) return null
+  if (minorNumberWithoutEdit === wantedMinorNumber) return null
+
+  const keepsRunningVersion = wantedMinorNumber === readKubeMinorNumber(runningRelease)
+  const tag = keepsRunningVersion
+    ? getKubernetesTagToCarryOver(runningRelease, intermediateRelease)
+    : findChartKubernetesImageTag(intermediateRelease.catalog, formatKubeMinor(wantedMinorNumber))
+  return tag === null ? null : buildKubernetesVersionEdit(intermediateRelease, tag)
+}
+
+/**
+ * Returns the minor number after the running one if that is allowed, or else the running one. Returns null if
+ * a version is unknown.
+ */
+function chooseIntermediateMinorNumber(
+  runningRelease: RenderedRelease,
+  intermediateRelease: RenderedRelease,
+  targetRelease: RenderedRelease,
+): number | null {
   const runningMinorNumber = readKubeMinorNumber(runningRelease)
-  const intermediateMinorNumber = readKubeMinorNumber(intermediateRelease)
-  const targetMinorNumber = readKubeMinorNumber(targetRelease)
-  const chartDefaultMinorNumber = readDefaultKubeMinorNumber(intermediateRelease.catalog)
-  if (!runningMinorNumber || !intermediateMinorNumber || !targetMinorNumber || !chartDefaultMinorNumber)
-    return null
-
   // Kubernetes may go neither beyond the target, nor beyond the default of the intermediate chart.
-  const mustKeepRunningVersion = runningMinorNumber >= Math.min(targetMinorNumber, chartDefaultMinorNumber)
-  if (mustKeepRunningVersion) {
-    if (intermediateMinorNumber === runningMinorNumber) return null
-    const runningTag = getKubernetesTagToCarryOver(runningRelease, intermediateRelease)
-    return buildKubernetesVersionEdit(intermediateRelease, runningTag)
-  }
-
-  const nextMinorNumber = runningMinorNumber + 1
-  if (intermediateMinorNumber === nextMinorNumber) return null
-  const nextTag = findChartKubernetesImageTag(intermediateRelease.catalog, formatKubeMinor(nextMinorNumber))
-  return nextTag === null ? null : buildKubernetesVersionEdit(intermediateRelease, nextTag)
+  const limitOfTarget = readKubeMinorNumber(targetRelease)
+  const limitOfChart = readDefaultKubeMinorNumber(intermediateRelease.catalog)
+  if (!runningMinorNumber || !limitOfTarget || !limitOfChart) return null
+  const mayAdvance = runningMinorNumber < Math.min(limitOfTarget, limitOfChart)
+  return mayAdvance ? runningMinorNumber + 1 : runningMinorNumber
 }
 
 export function buildKubernetesVersionEdit(release: RenderedRelease, tag: string): Edit {
@@ -112,8 +125,8 @@ export function buildKubernetesVersionEdit(release: RenderedRelease, tag: string
  * chart has several Kubernetes images.
  */
 export function getKubernetesTagToCarryOver(source: RenderedRelease, destination: RenderedRelease): string {
-  const hasSeveralImages = lacksImageTagSetting(source) || lacksImageTagSetting(destination)
-  return hasSeveralImages ? readKubernetesTag(source) : readKubernetesTagWithDigest(source)
+  const mustDropDigest = hasSeveralKubernetesImages(source) || hasSeveralKubernetesImages(destination)
+  return mustDropDigest ? readKubernetesTag(source) : readKubernetesTagWithDigest(source)
 }
 
 /**
@@ -139,7 +152,8 @@ function listMinorUpgrades(
   const runningMinorNumber = readKubeMinorNumber(runningRelease)
   const targetMinorNumber = readKubeMinorNumber(targetRelease)
   if (!runningMinorNumber || !targetMinorNumber) return []
-  // The last upgrade writes the tag of the target into the values of the running release.
+  // The last upgrade ends with exactly the tag of the target. Even within one chart, that tag may have to
+  // lose its digest.
   const targetTag = getKubernetesTagToCarryOver(targetRelease, runningRelease)
   const upgrades: KubernetesMinorUpgrade[] = []
   for (let minorNumber = runningMinorNumber + 1; minorNumber <= targetMinorNumber; minorNumber++) {
@@ -161,7 +175,7 @@ function getVersionPath(release: RenderedRelease): Edit['path'] {
   // If both `version` and `image.tag` are set, `version` wins.
   const hasVersionSetting =
     usesK8sDistro(release) && Boolean(readReleaseValue(release, `${k8sSection}.version`))
-  const key = hasVersionSetting || lacksImageTagSetting(release) ? 'version' : 'image.tag'
+  const key = hasVersionSetting || hasSeveralKubernetesImages(release) ? 'version' : 'image.tag'
   return splitDottedPath(`controlPlane.distro.${getReleaseDistro(release)}.${key}`)
 }
 
@@ -171,10 +185,6 @@ function readPinnedVersion(release: RenderedRelease): unknown {
 
 function usesK8sDistro(release: RenderedRelease): boolean {
   return getReleaseDistro(release) === 'k8s'
-}
-
-function lacksImageTagSetting(release: RenderedRelease): boolean {
-  return usesK8sDistro(release) && getChartMinorNumber(release) < firstChartMinorWithImageTag
 }
 
 /** Returns 32 for Kubernetes `v1.32.1`. */

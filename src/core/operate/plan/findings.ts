@@ -53,7 +53,8 @@ function buildNewInstallationConfig(
   { config, runningRelease }: FindingsInput,
   release: RenderedRelease,
 ): Config {
-  // In the config, Standalone and Docker count as installers, so a deployment mode replaces the installer.
+  // The field `tool` says how the release is installed. For a release without a host cluster, `tool` must
+  // hold the deployment mode: Standalone or Docker.
   const installerId = runningRelease.deploymentMode ?? config.cluster.tool
   return {
     ...config,
@@ -74,7 +75,8 @@ const knownBugRuleId = 'version-defect'
 
 /**
  * Returns a key that "similar" findings share. For most rules, findings are similar if they have the same
- * rule and severity. The key has no paths, because settings move between chart versions.
+ * rule and severity. The paths do not count, because a setting can move between chart versions, and that
+ * alone needs no step in the plan.
  *
  * Errors about two different flags are not similar, and neither are findings about two different known bugs.
  * The first sentence of the message tells such findings apart.
@@ -100,7 +102,16 @@ function lintWithoutIgnoredRules(input: FindingsInput, release: RenderedRelease)
   return lintRelease(input, release).filter(({ rule }) => !ignoredRuleIds.has(rule))
 }
 
-/** Lists the findings of `release`. A finding is left out if any of `otherReleases` has a similar finding. */
+/**
+ * An intermediate version runs only briefly, so it does not matter whether that version renews its
+ * certificates.
+ */
+const ruleIdIgnoredInIntermediateVersions = 'certificates-not-renewed'
+
+/**
+ * Lists the findings of `release` that may need a step. A finding is left out if its rule is ignored, or if
+ * any of `otherReleases` has a similar finding.
+ */
 export function findFindingsOnlyInRelease(
   input: PlanInput,
   release: RenderedRelease,
@@ -112,8 +123,8 @@ export function findFindingsOnlyInRelease(
     (finding) => !otherKeys.has(getSimilarityKey(finding)),
   )
   const isIntermediateVersion = release.catalog.minor !== input.newRelease.catalog.minor
-  // An intermediate version runs only briefly, so it does not matter whether it renews its certificates.
-  return isIntermediateVersion ? findings.filter(({ rule }) => rule !== 'certificates-not-renewed') : findings
+  if (!isIntermediateVersion) return findings
+  return findings.filter(({ rule }) => rule !== ruleIdIgnoredInIntermediateVersions)
 }
 
 /** Lists the errors of `release`. An error is left out if the running release has a similar error. */
@@ -151,7 +162,10 @@ export interface PlanReportFindings {
   readonly warnings: readonly PlanReportWarning[]
 }
 
-/** Returns a key that findings share if they are similar and also concern the same settings. */
+/**
+ * Returns a key that findings share if they are similar and also concern the same settings. The report needs
+ * this stricter key: if the change repeats an old mistake at a second setting, the user should hear of it.
+ */
 function getSimilarityKeyWithPaths(finding: Finding): string {
   return JSON.stringify([getSimilarityKey(finding), finding.paths])
 }

@@ -17,7 +17,10 @@ import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 //
 // A plan leads through "states". A state is a chart version with its values and rendered objects, and has the
 // type `RenderedRelease`. The first state is `runningRelease`, the last is `newRelease`, and intermediate
-// versions may lie between them. All states are installed under one name and namespace, `config.release`.
+// versions may lie between them.
+//
+// All states are installed under the same "names": the name and namespace in `config.release`, whose type is
+// `Release`.
 
 /** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
@@ -152,26 +155,27 @@ export function findChartOfState(
 ): LoadedChart {
   const olderCharts = [chart.runningChart, ...(chart.intermediateCharts ?? [])]
   const olderChart = olderCharts.find((candidate) => candidate?.catalog.minor === catalog.minor)
-  // A loaded chart serves a whole minor version. The catalog of the state selects the patch release.
+  // A loaded chart serves a whole minor version, such as 0.36. The catalog of the state selects the exact
+  // version, such as 0.36.1.
   return { ...(olderChart ?? chart), catalog }
 }
 
 /**
- * Creates a state from a chart and values. It uses the patch release in `chart.catalog`, even if another one
- * runs. The state inherits the deployment mode of the running state, because `overrides` may not show that
- * mode.
+ * Renders a new state from a chart and values. The state has exactly the chart version of `chart.catalog`:
+ * for example 0.36.1, even while 0.36.0 runs. The state inherits the deployment mode of the running state,
+ * because `overrides` may not show that mode.
  */
 export const renderChartForPlan = (
   { config, codec, runningRelease }: PlanInput,
   chart: LoadedChart,
   overrides: JsonObject,
-  release = config.release,
+  names = config.release,
 ): RenderedRelease => ({
-  ...renderReleaseWithGivenPatchVersion({ ...config, release }, chart, overrides, codec),
+  ...renderReleaseWithGivenPatchVersion({ ...config, release: names }, chart, overrides, codec),
   deploymentMode: runningRelease.deploymentMode,
 })
 
-/** Returns a state that has the chart version of `state`, but other values. */
+/** Renders an existing state again, with other values. */
 export const renderWithOverrides = (
   input: PlanInput,
   state: RenderedRelease,
@@ -179,7 +183,7 @@ export const renderWithOverrides = (
 ): RenderedRelease => renderChartForPlan(input, findChartOfState(input, state), overrides)
 
 /**
- * Returns the release for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could
+ * Returns the names for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could
  * reach another virtual cluster.
  */
 export function getReleaseForCommands({ config, assumedReleaseFields = [] }: PlanInput): Release {
@@ -205,19 +209,19 @@ export function getInstallerForCommands(input: PlanInput): InstallerDetails {
 }
 
 /**
- * Returns a state with the object names that printed commands use. If the commands have the placeholder NAME
- * or NAMESPACE, the state is rendered again with that placeholder.
+ * Renders an existing state again with the names of the printed commands, so that its objects are called
+ * `NAME-etcd`, for example. If the commands have the real names, the state is returned as it is.
  */
 export function renderWithNamesForCommands(
   input: PlanInput,
   state: RenderedRelease,
-  release = getReleaseForCommands(input),
+  printedNames = getReleaseForCommands(input),
 ): RenderedRelease {
   const { name, namespace } = input.config.release
-  const hasSameNames = release.name === name && release.namespace === namespace
+  const hasSameNames = printedNames.name === name && printedNames.namespace === namespace
   return hasSameNames
     ? state
-    : renderChartForPlan(input, findChartOfState(input, state), state.overrides, release)
+    : renderChartForPlan(input, findChartOfState(input, state), state.overrides, printedNames)
 }
 
 /**
@@ -227,16 +231,16 @@ export function renderWithNamesForCommands(
 export function findRunbookContextOfRelease(
   input: PlanInput,
   state: RenderedRelease,
-  release = getReleaseForCommands(input),
+  printedNames = getReleaseForCommands(input),
 ): RunbookContext | null {
   const hasHostCluster = !input.runningRelease.deploymentMode
   if (!hasHostCluster) return null
-  const stateForCommands = renderWithNamesForCommands(input, state, release)
+  const stateForCommands = renderWithNamesForCommands(input, state, printedNames)
   const { catalog, overrides, topology } = stateForCommands
   const installer = getInstallerForCommands(input)
   const cluster = buildClusterWithInstaller(input, installer)
   return collectRunbookContext({
-    config: { ...input.config, release, cluster, chart: catalog.minor, overrides },
+    config: { ...input.config, release: printedNames, cluster, chart: catalog.minor, overrides },
     view: { ...stateForCommands, findings: [], manualHostChecks: [] },
     catalog,
     topology,

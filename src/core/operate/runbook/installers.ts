@@ -19,11 +19,17 @@ import {
 
 // Builds the instructions that apply a change to a running virtual cluster with its installer (Helm, Flux,
 // Argo CD, …), and verify the result. Runbooks and upgrade plans share them.
+//
+// An installer describes its work as "steps", each with a text and commands. A runbook consists of "blocks",
+// each of which is either a text or commands. So a step becomes one or two blocks.
 
 /**
- * A change of the chart or the values that is to be applied. `DeploymentGoal` adds `installer`,
- * `contextAfterChange`, and optionally `chartVersionVariable`, a shell variable that the commands use instead
- * of a fixed chart version.
+ * A change of the chart or the values that is to be applied. It inherits these fields:
+ * - `installer`: the installer that applies the change.
+ * - `contextAfterChange`: the virtual cluster as it will be, with its config, its chart and the names of its
+ *   workloads.
+ * - `chartVersionVariable`: an optional shell variable that the commands use instead of a fixed chart
+ *   version.
  */
 export interface ChangeToApply extends DeploymentGoal {
   /** An earlier step has paused Flux or Argo CD. */
@@ -71,23 +77,22 @@ export function buildInstallerApplyBlocks(change: ChangeToApply): readonly Runbo
     overridingValuesFiles: change.overridingValuesFiles ?? [],
     isPaused: change.isInstallerPaused,
   })
-  const applyBlocks = applySteps.flatMap((step) => buildApplyStepBlocks(step, operations.getUpgradeNote?.()))
+  const defaultNote = operations.getUpgradeNote?.()
+  const applyBlocks = applySteps.flatMap((step) => buildApplyStepBlocks(step, defaultNote))
   const pruneSteps = operations.prune?.(installer, change.obsoleteObjects ?? []) ?? []
   return [...applyBlocks, ...convertInstallerStepsToBlocks(pruneSteps)]
 }
 
 /**
- * Turns an installer's step into an introduction and its commands. `defaultNote` is for a step that has no
- * note of its own.
+ * Turns a step into a block with its text, and a block with its commands and their note.
+ * @param defaultNote the installer's usual note on an upgrade. A step can replace it with a note of its own,
+ *   or with an empty note to show none.
  */
 function buildApplyStepBlocks(step: InstallerStep, defaultNote: string | undefined): readonly RunbookBlock[] {
   const introduction = runbookBlock.introduction(step.text)
   if (step.commands.length === 0) return [introduction]
-  const { note: ownNote, ...stepWithoutNote } = step
-  const note = ownNote ?? defaultNote
-  // A step declines the default note by setting an empty one.
-  const hasNote = note !== undefined && note !== ''
-  return [introduction, buildInstallerCommandBlock(hasNote ? { ...step, note } : stepWithoutNote)]
+  const { note = defaultNote, ...otherFields } = step
+  return [introduction, buildInstallerCommandBlock(note ? { ...otherFields, note } : otherFields)]
 }
 
 /**
@@ -129,6 +134,14 @@ export function getUpgradeTitle(change: Pick<ChangeToApply, 'installer' | 'isIns
 }
 
 /**
+ * Returns the steps that pause and resume a GitOps tool, or null for any other installer. Only the tool
+ * matters here, whereas `getInstallerOperations` also considers whether the user's own chart wraps vCluster.
+ */
+function findPauseAndResume({ tool }: InstallerDetails) {
+  return installerSupportById[tool].operations.pauseAndResume
+}
+
+/**
  * Pauses a GitOps tool before the first block that it would undo, and resumes it after the last one. Without
  * such a tool or such a block, the blocks stay as they are.
  */
@@ -136,7 +149,7 @@ export function addGitOpsPause(
   blocks: readonly RunbookBlock[],
   installer: InstallerDetails,
 ): readonly RunbookBlock[] {
-  const { pauseAndResume } = installerSupportById[installer.tool].operations
+  const pauseAndResume = findPauseAndResume(installer)
   const lastUndoneIndex = blocks.findLastIndex(wouldGitOpsUndo)
   if (lastUndoneIndex < 0 || !pauseAndResume) return blocks
 
@@ -157,7 +170,7 @@ export function addGitOpsPauseWithoutResume(
   blocks: readonly RunbookBlock[],
   installer: InstallerDetails,
 ): readonly RunbookBlock[] {
-  const { pauseAndResume } = installerSupportById[installer.tool].operations
+  const pauseAndResume = findPauseAndResume(installer)
   const firstUndoneIndex = blocks.findIndex(wouldGitOpsUndo)
   if (firstUndoneIndex < 0 || !pauseAndResume) return blocks
 

@@ -19,25 +19,6 @@ import {
 // Application checked.
 
 /**
- * The shell variable in which the check collects everything that disproves the pause. The shell code below
- * reads it as `$found`.
- */
-const obstaclesVariable = 'found'
-
-/**
- * The metadata fields that reveal an owner of an Application: an ApplicationSet, another Application, Flux or
- * Helm.
- */
-const ownerJsonPaths = [
-  'ownerReferences[*].name',
-  String.raw`annotations.argocd\.argoproj\.io/tracking-id`,
-  String.raw`labels.app\.kubernetes\.io/instance`,
-  String.raw`labels.argocd\.argoproj\.io/instance`,
-  String.raw`labels.kustomize\.toolkit\.fluxcd\.io/name`,
-  String.raw`annotations.meta\.helm\.sh/release-name`,
-].map((field) => `{.metadata.${field}}`)
-
-/**
  * Builds the step that pauses an Application. An Application with an owner gets an instruction that names the
  * owner, instead of `textWithoutOwner`.
  */
@@ -64,6 +45,12 @@ export function buildArgoPauseCheckStep(application: InstallerDetails): Installe
 /**
  * Builds commands that print "paused" and succeed, or else print the obstacles and fail. Obstacles are
  * automatic syncs, a running sync, and a value at one of the `extraObstacleJsonPaths`.
+ *
+ * The commands collect the obstacles in the shell variable `found`. In short, they are:
+ *
+ *     found=$(kubectl get application … --output jsonpath=…)
+ *     found=$(echo "$found" | sed …)
+ *     echo "${found:-paused}" && test -z "$found"
  */
 export function buildArgoPauseCheckCommands(
   application: InstallerDetails,
@@ -74,19 +61,21 @@ export function buildArgoPauseCheckCommands(
   const printObstacles = buildApplicationKubectlCommand(application, 'get', ['--output', obstaclesJsonPath])
   // Since Argo CD 3.1, a policy such as {"enabled":false,"prune":true} is off as well, so sed removes it.
   const printWithoutDisabledPolicy = shellCode`echo "$found" | sed 's/^{[^{}]*"enabled":false[^{}]*}//'`
-  const obstaclesOrPaused = { shellText: '"${found:-paused}"' }
   const applicationSet = findOwningApplicationSet(application)
   const rollingSyncCommands = applicationSet ? buildRollingSyncCheckCommands(applicationSet) : []
+  // `shellText` is printed as it is. This text cannot stand in a template string, where JavaScript would
+  // evaluate `${…}`.
+  const obstaclesOrPaused = { shellText: '"${found:-paused}"' }
   return [
-    assignShellVariable(obstaclesVariable, printObstacles),
-    assignShellVariable(obstaclesVariable, printWithoutDisabledPolicy),
+    assignShellVariable('found', printObstacles),
+    assignShellVariable('found', printWithoutDisabledPolicy),
     ...rollingSyncCommands,
     shellCode`echo ${obstaclesOrPaused} && test -z "$found"`,
   ]
 }
 
 /**
- * Builds commands that add the strategy of an ApplicationSet to the obstacles, because RollingSync syncs
+ * Builds commands that append the strategy of an ApplicationSet to `found`, because RollingSync syncs
  * Applications even without automatic syncs. The other strategy, AllAtOnce, is harmless.
  */
 function buildRollingSyncCheckCommands(applicationSet: ReleaseOwner): readonly PrintedCommand[] {
@@ -94,13 +83,25 @@ function buildRollingSyncCheckCommands(applicationSet: ReleaseOwner): readonly P
     '--output',
     'jsonpath={.spec.strategy.type}',
   ])
-  // In the shell, `${strategy#AllAtOnce}` is the strategy without the prefix "AllAtOnce".
-  const obstaclesWithStrategy = { shellText: '"$found${strategy#AllAtOnce}"' }
+  // In the shell, `${strategy#AllAtOnce}` is empty for the strategy AllAtOnce, and is the strategy otherwise.
   return [
     assignShellVariable('strategy', printStrategy),
-    assignShellVariable(obstaclesVariable, obstaclesWithStrategy),
+    assignShellVariable('found', { shellText: '"$found${strategy#AllAtOnce}"' }),
   ]
 }
+
+/**
+ * The metadata fields that reveal an owner of an Application: an ApplicationSet, another Application, Flux or
+ * Helm.
+ */
+const ownerJsonPaths = [
+  'ownerReferences[*].name',
+  String.raw`annotations.argocd\.argoproj\.io/tracking-id`,
+  String.raw`labels.app\.kubernetes\.io/instance`,
+  String.raw`labels.argocd\.argoproj\.io/instance`,
+  String.raw`labels.kustomize\.toolkit\.fluxcd\.io/name`,
+  String.raw`annotations.meta\.helm\.sh/release-name`,
+].map((field) => `{.metadata.${field}}`)
 
 /**
  * Without an owner that we can reconcile, the Application is only patched. The check waits a little, in case
@@ -112,6 +113,8 @@ function buildDirectPauseStep(application: InstallerDetails, text: string): Inst
     shellCode`sleep 10`,
     ...buildArgoPauseCheckCommands(application, ownerJsonPaths),
   )
+  // The name of an owner always counts as an obstacle, so an Application with an owner never prints "paused".
+  // Such an Application is paused once the name is the only obstacle left.
   const notes = [
     t`You should see "paused". Continue only then. If it prints the name of an owner, such as an ApplicationSet, turn off automatic syncs in that owner's files and sync it. Then repeat this until only the name is printed.`,
     explainRollingSync(),
@@ -177,14 +180,17 @@ function buildApplicationKubectlCommand(
   ])
 }
 
+/** The title is complete: "check that" means to verify that the syncs are off. */
 function getPauseTitle(): string {
   return t`Turn off automatic syncs, and check that`
 }
 
 /**
- * Tells the user to repeat the check after each commit, because a commit can end the pause. If the Helm
- * values contain a null, an ApplicationSet replaces even the fields that it was told to ignore, such as the
- * sync policy (applicationset/utils/createOrUpdate.go).
+ * Returns the note that tells the user to repeat the check after each commit.
+ *
+ * The reason is that a commit can end the pause. For example, a commit puts a null into the Helm values. An
+ * ApplicationSet then resets the sync policy of its Application, even though it was told to ignore that
+ * field. Source: Argo CD, applicationset/utils/createOrUpdate.go.
  */
 function explainRepeatingCheck(): string {
   return t`You should see "paused". Continue only then. Repeat it after each commit.`
