@@ -20,30 +20,38 @@ export interface FailureAnswerPreview {
   /** The numbers of pods of the control plane, of etcd and of CoreDNS, in this order. */
   readonly podCountsPerComponent: readonly number[]
   /**
-   * True if fewer nodes could fail than the answer promises. That can happen because selecting an answer
-   * again restores the settings that the user had with it, such as a relaxed anti-affinity.
+   * True if fewer nodes could fail than the answer promises. For example, the user has once chosen this
+   * answer and then relaxed the anti-affinity. The wizard remembers that setting, and brings it back with the
+   * answer.
    */
   readonly isNotGuaranteed: boolean
   /** True if the running virtual cluster cannot change in this way. */
   readonly needsNewCluster: boolean
 }
 
-/**
- * The last previews. Building a preview is slow, because it applies an answer to the whole config, and typing
- * in a field seldom changes the result. So the previews are reused until their key changes.
- */
-let previewCache: { readonly key: string; readonly previews: readonly FailureAnswerPreview[] } | undefined
-
 /** Selects the answer that matches the current replica counts. */
 export const selectAppliedFailuresAnswer = createDeepEqualSelector(readIntendedToleranceAnswer)
 
-export const selectFailureAnswerPreviews = createDeepEqualSelector((state) => {
+/**
+ * Selects the preview of each answer. The wrapper keeps components from rendering again if the previews are
+ * equal.
+ */
+export const selectFailureAnswerPreviews = createDeepEqualSelector(getCachedPreviews)
+
+let previewCache: { readonly key: string; readonly previews: readonly FailureAnswerPreview[] } | undefined
+
+/**
+ * Returns the last previews if they still apply, and otherwise builds new ones. Building a preview is slow,
+ * because it applies an answer to the whole config. Each keystroke changes the state, but seldom the
+ * previews.
+ */
+function getCachedPreviews(state: WizardState): readonly FailureAnswerPreview[] {
   const key = buildCacheKey(state)
   if (previewCache?.key !== key) {
     previewCache = { key, previews: toleratedFailuresAnswers.map((answer) => buildPreview(answer, state)) }
   }
   return previewCache.previews
-})
+}
 
 /** The previews are computed again only if one of these values changes. */
 function buildCacheKey(state: WizardState): string {
@@ -62,8 +70,8 @@ function buildCacheKey(state: WizardState): string {
 }
 
 function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState): FailureAnswerPreview {
-  const isApplied = answer === selectAppliedFailuresAnswer(state)
-  const configWithAnswer = isApplied
+  const isCurrentAnswer = answer === selectAppliedFailuresAnswer(state)
+  const configWithAnswer = isCurrentAnswer
     ? state.config
     : computeConfigAfterAnswer('failures', answer, state.config)
   // If an upgrade to this answer would cause an error, only a new virtual cluster can have the answer.

@@ -30,21 +30,12 @@ export interface ReleaseIdentity {
 
 type IdentityField = Exclude<keyof ReleaseIdentity, 'tool'>
 
-/**
- * An identity in a form that can be compared:
- * - A field that is undefined is unknown, and is not compared.
- * - A namespace is null if Flux uses the namespace of the HelmRelease, and no file states that namespace.
- *   Null is compared like any other value, so it differs from a stated namespace.
- */
-type ComparableIdentity = { readonly [F in IdentityField]?: IdentityValue | undefined }
-
-type IdentityValue = string | null
-
 /** A field of the identity that differs. */
 export interface IdentityChange {
   readonly field: IdentityField
-  readonly before: IdentityValue
-  readonly after: IdentityValue
+  /** Null stands for the namespace of a HelmRelease, if no file states that namespace. */
+  readonly before: string | null
+  readonly after: string | null
 }
 
 export const identityTitles: Readonly<Record<IdentityField, () => string>> = {
@@ -55,16 +46,6 @@ export const identityTitles: Readonly<Record<IdentityField, () => string>> = {
   storageNamespace: () => 'storageNamespace',
   destination: () => t`Destination cluster`,
 }
-
-/** The fields that are compared, in the order in which their changes are listed. */
-const comparedFields: readonly IdentityField[] = [
-  'name',
-  'namespace',
-  'objectName',
-  'objectNamespace',
-  'storageNamespace',
-  'destination',
-]
 
 /** Checks whether an import is output from the running cluster, and not a file of an installer. */
 export const isLiveClusterOutput = ({ kind }: Pick<ImportedRelease, 'kind'>): boolean =>
@@ -106,70 +87,72 @@ function findArgoDestination(
   return clusterName === '' ? undefined : clusterName
 }
 
-/**
- * Lists the differences that make an installer install another release. A field that only one of the
- * identities has does not count.
- */
+/** Lists the differences that make an installer install another release. */
 export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
-  const [oldIdentity, newIdentity] = makeComparable(from, to)
+  // Two different installers have only the name and namespace in common.
+  if (from.tool !== to.tool) return listChangedFields(from, to, ['name', 'namespace'])
+  // Only Flux has this trait.
+  if (from.tool && installerTraitsById[from.tool].defaultsToObjectNamespace)
+    return compareFluxIdentities(from, to)
+  return listChangedFields(normaliseDestination(from), normaliseDestination(to))
+}
+
+type FieldValues = { readonly [F in IdentityField]?: string | null | undefined }
+
+/** The fields in the order in which their changes are listed. */
+const allFields: readonly IdentityField[] = [
+  'name',
+  'namespace',
+  'objectName',
+  'objectNamespace',
+  'storageNamespace',
+  'destination',
+]
+
+/** A field that is undefined on either side is unknown, so it does not count as changed. */
+function listChangedFields(
+  from: FieldValues,
+  to: FieldValues,
+  fields = allFields,
+): readonly IdentityChange[] {
   const changes: IdentityChange[] = []
-  for (const field of comparedFields) {
-    const before = oldIdentity[field]
-    const after = newIdentity[field]
+  for (const field of fields) {
+    const before = from[field]
+    const after = to[field]
     const isKnownOnBothSides = before !== undefined && after !== undefined
     if (isKnownOnBothSides && before !== after) changes.push({ field, before, after })
   }
   return changes
 }
 
-/** Returns both identities in a form in which two spellings of the same thing are equal. */
-function makeComparable(
-  from: ReleaseIdentity,
-  to: ReleaseIdentity,
-): readonly [ComparableIdentity, ComparableIdentity] {
-  // Two different installers have only the name and namespace in common.
-  if (from.tool !== to.tool) {
-    return [
-      { name: from.name, namespace: from.namespace },
-      { name: to.name, namespace: to.namespace },
-    ]
-  }
-  return [
-    normaliseIdentity(from, guessObjectNamespace(from, to)),
-    normaliseIdentity(to, guessObjectNamespace(to, from)),
-  ]
-}
-
-/**
- * Returns the namespace in which a HelmRelease is applied. If its file states none, we assume the namespace
- * that the other version of the file states. Returns null if neither version states one.
- */
-function guessObjectNamespace(identity: ReleaseIdentity, otherVersion: ReleaseIdentity): string | null {
-  return identity.objectNamespace ?? otherVersion.objectNamespace ?? null
-}
-
 /** An Application can refer to the cluster in which Argo CD runs by this address or by this name. */
 const argoLocalCluster = { address: 'https://kubernetes.default.svc', name: 'in-cluster' }
 
-/** Chooses one spelling for each field that an installer lets the user write in two ways. */
-function normaliseIdentity(
-  identity: ReleaseIdentity,
-  helmReleaseNamespace: string | null,
-): ComparableIdentity {
-  const { tool, namespace, storageNamespace, destination } = identity
-  // Argo CD: its own cluster is always given by name.
-  if (destination === argoLocalCluster.address) return { ...identity, destination: argoLocalCluster.name }
+/** Replaces the address of Argo CD's own cluster with its name, so that both spellings are equal. */
+function normaliseDestination(identity: ReleaseIdentity): ReleaseIdentity {
+  const hasLocalAddress = identity.destination === argoLocalCluster.address
+  return hasLocalAddress ? { ...identity, destination: argoLocalCluster.name } : identity
+}
 
-  // Flux: a missing namespace is spelled out as that of the HelmRelease. Source: docs/spec/v2/helmreleases.md
-  // of fluxcd/helm-controller.
-  if (tool && installerTraitsById[tool].defaultsToObjectNamespace) {
+/**
+ * With Flux, a missing `namespace` or `storageNamespace` is not unknown: it defaults to the namespace of the
+ * HelmRelease. Source: docs/spec/v2/helmreleases.md of fluxcd/helm-controller.
+ */
+function compareFluxIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
+  // If only one version of the file states the namespace of the HelmRelease, we assume it for both. If
+  // neither does, null stands for that namespace. Null differs from every stated namespace.
+  const assumedObjectNamespace = from.objectNamespace ?? to.objectNamespace ?? null
+  const fillInDefaults = (identity: ReleaseIdentity): FieldValues => {
+    // A HelmRelease that is deployed to Argo CD's own cluster only gets its destination normalised.
+    if (identity.destination === argoLocalCluster.address) return normaliseDestination(identity)
+    const objectNamespace = identity.objectNamespace ?? assumedObjectNamespace
     return {
       ...identity,
-      namespace: namespace ?? helmReleaseNamespace,
-      storageNamespace: storageNamespace ?? helmReleaseNamespace,
+      namespace: identity.namespace ?? objectNamespace,
+      storageNamespace: identity.storageNamespace ?? objectNamespace,
     }
   }
-  return identity
+  return listChangedFields(fillInDefaults(from), fillInDefaults(to))
 }
 
 /**

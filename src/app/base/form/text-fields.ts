@@ -31,6 +31,13 @@ import { type FormField, createParserSchema } from './field.ts'
 
 // Defines the text fields of the form that do not map to a single chart setting, such as the release name or
 // the proxy address.
+//
+// The `read` of a field returns its text. Its `write` returns the action that stores a new text. There are
+// three types of action:
+// - `field` changes Helm values.
+// - `name` renames the release.
+// - `edit` changes any other part of the config. Its `patch` is a patch, or a function that builds the patch
+//   from the current config.
 
 const hasHostCluster = ({ config }: WizardState): boolean => resolveDeploymentMode(config) === null
 const isReleaseRunning = ({ config }: WizardState): boolean => config.cluster.previous !== null
@@ -49,24 +56,25 @@ interface SetUpFieldOptions {
 }
 
 /**
- * Defines a field for an input of a set-up, which parses the text and maps it to several settings. The input
- * can have a condition of its own, `when`, that hides the field.
+ * Defines a field that belongs to a set-up, such as the proxy. The set-up provides the `logic`: how to parse
+ * the text, and how to read and write its several settings. The logic can also hide the field, through its
+ * condition `when`.
  */
 const defineSetUpField = (
-  input: MultiSettingTextInput,
+  logic: MultiSettingTextInput,
   { step, title, isShown = hasHostCluster }: SetUpFieldOptions,
 ): TextFieldDefinition => ({
   title,
   step,
-  isShown: (state) => isShown(state) && input.when?.(state.config, state.view) !== false,
-  schema: createParserSchema((text) => input.parse(text, getWizardState())),
-  read: input.read,
-  write: (text) => ({ type: 'field', edits: (state) => input.write(state, text) }),
+  isShown: (state) => isShown(state) && logic.when?.(state.config, state.view) !== false,
+  schema: createParserSchema((text) => logic.parse(text, getWizardState())),
+  read: logic.read,
+  write: (text) => ({ type: 'field', edits: (state) => logic.write(state, text) }),
 })
 
 /**
- * Returns a function that builds the patch which merges `changes` into the fleet of a config. A fleet with
- * only defaults is removed.
+ * Returns the `patch` function for an `edit` action that merges `changes` into the fleet of the config. A
+ * fleet with only defaults is removed.
  */
 export const createFleetUpdater =
   (changes: Partial<Fleet>) =>
@@ -85,11 +93,7 @@ const describeInvalidName = ({ input }: { readonly input: unknown }): string =>
 const describeInvalidRepository = () =>
   t`Enter a URL such as https://github.com/acme/platform.git, without a login.`
 
-/**
- * The text fields by name. A field is shown with `<ConfigBoundTextRow name="…" help="…" />`. Its `write`
- * returns an action, whose type is `field` to change Helm values, `name` to rename the release, or `edit` to
- * change any other part of the config.
- */
+/** The text fields by name. A field is shown with `<ConfigBoundTextRow name="…" help="…" />`. */
 export const textFields = {
   'release-name': {
     title: () => t`Name`,
@@ -124,6 +128,7 @@ export const textFields = {
     title: () => t`Secret with the proxy login`,
     isShown: shouldShowProxyDetails,
   }),
+  // The user's own addresses that bypass the proxy.
   'start-proxy-own': defineSetUpField(proxyExemptionsInput, {
     step: 'start',
     title: () => t`No proxy for`,

@@ -1,5 +1,5 @@
-import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { diffValues, getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { controlPlaneImageRepositoryPath, usesFips } from './fips.ts'
 
 // Recognises values files for virtual clusters that run without a host cluster.
@@ -67,38 +67,45 @@ export function listHostOnlySettings(overrides: JsonObject): readonly Path[] {
 }
 
 /**
- * Values are for Docker if their Docker section is customised, or if they have one and nothing needs a host
- * cluster. The section alone is not enough, because a copy of the chart defaults has it too.
+ * Checks whether the values are meant for a virtual cluster without a host cluster, as far as their other
+ * settings tell. Some users start from a copy of the chart defaults, which has both a Docker and a Standalone
+ * section. Such a copy also has settings that need a host cluster, such as `rbac`, so it fails this check.
  */
+function hasNoHostOnlySettings(overrides: JsonObject): boolean {
+  return listHostOnlySettings(overrides).length === 0
+}
+
 function looksLikeDockerValues(overrides: JsonObject): boolean {
   const section = getAtPath(overrides, dockerSectionPath)
   if (!isObject(section) || Object.keys(section).length === 0) return false
-  return isDockerSectionCustomised(section) || listHostOnlySettings(overrides).length === 0
+  return isDockerSectionCustomised(section) || hasNoHostOnlySettings(overrides)
 }
 
-/** By default, the section's own `enabled` is off, its other switches are on, and all else is blank. */
+/** Checks whether the Docker section differs from the chart defaults. */
 function isDockerSectionCustomised(section: JsonObject): boolean {
-  // A comparison with an empty map lists every setting of the section.
-  const settings = diffValues({}, section)
-  return settings.some(({ path, after: value }) => {
-    const isMainSwitch = path[0] === 'enabled'
-    if (isMainSwitch) return value === true
-    const looksLikeDefault = value === true || isBlank(value)
-    return !looksLikeDefault
-  })
+  // The section's own switch is off by default. The values are not validated yet, so it could also be a map.
+  const { enabled, ...otherSettings } = section
+  if (listLeafValues(enabled).includes(true)) return true
+  // Each other setting is by default either blank, or a switch that is on.
+  return listLeafValues(otherSettings).some((value) => value !== true && !isBlank(value))
+}
+
+/** For `{ a: { b: 1 }, c: [2] }`, returns `[1, [2]]`. */
+function listLeafValues(value: Json | undefined): readonly (Json | undefined)[] {
+  return isObject(value) ? Object.values(value).flatMap(listLeafValues) : [value]
 }
 
 /**
  * Checks whether the values are for Standalone. Its binary sets `enabled` itself, so a values file often has
- * only other settings of the section. A copy of the chart defaults has such settings too, but no
- * `advertiseAddress`. Source: loft-sh/vcluster pkg/config/parse.go@v0.36.1.
+ * only other settings of the section. Source: loft-sh/vcluster pkg/config/parse.go@v0.36.1.
  */
 function looksLikeStandaloneValues(overrides: JsonObject): boolean {
   const section = read.object(overrides, standaloneSectionPath)
   if ('enabled' in section) return read.isTrue(overrides, standaloneEnabledPath)
+  // The chart defaults have no `advertiseAddress`, so the user must have set it.
   if (read.string(section, ['advertiseAddress']) !== '') return true
   const hasStandaloneSetting = Object.values(section).some((value) => !isBlank(value))
-  return hasStandaloneSetting && listHostOnlySettings(overrides).length === 0
+  return hasStandaloneSetting && hasNoHostOnlySettings(overrides)
 }
 
 function isBlank(value: unknown): boolean {

@@ -1,19 +1,25 @@
+import {
+  hasLegacyHeader,
+  readLegacyHeader,
+  removeLegacyHeaders,
+  replaceLegacyHeaderVersion,
+} from './legacy-file-header.ts'
+
 // Reads and writes the header comment of a downloaded values file. The header records what the values cannot:
 // the chart version, the release, the platform and the starting point. We parse the header again on import,
 // so it is never translated or reworded.
 //
-// The header consists of a "version line" and a "name line":
+// The header consists of a title and a name line:
 //
 //     # Highly available on Amazon EKS, vCluster 0.38.0
 //     # Name shop, namespace vcluster-shop, 3 zones.
 //
-// The text before the version is the "version prefix". If that prefix does not name the platform or the
-// starting point, the name line does.
+// A file without a header can still have a title. That title has only the minor version, as in
+// `# Small, vCluster 0.38`. The file of a starting point begins like this. So adding a header completes the
+// version in the title, and removing the header shortens that version again.
 //
-// The file of a starting point has no header, but a "minor-only line" such as `# Small, vCluster 0.38`.
-// Adding a header turns that line into the version line, and removing the header turns it back.
-//
-// Files from version 1.3 of the wizard have a "legacy header", which is described at the end of this file.
+// Files from version 1.3 of the wizard have a legacy header in another format, below a title with the minor
+// version.
 
 export interface FileHeader {
   readonly version: string
@@ -22,8 +28,7 @@ export interface FileHeader {
   readonly name: string
   readonly namespace: string
   /**
-   * The IDs of the starting point and of the chosen options: `['ha', 'offline']`. Without a starting point,
-   * there are only options: `['offline']`.
+   * The ID of the starting point, if there is one, followed by the IDs of its options: `['ha', 'offline']`.
    */
   readonly origin: readonly string[]
 }
@@ -71,20 +76,18 @@ const wordsByOption: WordsById = {
  */
 export const chartVersionCommentPrefix = '# Chart version: '
 
-/**
- * Matches the version line, such as `# Small, vCluster 0.38.0` or `# For vCluster 0.38.0`. In the first
- * example, the version prefix is `# Small, vCluster `, the minor is `0.38`, and the patch suffix is `.0`.
- */
-const versionLinePattern =
-  /^(?<versionPrefix>#.{0,100}(?:,|For) vCluster )(?<minor>\d+\.\d+)(?<patchSuffix>\.[\w.+-]{1,60}) *(?=\r?$)/m
+/** Matches the title of a header, such as `# Small, vCluster 0.38.0` or `# For vCluster 0.38.0`. */
+const titleWithFullVersionPattern =
+  /^(?<textBeforeVersion>#.{0,100}(?:,|For) vCluster )(?<minor>\d+\.\d+)(?<patchSuffix>\.[\w.+-]{1,60}) *(?=\r?$)/m
+/** Matches a title such as `# Small, vCluster 0.38`, with its line break. */
+const titleWithMinorPattern = /^(?<textBeforeVersion>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
 /**
  * Matches the name line with its line break. In `# Name shop, namespace team, 3 zones.`, the details are
- * `, 3 zones`. It is matched separately, because the user may write comments between the two lines.
+ * `, 3 zones`. It is matched separately from the title, because the user may write comments between the two
+ * lines.
  */
 const nameLinePattern =
   /^# ?Name (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})(?<details>(?:, [\w -]{1,40}){0,8})\. *\r?\n/m
-/** Matches a minor-only line with its line break, such as `# Small, vCluster 0.38`. */
-const minorOnlyLinePattern = /^(?<versionPrefix>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
 /** Matches `3 zones` in the details of the name line. */
 const zoneCountPattern = /\b(?<zoneCount>[1-9]\d?) zone/
 
@@ -96,10 +99,14 @@ export function readFileHeader(text: string): FileHeader | null {
 function readCurrentHeader(text: string): FileHeader | null {
   const { name, namespace = '', details = '' } = nameLinePattern.exec(text)?.groups ?? {}
   if (!name) return null
-  const { versionPrefix = '', minor, patchSuffix = '' } = versionLinePattern.exec(text)?.groups ?? {}
+  const {
+    textBeforeVersion = '',
+    minor,
+    patchSuffix = '',
+  } = titleWithFullVersionPattern.exec(text)?.groups ?? {}
   if (!minor) return null
   const findIdInEitherLine = (wordsById: WordsById): string | undefined =>
-    listMentionedIds(wordsById, details)[0] ?? listMentionedIds(wordsById, versionPrefix)[0]
+    listMentionedIds(wordsById, details)[0] ?? listMentionedIds(wordsById, textBeforeVersion)[0]
   const startingPointId = findIdInEitherLine(wordsByStartingPoint)
   const optionIds = listMentionedIds(wordsByOption, details)
   const zoneCount = zoneCountPattern.exec(details)?.groups?.['zoneCount']
@@ -120,18 +127,15 @@ function listMentionedIds(wordsById: WordsById, text: string): readonly string[]
 }
 
 /**
- * Removes the header, in the current or the legacy format. The version line `# Small, vCluster 0.38.0` stays
- * as the minor-only line `# Small, vCluster 0.38`.
+ * Removes the header, in the current or the legacy format. The title stays, but loses its patch number:
+ * `# Small, vCluster 0.38.0` becomes `# Small, vCluster 0.38`.
  */
 export function removeFileHeader(text: string): string {
   const withoutCurrentHeader = nameLinePattern.test(text)
-    ? text.replace(nameLinePattern, '').replace(versionLinePattern, '$<versionPrefix>$<minor>')
+    ? text.replace(nameLinePattern, '').replace(titleWithFullVersionPattern, '$<textBeforeVersion>$<minor>')
     : text
-  return withoutCurrentHeader.replaceAll(new RegExp(legacyHeaderPattern, 'gm'), '')
+  return removeLegacyHeaders(withoutCurrentHeader)
 }
-
-/** The version prefix for a file that has no minor-only line. */
-const defaultVersionPrefix = '# For vCluster '
 
 /** Replaces or adds the header. If the new header would not be valid, the result has no header at all. */
 export function setFileHeader(text: string, header: FileHeader): string {
@@ -140,38 +144,47 @@ export function setFileHeader(text: string, header: FileHeader): string {
     return setHeaderVersion(text, header.version)
 
   const textWithoutHeader = removeFileHeader(text)
-  const minorOnlyMatch = minorOnlyLinePattern.exec(textWithoutHeader)
-  const versionPrefix = minorOnlyMatch?.groups?.['versionPrefix'] ?? defaultVersionPrefix
+  // If the file has a title, the header takes its place and keeps its words.
+  const oldTitleMatch = titleWithMinorPattern.exec(textWithoutHeader)
+  const textBeforeVersion = oldTitleMatch?.groups?.['textBeforeVersion'] ?? '# For vCluster '
   const lineBreak = text.includes('\r\n') ? '\r\n' : '\n'
-  const versionLine = versionPrefix + header.version
-  const nameLine = formatNameLine(header, versionPrefix) + lineBreak
+  const title = textBeforeVersion + header.version
+  const nameLine = formatNameLine(header, textBeforeVersion) + lineBreak
   // This also keeps a name with a line break from injecting values into the file.
   const canBeReadBack =
-    matchesCompletely(versionLinePattern, versionLine) && matchesCompletely(nameLinePattern, nameLine)
+    matchesCompletely(titleWithFullVersionPattern, title) && matchesCompletely(nameLinePattern, nameLine)
   if (!canBeReadBack) return textWithoutHeader
 
-  const headerText = versionLine + lineBreak + nameLine
-  if (!minorOnlyMatch) return headerText + textWithoutHeader
-  const [minorOnlyLine] = minorOnlyMatch
-  return textWithoutHeader.replace(minorOnlyLine, () => headerText)
+  const headerText = title + lineBreak + nameLine
+  if (!oldTitleMatch) return headerText + textWithoutHeader
+  const [oldTitle] = oldTitleMatch
+  return textWithoutHeader.replace(oldTitle, () => headerText)
 }
 
-/** Formats the name line. It leaves out what the prefix of the version line says already. */
-function formatNameLine(header: FileHeader, versionPrefix: string): string {
+/**
+ * Formats the name line. It leaves out the platform and the starting point if the title names them already.
+ */
+function formatNameLine(header: FileHeader, titleText: string): string {
   const { name, namespace, platform, zones } = header
   const platformText = wordsByPlatform[platform ?? '']
-  const [firstOriginId = ''] = header.origin
-  // This is undefined if `origin` has only options.
-  const startingPointText = wordsByStartingPoint[firstOriginId]
+  const { startingPointText, optionTexts } = describeOrigin(header)
   const parts = [`# Name ${name}, namespace ${namespace}`]
-  if (platformText && !versionPrefix.includes(platformText)) parts.push(platformText)
+  if (platformText && !titleText.includes(platformText)) parts.push(platformText)
   if (zones) parts.push(zones === 1 ? '1 zone' : `${zones} zones`)
-  if (startingPointText && !versionPrefix.includes(startingPointText)) parts.push(`from ${startingPointText}`)
-  for (const id of header.origin) {
-    const optionText = wordsByOption[id]
-    if (optionText) parts.push(optionText)
+  if (startingPointText && !titleText.includes(startingPointText)) parts.push(`from ${startingPointText}`)
+  return `${[...parts, ...optionTexts].join(', ')}.`
+}
+
+/**
+ * For `['ha', 'offline']`, returns `Highly available` and `['no internet']`. For `['offline']`, there is no
+ * starting point.
+ */
+function describeOrigin({ origin }: FileHeader) {
+  const [firstId = ''] = origin
+  return {
+    startingPointText: wordsByStartingPoint[firstId],
+    optionTexts: origin.map((id) => wordsByOption[id]).filter((words) => words !== undefined),
   }
-  return `${parts.join(', ')}.`
 }
 
 function matchesCompletely(pattern: RegExp, line: string): boolean {
@@ -188,56 +201,19 @@ function isSameExceptVersion(left: FileHeader, right: FileHeader): boolean {
 /** Matches a version with its patch number, such as `0.38.0`. */
 const fullVersionPattern = /^\d+\.\d+\.[\w.+-]+$/
 
+const trailingVersionPattern = /[\d.]+(?=\s*$)/
+
 /** Sets the chart version in the header. A text without a header stays as it is. */
 export function setHeaderVersion(text: string, version: string): string {
   const header = readFileHeader(text)
   if (!header || !fullVersionPattern.test(version)) return text
-  if (legacyHeaderPattern.test(text)) return setLegacyHeaderVersion(text, header.version, version)
-  return text.replace(versionLinePattern, `$<versionPrefix>${version}`)
-}
+  if (!hasLegacyHeader(text))
+    return text.replace(titleWithFullVersionPattern, `$<textBeforeVersion>${version}`)
 
-// The legacy header has three lines, of which the last is optional. It stands below a minor-only line:
-//
-//     # Highly available, vCluster 0.38
-//     # Chart 0.38.0, platform eks, zones 3.
-//     # Release shop, namespace team.
-//     # Started from ha, offline.
-
-const legacyChartPattern =
-  /# ?Chart (?<version>\d[\w.+-]{2,60})(?:, platform (?<platform>[a-z\d-]{1,20}))?(?:, zones (?<zones>[1-9]\d?))?\./
-const legacyReleasePattern = /# ?Release (?<name>[a-z\d.-]{1,63}), namespace (?<namespace>[a-z\d-]{1,63})\./
-const legacyStartPattern = /# ?Started from (?<ids>[a-z\d, -]{1,100})\./
-const legacyHeaderPattern = new RegExp(
-  `^${legacyChartPattern.source}\\s*${legacyReleasePattern.source}(?:\\s*${legacyStartPattern.source})? *\\r?\\n`,
-  'm',
-)
-
-function readLegacyHeader(text: string): FileHeader | null {
-  const {
-    version,
-    platform,
-    zones,
-    name = '',
-    namespace = '',
-    ids,
-  } = legacyHeaderPattern.exec(text)?.groups ?? {}
-  if (!version) return null
-  return {
-    version,
-    platform: platform ?? null,
-    zones: zones ? Number(zones) : null,
-    name,
-    namespace,
-    origin: ids?.split(', ') ?? [],
-  }
-}
-
-const trailingVersionPattern = /[\d.]+(?=\s*$)/
-
-/** Changes the version in the `# Chart` line, and the minor in the minor-only line above it. */
-function setLegacyHeaderVersion(text: string, oldVersion: string, newVersion: string): string {
-  const newMinor = newVersion.split('.', 2).join('.')
-  return text
-    .replace(legacyHeaderPattern, (headerText) => headerText.replace(oldVersion, newVersion))
-    .replace(minorOnlyLinePattern, (line) => line.replace(trailingVersionPattern, newMinor))
+  // The title above a legacy header has only the minor version.
+  const minor = version.split('.', 2).join('.')
+  const textWithNewHeader = replaceLegacyHeaderVersion(text, header.version, version)
+  return textWithNewHeader.replace(titleWithMinorPattern, (title) =>
+    title.replace(trailingVersionPattern, minor),
+  )
 }
