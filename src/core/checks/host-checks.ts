@@ -58,10 +58,10 @@ interface CheckInput extends Pick<Config, 'cluster' | 'release'> {
   /** The rendered objects that have a pod template. */
   readonly workloads: readonly Workload[]
   /**
-   * Checks whether the user has to provide the object of a check. The user need not provide an object that
-   * the installation or Kubernetes itself creates.
+   * Checks whether the installation or Kubernetes itself creates the object that a check requires. Such a
+   * check is needless. Only the kind and the name are compared, and not the namespace.
    */
-  readonly needsObjectFromUser: (check: HostCheck) => boolean
+  readonly isObjectProvided: (check: HostCheck) => boolean
 }
 
 /** Objects that every Kubernetes cluster has. */
@@ -89,7 +89,7 @@ export function listHostChecks(
   // Facts that were read from a virtual cluster say nothing about the host cluster.
   const hostFacts = config.host?.isVirtual ? null : config.host
   const workloads = renderedObjects.map(readAsWorkload).filter(hasPodTemplate)
-  const needsObjectFromUser = createNeedsObjectFilter(renderedObjects, release.name)
+  const isObjectProvided = createProvidedObjectTest(renderedObjects, release.name)
   const input = {
     cluster,
     release,
@@ -97,7 +97,7 @@ export function listHostChecks(
     hostFacts,
     renderedObjects,
     workloads,
-    needsObjectFromUser,
+    isObjectProvided,
   }
 
   const uniqueChecksById = new Map(collectChecks(input, imageCopyCommands).map((check) => [check.id, check]))
@@ -109,14 +109,14 @@ export function listHostChecks(
 
 /** Collects the checks in the order in which they are shown. Some may appear twice. */
 function collectChecks(input: CheckInput, imageCopyCommands: string): readonly HostCheck[] {
-  const { cluster, release, installation, hostFacts, renderedObjects, workloads, needsObjectFromUser } = input
+  const { cluster, release, installation, hostFacts, renderedObjects, workloads, isObjectProvided } = input
   const privateRegistries = findPrivateRegistries(workloads)
   // The example command that creates a pull secret can name only one registry.
   const exampleRegistryAddress = privateRegistries[0]?.address
   const podChecks = listPodChecks(input, exampleRegistryAddress)
   const settingChecks = listChecksForSettings(input)
   return [
-    ...listStorageChecks(renderedObjects, { cluster, host: hostFacts }).filter(needsObjectFromUser),
+    ...omitChecks(listStorageChecks(renderedObjects, { cluster, host: hostFacts }), isObjectProvided),
     ...privateRegistries.map((registry) => buildRegistryCheck(registry, imageCopyCommands)),
     ...listNamespaceChecks(release, [...podChecks, ...settingChecks]),
     ...podChecks,
@@ -130,6 +130,10 @@ function collectChecks(input: CheckInput, imageCopyCommands: string): readonly H
     ...listServiceNameConflictChecks(installation.effectiveValues, release),
     ...listChartDownloadChecks(installation.effectiveValues),
   ]
+}
+
+function omitChecks(checks: readonly HostCheck[], isNeedless: (check: HostCheck) => boolean): HostCheck[] {
+  return checks.filter((check) => !isNeedless(check))
 }
 
 function listManifestObjects(manifests: readonly Manifest[]): JsonObject[] {
@@ -148,10 +152,8 @@ function hasPodTemplate({ kind, podSpec }: Workload): boolean {
   return kind !== 'Pod' && 'containers' in podSpec
 }
 
-/**
- * Creates a filter that keeps a check unless the chart, Kubernetes or the control plane creates its object.
- */
-function createNeedsObjectFilter(
+/** Creates the test whether the chart, Kubernetes or the control plane creates the object of a check. */
+function createProvidedObjectTest(
   renderedObjects: readonly JsonObject[],
   releaseName: string,
 ): (check: HostCheck) => boolean {
@@ -160,23 +162,24 @@ function createNeedsObjectFilter(
   )
   const controlPlaneSecretIds = [`Secret/${releaseName}-certs`, `Secret/vc-${releaseName}`]
   const providedObjectIds = new Set([...builtInObjectIds, ...renderedObjectIds, ...controlPlaneSecretIds])
-  return ({ requiredObject: { kind, name } }) => !providedObjectIds.has(`${kind}/${name}`)
+  return ({ requiredObject: { kind, name } }) => providedObjectIds.has(`${kind}/${name}`)
 }
 
-/** Requires what the pods refer to, such as service accounts, pull secrets and priority classes. */
+/** Lists checks for what the pods refer to, such as service accounts, pull secrets and priority classes. */
 function listPodChecks(input: CheckInput, exampleRegistryAddress: string | undefined): readonly HostCheck[] {
-  const { release, installation, renderedObjects, workloads, needsObjectFromUser } = input
+  const { release, installation, renderedObjects, workloads, isObjectProvided } = input
   const releaseAndRegistry = { release, registry: exampleRegistryAddress }
-  return [
+  const checks = [
     ...listTenantAccountChecks(installation.effectiveValues, release),
     ...workloads.flatMap((workload) => listPodReferenceChecks(workload, releaseAndRegistry)),
     ...renderedObjects.flatMap((object) => listAccountPullSecretChecks(object, releaseAndRegistry)),
-  ].filter(needsObjectFromUser)
+  ]
+  return omitChecks(checks, isObjectProvided)
 }
 
 /**
- * Requires the service account of the tenants' pods. The control plane uses this name even if the chart does
- * not create the account.
+ * Lists the check for the service account of the tenants' pods. The control plane uses this name even if the
+ * chart does not create the account.
  */
 function listTenantAccountChecks(effectiveValues: JsonObject, release: Release): readonly HostCheck[] {
   const hasPrivateNodes = read.switchAsString(effectiveValues, ['privateNodes', 'enabled']) === 'true'
@@ -192,26 +195,28 @@ function listTenantAccountChecks(effectiveValues: JsonObject, release: Release):
 }
 
 /**
- * Requires the objects that settings and set-ups read, such as a Secret that is synced from the host cluster.
+ * Lists checks for the objects that settings and set-ups read, such as a Secret that is synced from the host
+ * cluster.
  */
 function listChecksForSettings({
   cluster,
   release,
   installation,
-  needsObjectFromUser,
+  isObjectProvided,
 }: CheckInput): readonly HostCheck[] {
   const { effectiveValues, setUps = [] } = installation
   const checks = [
     ...listReferencedHostObjectChecks(effectiveValues, release),
+    // A set-up may have a method that lists its own checks.
     ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effectiveValues, { cluster, release }) ?? []),
   ]
-  // The installation creates objects only in the namespace of the release, so checks elsewhere always stay.
-  return checks.filter((check) => !isInReleaseNamespace(check, release) || needsObjectFromUser(check))
+  // A setting can name an object in any namespace, but the installation provides only those in its own.
+  return omitChecks(checks, (check) => isInReleaseNamespace(check, release) && isObjectProvided(check))
 }
 
 /**
- * Requires the namespace of a new release if other checks need objects in it. Helm would create it too late
- * for those.
+ * Lists the check for the namespace of a new release, if other checks need objects in that namespace. Helm
+ * would create the namespace too late for those objects.
  */
 function listNamespaceChecks(release: Release, otherChecks: readonly HostCheck[]): readonly HostCheck[] {
   if (release.isUpgrade) return []
@@ -232,8 +237,8 @@ function isInReleaseNamespace({ requiredObject }: HostCheck, release: Release): 
 }
 
 /**
- * Requires the node labels that the pods select, including those of CoreDNS if its pods run on the host
- * cluster.
+ * Lists checks for the node labels that the pods select, including those of CoreDNS if its pods run on the
+ * host cluster.
  */
 function listNodeChecks({ cluster, installation, workloads }: CheckInput): readonly HostCheck[] {
   const corednsWorkload = findCorednsSyncedToHost(installation.effectiveValues)
@@ -245,52 +250,54 @@ function listIngressClassChecks({
   cluster,
   hostFacts,
   renderedObjects,
-  needsObjectFromUser,
+  isObjectProvided,
 }: CheckInput): readonly HostCheck[] {
   // If the host facts do not list the IngressClasses, the built-in class of the platform is assumed to exist.
   const areClassesListed = Boolean(hostFacts?.ingressClasses)
   const assumedClassName = areClassesListed
     ? undefined
     : getPlatformFacts(cluster.platform).builtInIngressClass
-  return renderedObjects
+  const checks = renderedObjects
     .filter((object) => object['kind'] === 'Ingress')
     .map((ingress) => read.string(ingress, ['spec', 'ingressClassName']))
     .filter((className) => className !== '' && className !== assumedClassName)
     .map((className) => buildClusterObjectCheck('IngressClass', className))
-    .filter(needsObjectFromUser)
+  return omitChecks(checks, isObjectProvided)
 }
 
-/**
- * Requires what the tenants' workloads need, except for cluster-scoped objects that the installation
- * provides.
- */
-function listTenantChecks({ cluster, installation, needsObjectFromUser }: CheckInput): readonly HostCheck[] {
-  return listTenantWorkloadChecks(installation.effectiveValues, cluster.platform).filter((check) => {
-    const isClusterScoped = check.requiredObject.namespace === null
-    return !isClusterScoped || needsObjectFromUser(check)
-  })
+/** Lists checks for what the tenants' workloads need. */
+function listTenantChecks({ cluster, installation, isObjectProvided }: CheckInput): readonly HostCheck[] {
+  const checks = listTenantWorkloadChecks(installation.effectiveValues, cluster.platform)
+  // Here a provided object counts only if it is cluster-scoped, because its namespace is not compared.
+  return omitChecks(checks, (check) => isClusterScoped(check.requiredObject) && isObjectProvided(check))
 }
 
-/** Checks whether the user still has to verify or fulfil a check. */
+function isClusterScoped({ namespace }: RequiredHostObject): boolean {
+  return namespace === null
+}
+
+/** Checks whether to point a check out to the user, who then has to verify or fulfil it. */
 export function needsUserAttention({ isMet, requiredObject, help }: AnsweredCheck): boolean {
   const isUnverified = isMet === null
   if (isUnverified) return true
   if (isMet) return false
-  // A lint rule already reports a missing class or driver that the values name. Such a check needs attention
-  // only if it offers a manifest for the missing object, because the rule does not show that manifest.
-  if (isNamedClassOrDriver(requiredObject)) return help?.kind === 'manifest'
-  return true
+  if (!isAbsenceReportedByRule(requiredObject)) return true
+  // The user already sees a finding about the missing object. We repeat that only if we can add a manifest
+  // that creates the object.
+  return help?.kind === 'manifest'
 }
 
 /**
- * Checks whether one particular cluster-scoped object is required, such as the StorageClass `fast`.
- * Namespaces and nodes do not count.
+ * Checks whether a lint rule reports it if this object is missing. The rules cover the classes and drivers
+ * that the values name, such as the StorageClass `fast`.
  */
-function isNamedClassOrDriver({ kind, namespace }: RequiredHostObject): boolean {
-  // A kind such as `StorageClassList` asks for any StorageClass.
-  const acceptsAnyName = kind.endsWith('List')
-  const isClusterScoped = namespace === null
-  return isClusterScoped && !acceptsAnyName && kind !== 'Namespace' && kind !== 'Node'
+function isAbsenceReportedByRule(requiredObject: RequiredHostObject): boolean {
+  const { kind } = requiredObject
+  // A check that accepts any StorageClass has the kind `StorageClassList`. The values name no class then.
+  if (kind.endsWith('List')) return false
+  // Of the cluster-scoped objects that checks require, only these two are not classes or drivers.
+  if (kind === 'Namespace' || kind === 'Node') return false
+  return isClusterScoped(requiredObject)
 }
 
 /** Returns the new checks, without those that an existing check already covers. */

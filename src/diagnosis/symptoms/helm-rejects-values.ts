@@ -5,8 +5,16 @@ import type { Symptom } from './symptom.ts'
 // their repair. `$VC`, `$NS` and `$VERSION` are replaced by the name, namespace and chart version of the
 // virtual cluster.
 //
-// `rankedAs` names the group by which a symptom is ranked. If several symptoms match, the one in the earliest
-// group is taken as the cause of the others.
+// These fields of a symptom decide when it counts:
+// - `onlyFromSources`: the programs that must have printed the message, such as Helm or kubectl.
+// - `rankedAs`: a group of symptoms. If several symptoms match, the one in the earliest group is taken as the
+//   cause of the others.
+//
+// These fields of a cause decide how likely it is:
+// - `supportingPatterns`: a match in the pasted text makes the cause more likely. `supportingPatternStrength`
+//   gives that match extra weight.
+// - `supportingConditions`: the cause is more likely if the user's values meet them.
+// - `excludingPatterns`: a match in the pasted text rules the cause out.
 
 /** Top-level keys that are typical of the values for vCluster 0.19 and earlier. */
 const legacyKeys = [
@@ -162,6 +170,8 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Another chart version has this setting',
+        // This flag makes the diagnosis look up the setting that the message names. The cause is likely if
+        // only some chart versions have that setting, and is ruled out if all or none have it.
         isVersionMismatch: true,
         checkCommand: 'helm list --namespace=$NS',
         outputIfConfirmed: 'CHART is outside the versions that have the setting.',
@@ -170,6 +180,7 @@ export const helmRejectsValuesSymptoms: readonly Symptom[] = [
         ],
       },
       {
+        // This is the general form of the cause above. It stays possible whatever that look-up finds.
         title: 'The chart version does not match the values file',
         lintRuleId: 'value-key-removed-on-upgrade',
         checkCommand: 'helm list --namespace=$NS',

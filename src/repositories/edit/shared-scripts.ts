@@ -22,6 +22,9 @@ import {
 // It also builds the script around that command. The script sets `$cluster` to one virtual cluster, such as
 // `team-red/red`, and splits that into `$namespace`, `$name` and `$app`. There are two kinds of script: one
 // loops over all virtual clusters, and the other runs for the one that the user chooses.
+//
+// A command is a `PrintedCommand`. Its `text` is the shell code. Its `programCalls` repeat each call of a
+// program in that code, so that other code can inspect the calls without parsing the text.
 
 /** The names that set the commands of a virtual cluster apart. Each field becomes a shell variable. */
 export type ClusterNames = {
@@ -65,10 +68,11 @@ export function parameterizeBlock(
   blocks: readonly RunbookBlock[],
   clusterNames: readonly ClusterNames[],
 ): RunbookBlock | null {
-  const sharedBlock = parameterizeProse(blocks, clusterNames)
+  // Names are replaced differently in the two parts of a block: by `NAME` in the texts for people, and by
+  // `$name` in the shell code. The texts come first.
+  const sharedBlock = parameterizeAllButShellCode(blocks, clusterNames)
   if (sharedBlock === null) return null
   if (sharedBlock.kind !== 'command') return sharedBlock
-  // A command block still lacks its shell code.
   const commandBlocks = blocks.filter((block) => block.kind === 'command')
   const sharedCommand = parameterizeCommand(commandBlocks, clusterNames)
   if (!sharedCommand) return null
@@ -76,69 +80,11 @@ export function parameterizeBlock(
 }
 
 /**
- * A line that ends the script if the command before it has failed. Two shorter ways do not work:
- * - `set -e` misses a failure of `a` in `a && b`.
- * - `command || exit` turns off `set -e` inside the command, if that command is a subshell.
- */
-const stopAfterFailure = shellCode`test $? -eq 0 || { echo "Stopped at $cluster." >&2; exit 1; }`
-
-/**
- * Builds a script that runs the commands for one virtual cluster after the other, and stops at the first
- * failure. The script contains its list of clusters, so a variable that another plan has left in the shell
- * cannot change which ones it touches.
- */
-export function buildLoopOverClusters(
-  clusterNames: readonly ClusterNames[],
-  commands: readonly PrintedCommand[],
-  { shouldCheckReleasesFirst }: { readonly shouldCheckReleasesFirst: boolean },
-): PrintedCommand {
-  const buildLoop = (...body: readonly PrintedCommand[]): PrintedCommand =>
-    buildLoopOverVariable('cluster', 'clusters', buildNameAssignments(clusterNames), ...body)
-  const scriptLines = [
-    // Ctrl-C or a closed terminal ends the whole script.
-    shellCode`trap 'exit 130' INT HUP TERM`,
-    assignShellVariable('clusters', clusterNames.map(formatClusterNames).join(' ')),
-  ]
-  if (shouldCheckReleasesFirst) {
-    const releaseCheck = buildReleaseExistsGuard({ shellText: '"$namespace"' }, { shellText: '"$name"' })
-    scriptLines.push(buildLoop(releaseCheck, stopAfterFailure))
-  }
-  const commandsWithFailureChecks = commands.flatMap((command) => [command, stopAfterFailure])
-  scriptLines.push(buildLoop(shellCode`echo "== $cluster"`, ...commandsWithFailureChecks))
-  return shellCode`(${indentCommands(scriptLines)})`
-}
-
-/**
- * Builds a script that runs a block for one virtual cluster, which the user has chosen by setting `$CLUSTER`.
- * The script copies that variable to `$cluster`, and stops unless it is one of `clusterNames`.
- */
-export function buildScriptForChosenCluster(
-  clusterNames: readonly ClusterNames[],
-  block: RunbookCommandBlock,
-): PrintedCommand {
-  const fillInLines = readFillInLines(block)
-  const remainingCommand = { text: block.text.slice(fillInLines.length), programCalls: block.programCalls }
-  const choices = { shellText: [...new Set(clusterNames.map(formatClusterNames))].join('|') }
-  const choiceCheck = shellCode`case "$cluster" in${indentCommands([
-    shellCode`${choices}) echo "== $cluster" ;;`,
-    shellCode`*) echo 'Stopped: CLUSTER is not in the list of this step.' >&2; exit 1 ;;`,
-  ])}esac`
-  const script = shellCode`(${indentCommands([
-    assignShellVariable('cluster', { shellText: '${CLUSTER:-}' }),
-    choiceCheck,
-    buildNameAssignments(clusterNames),
-    remainingCommand,
-  ])})`
-  if (fillInLines === '') return script
-  return joinCommandLines({ text: fillInLines.trimEnd(), programCalls: [] }, script)
-}
-
-/**
  * Returns the common form of the blocks without their shell code, or null if there is none. For example, the
  * texts "Upgrade red" and "Upgrade blue" give "Upgrade NAME". Each block is converted to JSON, so that one
  * template covers all of its fields.
  */
-function parameterizeProse(
+function parameterizeAllButShellCode(
   blocks: readonly RunbookBlock[],
   clusterNames: readonly ClusterNames[],
 ): RunbookBlock | null {
@@ -175,7 +121,7 @@ function parameterizeCommand(
   const usesReservedVariable = reservedVariablePattern.test(firstCommand.text)
   if (usesReservedVariable) return null
 
-  // `programCalls` repeats the text of each program call in the command, so the names are replaced there too.
+  // The names must be replaced in the program calls too.
   const programCalls = firstCommand.programCalls.map((call, position) => {
     const callTexts = commands.map((command) => command.programCalls[position]?.text ?? '')
     return { ...call, text: parameterizeShellText(callTexts, clusterNames) ?? call.text }
@@ -213,4 +159,71 @@ function buildNameAssignments(clusterNames: readonly ClusterNames[]): PrintedCom
   const hasApp = clusterNames[0]?.app !== undefined
   const text = hasApp ? `${namespaceAndNameAssignments}; ${appAssignments}` : namespaceAndNameAssignments
   return { text, programCalls: [] }
+}
+
+/**
+ * A line that ends the script if the command before it has failed. Two shorter ways do not work:
+ * - `set -e` misses a failure of `a` in `a && b`.
+ * - `command || exit` turns off `set -e` inside the command, if that command is a subshell.
+ */
+const stopAfterFailure = shellCode`test $? -eq 0 || { echo "Stopped at $cluster." >&2; exit 1; }`
+
+/**
+ * Builds a script that runs the commands for one virtual cluster after the other, and stops at the first
+ * failure. The script contains its list of clusters, so a variable that another plan has left in the shell
+ * cannot change which ones it touches.
+ */
+export function buildLoopOverClusters(
+  clusterNames: readonly ClusterNames[],
+  commands: readonly PrintedCommand[],
+  { shouldCheckReleasesFirst }: { readonly shouldCheckReleasesFirst: boolean },
+): PrintedCommand {
+  const scriptLines = [
+    // Ctrl-C or a closed terminal ends the whole script.
+    shellCode`trap 'exit 130' INT HUP TERM`,
+    assignShellVariable('clusters', clusterNames.map(formatClusterNames).join(' ')),
+  ]
+  // The loop sets `$cluster` to each word of `$clusters` in turn.
+  const buildLoop = (...body: readonly PrintedCommand[]): PrintedCommand =>
+    buildLoopOverVariable('cluster', 'clusters', buildNameAssignments(clusterNames), ...body)
+  if (shouldCheckReleasesFirst) {
+    const releaseCheck = buildReleaseExistsGuard({ shellText: '"$namespace"' }, { shellText: '"$name"' })
+    scriptLines.push(buildLoop(releaseCheck, stopAfterFailure))
+  }
+  const commandsWithFailureChecks = commands.flatMap((command) => [command, stopAfterFailure])
+  scriptLines.push(buildLoop(shellCode`echo "== $cluster"`, ...commandsWithFailureChecks))
+  return shellCode`(${indentCommands(scriptLines)})`
+}
+
+/**
+ * Builds a script that runs a block for one virtual cluster. The user chooses that cluster beforehand, by
+ * setting the upper-case variable `$CLUSTER`.
+ */
+export function buildScriptForChosenCluster(
+  clusterNames: readonly ClusterNames[],
+  block: RunbookCommandBlock,
+): PrintedCommand {
+  const fillInLines = readFillInLines(block)
+  const remainingCommand = { text: block.text.slice(fillInLines.length), programCalls: block.programCalls }
+  const scriptLines = [
+    // Copy the user's choice to the lower-case variable, which both kinds of script use.
+    assignShellVariable('cluster', { shellText: '${CLUSTER:-}' }),
+    buildKnownClusterCheck(clusterNames),
+    buildNameAssignments(clusterNames),
+    remainingCommand,
+  ]
+  const script = shellCode`(${indentCommands(scriptLines)})`
+  // The lines that the user fills in stay at the very top, above the script.
+  if (fillInLines === '') return script
+  return joinCommandLines({ text: fillInLines.trimEnd(), programCalls: [] }, script)
+}
+
+/** Builds a `case` statement that ends the script unless `$cluster` is one of these virtual clusters. */
+function buildKnownClusterCheck(clusterNames: readonly ClusterNames[]): PrintedCommand {
+  const knownClusters = { shellText: [...new Set(clusterNames.map(formatClusterNames))].join('|') }
+  const branches = [
+    shellCode`${knownClusters}) echo "== $cluster" ;;`,
+    shellCode`*) echo 'Stopped: CLUSTER is not in the list of this step.' >&2; exit 1 ;;`,
+  ]
+  return shellCode`case "$cluster" in${indentCommands(branches)}esac`
 }

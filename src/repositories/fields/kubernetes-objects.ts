@@ -1,4 +1,3 @@
-import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.ts'
 import type { Path } from '../../core/text/json.ts'
 import { ObjectStore } from '../evaluate/flux/object-store.ts'
 import { findSourceReferenceField, listFluxSourceChain } from '../evaluate/flux/referred-sources.ts'
@@ -6,12 +5,12 @@ import type { AppliedObject } from '../evaluate/traced-cluster.ts'
 import { metadataNamePath, metadataNamespacePath } from '../evaluate/repository.ts'
 import {
   isTracedMap,
-  getTracedItems,
   getTracedMap,
   getStringOrEmpty,
   type TracedValue,
   type TracedMap,
 } from '../evaluate/traced.ts'
+import { type ObjectIdentity, splitApplication } from './argo-application-objects.ts'
 import type { InstallerObject } from './installer-object.ts'
 import { argoFieldRoles } from './tables/argo-cd.ts'
 import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
@@ -25,26 +24,7 @@ import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
 //   HelmRepository. In Argo CD, a source is a part of an Application.
 //
 // The `fieldRoles` of an object say what a change of each field means. The `pairingKey` of an object finds
-// its counterpart after the change. Examples of pairing keys:
-//
-// - `HelmRelease`, `Application`: the release's own object.
-// - `Kustomization flux-system/apps`: an owner.
-// - `HelmRelease chart`, `HelmRelease source`: the HelmChart and the repository of the HelmRelease.
-// - `Application chart`, `Application files`: a chart source and a Git source of the Application.
-
-const applicationTemplatePath = ['spec', 'template']
-
-/** The fields that say which object an `InstallerObject` stands for. */
-type ObjectIdentity = Pick<InstallerObject, 'kind' | 'name' | 'pairingKey' | 'directOwnerKeys'>
-
-/** An Argo CD Application, or the template for one in an ApplicationSet. */
-interface ApplicationOrTemplate {
-  readonly identity: ObjectIdentity
-  readonly content: TracedMap
-  /** The path of `content` in its object. It is empty except for a template. */
-  readonly contentPath: Path
-  readonly isOwner: boolean
-}
+// its counterpart after the change.
 
 /**
  * Converts the objects of a release in an evaluated repository. Objects of unsupported kinds are left out.
@@ -60,6 +40,8 @@ export function convertToInstallerObjects(
     ...owners.flatMap((owner) => convertWithSources(owner, { isOwner: true })),
   ]
 }
+
+const applicationTemplatePath = ['spec', 'template']
 
 /**
  * Converts a HelmRelease, Application or ApplicationSet that is read without its repository.
@@ -77,35 +59,35 @@ export function readInstallerObjectsInDocument(
   const objectStore = new ObjectStore()
   for (const otherObject of otherObjects) objectStore.add(otherObject)
 
-  // If the object is embedded in a document such as a ResourceSet, that document is its owner.
-  const isEmbedded = objectPath.length > 0
-  const isDocumentOwner = isEmbedded && isTracedMap(document) && isSupportedKind(document)
-  const ownerObjects = isDocumentOwner ? convertOwnerInDocument(document) : []
-
+  const owners: TracedMap[] = []
+  const releaseObjects: InstallerObject[] = []
   const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, applicationTemplatePath) : null
-  if (template) return [...convertApplicationSet(object, template), ...ownerObjects]
+  if (template) {
+    // The template stands for the Application that it generates, and gets that Application's pairing key. The
+    // ApplicationSet is the owner of the Application.
+    const identity = { kind: 'ApplicationSet', name: getName(object), pairingKey: 'Application' }
+    releaseObjects.push(
+      ...splitApplication({
+        identity,
+        content: template,
+        contentPath: applicationTemplatePath,
+        isOwner: false,
+      }),
+    )
+    owners.push(object)
+  } else {
+    const sources = listFluxSourceChain(object, objectStore)
+    releaseObjects.push(...convertWithSources({ object, sources }, { isOwner: false }))
+  }
 
-  const sources = listFluxSourceChain(object, objectStore)
-  return [...convertWithSources({ object, sources }, { isOwner: false }), ...ownerObjects]
-}
-
-/**
- * Returns the template, its sources and the ApplicationSet. The template gets the pairing key of the
- * Application that it generates, and the ApplicationSet is its owner.
- */
-function convertApplicationSet(applicationSet: TracedMap, template: TracedMap): readonly InstallerObject[] {
-  const templateObjects = convertApplication({
-    identity: { kind: 'ApplicationSet', name: getName(applicationSet), pairingKey: 'Application' },
-    content: template,
-    contentPath: applicationTemplatePath,
-    isOwner: false,
-  })
-  return [...templateObjects, ...convertOwnerInDocument(applicationSet)]
-}
-
-/** Converts an owner that is read without its repository. Its Flux sources are not looked up. */
-function convertOwnerInDocument(owner: TracedMap): readonly InstallerObject[] {
-  return convertWithSources({ object: owner, sources: [] }, { isOwner: true })
+  // If the object is embedded in a document such as a ResourceSet, that document is an owner too.
+  const isEmbedded = objectPath.length > 0
+  if (isEmbedded && isTracedMap(document) && isSupportedKind(document)) owners.push(document)
+  // Without the repository, we do not look up the Flux sources of owners.
+  const ownerObjects = owners.flatMap((owner) =>
+    convertWithSources({ object: owner, sources: [] }, { isOwner: true }),
+  )
+  return [...releaseObjects, ...ownerObjects]
 }
 
 /** Returns an object, followed by its Argo CD sources or Flux sources. */
@@ -117,27 +99,28 @@ function convertWithSources(
   const identity: ObjectIdentity = {
     kind,
     name: getName(object),
+    // A release has only one object of its own, so the kind is enough as its key: `HelmRelease`. There can be
+    // several owners, so their keys include the name: `Kustomization flux-system/apps`.
     pairingKey: isOwner ? formatOwnerKey(object) : kind,
     // Several owners can apply the same object, for example if two Kustomizations include its folder.
     directOwnerKeys: directOwners?.map(formatOwnerKey),
   }
-  if (kind === 'Application')
-    return convertApplication({ identity, content: object, contentPath: [], isOwner })
+  if (kind === 'Application') return splitApplication({ identity, content: object, contentPath: [], isOwner })
   const convertedObject: InstallerObject = {
     ...identity,
     fieldRoles: findFieldRoles(kind) ?? {},
     content: object,
     isOwner,
   }
-  return [convertedObject, ...convertFluxSourceChain(convertedObject, fluxSources)]
+  return [convertedObject, ...listChainedFluxSources(convertedObject, fluxSources)]
 }
 
 /**
  * Converts the Flux sources of an object. They form a chain: for example, a HelmRelease refers to a
  * HelmChart, which refers to a HelmRepository. Stops at an unsupported kind.
- * @param chainStart the object that refers to the first source; its pairing key starts every source's key
+ * @param chainStart the object that refers to the first source
  */
-function convertFluxSourceChain(
+function listChainedFluxSources(
   chainStart: InstallerObject,
   sources: readonly TracedMap[],
 ): readonly InstallerObject[] {
@@ -148,13 +131,12 @@ function convertFluxSourceChain(
     const isOciChart = kind === 'OCIRepository' && chainStart.kind === 'HelmRelease'
     const fieldRoles = isOciChart ? ociChartFieldRoles : findFieldRoles(kind)
     if (!fieldRoles) break
-    // Record which field names this source, such as `spec.sourceRef`, and the pairing key of the object that
-    // has this field.
+    // Each source is named by the object before it in the chain, in a field such as `spec.sourceRef`.
     const referrer = convertedSources.at(-1) ?? chainStart
-    const referringField = {
-      key: referrer.pairingKey,
-      field: findSourceReferenceField(referrer.content)?.join('.') ?? '',
-    }
+    const referrerPairingKey = referrer.pairingKey
+    const dottedReferencePath = findSourceReferenceField(referrer.content)?.join('.') ?? ''
+    // For a HelmRelease, the HelmChart gets the key `HelmRelease chart`, and the repository
+    // `HelmRelease source`.
     const keySuffix = kind === 'HelmChart' ? 'chart' : 'source'
     convertedSources.push({
       kind,
@@ -162,59 +144,10 @@ function convertFluxSourceChain(
       pairingKey: `${chainStart.pairingKey} ${keySuffix}`,
       fieldRoles,
       content: source,
-      referringField,
+      referringField: { key: referrerPairingKey, field: dottedReferencePath },
     })
   }
   return convertedSources
-}
-
-/**
- * Returns an Application, followed by its sources. Several sources can get the same pairing key, such as
- * `Application files`. Their fields are then compared together, so the order of the sources does not matter.
- */
-function convertApplication({
-  identity,
-  content,
-  contentPath,
-  isOwner,
-}: ApplicationOrTemplate): readonly InstallerObject[] {
-  const objects: InstallerObject[] = [
-    { ...identity, fieldRoles: argoFieldRoles.Application, content, contentPath, isOwner },
-  ]
-  const sourcePaths = listArgoSourcePaths(content)
-  for (const sourcePath of sourcePaths) {
-    const source = getTracedMap(content, sourcePath)
-    if (!source) continue
-    const chart = findChartOfSource(source)
-    // A single source is always kept, whatever its name. Among several, the charts of other programs are left
-    // out.
-    const isUnrelatedChart = chart !== null && sourcePaths.length > 1 && !isVclusterChart(chart)
-    if (isUnrelatedChart) continue
-    const isGitSource = chart === null
-    objects.push({
-      ...identity,
-      pairingKey: `${identity.pairingKey} ${isGitSource ? 'files' : 'chart'}`,
-      fieldRoles: isGitSource ? argoFieldRoles.gitSource : argoFieldRoles.chartSource,
-      content: source,
-      contentPath: [...contentPath, ...sourcePath],
-    })
-  }
-  return objects
-}
-
-/** An Application has either a list `spec.sources` or a single `spec.source`. */
-function listArgoSourcePaths(application: TracedMap): readonly Path[] {
-  const sources = getTracedItems(application, ['spec', 'sources'])
-  if (sources.length === 0) return [['spec', 'source']]
-  return sources.map((_, index) => ['spec', 'sources', String(index)])
-}
-
-/** Returns the name or OCI URL of the chart, or null for a source with files from Git. */
-function findChartOfSource(source: TracedMap): string | null {
-  const chartName = getStringOrEmpty(source, ['chart'])
-  if (chartName !== '') return chartName
-  const repositoryUrl = getStringOrEmpty(source, ['repoURL'])
-  return repositoryUrl.startsWith('oci://') ? repositoryUrl : null
 }
 
 /** An object without a namespace is assumed to be in the usual namespace of its tool. */

@@ -2,16 +2,22 @@ import type { Json } from '../../text/json.ts'
 import { type HclBody, parseHclBody } from './hcl.ts'
 
 // Traces which variables, locals and blocks a Terraform expression depends on.
+//
+// The "loop" of a block is its `for_each` or `count` argument. We treat the loop as a definition of its own,
+// because an expression can depend on one instance of a block without depending on the loop.
 
 interface NamedDefinition {
   /**
-   * The name by which expressions refer to it: `var.teams`, `data.http.teams` or `module.teams`. The
-   * `for_each` or `count` of a block is a definition of its own, such as `loop.module.teams`.
+   * The name by which expressions refer to the definition, such as `var.teams` or `module.teams`. Terraform
+   * has no name for a loop, so we make one up: `loop.module.teams`.
    */
   readonly name: string
   /**
-   * Everything on which the definition depends, in no fixed shape, because it is only searched and compared.
-   * It is null for the loop of a block that has none.
+   * The content of the definition:
+   * - for a local, or a variable in a `.tfvars` file: its expression
+   * - for a `variable` block: the pair `[default, type]`
+   * - for any other block: the pair `[arguments, nested blocks]`, without the loop
+   * - for a loop: its expression, or null if the block has neither `for_each` nor `count`
    */
   readonly value: Json
 }
@@ -21,25 +27,7 @@ const blockHeaderPattern =
   /^[ \t]*(?<keyword>variable|locals|data|module|resource)\b(?<labelsText>[\w" \t-]*)\{/gm
 const labelPattern = /[\w-]+/g
 
-/**
- * Matches `var`, `local`, `module`, `each`, a data source such as `data.http`, or a resource type such as
- * `aws_vpc`.
- */
-const referencePrefixPattern = /var|local|module|each|data\.\w+|[a-z\d]+_\w+/
-/**
- * Matches the start of an index that selects one instance of a block, as in `[each.key]` or `[count.index]`.
- */
-const instanceIndexPattern = /\[(?:each|count)\./
-/** Matches a reference such as `var.teams`, `data.http.teams` or `aws_vpc.main[each.key]`. */
-const referencePattern = new RegExp(
-  String.raw`\b(?<name>(?:${referencePrefixPattern.source})\.[\w-]+)(?<instanceIndex>${instanceIndexPattern.source})?`,
-  'g',
-)
-
 const emptyBody: HclBody = { attributes: {}, blocks: [] }
-
-/** No definition has this name, so it can stand for the value whose dependencies are collected. */
-const rootValueName = ''
 
 /**
  * Lists the variables, locals, data sources, modules and resources of a file, and the loops of its blocks.
@@ -74,7 +62,9 @@ function listBlockDefinitions(text: string, header: RegExpExecArray): readonly N
 
   const name = keyword === 'resource' ? dottedLabels : `${keyword}.${dottedLabels}`
   const { for_each: forEachExpression, count: countExpression, ...otherAttributes } = attributes
-  const bodyWithoutLoop = [otherAttributes, blocks as unknown as Json]
+  // The nested blocks are plain data, but their type does not say that they are JSON.
+  const nestedBlocks = blocks as unknown as Json
+  const bodyWithoutLoop = [otherAttributes, nestedBlocks]
   return [
     { name, value: bodyWithoutLoop },
     { name: `loop.${name}`, value: forEachExpression ?? countExpression ?? null },
@@ -82,30 +72,50 @@ function listBlockDefinitions(text: string, header: RegExpExecArray): readonly N
 }
 
 /**
- * Collects all definitions that a value refers to, directly or through other definitions, and maps each name
- * to the JSON text of its definition. The first entry is the value itself, under an empty name.
+ * Collects all definitions that a value refers to, directly or through other definitions. Maps the name of
+ * each to the JSON text of its content. The value itself is the first entry. It has no name, so its key is
+ * the empty string.
  *
- * For example, if the value is `'${module.a}'`, the map has the names `''`, `module.a` and `loop.module.a`.
- * It also has every name that the definitions of `module.a` and `loop.module.a` refer to.
+ * For example, the value `'${var.a}'` gives an entry for `var.a`. If the content of `var.a` mentions
+ * `local.b`, there is an entry for `local.b` too.
  */
 export function collectDependencyJsonByName(
   rootValue: Json,
   getDefinedValue: (name: string) => Json,
 ): ReadonlyMap<string, string> {
-  const jsonTextsByName = new Map([[rootValueName, JSON.stringify(rootValue)]])
-  // The iterator also visits the texts that are added in the loop.
-  for (const jsonText of jsonTextsByName.values()) {
-    for (const name of listReferencedNames(jsonText)) {
-      if (!jsonTextsByName.has(name)) jsonTextsByName.set(name, JSON.stringify(getDefinedValue(name)))
+  const rootJson = JSON.stringify(rootValue)
+  const jsonByName = new Map([['', rootJson]])
+  // Each round searches the definitions that the round before has found.
+  let textsToSearch = [rootJson]
+  while (textsToSearch.length > 0) {
+    const foundTexts: string[] = []
+    for (const name of textsToSearch.flatMap(listReferencedNames)) {
+      if (jsonByName.has(name)) continue
+      const json = JSON.stringify(getDefinedValue(name))
+      jsonByName.set(name, json)
+      foundTexts.push(json)
     }
+    textsToSearch = foundTexts
   }
-  return jsonTextsByName
+  return jsonByName
 }
 
 /**
- * Lists the names that a text refers to. `module.a` also refers to the block's `for_each` or `count`, which
- * has the name `loop.module.a`.
+ * Matches `var`, `local`, `module`, `each`, a data source such as `data.http`, or a resource type such as
+ * `aws_vpc`.
  */
+const referencePrefixPattern = /var|local|module|each|data\.\w+|[a-z\d]+_\w+/
+/**
+ * Matches the start of an index that selects one instance of a block, as in `[each.key]` or `[count.index]`.
+ */
+const instanceIndexPattern = /\[(?:each|count)\./
+/** Matches a reference such as `var.teams`, `data.http.teams` or `aws_vpc.main[each.key]`. */
+const referencePattern = new RegExp(
+  String.raw`\b(?<name>(?:${referencePrefixPattern.source})\.[\w-]+)(?<instanceIndex>${instanceIndexPattern.source})?`,
+  'g',
+)
+
+/** Lists the names that a text refers to. A reference to `module.a` also counts as one to `loop.module.a`. */
 function listReferencedNames(text: string): readonly string[] {
   const names: string[] = []
   for (const reference of text.matchAll(referencePattern)) {

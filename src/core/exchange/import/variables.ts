@@ -14,8 +14,9 @@ import {
 // Indentation stands in for control flow. A "block" is a run of lines with at least the same indentation,
 // such as the body of an `if`. An assignment certainly applies until its block ends.
 //
-// Most variables are set by the shell. Some are set by a tool before the shell runs, such as Make or GitHub
-// Actions.
+// A `ShellVariable` is the value of a variable. It has a `text`, and for an array also the items in `words`.
+// Most values are set by the shell. A value has `isSetBeforeShellRuns` if a tool such as Make or GitHub
+// Actions sets it instead.
 
 interface RecordedAssignment {
   readonly lineIndex: number
@@ -91,71 +92,152 @@ function findApplicableAssignment(
   const previousAssignment = assignments[earlierCount - 1]
   const nextAssignment = assignments[earlierCount]
 
-  const isBeforeEndOfPreviousBlock =
-    previousAssignment !== undefined && lineIndex < previousAssignment.block.lineIndexBelow
-  if (isBeforeEndOfPreviousBlock) return previousAssignment
+  if (previousAssignment && lineIndex < previousAssignment.block.lineIndexBelow) return previousAssignment
 
   // A variable that a tool sets also applies in the earlier lines of its block, and in the line that opens
   // the block. For example, the `env:` of a pipeline step may stand below its `run:`.
-  if (nextAssignment?.value?.isSetBeforeShellRuns) {
-    const openingLineIndex = nextAssignment.block.lineIndexAbove
-    if (lineIndex >= openingLineIndex) return nextAssignment
-  }
+  const isNextSetByTool = nextAssignment?.value?.isSetBeforeShellRuns
+  if (isNextSetByTool && lineIndex >= nextAssignment.block.lineIndexAbove) return nextAssignment
 
   // Outside the blocks of its assignments, a variable is only known if it always has the same value.
   if (history.namesWithSeveralValues.has(name)) return undefined
+  // Then any assignment will do, even a later one. For example, a function may be defined above the variable
+  // that it uses.
   return previousAssignment ?? nextAssignment
+}
+
+/** Adds an assignment to the history. */
+function recordAssignment(history: VariableHistory, assignment: ParsedAssignment, line: ScriptLine): void {
+  const previousAssignment = findLastAssignment(history, assignment.name)
+  if (previousAssignment && isInBranch(assignment, line, previousAssignment)) {
+    recordInBranch(history, assignment, line, previousAssignment)
+  } else if (assignment.isAppended) {
+    recordAddition(history, assignment, line, { isUncertain: false })
+  } else {
+    recordNewValue(history, assignment, line, { isUncertain: false })
+  }
+}
+
+function findLastAssignment(history: VariableHistory, name: string): RecordedAssignment | undefined {
+  return history.assignmentsByName.get(name)?.at(-1)
+}
+
+function addToHistory(history: VariableHistory, name: string, assignment: RecordedAssignment): void {
+  const assignments = history.assignmentsByName.get(name) ?? []
+  assignments.push(assignment)
+  history.assignmentsByName.set(name, assignments)
+}
+
+/** Checks whether the script may skip an assignment although it has run the previous one. */
+function isInBranch(
+  assignment: ParsedAssignment,
+  line: ScriptLine,
+  previousAssignment: RecordedAssignment,
+): boolean {
+  // `followsCondition` means that a condition stands in the same line, as in `test && NAME=b`.
+  return assignment.followsCondition === true || line.block.indent > previousAssignment.block.indent
 }
 
 /** Matches a value that starts with an argument of the script: `${1}` or `${OPTARG}`. */
 const scriptArgumentPattern = /^\$\{(?:\d|OPTARG)/
 
-/** Adds an assignment to the history. The first of the four cases below that applies decides how. */
-function recordAssignment(history: VariableHistory, assignment: ParsedAssignment, line: ScriptLine): void {
+function recordInBranch(
+  history: VariableHistory,
+  assignment: ParsedAssignment,
+  line: ScriptLine,
+  previousAssignment: RecordedAssignment,
+): void {
   const { name, isAppended } = assignment
-  const assignments = history.assignmentsByName.get(name) ?? []
-  history.assignmentsByName.set(name, assignments)
-  const record = (value: ShellVariable | undefined, block: IndentedBlock): void => {
-    assignments.push({ lineIndex: line.index, value, block })
-  }
-  const previousAssignment = assignments.at(-1)
-  const knownValue = isOnlyKnownAtRunTime(history, assignment) ? undefined : assignment.value
-  // Only a reassignment can count as a branch: it is indented more than the previous assignment, or has a
-  // condition in the same line, as in `test && NAME=b`.
-  const isInBranch =
-    previousAssignment !== undefined &&
-    (assignment.followsCondition === true || line.block.indent > previousAssignment.block.indent)
+  // `-n) NAME=$2` lets an argument of the script override the earlier value. We do not know the arguments, so
+  // the earlier value stays.
+  if (!isAppended && scriptArgumentPattern.test(assignment.value.text)) return
 
-  // Case 1: `-n) NAME=$2` lets an argument of the script override the earlier value. We do not know the
-  // arguments, so the earlier value stays.
-  const isOverrideByArgument = isInBranch && !isAppended && scriptArgumentPattern.test(assignment.value.text)
-  if (isOverrideByArgument) return
-
-  // Case 2: a branch after `if [ -z "$NAME" ]` sets a default if there is no value yet. The default outlasts
-  // the branch, so it gets the block of the previous assignment.
-  if (isInBranch && isNearEmptinessTest(history.scriptText, line, name)) {
+  // A branch after `if [ -z "$NAME" ]` sets a default if there is no value yet. The default outlasts the
+  // branch, so it gets the block of the previous assignment.
+  if (isNearEmptinessTest(history.scriptText, line, name)) {
     const hasValueAlready = Boolean(previousAssignment.value?.text)
-    if (!hasValueAlready) record(knownValue, previousAssignment.block)
+    if (hasValueAlready) return
+    const value = findKnownValue(history, assignment)
+    addToHistory(history, name, { lineIndex: line.index, value, block: previousAssignment.block })
     return
   }
 
-  // Case 3: `NAME+=b` extends the previous value, so the result applies in the block of that value.
   if (isAppended) {
-    if (previousAssignment) history.namesWithSeveralValues.add(name)
-    const findVariable = createLookup(history, line.index)
-    const oldValue = findVariable(name) ?? { text: createShellPlaceholder(name) }
-    const extendedValue = appendToVariable(oldValue, assignment.value, { isInBranch })
-    record(extendedValue, previousAssignment?.block ?? line.block)
+    recordAddition(history, assignment, line, { isUncertain: true })
     return
   }
+  // An indented branch has a block of its own, in which the new value is certain. `test && NAME=b` has none,
+  // so in the following lines the variable can have the old or the new value.
+  recordNewValue(history, assignment, line, { isUncertain: assignment.followsCondition === true })
+}
 
-  // Case 4: `NAME=b` applies in its own block.
-  const changesValue = previousAssignment !== undefined && previousAssignment.value?.text !== knownValue?.text
+interface Certainty {
+  /** True if only the running script knows whether the assignment has happened. */
+  readonly isUncertain: boolean
+}
+
+/** Records `NAME=b`. The new value applies in the block of its own line. */
+function recordNewValue(
+  history: VariableHistory,
+  assignment: ParsedAssignment,
+  line: ScriptLine,
+  { isUncertain }: Certainty,
+): void {
+  const { name } = assignment
+  const previousAssignment = findLastAssignment(history, name)
+  const value = findKnownValue(history, assignment)
+  const changesValue = previousAssignment !== undefined && previousAssignment.value?.text !== value?.text
   if (changesValue) history.namesWithSeveralValues.add(name)
-  // A branch such as `test && NAME=b` has no block of its own. In the following lines, the variable can have
-  // the old or the new value.
-  const isOneLineBranch = isInBranch && assignment.followsCondition
-  record(isOneLineBranch ? undefined : knownValue, line.block)
+  addToHistory(history, name, {
+    lineIndex: line.index,
+    value: isUncertain ? undefined : value,
+    block: line.block,
+  })
+}
+
+/** Records `NAME+=b`. It extends the previous value, so the result applies in the block of that value. */
+function recordAddition(
+  history: VariableHistory,
+  { name, value: addition }: ParsedAssignment,
+  line: ScriptLine,
+  certainty: Certainty,
+): void {
+  const previousAssignment = findLastAssignment(history, name)
+  if (previousAssignment) history.namesWithSeveralValues.add(name)
+  const findVariable = createLookup(history, line.index)
+  const oldValue = findVariable(name) ?? { text: createShellPlaceholder(name) }
+  const value = appendToVariable(oldValue, addition, certainty)
+  addToHistory(history, name, {
+    lineIndex: line.index,
+    value,
+    block: previousAssignment?.block ?? line.block,
+  })
+}
+
+/** Returns the result of `+=`. An addition that is uncertain becomes a placeholder. */
+function appendToVariable(
+  oldValue: ShellVariable,
+  addition: ShellVariable,
+  { isUncertain }: Certainty,
+): ShellVariable {
+  const addedText = isUncertain ? createShellPlaceholder(addition.text.trim()) : addition.text
+  const textWithSpace = `${oldValue.text} ${addedText}`
+
+  const arrayItems = addition.words
+  if (arrayItems) {
+    const oldItems = oldValue.words ?? [oldValue.text]
+    const addedItems = isUncertain ? [addedText] : arrayItems
+    return { text: textWithSpace, words: [...oldItems, ...addedItems] }
+  }
+  // The `+=` of a shell joins two strings directly, but the `+=` of Make puts a space between them. Our
+  // placeholder gets a space too.
+  const isAppendedByTool = addition.isSetBeforeShellRuns === true
+  return { ...oldValue, text: isAppendedByTool || isUncertain ? textWithSpace : oldValue.text + addedText }
+}
+
+/** Returns the assigned value, or undefined if only the running script knows it. */
+function findKnownValue(history: VariableHistory, assignment: ParsedAssignment): ShellVariable | undefined {
+  return isOnlyKnownAtRunTime(history, assignment) ? undefined : assignment.value
 }
 
 /** Matches a value that is only a placeholder, such as `${1}`. */
@@ -183,26 +265,4 @@ function isNearEmptinessTest(scriptText: string, line: ScriptLine, name: string)
   const searchStart = Math.max(0, line.contentOffset - emptinessTestSearchLength)
   const nearbyText = scriptText.slice(searchStart, line.contentOffset + emptinessTestSearchLength)
   return new RegExp(String.raw`-z +"?\$\{?${name}\b`).test(nearbyText)
-}
-
-/**
- * Returns the result of `+=`. Only the running script knows whether a branch adds its part, so that part
- * becomes a placeholder.
- */
-function appendToVariable(
-  oldValue: ShellVariable,
-  addition: ShellVariable,
-  { isInBranch }: { readonly isInBranch: boolean },
-): ShellVariable {
-  const addedText = isInBranch ? createShellPlaceholder(addition.text.trim()) : addition.text
-  // A shell joins strings directly. The addition is separated by a space in three cases: it is the
-  // placeholder for a branch, it is an array, or a tool such as Make appends it.
-  const isArray = addition.words !== undefined
-  const isSeparateWord = isInBranch || isArray || addition.isSetBeforeShellRuns === true
-  const text = isSeparateWord ? `${oldValue.text} ${addedText}` : oldValue.text + addedText
-  if (!addition.words) return { ...oldValue, text }
-
-  const oldItems = oldValue.words ?? [oldValue.text]
-  const addedItems = isInBranch ? [addedText] : addition.words
-  return { text, words: [...oldItems, ...addedItems] }
 }

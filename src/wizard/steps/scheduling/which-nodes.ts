@@ -30,8 +30,14 @@ export const whichNodesQuestion: QuestionEntry = {
   questionId: 'which-nodes',
   // A question shows the findings about its `paths`. This question shows none.
   paths: [],
-  // The summary names the answer and the pool in the row of the whole step, so neither gets a row of its own.
-  summary: { isShownInStepRow: true, hiddenLensNames: [poolNameLens.partName] },
+  // The wizard's summary has one line for the whole Scheduling step. That line already names the answer and
+  // the pool.
+  summary: {
+    // So the answer needs no line of its own,
+    isShownInStepRow: true,
+    // and neither does the field with the pool's name.
+    hiddenLensNames: [poolNameLens.partName],
+  },
   title: 'Nodes',
   help: 'For the control plane, etcd, CoreDNS and backups.',
   answers: () => [
@@ -51,9 +57,11 @@ export const whichNodesQuestion: QuestionEntry = {
 const nodeManagerQuestion: QuestionEntry = {
   questionId: 'node-manager',
   paths: [],
-  // The backing store decides whether there are etcd pods, whose labels change too.
+  // The answer also sets the node labels that the etcd pods select. Whether there are etcd pods depends on
+  // the backing store.
   dependsOnPaths: ['controlPlane.backingStore'],
   title: 'Nodes are managed by',
+  // "Each" refers to the two answers.
   help: 'Each accepts other labels.',
   when: (config, view) => {
     const nodesAnswer = readNodesAnswer({ config, view })
@@ -111,7 +119,9 @@ export const nodesRow: FormRow = {
   title: 'Nodes',
   entries: [whichNodesQuestion],
   note: (config) => {
+    // In the following cases, CoreDNS does not run on the chosen nodes. The note tells the user why.
     if (hasTenantNodePool(config)) return t`CoreDNS runs on the tenants’ nodes instead.`
+    // On GKE Autopilot, a node pool is selected as a "compute class". CoreDNS stays outside that pool.
     if (selectsGkeComputeClass(config)) {
       return t`CoreDNS stays outside: GKE may reject a compute class for it.`
     }
@@ -124,6 +134,7 @@ export const nodesRow: FormRow = {
       ...bindToAllComponents('nodeSelector'),
       lens: poolNameLens,
       title: 'Node pool',
+      // The title says enough, so there is no help text.
       help: '',
       example: 'vclusters',
       when: isPoolSelected,
