@@ -49,30 +49,32 @@ interface EffectGroupRowsProps {
 export function EffectGroupRows({ analysis, group, rows }: EffectGroupRowsProps): React.JSX.Element | null {
   const findings = useWizard(({ view }) => view.findings)
   if (rows.length === 0) return null
-  const groupTitle = formatEffectGroupTitle(group, analysis.effects)
-  // The note holds for the whole group, such as "The API is unavailable for 20 seconds to 2 minutes". If some
-  // values are missing, the effects may be incomplete, so no note is shown.
-  const groupNote = analysis.hasMissingValues ? '' : formatEffectGroupNote(group, analysis.effects)
-  const doesHelmFail = analysis.newRelease.helmRejections.length > 0
+  // A shared link can omit some of the running or new values. The list of effects may then be incomplete.
+  const mayEffectsBeIncomplete = analysis.hasMissingValues
+  const doesHelmRejectNewValues = analysis.newRelease.helmRejections.length > 0
 
-  // If Helm fails, the group shows the error findings instead of its rows. The findings explain why Helm
-  // fails, and offer fixes.
-  const isRefusedByHelm = group === 'refused' && doesHelmFail
-  const errors = isRefusedByHelm ? listFirstErrorPerSetting(findings) : []
-  if (errors.length > 0) {
-    return (
-      <tbody aria-label={groupTitle}>
-        <WideRow>
-          <StatusText tone={tonesByEffectGroup[group]}>{groupTitle}</StatusText>
-          <p>{groupNote}</p>
-          <div className={styles['findings']}>
-            {errors.map((finding) => (
-              <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief />
-            ))}
-          </div>
-        </WideRow>
-      </tbody>
-    )
+  const groupTitle = formatEffectGroupTitle(group, analysis.effects)
+  // The note holds for the whole group, such as "The API is unavailable for 20 seconds to 2 minutes".
+  const groupNote = mayEffectsBeIncomplete ? '' : formatEffectGroupNote(group, analysis.effects)
+
+  if (group === 'refused' && doesHelmRejectNewValues) {
+    // Error findings replace the rows, because they explain why Helm fails, and offer fixes.
+    const errors = listFirstErrorPerSetting(findings)
+    if (errors.length > 0) {
+      return (
+        <tbody aria-label={groupTitle}>
+          <WideRow>
+            <StatusText tone={tonesByEffectGroup[group]}>{groupTitle}</StatusText>
+            <p>{groupNote}</p>
+            <div className={styles['findings']}>
+              {errors.map((finding) => (
+                <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief />
+              ))}
+            </div>
+          </WideRow>
+        </tbody>
+      )
+    }
   }
 
   // The note is shown only once, preferably in a row that has no text of its own.
@@ -85,7 +87,7 @@ export function EffectGroupRows({ analysis, group, rows }: EffectGroupRowsProps)
           row={row}
           groupTitle={groupTitle}
           groupNote={row === rowWithNote ? groupNote : ''}
-          isEffectUnknown={analysis.hasMissingValues || doesHelmFail}
+          isEffectUnknown={mayEffectsBeIncomplete || doesHelmRejectNewValues}
         />
       ))}
     </tbody>
@@ -93,16 +95,18 @@ export function EffectGroupRows({ analysis, group, rows }: EffectGroupRowsProps)
 }
 
 /**
- * Lists the findings that are errors. An error is left out if an earlier error concerns the same setting, or
- * a setting below it.
+ * Lists the findings that are errors, without repetitions. For example, after an error about
+ * `sync.toHost.pods`, a later error about `sync.toHost.pods` or about its parent `sync.toHost` is left out.
  */
 function listFirstErrorPerSetting(findings: readonly Finding[]): readonly Finding[] {
   const firstErrors: Finding[] = []
   const reportedPaths: Path[] = []
+  const isReportedOrParentOfReported = (path: Path): boolean =>
+    reportedPaths.some((reportedPath) => isPathPrefix(path, reportedPath))
   for (const error of findings.filter(({ severity }) => severity === 'error')) {
     const [mainPath] = error.paths
-    const isReported = mainPath !== undefined && reportedPaths.some((path) => isPathPrefix(mainPath, path))
-    if (!isReported) firstErrors.push(error)
+    const isRepetition = mainPath !== undefined && isReportedOrParentOfReported(mainPath)
+    if (!isRepetition) firstErrors.push(error)
     reportedPaths.push(...error.paths)
   }
   return firstErrors
@@ -111,6 +115,7 @@ function listFirstErrorPerSetting(findings: readonly Finding[]): readonly Findin
 function buildRowKey({ path, isMigratedSetting }: ChangedValueRow): string {
   // The row for the vCluster version has no path.
   const pathText = path?.join('.') ?? ''
+  // A migrated setting is one that the new version has renamed or removed.
   return isMigratedSetting ? `migrated ${pathText}` : pathText
 }
 
@@ -120,7 +125,7 @@ interface SettingRowProps {
   /** Empty if another row shows the note. */
   readonly groupNote: string
   /**
-   * Whether the effects could not be determined: running values are missing, or Helm fails on the new ones.
+   * Whether the effect could not be determined, because values are missing or Helm rejects the new values.
    */
   readonly isEffectUnknown: boolean
 }
@@ -128,8 +133,7 @@ interface SettingRowProps {
 function SettingRow(props: SettingRowProps): React.JSX.Element {
   const { row } = props
   const effect = <EffectCell {...props} />
-  // A migrated setting is one that the new version has renamed or removed. Its explanation takes the whole
-  // row.
+  // The explanation of a migrated setting takes the whole row.
   if (row.isMigratedSetting) return <WideRow>{effect}</WideRow>
   return (
     <ChangeRow
@@ -143,7 +147,9 @@ function SettingRow(props: SettingRowProps): React.JSX.Element {
 
 function EffectCell(props: SettingRowProps): React.JSX.Element {
   const { row } = props
-  const { headline, text } = describeEffect(props)
+  const { headline, text } = isProblemGroup(row.group)
+    ? describeProblem(props)
+    : { headline: null, text: describeHarmlessChange(props) }
   return (
     <>
       {headline !== null && <StatusText tone={tonesByEffectGroup[row.group]}>{headline}</StatusText>}
@@ -161,23 +167,23 @@ function EffectCell(props: SettingRowProps): React.JSX.Element {
   )
 }
 
-interface EffectDescription {
-  /** A coloured line above the text; null if the change is no problem. */
-  readonly headline: string | null
-  readonly text: string
+/** Returns a headline, which is normally the title of the group, and the text below the headline. */
+function describeProblem({ row, groupTitle, groupNote }: SettingRowProps): {
+  headline: string
+  text: string
+} {
+  // The workaround for a refused upgrade is either `steps` that the user takes by hand, or a `new-cluster`.
+  const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
+  // The explanation of such a row says the same as the title of the group, so it replaces the title.
+  if (needsManualSteps) return { headline: row.explanation, text: groupNote }
+  return { headline: groupTitle, text: `${row.explanation} ${groupNote}`.trim() }
 }
 
-function describeEffect({ row, groupTitle, groupNote, isEffectUnknown }: SettingRowProps): EffectDescription {
-  // If the change takes manual steps, the explanation of the row is the headline. The title of the group is
-  // left out, because it would say the same.
-  const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
-  if (needsManualSteps) return { headline: row.explanation, text: groupNote }
-  const text = `${row.explanation} ${groupNote}`.trim()
-  if (isProblemGroup(row.group)) return { headline: groupTitle, text }
-  if (text !== '') return { headline: null, text }
-  if (isEffectUnknown) return { headline: null, text: messages.unknownEffectCell() }
-  const defaultText = row.group === 'at-once' ? messages.appliesImmediately() : messages.appliesWithRestart()
-  return { headline: null, text: defaultText }
+function describeHarmlessChange({ row, groupNote, isEffectUnknown }: SettingRowProps): string {
+  const specificText = `${row.explanation} ${groupNote}`.trim()
+  if (specificText !== '') return specificText
+  if (isEffectUnknown) return messages.unknownEffectCell()
+  return row.group === 'at-once' ? messages.appliesImmediately() : messages.appliesWithRestart()
 }
 
 /** Offers to keep the old value, and links to the workaround if a plain upgrade cannot make the change. */

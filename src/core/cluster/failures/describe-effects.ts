@@ -13,9 +13,16 @@ import type { Pod } from './placement.ts'
 // Puts the outcome of a simulated failure, such as a lost node, into words. It describes four effects:
 // whether the API responds, new pods start, DNS works, and the running pods of tenants survive.
 //
+// A `Failure` is an object with a single key, which tells its kind. These kinds matter here:
+// - `nodes`: some nodes stop responding.
+// - `removed`: the cloud provider deletes some nodes.
+// - `drain`: one node is drained.
+// - `upgrade`: all nodes are drained, one after the other.
+//
 // The simulation gives each effect these fields:
 // - `state` is `works`, `partly` (some calls fail), `down`, or `lost` (the data is gone).
-// - `until` says what ends the outage.
+// - `until` says what ends the outage. For example, `host` means that the host cluster's API server comes
+//   back.
 // - `seconds` is the shortest and longest duration. It is set only if the outage ends by itself.
 
 /** One effect, worded for each place in which it is shown. */
@@ -41,10 +48,18 @@ export interface FailureEffectDescription extends EffectTexts {
 
 interface SimulatedFailure {
   readonly installation: InstallationModel
-  readonly outcome: FailureOutcome
+  readonly api: FailureEffect
+  readonly newPods: FailureEffect
+  readonly dns: FailureEffect
+  /** The running pods of tenants in general. */
+  readonly tenantPods: FailureEffect
+  /** The tenant pods that belong to a StatefulSet or have a volume. They can take longer to recover. */
+  readonly statefulTenantPods: FailureEffect
+  /** The failed or drained pods of vCluster itself, such as those of the control plane and etcd. */
+  readonly failedPodNames: readonly string[]
   /** The number of nodes that are down at the same time; 0 if, for example, only a pod fails. */
   readonly failedNodeCount: number
-  readonly isDrain: boolean
+  readonly areNodesDrained: boolean
   readonly canHangOnEtcd: boolean
 }
 
@@ -73,19 +88,24 @@ function simulateFailure(
   pods: readonly Pod[] | undefined,
 ): SimulatedFailure {
   const outcome = predictFailureOutcome(installation, failure, pods)
-  // The kind of a failure shows in its key. The key `drain` means that one node is drained, and `upgrade`
-  // that all nodes are drained in turn.
-  const isUpgradeOfNodes = 'upgrade' in failure
-  const isDrain = 'drain' in failure || isUpgradeOfNodes
-  // Even in an upgrade, only one node is drained at a time.
-  const failedNodeCount = isDrain ? 1 : listFailedNodes(failure).length
+  const areNodesDrained = 'drain' in failure || 'upgrade' in failure
   return {
     installation,
-    outcome,
-    failedNodeCount,
-    isDrain,
+    api: outcome.api,
+    newPods: outcome.sync,
+    dns: outcome.dns,
+    tenantPods: outcome.workloads,
+    statefulTenantPods: outcome.statefulWorkloads,
+    failedPodNames: listFailedPodNames(outcome),
+    // Nodes are drained one at a time.
+    failedNodeCount: areNodesDrained ? 1 : listFailedNodes(failure).length,
+    areNodesDrained,
     canHangOnEtcd: mayHangOnEtcd(installation, failure, outcome),
   }
+}
+
+function listFailedPodNames({ back: recoveryByFailedPodName }: FailureOutcome): readonly string[] {
+  return Object.keys(recoveryByFailedPodName)
 }
 
 /**
@@ -100,32 +120,32 @@ export function mayHangOnEtcd(
   failure: Failure,
   outcome: FailureOutcome,
 ): boolean {
-  // `nodes` lists nodes that stop responding, and `removed` lists nodes that the cloud provider deletes.
   const areNodesUnreachable = 'nodes' in failure || 'removed' in failure
   const isApiPartlyUp = outcome.api.state === 'partly'
   if (!areNodesUnreachable || !isApiPartlyUp || store !== 'deployed-etcd') return false
-  return workloads.some(({ component, name }) => component === 'etcd' && countFailedPods(name, outcome) > 0)
+  const failedPodNames = listFailedPodNames(outcome)
+  return workloads.some(
+    ({ component, name }) => component === 'etcd' && countPodsOfWorkload(failedPodNames, name) > 0,
+  )
 }
 
 /** Matches the number at the end of a pod name, such as the `0` of `etcd-0`. */
 const podOrdinalPattern = /^\d+$/
 
-function countFailedPods(workloadName: string, outcome: FailureOutcome): number {
-  // `outcome.back` maps the name of each failed or drained pod to when it runs again.
-  const failedPodNames = Object.keys(outcome.back)
+function countPodsOfWorkload(podNames: readonly string[], workloadName: string): number {
   const podNamePrefix = `${workloadName}-`
   const isWorkloadPod = (podName: string): boolean =>
     podName.startsWith(podNamePrefix) && podOrdinalPattern.test(podName.slice(podNamePrefix.length))
-  return failedPodNames.filter(isWorkloadPod).length
+  return podNames.filter(isWorkloadPod).length
 }
 
 function describeApi(simulation: SimulatedFailure): FailureEffectDescription {
-  const tone = tonesByState[simulation.outcome.api.state]
+  const tone = tonesByState[simulation.api.state]
   return { subject: 'api', title: t`API`, tone, ...buildApiTexts(simulation) }
 }
 
 function buildApiTexts(simulation: SimulatedFailure): EffectTexts {
-  const { api } = simulation.outcome
+  const { api } = simulation
   if (api.state === 'works')
     return { text: t`Available`, tableCellText: t`works as usual`, jsonValue: 'works' }
   if (api.state === 'lost')
@@ -149,12 +169,12 @@ function buildApiTexts(simulation: SimulatedFailure): EffectTexts {
  * Says what share of the requests fails. The share is known if exactly one of several replicas has failed.
  */
 function describePartialApiOutage(
-  { installation, outcome, canHangOnEtcd }: SimulatedFailure,
+  { installation, failedPodNames, canHangOnEtcd }: SimulatedFailure,
   duration: string,
 ): string {
   if (canHangOnEtcd) return t`Many requests fail ${duration}, at times all of them`
   const controlPlane = installation.workloads.find(({ component }) => component === 'controlPlane')
-  if (controlPlane && countFailedPods(controlPlane.name, outcome) === 1) {
+  if (controlPlane && countPodsOfWorkload(failedPodNames, controlPlane.name) === 1) {
     const replicaCountWord = spellSmallNumber(controlPlane.replicaCount)
     if (replicaCountWord) return t`About one call in ${replicaCountWord} fails ${duration}`
   }
@@ -175,22 +195,23 @@ function spellSmallNumber(count: number): string | undefined {
 }
 
 function describeNewPods({
-  outcome,
+  newPods,
   failedNodeCount,
   canHangOnEtcd,
 }: SimulatedFailure): FailureEffectDescription {
-  const newPods = outcome.sync
-  const tone = isWaitingForLeader(newPods) ? 'warning' : tonesByState[newPods.state]
+  const tone = isOnlyDelayed(newPods) ? 'warning' : tonesByState[newPods.state]
   const usualTexts = buildNewPodTexts(newPods, failedNodeCount)
   const texts = canHangOnEtcd ? addHangWarning(usualTexts) : usualTexts
   return { subject: 'sync', title: t`New pods`, tone, ...texts }
 }
 
 /**
- * Checks whether new pods are only delayed until another replica becomes the leader. The simulation expresses
- * this as an outage that ends by itself, at best after 0 seconds.
+ * Checks whether the outage of new pods can be as short as 0 seconds, so that we call it a delay.
+ *
+ * This happens if one of several control-plane pods fails. Only the leader among these pods starts new pods.
+ * If the failed pod was the leader, new pods wait for the next leader. Otherwise they do not wait at all.
  */
-function isWaitingForLeader(newPods: FailureEffect): boolean {
+function isOnlyDelayed(newPods: FailureEffect): boolean {
   const [shortestOutageSeconds] = newPods.seconds ?? []
   return newPods.state === 'down' && shortestOutageSeconds === 0
 }
@@ -214,6 +235,7 @@ function buildNewPodOutageTexts(newPods: FailureEffect, failedNodeCount: number)
   const isHostApiServerDown = newPods.until === 'host'
   if (isHostApiServerDown) {
     return {
+      // In this text, "it" is the host cluster's API server, and "as long again" is the length of its outage.
       text: t`None start until it is back. Those created meanwhile may wait as long again`,
       tableCellText: noPodsStartCellText,
       jsonValue: `none ${duration.inJson}`,
@@ -227,7 +249,7 @@ function buildNewPodOutageTexts(newPods: FailureEffect, failedNodeCount: number)
     }
   }
   const secondsRange = newPods.seconds
-  if (secondsRange && isWaitingForLeader(newPods)) {
+  if (secondsRange && isOnlyDelayed(newPods)) {
     return {
       text: t`Start late, by ${formatSecondsRange(secondsRange)}`,
       tableCellText: t`pods start up to ${formatLongestDuration(secondsRange)} late`,
@@ -249,7 +271,7 @@ function addHangWarning(texts: EffectTexts): EffectTexts {
   }
 }
 
-function describeDns({ outcome: { dns }, failedNodeCount }: SimulatedFailure): FailureEffectDescription {
+function describeDns({ dns, failedNodeCount }: SimulatedFailure): FailureEffectDescription {
   return {
     subject: 'dns',
     title: t`DNS`,
@@ -284,13 +306,12 @@ function buildDnsTexts(dns: FailureEffect, failedNodeCount: number): EffectTexts
 }
 
 function describeRunningPods(simulation: SimulatedFailure): FailureEffectDescription {
-  const tenantPods = simulation.outcome.workloads
-  const tone = tenantPods.state === 'lost' ? 'error' : 'ok'
+  const tone = simulation.tenantPods.state === 'lost' ? 'error' : 'ok'
   return { subject: 'workloads', title: t`Running pods`, tone, ...buildRunningPodTexts(simulation) }
 }
 
-function buildRunningPodTexts({ outcome, failedNodeCount, isDrain }: SimulatedFailure): EffectTexts {
-  const tenantPods = outcome.workloads
+function buildRunningPodTexts(simulation: SimulatedFailure): EffectTexts {
+  const { tenantPods, failedNodeCount, areNodesDrained } = simulation
   if (tenantPods.state === 'lost') {
     return {
       text: t`Are deleted, possibly with their volumes`,
@@ -298,10 +319,10 @@ function buildRunningPodTexts({ outcome, failedNodeCount, isDrain }: SimulatedFa
       jsonValue: 'deleted',
     }
   }
-  if (isDrain) return buildDrainedPodTexts(tenantPods, failedNodeCount)
+  if (areNodesDrained) return buildDrainedPodTexts(tenantPods, failedNodeCount)
   if (tenantPods.state === 'works')
     return { text: t`Keep running`, tableCellText: t`pods keep running`, jsonValue: 'keep running' }
-  return buildFailedNodePodTexts(outcome, failedNodeCount)
+  return buildFailedNodePodTexts(simulation)
 }
 
 function buildDrainedPodTexts(tenantPods: FailureEffect, failedNodeCount: number): EffectTexts {
@@ -324,11 +345,14 @@ function buildDrainedPodTexts(tenantPods: FailureEffect, failedNodeCount: number
  * Describes the tenant pods on failed nodes. They may all wait, all restart elsewhere, or restart unless they
  * are stateful.
  */
-function buildFailedNodePodTexts(outcome: FailureOutcome, failedNodeCount: number): EffectTexts {
-  const { workloads: statelessPods, statefulWorkloads: statefulPods } = outcome
+function buildFailedNodePodTexts({
+  tenantPods,
+  statefulTenantPods,
+  failedNodeCount,
+}: SimulatedFailure): EffectTexts {
   // Here, an outage that ends by itself means that the pods restart on another node.
-  const restartSecondsRange = statelessPods.seconds
-  if (!restartSecondsRange) return buildWaitingPodTexts(statelessPods, failedNodeCount)
+  const restartSecondsRange = tenantPods.seconds
+  if (!restartSecondsRange) return buildWaitingPodTexts(tenantPods, failedNodeCount)
 
   const delay = formatSecondsRange(restartSecondsRange)
   const longestDelay = formatLongestDuration(restartSecondsRange)
@@ -336,7 +360,7 @@ function buildFailedNodePodTexts(outcome: FailureOutcome, failedNodeCount: numbe
     failedNodeCount > 1
       ? t`Keep running. Those on the failed nodes restart after ${delay}`
       : t`Keep running. Those on the failed node restart after ${delay}`
-  const doStatefulPodsRestart = statefulPods.seconds !== undefined
+  const doStatefulPodsRestart = statefulTenantPods.seconds !== undefined
   if (doStatefulPodsRestart) {
     return {
       text,
@@ -345,7 +369,7 @@ function buildFailedNodePodTexts(outcome: FailureOutcome, failedNodeCount: numbe
     }
   }
   return {
-    text: t`${text}; StatefulSets and pods with a volume wait ${describeOutageLength(statefulPods, failedNodeCount)}`,
+    text: t`${text}; StatefulSets and pods with a volume wait ${describeOutageLength(statefulTenantPods, failedNodeCount)}`,
     tableCellText: t`pods on a failed node move after ${longestDelay}, unless they are stateful`,
     jsonValue: `some restart after ${longestDelay}`,
   }

@@ -17,23 +17,24 @@ import {
 } from './proxy-variables.ts'
 
 // The form's three inputs for an HTTP proxy: its URL, the Secret with its login, and the exemptions (hosts in
-// NO_PROXY). They edit environment variables of the control plane. The wizard adds the exemptions that the
-// config requires, such as etcd, and keeps them up to date.
-
-/**
- * Matches `http://user:password@proxy.example:3128`, with optional login and port, or an empty text. The host
- * may also be an IPv6 address in brackets, or contain a variable reference such as `$(PROXY_HOST)`.
- */
-const proxyUrlPattern =
-  /^(?:(?:https?|socks5h?):\/\/(?:[^\s/?#]+@)?(?:\[[\da-f:]+\]|[\w.$()-]+)(?::\d{1,5})?\/?)?$/i
+// NO_PROXY). The inputs edit environment variables of the control plane. The wizard adds the exemptions that
+// the config requires, such as etcd, and keeps them up to date.
+//
+// Each input has three functions:
+// - `read` returns the text to show. It returns null if the variable has no literal value, but comes from a
+//   Secret or ConfigMap.
+// - `parse` checks and normalises the typed text.
+// - `write` returns the edits that store the parsed text.
 
 const envPath = controlPlaneEnvPath.join('.')
 
-// The `read` function of an input returns null if the value comes from a Secret or ConfigMap.
+function hasLoginSecret(config: Config): boolean {
+  return readProxySecretName(config) !== ''
+}
 
 /**
- * The input for the proxy's URL. If the login comes from a Secret, the stored URL has variable references in
- * place of user and password, which the input hides.
+ * The input for the proxy's URL. If the login comes from a Secret, the stored URL contains the "login
+ * references" `$(PROXY_USERNAME):$(PROXY_PASSWORD)@`. The input hides these references.
  */
 export const proxyUrlInput: MultiSettingTextInput = {
   path: () => envPath,
@@ -55,6 +56,24 @@ export const proxyUrlInput: MultiSettingTextInput = {
     const newConfig = withProxyUrl(state.config, needsLoginReferences ? withLoginReferences(url) : url)
     return diffOverridesToEdits(state, newConfig.overrides)
   },
+}
+
+/**
+ * Matches `http://user:password@proxy.example:3128`, with optional login and port, or an empty text. The host
+ * may also be an IPv6 address in brackets, or contain a variable reference such as `$(PROXY_HOST)`. The
+ * scheme is required, so that a half-typed `htt` is not accepted as a host name.
+ */
+const proxyUrlPattern =
+  /^(?:(?:https?|socks5h?):\/\/(?:[^\s/?#]+@)?(?:\[[\da-f:]+\]|[\w.$()-]+)(?::\d{1,5})?\/?)?$/i
+
+/** Accepts a URL, or an empty text for no proxy. */
+function parseProxyUrl(text: string): Parsed<string> {
+  const url = text.trim()
+  if (proxyUrlPattern.test(url)) return { ok: true, value: url }
+  return {
+    ok: false,
+    reason: t`Enter a URL such as http://proxy.example.com:3128. Percent-encode special characters in a password.`,
+  }
 }
 
 /**
@@ -84,41 +103,10 @@ export const proxyExemptionsInput: MultiSettingTextInput = {
   read: ({ config }) => readProxySettings(config).userExemptions,
   parse: (text, { config }) => {
     const result = parseExemptions(text)
-    if (!result.ok) return result
-    // `parse` must return exactly what `read` will return afterwards, or the input replaces the typed text.
-    // But `read` hides required exemptions, so `localhost` would vanish while the user is typing
-    // `localhost.corp`. We therefore write the exemptions to a trial config, and read them back.
-    const trialConfig = withUserProxyExemptions(config, result.value)
-    return { ok: true, value: readProxySettings(trialConfig).userExemptions ?? '' }
+    return result.ok ? { ok: true, value: omitRequiredExemptions(result.value, config) } : result
   },
   write: (state, userExemptions) =>
     diffOverridesToEdits(state, withUserProxyExemptions(state.config, userExemptions).overrides),
-}
-
-export const httpProxySetUp: SetUp = {
-  textInputs: [proxyUrlInput, proxyLoginInput, proxyExemptionsInput],
-  ownsItemByListPath: {
-    [envPath]: ({ key: name }) =>
-      isProxyUrlVariableName(name) || isNoProxyVariableName(name) || isLoginVariable(name),
-  },
-  updateAfterChange: (before, after) => updateRequiredProxyExemptions(before.config, after.config).overrides,
-}
-
-function hasLoginSecret(config: Config): boolean {
-  return readProxySecretName(config) !== ''
-}
-
-/**
- * The scheme is required, so that a half-typed `htt` is not accepted as a host name. Empty text means no
- * proxy.
- */
-function parseProxyUrl(text: string): Parsed<string> {
-  const url = text.trim()
-  if (proxyUrlPattern.test(url)) return { ok: true, value: url }
-  return {
-    ok: false,
-    reason: t`Enter a URL such as http://proxy.example.com:3128. Percent-encode special characters in a password.`,
-  }
 }
 
 /**
@@ -130,4 +118,28 @@ function parseExemptions(text: string): Parsed<string> {
   const hasScheme = exemptions.some((exemption) => exemption.includes('://'))
   if (hasScheme) return { ok: false, reason: t`Enter hosts, domains or IP ranges, without http://.` }
   return { ok: true, value: [...new Set(exemptions)].join(',') }
+}
+
+/**
+ * Removes the exemptions that the config requires anyway. For example, `localhost,.corp` becomes `.corp`.
+ *
+ * The form keeps the typed text only while `parse` and `read` agree, and `read` omits the required
+ * exemptions. If `parse` kept them, `localhost` would vanish from the input while the user is typing
+ * `localhost.corp`.
+ */
+function omitRequiredExemptions(exemptions: string, config: Config): string {
+  const configWithExemptions = withUserProxyExemptions(config, exemptions)
+  return readProxySettings(configWithExemptions).userExemptions ?? ''
+}
+
+function isProxyVariableName(name: string): boolean {
+  return isProxyUrlVariableName(name) || isNoProxyVariableName(name) || isLoginVariable(name)
+}
+
+export const httpProxySetUp: SetUp = {
+  textInputs: [proxyUrlInput, proxyLoginInput, proxyExemptionsInput],
+  // The list of environment variables is shared with the user and other set-ups. Only the proxy's variables
+  // belong to this set-up. The `key` of a variable is its name.
+  ownsItemByListPath: { [envPath]: (variable) => isProxyVariableName(variable.key) },
+  updateAfterChange: (before, after) => updateRequiredProxyExemptions(before.config, after.config).overrides,
 }

@@ -23,7 +23,17 @@ import { renderServiceAccountName } from './statefulset.ts'
 import { digWithFallback } from './conditions.ts'
 
 // Building blocks for the chart's roles, bindings and service accounts, ported to TypeScript from
-// `templates/_rbac.tpl` and the templates that use it.
+// `templates/_rbac.tpl` and the templates that use it. Sprig is Helm's library of template functions.
+//
+// A Helm template prints text, which is then parsed as YAML. This round trip can change a value: the unquoted
+// string `10` becomes a number. We build objects directly, so each value passes through the helper that
+// imitates how the template prints it:
+// - `emulateUnquotedValue` for `key: {{ value }}`;
+// - `printAndParseInQuotes` for `key: "{{ value }}"`;
+// - `emulateToYaml` for `key: {{ toYaml value }}`.
+//
+// The `toGoString…` helpers turn a value into text as Go does. They differ only for a missing value:
+// `toGoString` gives `<nil>`, `toGoStringOrEmpty` an empty text, and `toGoStringOrNull` null.
 
 /** The API group of pods, Services and the other core resources has no name. */
 export const coreApiGroup = ''
@@ -56,7 +66,7 @@ export const rbacNames = {
 
 /**
  * Builds a name such as `vc-shop-v-team-a` for the prefix `vc`, the release `shop` and the namespace
- * `team-a`. If the name is cut, sprig's `trimSuffix` removes only one trailing hyphen.
+ * `team-a`. Like the chart, it cuts a long name, and then removes at most one trailing hyphen.
  */
 function buildUniqueName(prefix: string, { release }: TemplateContext, suffix = ''): string {
   const name = truncateBytes(maxNameLength, `${prefix}-${release.name}-v-${release.namespace}${suffix}`)
@@ -131,7 +141,7 @@ export const buildControlPlaneSubject = (
 const buildRbacLabels = (context: TemplateContext): Record<string, string> => ({
   app: 'vcluster',
   chart: context.versionSpecific.formatChartLabel(context),
-  release: printAndParseInQuotes(context.release.name), // `release: "{{ .Release.Name }}"`
+  release: printAndParseInQuotes(context.release.name),
   heritage: 'Helm',
 })
 
@@ -163,13 +173,13 @@ export function buildChartServiceAccount(
   const path = `controlPlane.advanced.${sectionKey}`
   const name = context.getValue(`${path}.name`)
   const labels = context.getValue(`${path}.labels`)
+  // Sprig's `merge` fills its first argument. If several maps have the same key, the earliest map wins.
   const annotations = mergeLikeSprig(
     {},
     context.getValue(`${path}.annotations`),
     context.getValue('controlPlane.advanced.globalMetadata.annotations'),
   )
-  // Without pull secrets, the annotations end the document, where Helm trims white space.
-  const emulateAnnotations = isTruthyInGo(pullSecrets) ? emulateToYaml : emulateToYamlAtDocumentEnd
+  const hasPullSecrets = isTruthyInGo(pullSecrets)
   return {
     apiVersion: 'v1',
     kind: 'ServiceAccount',
@@ -181,9 +191,13 @@ export function buildChartServiceAccount(
         ...(isTruthyInGo(labels) && emulateToYaml<Record<string, string>>(labels)),
       },
       ...(isTruthyInGo(annotations) && {
-        annotations: emulateAnnotations<Record<string, string>>(annotations),
+        // Without pull secrets, the annotations are the end of the YAML document. Helm trims the white space
+        // there, so the last annotation loses its final line breaks.
+        annotations: hasPullSecrets
+          ? emulateToYaml<Record<string, string>>(annotations)
+          : emulateToYamlAtDocumentEnd<Record<string, string>>(annotations),
       }),
     },
-    ...(isTruthyInGo(pullSecrets) && { imagePullSecrets: emulateToYaml(pullSecrets) }),
+    ...(hasPullSecrets && { imagePullSecrets: emulateToYaml(pullSecrets) }),
   }
 }

@@ -12,48 +12,51 @@ import { type ImportReader, type ReaderInput, type ReaderResult, normalizeLineEn
 // Import readers for instructions that install the chart without being a known Kubernetes object: scripts,
 // guides, commands and the YAML files of unknown tools. Each reader returns a release, a failure, or null to
 // pass the text on to the next reader.
+//
+// The "inline files" of a script or guide are its here-documents and code blocks.
 
 /**
- * Reads the release that a text installs. It takes the first of these that exists:
- * 1. an object, such as a HelmRelease, in a here-document or code block;
- * 2. an install command in the whole text;
- * 3. an install command within a here-document or code block;
- * 4. a release in the YAML of an unknown tool.
+ * Reads the release that a text installs. The numbered comments give the places in their order of priority.
  */
 export const readInstallInstructions: ImportReader = (input) => {
   const { parsedDocuments } = input.getParsedYaml()
   const text = normalizeLineEndings(input.text)
+  const { inlineObjectResult, inlineCommandResult } = readInlineFiles(text, input)
 
-  // 1. An object in a here-document or code block.
-  const inlineResult = readReleaseInInlineFiles(text, input)
-  const isInlineCommand = inlineResult?.ok && inlineResult.kind === 'command'
-  if (inlineResult && !isInlineCommand) return inlineResult
+  // 1. An object, such as a HelmRelease, in an inline file.
+  if (inlineObjectResult) return inlineObjectResult
 
-  // 2. A command in the whole text. It comes before step 3, because a command may use files and variables
-  //    from other code blocks.
+  // 2. An install command, read with the whole text. A command may use files and variables from other code
+  //    blocks, which step 3 would miss.
   const scriptResult = readPastedScriptOrGuide(text, input.knownSettings, looksLikeYaml(parsedDocuments))
   if (scriptResult.ok && scriptResult.releases.length > 0)
     return chooseRelease(scriptResult.releases, input.knownSettings, input.options)
 
-  // 3. A command within a here-document or code block.
-  if (inlineResult) return inlineResult
+  // 3. An install command within an inline file.
+  if (inlineCommandResult) return inlineCommandResult
 
-  // 4. The YAML of an unknown tool, unless the text is a script that could not be read.
-  return scriptResult.ok ? readUnknownToolFile(parsedDocuments, input) : scriptResult
+  // 4. The failure of a script that could not be read.
+  if (!scriptResult.ok) return scriptResult
+
+  // 5. A release in the YAML of an unknown tool.
+  return readUnknownToolFile(parsedDocuments, input)
 }
 
-/**
- * Reads the release in a text that was mistaken for a values file. For example, a GitLab pipeline can have
- * the key `deploy`, which the chart has too.
- */
-export const readInstructionsResemblingValues: ImportReader = (input) => {
-  const { selectedPlainValuesRelease, firstSyntaxFailure } = input.getParsedYaml()
-  if (!selectedPlainValuesRelease) return null
-  const isRealValuesFile =
-    firstSyntaxFailure === null && hasMostlyKnownKeys(selectedPlainValuesRelease.values, input.knownSettings)
-  if (isRealValuesFile) return null
-  const result = readInstallInstructions(input)
-  return result && hasFoundReleases(result) ? result : null
+/** What the import finds in inline files. At most one of the fields is set. */
+interface InlineFileResults {
+  readonly inlineObjectResult?: ReaderResult
+  readonly inlineCommandResult?: ReaderResult
+}
+
+/** Runs the import on the inline files of a text. */
+function readInlineFiles(text: string, input: ReaderInput): InlineFileResults {
+  const inlineFilesYaml = joinInlineFilesAsYaml(text)
+  if (inlineFilesYaml === null) return {}
+  const result = input.importEmbeddedFiles(inlineFilesYaml)
+  // An inline values file does not count, because it belongs to the command that reads it.
+  if (result.ok && result.kind === 'values') return {}
+  if (result.ok && result.kind === 'command') return { inlineCommandResult: result }
+  return hasFoundReleases(result) ? { inlineObjectResult: result } : {}
 }
 
 /** A failure with the reason `several` has found releases too, but the user must choose one of them. */
@@ -61,25 +64,12 @@ function hasFoundReleases(result: ReaderResult): boolean {
   return result.ok || result.reason === 'several'
 }
 
-/**
- * Runs the import on the "inline files" of a script or guide: its here-documents and code blocks. Returns
- * null if they have no release. Plain values do not count, because they belong to the command that reads
- * them.
- */
-function readReleaseInInlineFiles(text: string, input: ReaderInput): ReaderResult | null {
-  const inlineFilesYaml = joinInlineFilesAsYaml(text)
-  if (inlineFilesYaml === null) return null
-  const result = input.importEmbeddedFiles(inlineFilesYaml)
-  const isPlainValues = result.ok && result.kind === 'values'
-  return hasFoundReleases(result) && !isPlainValues ? result : null
-}
-
 /** Returns the vCluster release in the YAML of an unknown tool, or else the first failure, or else null. */
 function readUnknownToolFile(documents: readonly ParsedDocument[], input: ReaderInput): ReaderResult | null {
   const objectsInFile = documents.map(({ value }) => value).filter(isObject)
-  const allObjects = [...objectsInFile, ...(input.options.objectsFromOtherFiles ?? [])]
+  const objectsInAllFiles = [...objectsInFile, ...(input.options.objectsFromOtherFiles ?? [])]
   const results = documents.flatMap((document) =>
-    readUnknownToolDocument(document, objectsInFile, allObjects),
+    readUnknownToolDocument(document, objectsInFile, objectsInAllFiles),
   )
   const releases = results.filter((result) => result.ok)
   if (releases.length > 0) {
@@ -89,21 +79,41 @@ function readUnknownToolFile(documents: readonly ParsedDocument[], input: Reader
   return results.find((result) => !result.ok) ?? null
 }
 
+/**
+ * Finds the releases in one YAML document. A release may take its values from another object, such as a
+ * ConfigMap. The two lists of objects are the places where such an object is looked up.
+ */
 function readUnknownToolDocument(
   document: ParsedDocument,
   objectsInFile: readonly JsonObject[],
-  allObjects: readonly JsonObject[],
+  objectsInAllFiles: readonly JsonObject[],
 ): readonly ReaderResult[] {
   const results = findReleasesInDocument(document, objectsInFile)
-  const hasOnlyBareReferences = results.every(isBareChartReference)
-  if (!hasOnlyBareReferences) return results
-  // No values stand next to the chart. The document may be an excerpt of a known object that keeps its values
-  // in another field, such as the `spec` of a HelmRelease.
-  const releaseInExcerpt = findReleaseInExcerpt(document, allObjects)
+  if (results.some(hasValuesOrMessage)) return results
+  // The search found nothing, or only the name of the chart. The document may be an excerpt of a known
+  // object, such as the `spec` of a HelmRelease. Like a complete HelmRelease, an excerpt can refer to objects
+  // in other files.
+  const releaseInExcerpt = findReleaseInExcerpt(document, objectsInAllFiles)
   return releaseInExcerpt ? [releaseInExcerpt] : results
 }
 
-/** Checks whether a result only names the chart: it has no values, and no note or failure to report. */
-function isBareChartReference(result: ReaderResult): boolean {
-  return result.ok && result.notes.length === 0 && Object.keys(result.values).length === 0
+/** Checks whether a result has values, or a message for the user: a failure or a note. */
+function hasValuesOrMessage(result: ReaderResult): boolean {
+  return !result.ok || result.notes.length > 0 || Object.keys(result.values).length > 0
+}
+
+/**
+ * Reads install instructions that were mistaken for a values file. For example, a GitLab pipeline can have
+ * the key `deploy`, which the chart has too.
+ */
+export const readInstructionsResemblingValues: ImportReader = (input) => {
+  const parsedYaml = input.getParsedYaml()
+  // This is set only if the YAML parsing took the text for a values file.
+  const supposedValues = parsedYaml.selectedPlainValuesRelease?.values
+  if (!supposedValues) return null
+  const isRealValuesFile =
+    parsedYaml.firstSyntaxFailure === null && hasMostlyKnownKeys(supposedValues, input.knownSettings)
+  if (isRealValuesFile) return null
+  const result = readInstallInstructions(input)
+  return result && hasFoundReleases(result) ? result : null
 }

@@ -21,9 +21,11 @@ import {
 } from './writer.ts'
 
 // Writes the shell script with which Helm or the vCluster CLI installs a fleet: several virtual clusters that
-// share one values file.
+// share one values file. The script loops over the folder `clusters/`, which has one further values file for
+// each virtual cluster. For each file, the loop sets the shell variables `file`, `name` and `version`, and
+// runs the installer.
 
-/** The release in one run of the loop, as references to variables that the shell expands. */
+/** The release that the loop is installing, in terms of the shell variables. */
 const releaseVariables = {
   name: wordWithShellVariables('$name'),
   namespace: wordWithShellVariables(addVclusterPrefix('$name')),
@@ -89,40 +91,48 @@ function buildValuesOptions(input: FleetInput): readonly ShellOption[] {
 }
 
 /**
- * Formats shell code that starts embedded etcd with 1 member before the others join. It defines the install
- * command as the shell function `apply`, and calls that first with 1 replica and then without options.
+ * Formats shell code that installs in two stages: first with 1 replica of the control plane, then with all
+ * replicas. Each replica is a member of embedded etcd, so the code below uses "member" for a replica.
  *
- * The replicas of the StatefulSet show how far an earlier run got, so an interrupted run can continue. If
- * kubectl fails, the script stops: it must not mistake a running cluster for a new one, and reduce it to 1
- * member.
+ * The first stage runs only if the StatefulSet is missing, or still has 1 replica after an interrupted run.
+ * If kubectl fails, the script stops. Otherwise it could mistake a running virtual cluster for a new one, and
+ * reduce it to 1 replica.
  */
 function formatTwoStageInstall(installCommand: string, { chartVersion }: FleetInput): string {
-  const firstStageReplicaCount = 1
+  // The shell function `apply` runs the install command, and appends its own arguments.
+  const defineApplyFunction = `apply() {
+${indentLines(installCommand)} "$@"
+}`
+
   const statefulSet = wordWithShellVariables('statefulset/$name')
-  const printReplicas = formatInlineCommand(
+  const printReplicaCount = formatInlineCommand(
     'kubectl get',
     statefulSet,
     ['--namespace', releaseVariables.namespace],
     ['--ignore-not-found'],
     ['--output', 'jsonpath={.spec.replicas}'],
   )
-  const installFirstMember = formatInlineCommand(
+  const readMemberCount = `members=$(${printReplicaCount})`
+  // The shell expands this to `$members`, or to 1 if kubectl found no StatefulSet and printed nothing.
+  const memberCountOrOne = `\${members:-1}`
+
+  const firstStageReplicaCount = 1
+  const applyWithOneReplica = formatInlineCommand(
     'apply',
     buildReplicasOption(chartVersion, firstStageReplicaCount),
   )
-  const waitForFirstMember = formatWaitForReadyReplicas(
+  const waitForOneReplica = formatWaitForReadyReplicas(
     statefulSet,
     firstStageReplicaCount,
     releaseVariables.namespace,
   )
-  return `apply() {
-${indentLines(installCommand)} "$@"
-}
+
+  return `${defineApplyFunction}
 # Several etcd members that start at the same time may form separate clusters.
-members=$(${printReplicas})
-if [ "\${members:-1}" = 1 ]; then
-${indentLines(installFirstMember)}
-${indentLines(waitForFirstMember)}
+${readMemberCount}
+if [ "${memberCountOrOne}" = 1 ]; then
+${indentLines(applyWithOneReplica)}
+${indentLines(waitForOneReplica)}
 fi
 apply`
 }
