@@ -27,25 +27,23 @@ interface LinkOptions {
 
 export const defaultShareLinkOptions: LinkOptions = { note: '', shouldIncludeComments: true }
 
-/**
- * A link, with the note and the free text in it. `replacedSecrets` leaves out the secrets in the sender's
- * note.
- */
+/** A link, with everything that the sender should review before sharing it. */
 export interface LinkPreview extends EncodedLink, HumanWrittenLinkText {}
 
 /** Builds the link, and reads it back to find out what the user must review. */
 export function previewLink(source: LinkSource, options = defaultShareLinkOptions): LinkPreview {
   const link = buildLink(source, options)
   const { note, freeText } = findHumanWrittenText(link.fragment, source.config)
-  // The values file also has comments from the wizard, such as what to fill in. They need no review unless
-  // the user wrote some too.
-  const hasUserComments = countUserComments(source.config) > 0
-  return {
-    ...link,
-    replacedSecrets: link.replacedSecrets.filter(({ path }) => !isSenderNote(path)),
-    note,
-    freeText: hasUserComments ? freeText : freeText.filter(({ path }) => !isComment(path)),
-  }
+
+  // The link has a placeholder in place of each detected secret, and `replacedSecrets` lists these places.
+  // The places in the sender's note need no entry, because `note` already shows its placeholders.
+  const secretsOutsideNote = link.replacedSecrets.filter(({ path }) => !isSenderNote(path))
+
+  // If the user wrote no comments, all comments come from the wizard, and cannot contain a password.
+  const areAllCommentsFromWizard = countUserComments(source.config) === 0
+  const textToReview = areAllCommentsFromWizard ? freeText.filter(({ path }) => !isComment(path)) : freeText
+
+  return { ...link, replacedSecrets: secretsOutsideNote, note, freeText: textToReview }
 }
 
 /** The sender's note is not in the values, so it is reported under the made-up path `note`. */

@@ -1,49 +1,17 @@
-import {
-  type Finding,
-  getAtPath,
-  groupItems,
-  parseMinorNumber,
-  type Path,
-  isInstallerId,
-  installerTraitsById,
-} from '../../core/index.ts'
-import { hasExternalPlaceholder } from '../../repositories/index.ts'
+import { type Finding, getAtPath, groupItems, parseMinorNumber, type Path } from '../../core/index.ts'
 import { documentedRules, fileRules, getRuleFields } from '../documented-rules.ts'
 import { applyTeamPolicyToFindings } from '../team-file.ts'
 import { sortErrorsFirst } from './check-values.ts'
 import type { LintedRelease } from './check.ts'
 import type { LintTarget } from './folder-targets.ts'
+import { findPlacement, type Placement, unknownNamespace } from './host-placement.ts'
 
 // Finds conflicts between the virtual clusters of one repository: two in the same namespace, or two with the
 // same node port. That is an error if they are certainly on the same host cluster, and a warning if they
 // probably are.
-
-/** Where a virtual cluster is installed, and what it occupies there. */
-interface Placement {
-  readonly name: string
-  /** This is `unknownNamespace` if the files do not name it. */
-  readonly namespace: string
-  /** The fixed node ports, each with the path of its setting. */
-  readonly pathsByNodePort: ReadonlyMap<number, Path>
-  /**
-   * Virtual clusters with the same key are certainly on one host cluster. The key is the path of the "start
-   * file": the outermost file that leads to the installation, such as a Flux Kustomization. If the files name
-   * another host cluster, a space and its ID follow.
-   */
-  readonly certainHostKey: string
-  /**
-   * A coarser form of `certainHostKey`. It is also equal for virtual clusters that are only probably on one
-   * host cluster, because their manifests are applied by hand from one folder.
-   */
-  readonly likelyHostKey: string
-  /** The line that sets the namespace, or else the name. */
-  readonly filePosition: NonNullable<Finding['filePosition']>
-}
-
-const unknownNamespace = ''
-
-/** Matches `kustomization.yaml` or `kustomization.yml` in any folder. */
-const kustomizationFilePattern = /(?:^|\/)kustomization\.ya?ml$/
+//
+// The `Placement` of a virtual cluster has two keys for its host cluster. An equal `likelyHostKey` means
+// probably the same host cluster. If `certainHostKey` is equal too, it is certainly the same.
 
 /**
  * Adds a finding to each virtual cluster that shares a namespace or a node port with another. `releases` has
@@ -67,80 +35,6 @@ export function addSharedHostFindings(
     const hostPlacements = placementsByHost.get(placement.likelyHostKey) ?? []
     return addFindings(release, listConflicts(release, placement, hostPlacements))
   })
-}
-
-/** Returns null if the files do not tell for certain where the target is installed. */
-function findPlacement(target: LintTarget, release: LintedRelease): Placement | null {
-  if (!target.repository || target.cluster?.isInstallerFound !== true) return null
-  // `traced` is the virtual cluster as it was evaluated from the repository. `file` has the object that
-  // installs it, such as a HelmRelease.
-  const { traced } = target.repository
-  const { tool, name, namespace, hostCluster, file, getFile } = traced
-  const certainHostKey = traced.comparisonKey
-  if (certainHostKey === undefined || !isDeclarativeInstaller(tool, file)) return null
-  const hasPlaceholder = [name.value, namespace?.value, hostCluster].some((text) =>
-    hasExternalPlaceholder(text),
-  )
-  if (hasPlaceholder) return null
-  const { location } = namespace ?? name
-  return {
-    name: name.value,
-    namespace: namespace?.value ?? unknownNamespace,
-    pathsByNodePort: findNodePorts(release),
-    certainHostKey,
-    likelyHostKey: toLikelyHostKey(certainHostKey, file),
-    filePosition: { line: location.line, column: 1, file: getFile(location.file).name },
-  }
-}
-
-/**
- * Checks whether a GitOps tool or Kustomize installs the virtual cluster. With a script or a module, we
- * cannot be sure of a conflict: it can switch to another host cluster between two installations, or remove
- * the first one.
- */
-function isDeclarativeInstaller(tool: string, filePath: string): boolean {
-  const isGitOpsTool = isInstallerId(tool) && installerTraitsById[tool].isGitOps === true
-  return isGitOpsTool || kustomizationFilePattern.test(filePath)
-}
-
-/**
- * Returns a key that files which are applied by hand from one folder have in common. For example, the keys
- * `apps/shop.yaml` and `apps/blog.yaml` both become `apps/*`. Any other key stays as it is.
- */
-function toLikelyHostKey(certainHostKey: string, releaseFilePath: string): string {
-  // If the release's own file is the start file, nothing in the repository applies it, so the user does.
-  const isAppliedByHand = certainHostKey.startsWith(releaseFilePath)
-  if (!isAppliedByHand) return certainHostKey
-  const folder = releaseFilePath.slice(0, releaseFilePath.lastIndexOf('/') + 1)
-  // The rest of the key is empty, or names another host cluster.
-  const hostClusterSuffix = certainHostKey.slice(releaseFilePath.length)
-  return `${folder}*${hostClusterSuffix}`
-}
-
-/** Finds the fixed node ports of the control plane's Service. */
-function findNodePorts({ verdict }: LintedRelease): ReadonlyMap<number, Path> {
-  const values = verdict.config?.overrides ?? {}
-  const pathsByNodePort = new Map<number, Path>()
-  const serviceType = getAtPath(values, toServicePath('spec.type'))
-  const isDisabled = getAtPath(values, toServicePath('enabled')) === false
-  const hasNodePorts = serviceType === 'NodePort' || serviceType === 'LoadBalancer'
-  if (isDisabled || !hasNodePorts) return pathsByNodePort
-
-  // A list in `spec.ports` replaces the ports of the chart.
-  const customPorts = getAtPath(values, toServicePath('spec.ports'))
-  const hasCustomPorts = Array.isArray(customPorts) && customPorts.length > 0
-  const portKeys = hasCustomPorts
-    ? customPorts.map((_, index) => `spec.ports.${index}.nodePort`)
-    : ['httpsNodePort', 'kubeletNodePort']
-  for (const path of portKeys.map(toServicePath)) {
-    const port = getAtPath(values, path)
-    if (typeof port === 'number' && port > 0) pathsByNodePort.set(port, path)
-  }
-  return pathsByNodePort
-}
-
-function toServicePath(key: string): Path {
-  return `controlPlane.service.${key}`.split('.')
 }
 
 /**
@@ -172,6 +66,7 @@ const reuseNamespaceMinor = 24
 
 function needsOwnNamespace(release: LintedRelease): boolean {
   const { config } = release.verdict
+  // What the import has found out about the values is kept in `fixInputs`, because `--fix` needs it too.
   const importResult = release.fixInputs?.importResult
   if (!config || !importResult) return false
   // Values in the format before 0.20 belong to a chart that may share a namespace. `config.chart` does not

@@ -32,10 +32,12 @@ import { explainMaxLength, type Reason } from './reasons.ts'
 // Maps fields of Kubernetes types, written as `Type.field`, to the check of their format. A check returns the
 // reason why a value is invalid, or '' if it is valid.
 //
-// Missing values are not checked. Go cannot tell '' or 0 from a missing value unless the field is a pointer.
-// So '' and 0 are checked only in pointer fields.
+// The caller runs a check only for a field that is set. Usually '' and 0 count as not set, as they do in Go.
 
-/** The value is declared as `never` so that one table can hold checks of strings, numbers and lists. */
+/**
+ * A check of a value of any type, so that one table can hold checks of strings, numbers and lists. In
+ * TypeScript, every function fits a type whose parameter is `never`.
+ */
 type AnyFormatCheck = FormatCheck<never>
 type ChecksByField = Readonly<Record<string, AnyFormatCheck>>
 type TextCheck = (text: string) => Reason
@@ -211,12 +213,17 @@ const implicitlyRequiredFields: Readonly<Record<string, readonly string[]>> = {
 /** Lists the fields of a type that must be present and not empty. */
 export const listRequiredFields = memoizePerObject((structType: KubernetesType): readonly string[] => {
   const requiredFields: string[] = []
+  // The type of each field is stored as a short text, which also tells whether the field is required.
   for (const [field, typeText] of Object.entries(structType.fieldTypeTexts ?? {})) {
+    const { isRequiredField } = parseKubernetesType(typeText)
     const canBeEmpty = requiredFieldsThatMayBeEmpty.has(`${structType.name}.${field}`)
-    if (parseKubernetesType(typeText).isRequiredField && !canBeEmpty) requiredFields.push(field)
+    if (isRequiredField && !canBeEmpty) requiredFields.push(field)
   }
   return [...requiredFields, ...(implicitlyRequiredFields[structType.name] ?? [])]
 })
+
+/** All list types have this name, as in Go's `[]string`. */
+const listTypeName = '[]'
 
 /**
  * Finds the check for a field's value: the one in the tables above, or else one for the values of its
@@ -230,13 +237,15 @@ export function findFieldFormatCheck(
   const explicitCheck = checksByField[`${structName}.${field}`]
   if (explicitCheck) return explicitCheck
   if (fieldType.enumValues) return createEnumCheck(...fieldType.enumValues)
-  const isList = fieldType.name === '[]'
-  if (!isList) return undefined
+  if (fieldType.name !== listTypeName) return undefined
   const itemEnumValues = parseKubernetesType(fieldType.itemTypeText).enumValues
   return itemEnumValues ? createListCheck(createEnumCheck(...itemEnumValues)) : undefined
 }
 
-/** Adapts a check to a pointer field in which '' is valid, as in `storageClassName: ''`. */
+/**
+ * Makes a check accept ''. A few fields are pointers in Go, so that '' counts as set and reaches the check.
+ * An example is `storageClassName: ''`.
+ */
 function allowEmpty(check: TextCheck): TextCheck {
   return (text) => (text === '' ? '' : check(text))
 }

@@ -7,11 +7,9 @@ import { type ChangeEffect, summariseEffect } from './effect.ts'
 import type { RenderedRelease } from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
-// Finds the cause of an effect on a running virtual cluster, and formats the old and the new value of that
-// cause. A cause has the type `Path | null`, and is one of three things:
-// - A setting, given by its path.
-// - The replacement of the whole backing store, such as SQLite by etcd. It is given as `storeReplacedMarker`.
-// - The new chart version, given as null.
+// Finds the setting that causes an effect on a running virtual cluster, and formats the old and the new value
+// of that setting. If no setting of the user is the cause, the old and the new chart version are shown
+// instead.
 
 interface ValueTexts {
   readonly before: string
@@ -19,8 +17,20 @@ interface ValueTexts {
 }
 
 const backingStorePath = splitDottedPath('controlPlane.backingStore')
-/** Callers can use this marker as the path of the backing store. Only `===` tells it apart from that path. */
-const storeReplacedMarker: Path = [...backingStorePath]
+
+/**
+ * Replacing the backing store, such as SQLite by etcd, changes several settings. They are reported as one
+ * setting, with this path. Its old and new value are the names of the two stores.
+ */
+const replacedStorePath: Path = [...backingStorePath]
+
+/**
+ * Compares by identity, because an ordinary change can have a path with the same keys. For example, the user
+ * may set `controlPlane.backingStore` to null.
+ */
+function isReplacedStorePath(path: Path): boolean {
+  return path === replacedStorePath
+}
 
 /** Describes an effect in a sentence, with the old and new value of the setting that causes it. */
 export function describeEffect(
@@ -32,8 +42,8 @@ export function describeEffect(
   const causePath = findCauseOfEffect(effect, runningRelease, newRelease, changedPaths)
   const summary = summariseEffect(effect.name)
   const isSameChart = runningRelease.catalog.chartVersion === newRelease.catalog.chartVersion
-  const isCauseUnknown = causePath === null && isSameChart
-  if (isCauseUnknown) return summary
+  const isCausedBySetting = causePath !== null
+  if (!isCausedBySetting && isSameChart) return summary
   const { before, after } = formatOldAndNewValue(runningRelease, newRelease, causePath)
   return before === after ? summary : t`From ${before} to ${after}: ${summary}`
 }
@@ -61,7 +71,7 @@ export function isSetByUser({ overrides }: RenderedRelease, path: Path): boolean
   return node !== undefined
 }
 
-/** Returns the cause of an effect. It is null if the user changed no setting that causes the effect. */
+/** Returns the path of the setting that causes an effect, or null if no setting of the user does. */
 export function findCauseOfEffect(
   effect: ChangeEffect,
   runningRelease: RenderedRelease,
@@ -78,7 +88,7 @@ export function findCauseOfEffect(
   const isStoreReplaced =
     getReleaseStore(runningRelease) !== getReleaseStore(newRelease) &&
     effect.paths.some((path) => isPathPrefix(backingStorePath, path))
-  if (isStoreReplaced && effect.affectedComponent !== 'etcd') return storeReplacedMarker
+  if (isStoreReplaced && effect.affectedComponent !== 'etcd') return replacedStorePath
 
   // An effect may also name a whole section. That section is searched last, in case none of the listed
   // settings has changed.
@@ -89,24 +99,23 @@ export function findCauseOfEffect(
     const cause = changedPaths.find((changedPath) => isPathPrefix(suspectPath, changedPath))
     if (cause) return cause
   }
-  // A setting is dropped if a chart version between the two releases lacks it. It is then the cause even if
-  // both releases have the same value.
+  // An upgrade from 0.30 to 0.33 passes through 0.31. If 0.31 lacks a setting, the setting is dropped on the
+  // way. It is then the cause, even if 0.30 and 0.33 have the same value.
   return effect.name === 'setting-dropped' ? mostSpecificPath : null
 }
 
 /**
- * Formats the old and the new value of a cause: two chart versions, two stores, or two values of a setting.
+ * Formats the old and the new value of the setting at `path`. Without a path, returns the two chart versions.
  */
 export function formatOldAndNewValue(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
   path: Path | null,
 ): ValueTexts {
-  const isCausedByChart = path === null
-  if (isCausedByChart) {
+  if (path === null) {
     return { before: runningRelease.catalog.chartVersion, after: newRelease.catalog.chartVersion }
   }
-  if (path === storeReplacedMarker) {
+  if (isReplacedStorePath(path)) {
     return {
       before: storeDisplayNames[getReleaseStore(runningRelease)],
       after: storeDisplayNames[getReleaseStore(newRelease)],
@@ -143,6 +152,13 @@ function formatValue(value: Json | undefined): string {
   if (Array.isArray(value)) return value.map(formatValue).join(', ')
   if (!isObject(value)) return typeof value === 'string' ? value : JSON.stringify(value)
   return Object.entries(value)
-    .map(([key, item]) => (isObject(item) ? formatValue(item) || key : `${key}: ${formatValue(item)}`))
+    .map(([key, item]) => formatMapEntry(key, item))
     .join(', ')
+}
+
+function formatMapEntry(key: string, item: Json): string {
+  const itemText = formatValue(item)
+  if (!isObject(item)) return `${key}: ${itemText}`
+  // An empty map has no inner keys, so its own key is shown: `{ emptyDir: {} }` becomes `emptyDir`.
+  return itemText === '' ? key : itemText
 }

@@ -5,11 +5,9 @@ import {
   type UserInputAtPath,
 } from '../../cluster/topology/missing-values.ts'
 import type { Config } from '../../config.ts'
-import { allKnownFileComments } from './file-comments.ts'
-import { dropOutdatedHeadingName } from './file-heading.ts'
+import { listStartingPointCommentReplacements, type ValuesEdit } from './starting-point-comments.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { computeEffectiveValues, minimiseOverrides } from '../../text/values/coalesce.ts'
-import { listCommentCandidatesAboveKeys } from '../../text/values/comments.ts'
 import { readFileHeader, setFileHeader } from '../../text/values/file-header.ts'
 import {
   addTodoComment,
@@ -20,22 +18,16 @@ import {
 import { type ValuesDocument, parseValuesDocumentCached } from '../../text/values/read-document.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
-import { unwrapComments, wrapComment } from '../../text/values/wrap-comment.ts'
 import type { TextReplacement } from '../../text/values/edit-children.ts'
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 import { spliceDocument, createLineRemoval } from '../../text/values/splice-document.ts'
 
 // Writes the text of the values file, and keeps the wizard's comments in it accurate while the user edits the
-// form. The wizard writes two kinds of comments:
-// - A "key comment" stands above a key in the file of a starting point, and explains the value.
+// form. The wizard writes three kinds of comments:
+// - The "header" at the top records the chart version and the release.
+// - The comments of a starting point describe its values.
 // - A "to-do comment" marks an input that the user must still enter. Either the whole setting is missing, as
 //   in `# endpoint: TO FILL IN`, or the setting contains a placeholder, such as POOL in a `nodeSelector`.
-
-/** The effective values before and after an edit in the form. */
-interface ValuesEdit {
-  readonly valuesBefore: JsonObject
-  readonly valuesAfter: JsonObject
-}
 
 /** What an edit does to a to-do comment. */
 type TodoAction =
@@ -107,8 +99,8 @@ function generateText(catalog: Catalog, minimalOverrides: JsonObject): string {
 }
 
 /**
- * Writes the edits of the form into the existing text. To-do comments and key comments change with their
- * values. All other comments are the user's and stay.
+ * Writes the edits of the form into the existing text. The wizard's comments change with their values. The
+ * user's own comments stay.
  */
 function updateText({ text, overrides }: Config, defaults: JsonObject): string {
   const document = parseValuesDocumentCached(text)
@@ -145,29 +137,29 @@ function updateComments(
   edit: ValuesEdit,
   todoChanges: readonly TodoChange[],
 ): string {
-  const commentReplacements = [
-    ...listFirstLineReplacements(document, edit.valuesAfter),
-    ...listKeyCommentReplacements(document, edit),
-  ]
+  const otherReplacements = listStartingPointCommentReplacements(document, edit)
   const outdatedTodos = todoChanges.filter(({ action }) => action !== 'keep')
 
-  // If a value was filled in, its to-do comment is replaced by its key, so that the value is written on the
-  // same line. That is impossible for a nested path, as in `# spec.tls: TO FILL IN`, whose `todo.key` is
-  // null.
-  const keysAndRemovals = outdatedTodos.map(({ todo, action }) =>
-    action === 'fill' && todo.key ? replaceTodoWithKey(todo, todo.key) : createLineRemoval(document, todo),
-  )
-  const textWithKeys = spliceDocument(document, [...commentReplacements, ...keysAndRemovals])
-  if (parseValuesDocumentCached(textWithKeys)) return textWithKeys
+  const todoReplacements = outdatedTodos.map((todoChange) => replaceOutdatedTodo(document, todoChange))
+  const newText = spliceDocument(document, [...otherReplacements, ...todoReplacements])
+  const isValidYaml = Boolean(parseValuesDocumentCached(newText))
+  if (isValidYaml) return newText
 
-  // Inserting the keys has made the YAML invalid, so all outdated to-do comments are removed instead.
-  const removals = outdatedTodos.map(({ todo }) => createLineRemoval(document, todo))
-  return spliceDocument(document, [...commentReplacements, ...removals])
+  // As a fallback, all outdated to-do comments are simply removed.
+  const todoRemovals = outdatedTodos.map(({ todo }) => createLineRemoval(document, todo))
+  return spliceDocument(document, [...otherReplacements, ...todoRemovals])
 }
 
-/** The value `pending` is temporary: it is overwritten when the new values are written into the text. */
-function replaceTodoWithKey({ start, end }: TodoComment, key: string): TextReplacement {
-  return { start, end, text: `${key}: pending` }
+/**
+ * Removes an outdated to-do comment. If its value was filled in, the line is reserved for that value instead:
+ * `# host: TO FILL IN` becomes `host: pending`. The dummy value `pending` is overwritten when the new values
+ * are written.
+ */
+function replaceOutdatedTodo(document: ValuesDocument, { todo, action }: TodoChange): TextReplacement {
+  // `todo.key` is null in a comment such as `# spec.tls: TO FILL IN`, because two keys do not fit on one
+  // line.
+  if (action === 'fill' && todo.key) return { start: todo.start, end: todo.end, text: `${todo.key}: pending` }
+  return createLineRemoval(document, todo)
 }
 
 function chooseTodoAction(
@@ -175,35 +167,39 @@ function chooseTodoAction(
   { valuesBefore, valuesAfter }: ValuesEdit,
   overrides: JsonObject,
 ): TodoAction {
-  // A setting with a placeholder already has its key in the file, so the action is never 'fill'.
+  // Case 1: the comment is about a placeholder. The setting itself is in the file already.
   if (hasUnfilledPlaceholder(valuesBefore, path)) {
     return hasUnfilledPlaceholder(valuesAfter, path) ? 'keep' : 'remove'
   }
+
+  // Case 2: the comment stands for a whole setting that was missing.
   const isFilledIn = (getAtPath(overrides, path) ?? '') !== ''
   if (isFilledIn) return 'fill'
-  const isNoLongerNeeded = isSettingMissing(valuesBefore, path) && !isSettingMissing(valuesAfter, path)
+  const isNoLongerNeeded =
+    isWholeSettingMissing(valuesBefore, path) && !isWholeSettingMissing(valuesAfter, path)
   if (isNoLongerNeeded) return 'remove'
   const parentPath = path.slice(0, -1)
   const hasParentMap = path.length === 1 || isObject(getAtPath(overrides, parentPath))
   return hasParentMap ? 'keep' : 'move'
 }
 
-function isSettingMissing(values: JsonObject, path: Path): boolean {
-  return findMissingUserInputs(values).some((missingInput) => isSamePath(missingInput.path, path))
-}
-
-function hasUnfilledPlaceholder(values: JsonObject, path: Path): boolean {
-  return findMissingUserInputs(values).some(
-    (missingInput) => missingInput.isPlaceholderInSetting && isSamePath(getSettingPath(missingInput), path),
-  )
-}
-
 /**
- * Returns the path of the setting that an input belongs to. The path of a placeholder ends with the
- * placeholder's name, so `…nodeSelector.POOL` gives `…nodeSelector`.
+ * Returns the path of the setting that a missing input belongs to. For a whole setting, that is the input's
+ * own path. The path of a placeholder has the placeholder's name added, so `…nodeSelector.POOL` gives
+ * `…nodeSelector`.
  */
 function getSettingPath({ path, isPlaceholderInSetting }: UserInputAtPath): Path {
   return isPlaceholderInSetting ? path.slice(0, -1) : path
+}
+
+function hasUnfilledPlaceholder(values: JsonObject, settingPath: Path): boolean {
+  return findMissingUserInputs(values).some(
+    (input) => input.isPlaceholderInSetting && isSamePath(getSettingPath(input), settingPath),
+  )
+}
+
+function isWholeSettingMissing(values: JsonObject, settingPath: Path): boolean {
+  return findMissingUserInputs(values).some((input) => isSamePath(input.path, settingPath))
 }
 
 function isSamePath(path: Path, otherPath: Path): boolean {
@@ -227,65 +223,4 @@ function addNewTodoComments(text: string, { valuesBefore, valuesAfter }: ValuesE
       newText = addTodoComment(newText, path, missingInput.todoCommentText)
   }
   return newText
-}
-
-/**
- * Drops the name of the starting point from a first line such as `# Small, vCluster 0.38`, if it no longer
- * fits the values.
- */
-function listFirstLineReplacements(
-  { source, comments }: ValuesDocument,
-  values: JsonObject,
-): readonly TextReplacement[] {
-  const [firstComment] = comments
-  if (firstComment?.start !== 0) return []
-  const firstLine = source.slice(0, firstComment.end).trimEnd()
-  const newLine = dropOutdatedHeadingName(firstLine, values)
-  return newLine === null ? [] : [{ ...firstComment, text: newLine }]
-}
-
-/** Rewrites or removes the key comments that the edit makes wrong. */
-function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit): readonly TextReplacement[] {
-  const newTextsByCommentId = findChangedKeyCommentTexts(edit)
-  if (newTextsByCommentId.size === 0) return []
-  const replacements: TextReplacement[] = []
-  for (const { comment, path } of listCommentCandidatesAboveKeys(document)) {
-    const commentLine = unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()
-    const commentId = getCommentId(path, commentLine)
-    const newText = newTextsByCommentId.get(commentId)
-    // A comment without an entry is the user's own, or is still correct.
-    if (newText === undefined) continue
-    const isObsolete = newText === null
-    if (isObsolete) {
-      replacements.push(createLineRemoval(document, comment))
-    } else {
-      const column = comment.start - comment.lineStart
-      const lineBreak = document.eol + ' '.repeat(column)
-      replacements.push({ ...comment, text: wrapComment(newText, column).join(lineBreak) })
-    }
-  }
-  return replacements
-}
-
-/**
- * Returns the new text of each key comment that the edit changes, by the ID of the old comment. The text is
- * null if the new values need no such comment.
- */
-function findChangedKeyCommentTexts({
-  valuesBefore,
-  valuesAfter,
-}: ValuesEdit): ReadonlyMap<string, string | null> {
-  const newTextsByCommentId = new Map<string, string | null>()
-  for (const comment of allKnownFileComments) {
-    const oldText = comment.getText(valuesBefore)
-    const newText = comment.getText(valuesAfter)
-    if (oldText === null || oldText === newText) continue
-    newTextsByCommentId.set(getCommentId(comment.keyPath, `# ${oldText}`), newText)
-  }
-  return newTextsByCommentId
-}
-
-/** Identifies a comment by the key below it and its text: `rbac.role.extraRules # OpenShift requires …`. */
-function getCommentId(keyPath: Path, commentLine: string): string {
-  return `${formatPath(keyPath)} ${commentLine}`
 }

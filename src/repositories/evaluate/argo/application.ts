@@ -40,6 +40,9 @@ import type { ArgoChartSource } from './values-files.ts'
 // Works out what an Argo CD Application installs. Each of its sources is a Helm chart, a Kustomize folder, a
 // plain directory or a plugin. The files and folders that it uses are added to `installedPaths`, so that they
 // do not count as separate installations.
+//
+// A source that cannot be evaluated throws a `NotEvaluatedError`. Its subclass `EvaluatorLimitationError`
+// says that the source may well be correct, but needs something that we do not have or do not run.
 
 interface SourceContext extends EvaluationContext {
   readonly application: TracedMap
@@ -130,11 +133,14 @@ function evaluateRegistryChart(context: SourceContext, chartName: TracedString):
   const nameWithoutFinalSlash = chartName.value.replace(/\/$/, '')
   if (isVclusterChart(nameWithoutFinalSlash)) {
     const version = getTracedString(source, ['targetRevision'])
-    return { clusters: [createCluster(context, { folder: null, version })], objects: [] }
+    return { clusters: [describeHelmRelease(context, { folder: null, version })], objects: [] }
   }
-  // Problems with the values of another chart are of no interest, so they are captured instead of reported.
+  // `captureGaps` returns the result of its function, and the problems that the function would have reported.
+  // Problems with the values of another chart are of no interest, so we drop them.
   const chartSource = toChartSource(context, { folder: null })
-  const [mergedValues] = repository.captureGaps(() => mergeArgoHelmValues(chartSource, repository))
+  const [mergedValues, _droppedGaps] = repository.captureGaps(() =>
+    mergeArgoHelmValues(chartSource, repository),
+  )
   reportExternalChartIfRelevant(repository, chartName, mergedValues.values)
   return nothingInstalled
 }
@@ -146,11 +152,9 @@ function resolveSourceFolder({ source, repository }: SourceContext, pathField: T
     ? toNormalizedPath(resolveIdpBuilderFolder(repoUrl), pathField.value)
     : toNormalizedPath(pathField.value)
   if (repository.listFolder(folder).length > 0) return folder
-  throw new EvaluatorLimitationError(
-    t`It installs ${pathField.value} of ${repoUrl?.value ?? '?'}, which is not in this folder.`,
-    pathField.location,
-    repoUrl?.value,
-  )
+  const reason = t`It installs ${pathField.value} of ${repoUrl?.value ?? '?'}, which is not in this folder.`
+  const expectedRepositoryUrl = repoUrl?.value
+  throw new EvaluatorLimitationError(reason, pathField.location, expectedRepositoryUrl)
 }
 
 /** For example, `cnoe://manifests` in the file `apps/shop.yaml` gives `apps/manifests`. */
@@ -174,9 +178,13 @@ function evaluateFolder(context: SourceContext, folder: string): InstalledConten
     case 'plugin':
       for (const path of [folder, ...repository.listFolder(folder)]) installedPaths.add(path)
       throw new EvaluatorLimitationError(t`A plugin renders its files.`, source.location)
-    case 'helm':
+    case 'helm': {
       installedPaths.add(folder)
-      return evaluateRepositoryChart(repository, folder, createCluster(context, { folder, version: null }))
+      // The chart may be a copy of vCluster's chart, depend on it, or have nothing to do with it. Each
+      // virtual cluster that it contains starts as a copy of this release.
+      const helmRelease = describeHelmRelease(context, { folder, version: null })
+      return evaluateRepositoryChart(repository, folder, helmRelease)
+    }
     case 'kustomize':
       return { clusters: [], objects: buildKustomizeSource(context, folder) }
     case 'directory':
@@ -221,10 +229,10 @@ function buildKustomizeSource(
 }
 
 /**
- * Describes the Helm release that a source installs, with its merged values. For a chart in the repository,
- * the result is only the template for the virtual clusters that the chart may contain.
+ * Describes the Helm release that a source installs: its name, namespace, version and merged values. The type
+ * `TracedCluster` has these fields, so it serves for a release of any chart.
  */
-function createCluster(context: SourceContext, origin: ChartOrigin): TracedCluster {
+function describeHelmRelease(context: SourceContext, origin: ChartOrigin): TracedCluster {
   const { application, repository } = context
   const chartSource = toChartSource(context, origin)
   const mergedValues = mergeArgoHelmValues(chartSource, repository)
@@ -250,6 +258,8 @@ function toChartSource(
   { application, source, sourcesByRef }: SourceContext,
   { folder }: Pick<ChartOrigin, 'folder'>,
 ): ArgoChartSource {
+  // Code that is shared with the import of single files reads the objects through these readers. The readers
+  // give the release name, and variables such as `$ARGOCD_APP_NAME`.
   const fieldReaders = {
     application: createTracedFieldReader(application),
     source: createTracedFieldReader(source),

@@ -30,7 +30,8 @@ import { buildExecCommandForImage } from '../../../chart/facts/image-programs.ts
 
 /**
  * The commands that read the backups. They run inside a copy of the CronJob's container, so they can use only
- * the programs in its image.
+ * the programs in its image. `buildExecCommandForImage` enforces that: its first argument names the kind of
+ * image, and the compiler rejects a program that this image lacks. That argument is not printed.
  */
 interface BackupReaderCommands {
   readonly listBackupsCommand: CommandPart
@@ -95,31 +96,24 @@ export function buildScheduledBackupDownload(context: RunbookContext): readonly 
 }
 
 function buildS3ReaderCommands(bucketUrl: string, namespace: string): BackupReaderCommands {
-  const image = 'rclone'
+  const imageKind = 'rclone'
   const bucketPath = bucketUrl.replace(/^s3:\/\//, '').replace(/\/$/, '')
   // `:s3:BUCKET/PATH/` is how rclone names a folder in S3.
   const folder = `:s3:${bucketPath}/${namespace}/`
+  const backupFile = concatShellWords(folder, backupToRestoreVariable)
   return {
-    listBackupsCommand: buildExecCommandForImage(image, 'rclone', 'lsf', folder),
-    printBackupCommand: buildExecCommandForImage(
-      image,
-      'rclone',
-      'cat',
-      concatShellWords(folder, backupToRestoreVariable),
-    ),
+    listBackupsCommand: buildExecCommandForImage(imageKind, 'rclone', 'lsf', folder),
+    printBackupCommand: buildExecCommandForImage(imageKind, 'rclone', 'cat', backupFile),
   }
 }
 
 function buildVolumeReaderCommands(): BackupReaderCommands {
-  const image = 'busybox'
+  const imageKind = 'busybox'
   const folder = '/backups'
+  const backupFile = concatShellWords(`${folder}/`, backupToRestoreVariable)
   return {
-    listBackupsCommand: buildExecCommandForImage(image, 'ls', folder),
-    printBackupCommand: buildExecCommandForImage(
-      image,
-      'cat',
-      concatShellWords(`${folder}/`, backupToRestoreVariable),
-    ),
+    listBackupsCommand: buildExecCommandForImage(imageKind, 'ls', folder),
+    printBackupCommand: buildExecCommandForImage(imageKind, 'cat', backupFile),
   }
 }
 
@@ -140,6 +134,8 @@ function buildDownloadBlock(
       'the download is empty. Check the name of the backup.',
     ),
     buildShellCommand('chmod', '600', temporaryFile),
+    // The two wrappers do not change the printed text. They only record which file is read and which is
+    // written.
     buildShellCommand(
       'mv',
       toInputFileArgument(temporaryFile),
