@@ -21,7 +21,7 @@ import {
   type SettingObstacle,
 } from './draft-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
-import { analyseFileSharing, listUneditedClustersWithoutInstaller } from './file-sharing.ts'
+import { analyseFileSharing, type FileSharing, listUneditedClustersWithoutInstaller } from './file-sharing.ts'
 import {
   findTasksBehindWrongResults,
   isAtChartVersion,
@@ -57,7 +57,7 @@ export interface EditedFilesResult {
   readonly blockedClusterEdits: readonly BlockedEditTask[]
   /**
    * The labels of the releases that change as a side effect. This is allowed only for a release without an
-   * installer, such as a draft, because it probably does not run.
+   * installer, such as an unused values file, because that release probably does not run.
    */
   readonly otherChangedReleases: readonly string[]
 }
@@ -79,9 +79,10 @@ export const listClustersInFiles = memoizePerObject(
  * There is one task for each virtual cluster that changes. A task may need several attempts, each of which
  * chooses other places for its edits. Each round drafts the edits of all open tasks, and ends in one of three
  * ways:
- * 1. Some tasks are blocked. They are dropped, and the next round drafts the rest.
+ * 1. Some tasks are blocked, because of an obstacle or because they have no attempt left. They are dropped,
+ *    and the next round drafts the rest.
  * 2. The edited files give the desired states, and are returned.
- * 3. Some results are wrong. The tasks that caused them go on to their next attempt.
+ * 3. Some results are wrong. That counts as a failed attempt of the tasks that caused them.
  */
 export async function computeEditedFiles(
   files: readonly NamedFile[],
@@ -90,20 +91,15 @@ export async function computeEditedFiles(
   const clusters = await listClustersInFiles(files)
   const allTasks = await createEditTasks(clusters, desiredStates)
   // The loop ends, because `draftEdits` blocks a task after a few attempts.
-  const attemptIndexByOpenTask = new Map(allTasks.map((task) => [task, 0]))
+  const failedAttemptsByOpenTask = new Map(allTasks.map((task) => [task, 0]))
   const blockedTasks: BlockedEditTask[] = []
-  while (attemptIndexByOpenTask.size > 0) {
-    const openTasks = [...attemptIndexByOpenTask.keys()]
+  while (failedAttemptsByOpenTask.size > 0) {
+    const openTasks = [...failedAttemptsByOpenTask.keys()]
     const fileSharing = analyseFileSharing(clusters, openTasks)
-    const { textByFile, obstaclesByBlockedTask } = await draftEdits(fileSharing, attemptIndexByOpenTask)
+    const { textByFile, obstaclesByBlockedTask } = await draftEdits(fileSharing, failedAttemptsByOpenTask)
     for (const [task, obstacles] of obstaclesByBlockedTask) {
-      attemptIndexByOpenTask.delete(task)
-      const hadWrongResult = obstacles.length === 0
-      blockedTasks.push({
-        ...task,
-        obstacles,
-        suggestedFiles: hadWrongResult ? [] : suggestFilesForSettings(task, fileSharing),
-      })
+      failedAttemptsByOpenTask.delete(task)
+      blockedTasks.push(describeBlockedTask(task, obstacles, fileSharing))
     }
     // Draft again without the blocked tasks, because an edit to a shared file could now change a blocked
     // cluster, which must stay as it is.
@@ -123,10 +119,25 @@ export async function computeEditedFiles(
       }
     }
     for (const task of tasksToRetry)
-      attemptIndexByOpenTask.set(task, (attemptIndexByOpenTask.get(task) ?? 0) + 1)
+      failedAttemptsByOpenTask.set(task, (failedAttemptsByOpenTask.get(task) ?? 0) + 1)
   }
   // All tasks are blocked, or there were none.
   return { files, changedFiles: [], blockedClusterEdits: blockedTasks, otherChangedReleases: [] }
+}
+
+function describeBlockedTask(
+  task: ClusterEditTask,
+  obstacles: readonly SettingObstacle[],
+  fileSharing: FileSharing,
+): BlockedEditTask {
+  // A task without obstacles is blocked because the files that we chose in earlier rounds gave wrong results.
+  // We do not suggest those files to the user.
+  const canSuggestFiles = obstacles.length > 0
+  return {
+    ...task,
+    obstacles,
+    suggestedFiles: canSuggestFiles ? suggestFilesForSettings(task, fileSharing) : [],
+  }
 }
 
 function applyNewText(file: NamedFile, newText: string | undefined): NamedFile {
@@ -141,15 +152,18 @@ function listChangedFiles(newTextByFile: ReadonlyMap<NamedFile, string>): readon
   return changedFiles
 }
 
+/**
+ * Lists the labels of the clusters that differ after the edit. No task may be for one of `clustersBefore`.
+ */
 function listChangedLabels(
   clustersBefore: readonly ImportedCluster[],
   clustersAfter: readonly ImportedCluster[],
 ): readonly string[] {
-  // `listWrongClusters` lists each cluster that has changed although no task asked for it. Given no tasks, it
-  // lists all changed clusters.
-  const noTasks: readonly ClusterEditTask[] = []
-  const changedClusters = listWrongClusters(clustersBefore, clustersAfter, noTasks)
-  return changedClusters.map(({ uniqueLabel }) => uniqueLabel)
+  // A cluster without a task should stay as it is. So it counts as wrong exactly if it has changed.
+  const tasksOfTheseClusters: readonly ClusterEditTask[] = []
+  return listWrongClusters(clustersBefore, clustersAfter, tasksOfTheseClusters).map(
+    ({ uniqueLabel }) => uniqueLabel,
+  )
 }
 
 /** Compares the files with the desired states, and returns a task for each virtual cluster that changes. */

@@ -41,7 +41,7 @@ const toProblemResult = (problem: ImportProblem): ClustersAndProblems => ({
 /** Imports all releases of a file. */
 export async function importWholeFile(file: NamedFile, context: ImportContext): Promise<ClustersAndProblems> {
   const { repository } = context
-  const result = await importText(file, file.text, context)
+  const result = await detectAndImport(file, file.text, context)
   if (!result) return reportUnknownManifest(file, repository)
   if (isApplicationOfOtherChart(result, file, repository)) return nothingImported
   if (result.ok) {
@@ -69,7 +69,7 @@ export async function importRemainingReleases(
   remainingText: string,
   context: ImportContext,
 ): Promise<ClustersAndProblems> {
-  const result = await importText(file, remainingText, context)
+  const result = await detectAndImport(file, remainingText, context)
   if (!result || isApplicationOfOtherChart(result, file, context.repository)) return nothingImported
   if (result.ok) return reimportFromWholeFile(file, result, context)
   if (result.reason === 'several') {
@@ -90,15 +90,21 @@ function reportUnknownManifest(file: NamedFile, repository: RepositoryWithFiles)
   return message === null ? nothingImported : toProblemResult(createGapProblem(file, message))
 }
 
-/** Imports a release again, this time from the whole file, so that it can be edited in that file. */
+/**
+ * Takes a release that was imported from a part of a file, and imports it again from the whole file. A later
+ * edit of the release needs the positions in the whole file.
+ */
 async function reimportFromWholeFile(
   file: NamedFile,
-  { title, release: { name, namespace } }: ImportedRelease,
+  releaseFromPart: ImportedRelease,
   context: ImportContext,
 ): Promise<ClustersAndProblems> {
+  const { title } = releaseFromPart
+  const { name, namespace } = releaseFromPart.release
   // The import accepts either `namespace/name` or the title as the ID of a release.
   const releaseIdInFile = name === undefined || namespace === undefined ? title : `${namespace}/${name}`
   const result = await importReleaseById(file, releaseIdInFile, context)
+  // In the whole file, the ID could select another release. The title tells whether it is still ours.
   const isSameRelease = result.ok && result.title === title
   if (isSameRelease)
     return toClusterResult(
@@ -132,8 +138,15 @@ async function importSeveralReleases(
   return { clusters, problems }
 }
 
-/** Imports `text` as the content of `file`. The result is null if it is not about vCluster. */
-function importText(file: NamedFile, text: string, { repository, objectsFromOtherFiles }: ImportContext) {
+/**
+ * Detects whether `text`, as the content of `file`, is about vCluster. If so, imports it. If not, the result
+ * is null.
+ */
+function detectAndImport(
+  file: NamedFile,
+  text: string,
+  { repository, objectsFromOtherFiles }: ImportContext,
+) {
   const fileWithText = text === file.text ? file : { ...file, text }
   return importIfAboutVcluster(fileWithText, {
     filePath: repository.getPath(file),
@@ -142,7 +155,10 @@ function importText(file: NamedFile, text: string, { repository, objectsFromOthe
   })
 }
 
-/** Imports one of the releases of a file that `importText` has already recognised as being about vCluster. */
+/**
+ * Imports one release of a file with several. The file is already known to be about vCluster, so nothing is
+ * detected.
+ */
 function importReleaseById(
   file: NamedFile,
   releaseId: string,
@@ -168,15 +184,15 @@ function belongsToChart(file: NamedFile, repository: RepositoryWithFiles): boole
 }
 
 function createCluster(
-  release: Pick<ImportedCluster, 'file' | 'importedRelease' | 'releaseIdInFile'>,
+  knownFields: Pick<ImportedCluster, 'file' | 'importedRelease' | 'releaseIdInFile'>,
   repository: RepositoryWithFiles,
 ): ClusterWithoutLabel {
-  const filePath = repository.getPath(release.file)
+  const filePath = repository.getPath(knownFields.file)
   return {
-    ...release,
+    ...knownFields,
     // Only the evaluation of a repository traces values to the files that set them.
     tracedCluster: null,
-    isInstallerFound: guessHasInstaller(release.importedRelease, filePath, repository),
+    isInstallerFound: guessHasInstaller(knownFields.importedRelease, filePath, repository),
   }
 }
 
@@ -191,15 +207,20 @@ function guessHasInstaller(
   filePath: string,
   repository: RepositoryWithFiles,
 ): boolean | null {
-  // Without Flux, Argo CD, Kustomize or a wrapper chart, nothing says which files are in use. Then all count.
-  if (!repository.definesWhatIsInstalled) return true
+  // A folder without Flux, Argo CD, Kustomize or a wrapper chart does not say which files are in use. Then
+  // every release counts as installed.
+  const isLooseCollectionOfFiles = !repository.definesWhatIsInstalled
+  if (isLooseCollectionOfFiles) return true
   // A part of the repository that we could not evaluate refers to this file, and may install it.
-  if (repository.isFileInRelevantGap(filePath)) return null
+  const isUsedByGap = repository.isFileInRelevantGap(filePath)
+  if (isUsedByGap) return null
   // A file that is not YAML, such as a script or Terraform, is taken to be an installer itself.
   if (!yamlFilePattern.test(filePath)) return true
-  // The evaluation reaches every installed HelmRelease, Application and base64-encoded configuration. It has
-  // not reached this release, so nothing installs it.
-  if (kind === 'flux' || kind === 'argo-cd' || kind === 'config-text') return false
+  // The evaluation reaches every HelmRelease and Application that is installed. It has not reached this one.
+  if (kind === 'flux' || kind === 'argo-cd') return false
+  // A `config-text` is only an encoded copy of the configuration that the chart stores in a Secret. It
+  // installs nothing.
+  if (kind === 'config-text') return false
   // The file is an installer of another kind, such as a Helmfile.
   if (installer !== null) return true
   // This is a plain values file. It is unused if the evaluation has reached similar files. For example, the
@@ -219,25 +240,32 @@ const sourceFolderPattern = /\bpath: ["']?(?<sourceFolder>[\w./-]+)/
 const repositoryChartKeyPattern = /^[^#\n]*\bchart:/m
 
 /**
- * Checks whether the import has mistaken the values of another chart for those of vCluster.
+ * Checks whether an Argo CD Application passes its values to another chart, although the import took them for
+ * values of vCluster.
  *
- * That can happen with an Argo CD Application that we could not evaluate, and that installs a local chart
- * with dependencies, such as `charts/team`. Such a chart takes the values for vCluster below the key
- * `vcluster`. Without that key, the values in the Application are not for vCluster.
+ * For example, the Application installs the folder `charts/team`. That folder has the user's own chart, which
+ * has dependencies. If vCluster is one of them, it only gets the values below the key `vcluster`. The other
+ * values belong to the user's chart.
  */
 function isApplicationOfOtherChart(
   result: ImportResult,
   file: NamedFile,
   repository: RepositoryWithFiles,
 ): boolean {
+  // Only an Application that we could not evaluate leaves this question open.
   const isUnevaluatedApplication =
     result.ok && result.kind === 'argo-cd' && repository.isFileInRelevantGap(repository.getPath(file))
   if (!isUnevaluatedApplication) return false
-  const passesValuesToVcluster = vclusterValuesPattern.test(file.text)
-  if (passesValuesToVcluster) return false
-  const sourceFolder = sourceFolderPattern.exec(file.text)?.groups?.['sourceFolder'] ?? ''
-  const localChartYaml = repository.getFile(toNormalizedPath(sourceFolder, 'Chart.yaml'))
-  const hasDependencies = localChartYaml.text.includes('dependencies:')
-  const installsLocalChart = !repositoryChartKeyPattern.test(file.text)
-  return hasDependencies && installsLocalChart
+  const hasValuesBelowVclusterKey = vclusterValuesPattern.test(file.text)
+  return !hasValuesBelowVclusterKey && installsOwnChartWithDependencies(file, repository)
+}
+
+function installsOwnChartWithDependencies(
+  applicationFile: NamedFile,
+  repository: RepositoryWithFiles,
+): boolean {
+  const sourceFolder = sourceFolderPattern.exec(applicationFile.text)?.groups?.['sourceFolder'] ?? ''
+  const chartYaml = repository.getFile(toNormalizedPath(sourceFolder, 'Chart.yaml'))
+  const installsChartOfHelmRepository = repositoryChartKeyPattern.test(applicationFile.text)
+  return !installsChartOfHelmRepository && chartYaml.text.includes('dependencies:')
 }

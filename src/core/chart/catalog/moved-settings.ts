@@ -16,10 +16,13 @@ import {
 
 // The table of the settings that newer chart versions moved, converted or removed. Each entry starts with the
 // number of the first minor version without the old setting: 32 means 0.32.
+//
+// A migration always consults the target chart too. It skips an entry if that chart has the old setting. If a
+// setting has several entries, it takes the first whose successor that chart has.
 
 /**
- * Lists the parts of an old value that can be migrated. All other parts are lost, so an empty list means that
- * nothing carries over.
+ * Lists the parts of an old value that can be migrated without loss: each part either moves to a new path, or
+ * is no longer needed. All other parts are lost.
  * @param originalOverrides the overrides before any setting was moved. For example, the image of the
  *   scheduler is compared with the old image of the API server.
  */
@@ -67,8 +70,8 @@ export const movedSettings: readonly MovedSetting[] = [
   }),
   defineTypeChange(30, 'privateNodes.autoNodes', { oldType: 'object', convert: groupNodePoolsByProvider }),
 
-  // `experimental.sleepMode` has two entries: its successor is `sleepMode` in charts 0.24 to 0.31, and
-  // `sleep.auto` from 0.32 on.
+  // The first of these two entries applies to charts 0.24 to 0.31, which have `sleepMode`. Later charts only
+  // have `sleep.auto`, so the second entry applies to them.
   defineMove(24, 'experimental.sleepMode', ['sleepMode'], listExperimentalSleepModeParts),
   defineMove(24, 'experimental.sleepMode', ['sleep.auto'], listSleepModeParts),
   defineMove(32, 'sleepMode', ['sleep.auto'], listSleepModeParts),
@@ -99,13 +102,12 @@ export const movedSettings: readonly MovedSetting[] = [
   defineRemoval(36, 'snapshots.auto.volumes'),
   defineRemoval(36, 'deploy.volumeSnapshotController'),
 
-  // Only 0.36 rejects the four settings of this group. The next version accepts them again.
+  // Only 0.36 lacks the four settings of this group. Later charts have them again, so a migration to those
+  // charts skips these entries.
   defineRemoval(36, 'sync.toHost.volumeSnapshots'),
   defineRemoval(36, 'sync.toHost.volumeSnapshotContents'),
   defineRemoval(36, 'sync.fromHost.volumeSnapshotClasses'),
-  // This is a removal, too. It uses `defineMove` to say that one part, the default `enabled: auto`, can be
-  // discarded without loss.
-  defineMove(36, 'rbac.enableVolumeSnapshotRules', [], listSnapshotRulesParts),
+  defineRemoval(36, 'rbac.enableVolumeSnapshotRules', listSnapshotRulesParts),
 
   defineMove(29, `${secretSyncPath}.stores`, [`${secretSyncPath}.toHost.stores`]),
   defineAlwaysOn(29, `${secretSyncPath}.externalSecrets`),
@@ -144,9 +146,16 @@ function defineManualMove(removedInMinor: number, oldPath: string, successorPath
   return defineMove(removedInMinor, oldPath, [successorPath], listNoParts)
 }
 
-/** Defines a setting without a successor. */
-function defineRemoval(removedInMinor: number, oldPath: string): MovedSetting {
-  return defineMove(removedInMinor, oldPath, [], listNoParts)
+/**
+ * Defines a setting without a successor.
+ * @param listUnneededParts lists the parts that can be dropped without loss, such as a default value
+ */
+function defineRemoval(
+  removedInMinor: number,
+  oldPath: string,
+  listUnneededParts: PartLister = listNoParts,
+): MovedSetting {
+  return defineMove(removedInMinor, oldPath, [], listUnneededParts)
 }
 
 /** Defines a switch that was removed because its feature is now always on. */

@@ -30,7 +30,7 @@ export function findUrlSecrets(url: string, { isWeb = isWebAddress(url) } = {}):
 const variablePattern = new RegExp(
   [
     String.raw`\$\{[\w.]+(?::[-=]\d+)?\}`, // ${NAME} or ${PORT:-5432}
-    unreadValuePlaceholderRegexSource, // ${Secret db, key url}
+    unreadValuePlaceholderRegexSource, // ${Secret db, key url}, which we write for a value that we cannot read
     String.raw`\$\(\w+\)`, // $(NAME)
     String.raw`\$[A-Z_]+\b`, // $NAME
     String.raw`\{\{[^{}@:]*\}\}`, // {{ .name }}
@@ -75,18 +75,26 @@ function isMailAddressOrSubject(text: string): boolean {
   return addressOrSubjectPattern.test(text) || taggedMailPattern.test(text)
 }
 
-/** Matches the `@` of an image digest (`app@sha256:`), or a last `@` that a dot follows (`app@.service`). */
-const atSignWithoutLoginPattern = /@(?=sha\d{3}:|\.[^@]*$)/
+/**
+ * Matches an `@` that ends no login: that of an image digest (`app@sha256:…`), or of a systemd unit
+ * (`app@.service`).
+ */
+const unrelatedAtSignPattern = /@(?=sha\d{3}:|\.[^@]*$)/
 
 /**
- * Returns `app:p@ss` for `app:p@ss@db/app`. A password may contain any character, so only the last `@` ends
- * the login.
+ * Returns `app:p@ss` for `app:p@ss@db/app`, or null if there is no login. A password may contain any
+ * character, so only the last `@` ends the login.
  */
 function readLogin(afterScheme: string): string | null {
-  // An `@` that ends no login is replaced by a slash, so that the offsets stay the same.
-  const withoutIrrelevantAtSign = afterScheme.replace(atSignWithoutLoginPattern, '/')
-  const loginEnd = withoutIrrelevantAtSign.lastIndexOf('@')
-  return loginEnd < 0 ? null : afterScheme.slice(0, loginEnd)
+  const lastAtSignIndex = afterScheme.lastIndexOf('@')
+  if (lastAtSignIndex < 0) return null
+  const beforeLastAtSign = afterScheme.slice(0, lastAtSignIndex)
+  const isLastAtSignUnrelated = afterScheme.search(unrelatedAtSignPattern) === lastAtSignIndex
+  if (!isLastAtSignUnrelated) return beforeLastAtSign
+
+  // In `app:hunter2@registry/app@sha256:…`, the login ends at the `@` before that.
+  const previousAtSignIndex = beforeLastAtSign.lastIndexOf('@')
+  return previousAtSignIndex < 0 ? null : afterScheme.slice(0, previousAtSignIndex)
 }
 
 /** Matches `app`, `jane@corp` and `DOMAIN\jane`, also with `@` and `\` percent-encoded. */
@@ -118,72 +126,78 @@ function findLoginSecret(scheme: string, login: string): SecretSpan[] {
   return mayBeToken ? [createUrlPasswordSpan(0, login.length)] : []
 }
 
+/** Matches a variable such as `${HOST}` after `maskVariablesKeepingLength` has turned it into zeros. */
+const maskedVariableSource = '0+'
+
 /**
  * The forms of a host that cannot be a login. `name:1234` is not among them, because it could also be a user
  * and a password.
  */
-const hostRegexSources = [
+const hostSources = [
   String.raw`[a-z\d-]+(?:\.[a-z\d-]+)+`, // example.com
-  '0*', // No host, or a variable that has been masked with zeros.
   String.raw`\[[\da-f:.]+\](?::\d+)?`, // [::1]:8080
   String.raw`(?:localhost|[\d.]{7,15}):\d+`, // localhost:8080 or 10.0.0.1:8080
+  maskedVariableSource,
+  '', // No host, as in file:///app
 ]
 
 /** Matches `example.com/` in `example.com/app@v1`, where the `@` marks a version or a person. */
-const hostBeforePathPattern = new RegExp(`^(?:${hostRegexSources.join('|')})[/?]`)
+const hostBeforePathPattern = new RegExp(`^(?:${hostSources.join('|')})[/?]`)
 
 /** Matches `example.com ` in `example.com ask jane@corp`, where the URL ends before the `@`. */
 const hostBeforeSpacePattern = /^[a-z\d.-]+\.[a-z]+ /
 
 /**
- * With these schemes, the text before an `@` counts as a login even if it looks like a host and a path, as in
- * `nats://abc.def/ghi@host`.
- */
-const schemeAlwaysWithLoginPattern = /^(?:nats|tls|redis)/i
-
-/**
  * Checks whether the `@` comes after the host, as in `https://example.com/app@v1`, so that there is no login.
  */
-function isAtSignAfterHost(scheme: string, beforeAtSign: string): boolean {
-  if (scheme === '' || schemeAlwaysWithLoginPattern.test(scheme)) return false
-  return hostBeforePathPattern.test(beforeAtSign) || hostBeforeSpacePattern.test(beforeAtSign)
+function isAtSignAfterHost(scheme: string, maskedTextBeforeAtSign: string): boolean {
+  // With these schemes, even a text that looks like a host and a path is a login, as in
+  // `nats://abc.def/ghi@host`.
+  const isAlwaysLogin = scheme === '' || /^(?:nats|tls|redis)/i.test(scheme)
+  if (isAlwaysLogin) return false
+  return (
+    hostBeforePathPattern.test(maskedTextBeforeAtSign) || hostBeforeSpacePattern.test(maskedTextBeforeAtSign)
+  )
 }
 
-/**
- * With these schemes, the `name` in `name@host` is a user. With others, such as NATS, Redis and Git over
- * HTTP, it can be a token.
- */
-const schemeOfUserNamesPattern = /postgres|mysql|maria|mongo|ssh|ftp|amqp/i
-
+/** Checks whether the `name` in `name@host` is a user, and not a token. */
 function isCertainlyUserName(scheme: string, name: string): boolean {
-  const doesSchemeHaveUsers = scheme === '' || schemeOfUserNamesPattern.test(scheme)
-  // With the other schemes, only the conventional user `git` is certainly no token.
-  return doesSchemeHaveUsers ? userNamePattern.test(name) : name === 'git'
+  const doesSchemeHaveUsers = scheme === '' || /postgres|mysql|maria|mongo|ssh|ftp|amqp/i.test(scheme)
+  if (doesSchemeHaveUsers) return userNamePattern.test(name)
+  // Other schemes, such as NATS, Redis and Git over HTTP, accept a token there. Only the conventional user
+  // `git` is certainly no token.
+  return name === 'git'
 }
-
-/** The addresses of files, sockets and containers have colons that do not start a password. */
-const schemeWithoutLoginPattern = /^(?:docker|file|unix|container)/i
 
 /** Matches `app:` in `app:hunter2`. */
 const nameAndColonPattern = /^[\w.%-]*:/
 
-/**
- * Matches a port, a stand-in for one (`%d`, `port`, `*`, or a variable masked with zeros) or nothing,
- * followed by a separator or the end.
- */
-const portPattern = /^(?:\d{1,5}|0+|%[dsv]|port|\*)?(?:[/?,;)\]}'"`<>|\\\s]|[.:]*$)/i
+/** What can follow the colon after a host. */
+const portSources = [
+  String.raw`\d{1,5}`, // 5432
+  maskedVariableSource,
+  '%[dsv]', // A placeholder of printf.
+  String.raw`port|\*`, // A placeholder in a manual or a pattern.
+  '', // The port is left out.
+]
+
+/** Matches what ends a port: a separator, or the end of the text after optional punctuation. */
+const portEndPattern = /[/?,;)\]}'"`<>|\\\s]|[.:]*$/
+const portAndEndPattern = new RegExp(`^(?:${portSources.join('|')})(?:${portEndPattern.source})`, 'i')
 
 /**
  * Finds the password in a URL that ends before its `@`, such as `postgres://app:hunter2`. Anything after the
  * colon counts, except for a port.
  */
 function findCutOffPassword(scheme: string, afterScheme: string): SecretSpan[] {
-  if (scheme === '' || schemeWithoutLoginPattern.test(scheme)) return []
+  // The addresses of files, sockets and containers have colons that do not start a password.
+  const isFileOrContainer = /^(?:docker|file|unix|container)/i.test(scheme)
+  if (scheme === '' || isFileOrContainer) return []
   const maskedText = maskVariablesKeepingLength(afterScheme)
   const passwordStart = nameAndColonPattern.exec(maskedText)?.[0].length
   if (passwordStart === undefined) return []
 
-  const isPort = portPattern.test(maskedText.slice(passwordStart))
+  const isPort = portAndEndPattern.test(maskedText.slice(passwordStart))
   if (isPort || !couldBeLiteralSecret(afterScheme.slice(passwordStart))) return []
   return [createUrlPasswordSpan(passwordStart, afterScheme.length)]
 }

@@ -11,15 +11,6 @@ export interface CommandPrefix {
   readonly pipedInCommand: string | null
 }
 
-/** A text that is split at a quote that is never closed. */
-interface OpenQuoteSplit {
-  /** Empty if there is no open quote. */
-  readonly textBeforeQuote: string
-  readonly openQuote: string | null
-  /** The text after the quote, or the whole text if there is no open quote. */
-  readonly shellText: string
-}
-
 /** Matches the `#` of a comment or prompt, or the `##` of a heading. */
 const leadingHashesPattern = /^\s*(?<hashes>#+)/
 /** Matches a key before the command, such as `- run: ` or `command = `. */
@@ -27,42 +18,6 @@ const leadingKeyPattern = /^(?:- +)*["']?(?<key>[\w.:-]+)["']?(?::| *=) +/
 /** Matches keys of pipelines and manifests whose value is a text for people. */
 const descriptiveKeyPattern =
   /name|title|description|desc|summary|msg|message|label|note|help|error|usage|example|hint/i
-
-/** Matches `"a"` or `'a'`, or else everything from a quote that is never closed. */
-const quotedStringPattern = /"(?:\\.|[^"\\])*"|'[^']*'|(?<unclosedString>["'].*)/g
-const firstQuotePattern = /^(?<textBeforeQuote>[^"']*)(?<openQuote>["'])(?<shellText>.*)$/
-/** Matches `${NAME}`, `${{ name }}` or `$(command)`. */
-const substitutionPattern = /\$\{+[^{}]*\}+|\$\([^()]*\)/g
-/**
- * A word that stands in for each string and substitution, so that their characters are not mistaken for shell
- * syntax.
- */
-const neutralWord = 'x'
-
-/**
- * Matches a text that ends with something that runs a string as a command. That can be a shell (`bash -c`,
- * `ssh host`), a step of a pipeline (`bat`, `script:`), or a function (`system(`, `local(`, or `pe` and `pei`
- * of demo scripts).
- */
-const stringRunnerPattern =
-  /(?:^|[\s;&|({])(?:(?:ba|da|z)?sh(?: +-\w+)*|eval|bat|pwsh|powershell|ssh .*|su .*-c|local|run|pei?|system|script:|inline:)[ (]*$/
-/** Matches an empty text, or the `- ` of a list item. */
-const blankOrListMarkerPattern = /^[-\s]*$/
-const trailingCommentPattern = /\s#/
-const statementSeparatorPattern = /[;&|(){]/
-/** Matches the options of a Dockerfile instruction, such as `RUN --mount=type=cache`. */
-const dockerRunOptionsPattern = /^RUN --.*/
-
-/** Matches a word that can precede any command, such as `then`, the prompt `$` or the list number `1.`. */
-const keywordOrPromptPattern = /^(?:then|do|else|!|[-$>%@]|\d+\.|RUN|CMD|ENTRYPOINT)$/
-const conditionKeywordPattern = /^(?:if|elif|while|until)$/
-/** Matches the start of `KUBECONFIG=a`. */
-const variableAssignmentPattern = /^\w+=/
-/** Matches the at sign in the Makefile recipe `@sudo helm`. */
-const makefilePrefixPattern = /^[@+-]+/
-/** Matches programs and functions that run their arguments, such as `sudo` or `with_retry`. */
-const wrapperProgramPattern =
-  /^(?:sudo|time|exec|eval|command|env|nohup|timeout|xargs|call|microk8s|ssh|docker|podman|kubectl|pei?|(?:\w*_)?(?:retry|run|try|exec|execute)(?:_\w+)?)$/
 /** Matches a text that ends in a pipeline, such as `cat a.yaml | sudo `. */
 const lastPipePattern = /(?:^|[;&|])(?<pipedInCommand>[^;&|]+)\|[^;&|]*$/
 
@@ -83,10 +38,10 @@ export function parseCommandPrefix(textBeforeProgram: string, isShellScript: boo
 
   const textAfterKey = uncommentedText.replace(leadingKeyPattern, '')
   const { textBeforeQuote, openQuote, shellText } = splitAtOpenQuote(textAfterKey)
-  // Within double quotes, `$(` still runs a command, which then does not end at the quote.
+  // In `echo "$(helm list)"`, the `$(` runs the program, so the quote before it does not matter.
   const isInCommandSubstitution = shellText.endsWith('$(')
   const enclosingQuote = isInCommandSubstitution ? null : openQuote
-  if (enclosingQuote !== null && !canRunString(textBeforeQuote)) return null
+  if (enclosingQuote !== null && !isStringExecuted(textBeforeQuote)) return null
   if (!canPrecedeCommand(shellText, isShellScript)) return null
 
   return {
@@ -95,6 +50,24 @@ export function parseCommandPrefix(textBeforeProgram: string, isShellScript: boo
     pipedInCommand: lastPipePattern.exec(textAfterKey)?.groups?.['pipedInCommand']?.trim() ?? null,
   }
 }
+
+/** A text that is split at a quote that is never closed. */
+interface OpenQuoteSplit {
+  /** Empty if there is no open quote. */
+  readonly textBeforeQuote: string
+  readonly openQuote: string | null
+  /** The text after the quote, or the whole text if there is no open quote. */
+  readonly shellText: string
+}
+
+/**
+ * A word that stands in for each string and substitution, so that their characters are not mistaken for shell
+ * syntax.
+ */
+const neutralWord = 'x'
+/** Matches `"a"` or `'a'`, or else everything from a quote that is never closed. */
+const quotedStringPattern = /"(?:\\.|[^"\\])*"|'[^']*'|(?<unclosedString>["'].*)/g
+const firstQuotePattern = /^(?<textBeforeQuote>[^"']*)(?<openQuote>["'])(?<shellText>.*)$/
 
 /** Splits `A="b" sh -c 'sudo ` into `A=x sh -c `, `'` and `sudo `. */
 function splitAtOpenQuote(text: string): OpenQuoteSplit {
@@ -110,10 +83,39 @@ function splitAtOpenQuote(text: string): OpenQuoteSplit {
   return { textBeforeQuote, openQuote, shellText }
 }
 
-/** Checks whether the string after a text is a command, because something runs it or it stands alone. */
-function canRunString(textBeforeQuote: string): boolean {
-  return stringRunnerPattern.test(textBeforeQuote) || blankOrListMarkerPattern.test(textBeforeQuote)
+/** The things that take a quoted string, and run that string as a command. */
+const stringRunnerSources = [
+  String.raw`(?:ba|da|z)?sh(?: +-\w+)*`, // sh, bash -c
+  'eval|ssh .*|su .*-c', // Other commands of a shell.
+  'bat|pwsh|powershell|script:|inline:', // Steps of pipelines.
+  'local|run|system', // Functions of other languages, as in system("…").
+  'pei?', // pe and pei of demo scripts.
+]
+const endsWithStringRunnerPattern = new RegExp(
+  String.raw`(?:^|[\s;&|({])(?:${stringRunnerSources.join('|')})[ (]*$`,
+)
+/** Matches an empty text, or the `- ` of a list item. */
+const blankOrListMarkerPattern = /^[-\s]*$/
+
+/**
+ * Checks whether a quoted string is run as a command, judging by the text before its opening quote. That is
+ * so in `sh -c 'helm …'` and for a string that stands alone, but not in `echo 'helm …'`.
+ */
+function isStringExecuted(textBeforeQuote: string): boolean {
+  return endsWithStringRunnerPattern.test(textBeforeQuote) || blankOrListMarkerPattern.test(textBeforeQuote)
 }
+
+/** The programs that run their further, unquoted arguments as a command, as in `sudo helm …`. */
+const wrapperProgramSources = [
+  'sudo|time|exec|eval|command|env|nohup|timeout|xargs|call', // These run it on the same machine.
+  'microk8s|ssh|docker|podman|kubectl', // These run it in another environment.
+  'pei?', // pe and pei of demo scripts.
+  String.raw`(?:\w*_)?(?:retry|run|try|exec|execute)(?:_\w+)?`, // The user's own functions, such as with_retry.
+]
+const wrapperProgramPattern = new RegExp(`^(?:${wrapperProgramSources.join('|')})$`)
+/** Matches the at sign in the Makefile recipe `@sudo helm`. */
+const makefilePrefixPattern = /^[@+-]+/
+const trailingCommentPattern = /\s#/
 
 /** Checks whether the last statement has no program yet, or only a wrapper such as `sudo`. */
 function canPrecedeCommand(shellText: string, isShellScript: boolean): boolean {
@@ -123,11 +125,23 @@ function canPrecedeCommand(shellText: string, isShellScript: boolean): boolean {
   return wrapperProgramPattern.test(firstProgram.replace(makefilePrefixPattern, ''))
 }
 
+/** Matches `${NAME}`, `${{ name }}` or `$(command)`. */
+const substitutionPattern = /\$\{+[^{}]*\}+|\$\([^()]*\)/g
+const statementSeparatorPattern = /[;&|(){]/
+/** Matches the options of a Dockerfile instruction, such as `RUN --mount=type=cache`. */
+const dockerRunOptionsPattern = /^RUN --.*/
+
 function listLastStatementWords(shellText: string): readonly string[] {
   const statements = shellText.replaceAll(substitutionPattern, neutralWord).split(statementSeparatorPattern)
   const lastStatement = statements.at(-1) ?? ''
   return lastStatement.trim().replace(dockerRunOptionsPattern, '').split(/\s+/)
 }
+
+const conditionKeywordPattern = /^(?:if|elif|while|until)$/
+/** Matches a word that can precede any command, such as `then`, the prompt `$` or the list number `1.`. */
+const keywordOrPromptPattern = /^(?:then|do|else|!|[-$>%@]|\d+\.|RUN|CMD|ENTRYPOINT)$/
+/** Matches the start of `KUBECONFIG=a`. */
+const variableAssignmentPattern = /^\w+=/
 
 function isProgramName(word: string, isShellScript: boolean): boolean {
   const isConditionKeyword = isShellScript && conditionKeywordPattern.test(word)

@@ -35,9 +35,17 @@ import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 /** This one setting holds the text of all host manifests, including those of other features. */
 const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-/**
- * Tells which of the host manifests belong to the alerts, so that turning the switch off removes only those.
- */
+function isAlertManifest(manifest: string): boolean {
+  return isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest)
+}
+
+/** Set-ups treat the text of the host manifests as a list. The only element of each item is one manifest. */
+function isAlertItem({ elements }: KeyedItem): boolean {
+  const [manifest] = elements
+  return typeof manifest === 'string' && isAlertManifest(manifest)
+}
+
+/** Tells which items of that list belong to the alerts, so that turning the switch off removes only those. */
 const valuesOwnedByAlerts: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isAlertItem } }
 
 const hasAlerts: ConfigCondition = (_, { effectiveValues }) => findAlertSettings(effectiveValues) !== null
@@ -61,6 +69,7 @@ const alertSwitch = defineSwitch(
  * the default labels.
  */
 const alertLabelsLens: Lens = {
+  // The labels are named after the field `ruleSelector`, with which Prometheus selects them.
   partName: 'ruleSelector',
   type: 'string',
   defaultValue: defaultAlertLabels,
@@ -105,22 +114,18 @@ export const prometheusAlertsSetUp: SetUp = {
 }
 
 /**
- * Updates a manifest that the wizard has saved earlier and now restores. The user may have changed the backup
- * schedule in the meantime, so the saved manifest gets the backup period of the current one.
+ * When the user changes an answer, the wizard saves the manifests of the old answer. When the user switches
+ * back, the wizard restores them, and calls this function to bring each one up to date. The backup schedule
+ * may have changed in the meantime, so the saved manifest gets the current backup period.
+ * @param _manifestBeforeChange is not needed, because the current period is copied whether it changed or not
  */
-function updateSavedManifest(savedManifest: string, _olderManifest: string, currentManifest: string): string {
+function updateSavedManifest(
+  savedManifest: string,
+  _manifestBeforeChange: string,
+  currentManifest: string,
+): string {
   const currentSettings = parseAlertSettings(currentManifest)
   return currentSettings ? replaceBackupPeriod(savedManifest, currentSettings.backupPeriod) : savedManifest
-}
-
-function isAlertManifest(manifest: string): boolean {
-  return isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest)
-}
-
-/** Set-ups treat the host manifests as a list. The only element of each item is the text of one manifest. */
-function isAlertItem({ elements }: KeyedItem): boolean {
-  const [manifest] = elements
-  return typeof manifest === 'string' && isAlertManifest(manifest)
 }
 
 /** Reads the labels and the backup period from a text of manifests. Returns null if it has no alert rules. */
@@ -144,26 +149,16 @@ function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[]
 function updateAlertManifests(oldValues: JsonObject, newValues: JsonObject): JsonObject {
   const oldLabels = findAlertSettings(oldValues)?.labels
   const newLabels = findAlertSettings(newValues)?.labels
+  const canRelabelMonitor =
+    oldLabels !== undefined && newLabels !== undefined && areValidAlertLabels(newLabels)
   const manifestsText = getDottedValue(newValues, manifestsPath)
   const updatedText = updateManifests(manifestsText, isAlertManifest, (manifest) => {
-    const updatedMonitor = rebuildMonitor(manifest, oldLabels, newLabels)
-    // The monitor has no backup period, so `replaceBackupPeriod` changes only the rules.
-    return updatedMonitor ?? replaceBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
+    // Prometheus must select both manifests by the same labels, so the monitor gets the new labels of the
+    // rules. A monitor that the user has edited differs from the one that we generate, and keeps its labels.
+    const shouldRelabel = canRelabelMonitor && manifest === buildEtcdSizeServiceMonitor(oldLabels)
+    if (shouldRelabel) return buildEtcdSizeServiceMonitor(newLabels)
+    // Only the rules have a backup period, so this leaves a monitor as it is.
+    return replaceBackupPeriod(manifest, getBackupPeriodSeconds(newValues))
   })
   return updatedText === manifestsText ? newValues : withDottedValue(newValues, manifestsPath, updatedText)
-}
-
-/**
- * Builds the monitor again with the new labels of the rules, because Prometheus must select both by the same
- * labels. Returns null if the labels are missing or invalid, or if the manifest is not the monitor as we
- * generated it.
- */
-function rebuildMonitor(
-  manifest: string,
-  oldLabels: string | undefined,
-  newLabels: string | undefined,
-): string | null {
-  if (oldLabels === undefined || newLabels === undefined || !areValidAlertLabels(newLabels)) return null
-  const isGeneratedMonitor = manifest === buildEtcdSizeServiceMonitor(oldLabels)
-  return isGeneratedMonitor ? buildEtcdSizeServiceMonitor(newLabels) : null
 }
