@@ -18,8 +18,11 @@ const maxSearchResults = 5
 const maxSimilarSettings = 3
 
 /**
- * The search index joins a setting and a command-line flag in it with a slash:
- * `extraArgs/--max-requests-inflight`.
+ * The search index comes from the web form. Besides settings, the index has the form's fields that edit only
+ * a part of a setting. The `pathText` of such a field is the path of the setting, a slash, and the name of
+ * the part. There are two kinds of parts:
+ * - A part whose name the form has made up, as in `affinity/SPOT`.
+ * - A command-line flag, as in `extraArgs/--max-requests-inflight`. Only a flag has this separator.
  */
 const flagSeparator = '/--'
 
@@ -56,23 +59,23 @@ function formatMatches(query: string, index: SearchIndex): string {
     throw new UsageError(`no setting or rule matches ${JSON.stringify(query)}`)
   }
   const settingList = settings.map(formatSearchResult).join('\n')
-  const ruleList = formatFirstRules('Rules', rules)
-  return `${settingList}${ruleList}\nFor details, run "vcluster-wizard explain" with a path or the ID of a rule.\n`.trimStart()
+  const ruleTable = formatFirstRules('Rules', rules)
+  const hint = '\nFor details, run "vcluster-wizard explain" with a path or the ID of a rule.\n'
+  // The rule table and the hint each start with a blank line. If no setting matches, the output would start
+  // with a blank line, which is trimmed.
+  return `${settingList}${ruleTable}${hint}`.trimStart()
 }
 
 function findBestMatches(query: string, index: SearchIndex): readonly SearchEntry[] {
   return searchSettings([index], query, canAppearInValuesFile).slice(0, maxSearchResults)
 }
 
-/**
- * The index also has the web form's fields for a part of a value, such as `affinity/SPOT`. A values file has
- * no such names, except for command-line flags.
- */
+/** Accepts settings and command-line flags. Rejects the parts whose names the form has made up. */
 function canAppearInValuesFile({ pathText }: SearchEntry): boolean {
-  // For such a field, `pathText` is the ID of its element in the form.
-  const isPartOfValue = lensFieldsByElementId.has(pathText)
+  // This map has all fields that edit a part of a setting. Its keys are texts such as `affinity/SPOT`.
+  const isWholeSetting = !lensFieldsByElementId.has(pathText)
   const isFlag = pathText.includes(flagSeparator)
-  return !isPartOfValue || isFlag
+  return isWholeSetting || isFlag
 }
 
 /** For example, the ID `etcd-replicas-even` has the words "etcd replicas", but not "etcd rep". */

@@ -29,17 +29,13 @@ export interface ReleaseReplacement {
   readonly newChartVersion: string
   /** How long the new chart version gets fixes. */
   readonly newChartSupport: LoadedChange['newChartSupport']
-  /** Sentences about values that a file only refers to, and that the plan could not read. */
-  readonly missingValuesWarnings: readonly string[]
+  /** Notes about values that a file refers to but does not contain, such as those in a ConfigMap. */
+  readonly unreadableValuesNotes: readonly string[]
   /** The facts about the running release that neither the files nor the options give. */
   readonly assumedFacts: LoadedChange['assumed']
+  /** The chart versions that the plan has taken from the header comments of the values files. */
   readonly versionsFromComments: LoadedChange['versionsFromComments']
 }
-
-const furtherAdvice = [
-  'Then run plan again to see what the other changes do.',
-  'If you need the new identity, install a second virtual cluster with another name, migrate the workloads, then remove this one.',
-]
 
 /** Returns null if the release keeps its identity. */
 export function detectReleaseReplacement(change: LoadedChange): ReleaseReplacement | null {
@@ -53,36 +49,46 @@ export function detectReleaseReplacement(change: LoadedChange): ReleaseReplaceme
     runningChartVersion: change.runningRelease.catalog.chartVersion,
     newChartVersion: change.charts.newChart.catalog.chartVersion,
     newChartSupport: change.newChartSupport,
-    missingValuesWarnings: change.unreadableValuesNotes,
+    unreadableValuesNotes: change.unreadableValuesNotes,
     assumedFacts: change.assumed,
     versionsFromComments: change.versionsFromComments,
   }
 }
 
+/** Reads the identity from one side of the change: the running release (`--from`) or the new one (`--to`). */
 function readIdentity(side: PlanSide): ReleaseIdentity {
   const fileTexts = side.sources.map(({ text }) => text)
   return getReleaseIdentity(side, fileTexts)
 }
 
 /** Reads the identity that the release will have after the change. */
-function readNewIdentity({ options, runningSide, newSideAsWritten }: LoadedChange): ReleaseIdentity {
+function readNewIdentity(change: LoadedChange): ReleaseIdentity {
+  // "As written" means that the `--set` options have not been applied.
+  const { options, runningSide, newSideAsWritten } = change
   const identityInFile = readIdentity(newSideAsWritten)
+
+  // The running side may be output from the cluster, which has the real name and namespace. The new file may
+  // have preliminary ones, for example if a Kustomize overlay sets the namespace later. The user then gives
+  // the real ones with `--name` and `--namespace`.
   if (isLiveClusterOutput(runningSide)) {
-    // Output from the cluster has the real name and namespace. The new file may have others, which a
-    // Kustomize overlay replaces later. So `--name` and `--namespace` win over the new file.
     return {
       ...identityInFile,
       name: options.name ?? newSideAsWritten.release.name,
       namespace: options.namespace ?? newSideAsWritten.release.namespace,
     }
   }
-  // A plain values file has the names only in a comment, which does not rename the release. Undefined fields
-  // are not compared.
-  if (newSideAsWritten.kind === 'values') return { ...identityInFile, name: undefined, namespace: undefined }
+
+  // A plain values file has the name and namespace only in its header comment. Editing a comment renames
+  // nothing. So both fields are set to undefined, which excludes them from the comparison.
+  const isPlainValuesFile = newSideAsWritten.kind === 'values'
+  if (isPlainValuesFile) return { ...identityInFile, name: undefined, namespace: undefined }
   return identityInFile
 }
 
-/** Converts a replacement to JSON. The field names are published, and are those of any other plan. */
+/**
+ * Converts a replacement to the JSON of `plan`. The keys are published, so they keep their names even where
+ * the code uses other words.
+ */
 export function toReplacementJson(replacement: ReleaseReplacement): PlanJson {
   const { identityChanges, consequences, versionsFromComments } = replacement
   const hasVersionsFromComments = Object.keys(versionsFromComments).length > 0
@@ -90,7 +96,7 @@ export function toReplacementJson(replacement: ReleaseReplacement): PlanJson {
     name: replacement.releaseName,
     to: replacement.newChartVersion,
     identity: identityChanges,
-    missing: replacement.missingValuesWarnings,
+    missing: replacement.unreadableValuesNotes,
     assumed: replacement.assumedFacts,
     from: replacement.runningChartVersion,
     support: replacement.newChartSupport,
@@ -124,11 +130,16 @@ function toChangeJson(
   }
 }
 
+const furtherAdvice = [
+  'Then run plan again to see what the other changes do.',
+  'If you need the new identity, install a second virtual cluster with another name, migrate the workloads, then remove this one.',
+]
+
 export function formatReplacement(replacement: ReleaseReplacement, format: 'text' | 'markdown'): string {
-  const { releaseName, identityChanges, consequences, missingValuesWarnings } = replacement
+  const { releaseName, identityChanges, consequences, unreadableValuesNotes } = replacement
   const title = `${releaseName}: This is a removal and a new installation, not an upgrade`
   const advice = `${adviseKeepingIdentity(identityChanges)}. ${furtherAdvice.join(' ')}`
-  const explanations = [consequences.join(' '), ...missingValuesWarnings, advice]
+  const explanations = [consequences.join(' '), ...unreadableValuesNotes, advice]
   if (format === 'markdown') {
     return joinParagraphs([
       `### ${escapeMarkdownText(title)}`,

@@ -9,9 +9,9 @@ import { areNamesSafeUnquoted, type ClusterNames } from './shared-scripts.ts'
 // files, so one commit upgrades all of them. Each step is therefore done for all clusters before the next
 // step. That way, every cluster has its backup before the commit.
 //
-// If the commands of a step differ only in the names of the clusters, they become one "shared script". That
-// script has the names in shell variables: `name` and `namespace` for the release, and `app` for its Argo CD
-// Application or Flux HelmRelease.
+// A step consists of "blocks". Each block is a text or a command. If the commands of a step differ only in
+// the names of the clusters, they become one "shared script". That script has the names in shell variables:
+// `name` and `namespace` for the release, and `app` for its Argo CD Application or Flux HelmRelease.
 
 /** The steps in the plan of one virtual cluster. */
 export interface ClusterSteps {
@@ -26,12 +26,8 @@ export interface ClusterSteps {
   readonly steps: readonly PlanStep[]
 }
 
-/** The destinations with which Argo CD means the cluster in which it runs itself. */
-const localArgoDestinations = new Set([undefined, 'in-cluster', 'https://kubernetes.default.svc'])
-
 /**
- * The merged plan begins with an introduction that lists the clusters. It is put into the step with this ID,
- * "Check what runs", which comes early in a plan.
+ * The ID of the step "Check what runs". The merged plan lists its clusters at the start of this early step.
  */
 const introducingStepId = 'check'
 
@@ -40,21 +36,51 @@ export function mergeSteps(clusters: readonly ClusterSteps[]): readonly PlanStep
   if (clusters.length === 1) return clusters[0]?.steps ?? []
   const hasOneKubeContext = canAssumeOneKubeContext(clusters)
   const mergeOptions = { hasOneKubeContext, clusterCount: clusters.length }
-  // If each `app` is `vcluster-` followed by `name`, for example, a shared script needs no variable for
-  // `app`.
-  const needsAppVariable = !haveAppNamesOneTemplate(clusters)
+  const needsAppVariable = isAppVariableNeeded(clusters)
   const steps = mergeOrderedLists(clusters.map((cluster) => cluster.steps))
 
   return steps.map((step) => {
-    const blocksOfClusters = clusters.flatMap((cluster): ClusterBlocks[] => {
-      const names = pickNamesForScripts(cluster, { needsAppVariable })
-      const stepsWithThisId = cluster.steps.filter(({ id }) => id === step.id)
-      return stepsWithThisId.map(({ blocks }) => ({ label: cluster.label, names, blocks }))
-    })
-    const blocks = mergeStepBlocks(step, blocksOfClusters, mergeOptions)
+    const blocksPerCluster = listBlocksPerCluster(step.id, clusters, { needsAppVariable })
+    const blocks = mergeStepBlocks(step, blocksPerCluster, mergeOptions)
     if (step.id !== introducingStepId) return { ...step, blocks }
     return { ...step, blocks: [buildIntroduction(clusters, { hasOneKubeContext }), ...blocks] }
   })
+}
+
+/**
+ * The destinations with which Argo CD means the cluster in which it runs itself. `undefined` stands for a
+ * virtual cluster without a destination.
+ */
+const localArgoDestinations = new Set([undefined, 'in-cluster', 'https://kubernetes.default.svc'])
+
+/** Checks whether nothing in the files suggests that the virtual clusters are in different host clusters. */
+function canAssumeOneKubeContext(clusters: readonly ClusterSteps[]): boolean {
+  // Two releases with the same name and namespace must be in different host clusters. Two clusters whose
+  // `names` are null cannot be told apart, so they also count as having the same name.
+  const distinctReleases = new Set(clusters.map(({ names }) => `${names?.namespace}/${names?.name}`))
+  if (distinctReleases.size < clusters.length) return false
+  return clusters.every((cluster) => localArgoDestinations.has(cluster.argoDestination))
+}
+
+/**
+ * Checks whether a shared script needs a variable for `app`. That is so if no common template gives the `app`
+ * of every cluster from its `name` and `namespace`.
+ *
+ * For example, the releases `red` and `blue` have the apps `vc-red` and `vc-blue`. The common template is
+ * `vc-$name`. With the apps `shop` and `blog`, there is no common template.
+ */
+function isAppVariableNeeded(clusters: readonly ClusterSteps[]): boolean {
+  const allNames = clusters.map(findSafeNames).filter((names) => names !== null)
+  // `findTemplate` looks for one template that gives each `text` when its `values` are filled in.
+  const commonTemplate = findTemplate(
+    allNames.map(({ app, namespace, name }) => ({ text: app, values: { namespace, name } })),
+  )
+  return commonTemplate === null
+}
+
+/** Returns the names of a cluster, or null if they are unknown or would need quotes in a shell. */
+function findSafeNames({ names }: ClusterSteps): Required<ClusterNames> | null {
+  return names && areNamesSafeUnquoted(names) ? names : null
 }
 
 /** Lists each item once, in an order that fits all lists: `a c` and `a b c` give `a b c`. */
@@ -77,23 +103,20 @@ export function mergeOrderedLists<Item extends { readonly id: string }>(
   return mergedItems
 }
 
-/** Checks whether nothing in the files suggests that the virtual clusters are in different host clusters. */
-function canAssumeOneKubeContext(clusters: readonly ClusterSteps[]): boolean {
-  // Two releases with the same name and namespace must be in different host clusters.
-  const distinctReleases = new Set(clusters.map(({ names }) => `${names?.namespace}/${names?.name}`))
-  if (distinctReleases.size < clusters.length) return false
-  return clusters.every((cluster) => localArgoDestinations.has(cluster.argoDestination))
-}
-
-/**
- * Checks whether one template, such as `vcluster-NAME`, gives the `app` of every cluster from its `name` and
- * `namespace`.
- */
-function haveAppNamesOneTemplate(clusters: readonly ClusterSteps[]): boolean {
-  const allNames = clusters.map(findSafeNames).filter((names) => names !== null)
-  const appNames = allNames.map(({ app, namespace, name }) => ({ text: app, values: { namespace, name } }))
-  // `findTemplate` looks for one template that gives each `text` when its `values` are filled in.
-  return findTemplate(appNames) !== null
+/** Lists the blocks that each cluster has in one step. A cluster without that step is left out. */
+function listBlocksPerCluster(
+  stepId: PlanStep['id'],
+  clusters: readonly ClusterSteps[],
+  { needsAppVariable }: { readonly needsAppVariable: boolean },
+): readonly ClusterBlocks[] {
+  const blocksPerCluster: ClusterBlocks[] = []
+  for (const cluster of clusters) {
+    const names = pickNamesForScripts(cluster, { needsAppVariable })
+    for (const { id, blocks } of cluster.steps) {
+      if (id === stepId) blocksPerCluster.push({ label: cluster.label, names, blocks })
+    }
+  }
+  return blocksPerCluster
 }
 
 /**
@@ -106,11 +129,6 @@ function pickNamesForScripts(
   const names = findSafeNames(cluster)
   if (!names || needsAppVariable) return names
   return { name: names.name, namespace: names.namespace }
-}
-
-/** Returns the names of a cluster, or null if they are unknown or would need quotes in a shell. */
-function findSafeNames({ names }: ClusterSteps): Required<ClusterNames> | null {
-  return names && areNamesSafeUnquoted(names) ? names : null
 }
 
 function buildIntroduction(

@@ -3,7 +3,7 @@ import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 
 // The wizard generates shell scripts and Terraform modules that install one virtual cluster for each values
 // file in a folder. This file unrolls such a loop, so that each pass can be read like a script for a single
-// cluster.
+// cluster. The examples below show the pass for the values file `clusters/shop.yaml`.
 
 /** A script or module as it runs for one values file. Each line keeps its number. */
 interface LoopPass {
@@ -14,6 +14,8 @@ interface LoopPass {
 
 /** A loop that was found in a script or module. */
 interface Loop {
+  /** The head of the loop, followed by its body. The closing `done` or `}` is not included. */
+  readonly text: string
   /** The loop variable, such as `file`. */
   readonly variable: string
   /** The folder with the values files, relative to the script. */
@@ -23,37 +25,9 @@ interface Loop {
 
 type TextsByFilePath = ReadonlyMap<string, string>
 
-/** These limits are needed because each pass is read in full. */
+// Each pass is a copy of the whole script that must be parsed, so these limits bound the work.
 const maxPasses = 200
 const maxScriptLength = 20_000
-
-/** Matches `for file in clusters/*.yaml`, and the body up to its `done`. */
-const shellLoopPattern =
-  /\bfor (?<variable>\w+) in (?<folder>[\w./-]+)\/\*\.yaml(?=;|$)(?<body>[^]*?)(?=^[ \t]*done\b)/m
-
-/**
- * Matches this value of `for_each`, and the body up to the end of its block:
- * `toset([for file in fileset("${path.module}/clusters", "*.yaml") : trimsuffix(file, ".yaml")])`
- */
-const terraformLoopPattern =
-  /(?<=\bfor_each = )toset\(\[for (?<variable>\w+) in fileset\("\$\{path\.module\}\/(?<folder>[\w./-]+)", "\*\.yaml"\) : trimsuffix\(\k<variable>, "\.yaml"\)\]\)(?<body>[^]*?)(?=^\})/m
-
-/**
- * Matches how a script reads the chart version from a comment in a values file:
- * `$(sed -n 's/^PREFIX//p' "$file")`.
- */
-const shellVersionLookupPattern =
-  /\$\(sed -n 's\/\^(?<linePrefix>[\w #:-]+)\/\/p' "\$(?<fileVariable>\w+)"\)/g
-
-/** Matches the same in Terraform: `regex("PREFIX(\\S+)", file("${path.module}/clusters/shop.yaml"))[0]`. */
-const terraformVersionLookupPattern =
-  /regex\("(?<linePrefix>[\w #:-]+)\(\\\\S\+\)", file\("\$\{path\.module\}\/(?<relativePath>[\w./-]+)"\)\)\[0\]/g
-
-/**
- * Matches the end of a path such as `clusters/shop.yaml`, but no hidden file, and no name with special
- * characters.
- */
-const valuesFilePattern = /\/\w[\w.-]*\.yaml$/
 
 /**
  * Returns a copy of the script for each values file that its loop finds, with the name of the cluster and its
@@ -67,26 +41,49 @@ export function unrollLoopOverValuesFiles(
   const unchangedScript = [{ text: scriptText, valuesPaths: [] }]
   if (scriptText.length > maxScriptLength) return unchangedScript
   const isTerraform = scriptPath.endsWith('.tf')
-  const match = (isTerraform ? terraformLoopPattern : shellLoopPattern).exec(scriptText)
-  if (!match) return unchangedScript
-  const [loopText] = match
-  const { variable = '', folder = '', body = '' } = match.groups ?? {}
-  const loop: Loop = { variable, folder, body }
+  const loop = findLoop(scriptText, { isTerraform })
+  if (!loop) return unchangedScript
 
   const scriptFolder = getFolderPath(scriptPath)
-  const loopedPaths = listValuesFiles(toNormalizedPath(scriptFolder, folder), textsByFilePath)
-  if (loopedPaths.length === 0 || loopedPaths.length > maxPasses) return unchangedScript
+  const valuesPaths = listValuesFiles(toNormalizedPath(scriptFolder, loop.folder), textsByFilePath)
+  if (valuesPaths.length === 0 || valuesPaths.length > maxPasses) return unchangedScript
 
   const readRelativeFile = (relativePath: string): string =>
     textsByFilePath.get(toNormalizedPath(scriptFolder, relativePath)) ?? ''
-  return loopedPaths.map((valuesPath) => {
+  return valuesPaths.map((valuesPath) => {
     const clusterName = getBaseName(valuesPath).slice(0, -'.yaml'.length)
     const passText = isTerraform
-      ? fillTerraformPass(loop, clusterName, readRelativeFile)
-      : fillShellPass(loop, clusterName, textsByFilePath.get(valuesPath) ?? '')
-    return { text: scriptText.replace(loopText, () => passText), valuesPaths: [valuesPath] }
+      ? formatTerraformPass(loop, clusterName, readRelativeFile)
+      : formatShellPass(loop, clusterName, textsByFilePath.get(valuesPath) ?? '')
+    return { text: scriptText.replace(loop.text, () => passText), valuesPaths: [valuesPath] }
   })
 }
+
+/** The head of a shell loop is `for file in clusters/*.yaml`. The body ends before `done`. */
+const shellLoopPattern =
+  /\bfor (?<variable>\w+) in (?<folder>[\w./-]+)\/\*\.yaml(?=;|$)(?<body>[^]*?)(?=^[ \t]*done\b)/m
+
+/**
+ * The head of a Terraform loop is the expression after `for_each = `, which lists the cluster names:
+ * `toset([for file in fileset("${path.module}/clusters", "*.yaml") : trimsuffix(file, ".yaml")])`
+ *
+ * The body ends before the `}` that closes the block.
+ */
+const terraformLoopPattern =
+  /(?<=\bfor_each = )toset\(\[for (?<variable>\w+) in fileset\("\$\{path\.module\}\/(?<folder>[\w./-]+)", "\*\.yaml"\) : trimsuffix\(\k<variable>, "\.yaml"\)\]\)(?<body>[^]*?)(?=^\})/m
+
+function findLoop(scriptText: string, { isTerraform }: { readonly isTerraform: boolean }): Loop | null {
+  const match = (isTerraform ? terraformLoopPattern : shellLoopPattern).exec(scriptText)
+  if (!match) return null
+  const { variable = '', folder = '', body = '' } = match.groups ?? {}
+  return { text: match[0], variable, folder, body }
+}
+
+/**
+ * Matches the end of a path such as `clusters/shop.yaml`, but no hidden file, and no name with special
+ * characters.
+ */
+const valuesFilePattern = /\/\w[\w.-]*\.yaml$/
 
 function listValuesFiles(folderPath: string, textsByFilePath: TextsByFilePath): readonly string[] {
   return [...textsByFilePath.keys()].filter(
@@ -94,44 +91,77 @@ function listValuesFiles(folderPath: string, textsByFilePath: TextsByFilePath): 
   )
 }
 
-/** Replaces the items of the loop by `["shop"]`, and fills that one item into the body. */
-function fillTerraformPass(
-  { body }: Loop,
-  clusterName: string,
-  readRelativeFile: (relativePath: string) => string,
-): string {
-  return `["${clusterName}"]${body}`
-    .replaceAll('${each.key}', clusterName)
-    .replaceAll(/= each\.key$/gm, `= "${clusterName}"`)
-    .replaceAll(terraformVersionLookupPattern, (lookup, linePrefix: string, relativePath: string) => {
-      const version = findVersionAfterPrefix(linePrefix, readRelativeFile(relativePath))
-      return version === undefined ? lookup : `"${version}"`
-    })
-}
+// Each values file states its chart version in a comment line, which consists of a fixed prefix and the
+// version. The body of the loop has a "version lookup", an expression that reads this line. In a pass, the
+// version replaces the lookup.
 
-/** Replaces the head of the loop by `file=clusters/shop.yaml`, and fills that one item into the body. */
-function fillShellPass({ variable, folder, body }: Loop, clusterName: string, valuesText: string): string {
-  return `${variable}=${folder}/${clusterName}.yaml${dropUnusedArguments(body)}`
-    .replaceAll(`$(basename "$${variable}" .yaml)`, clusterName)
-    .replaceAll(shellVersionLookupPattern, (lookup, linePrefix: string, fileVariable: string) => {
-      if (fileVariable !== variable) return lookup
-      const version = findVersionAfterPrefix(linePrefix, valuesText)
-      return version === undefined ? lookup : `"${version}"`
-    })
-}
-
-/** Finds the line that consists of the prefix and one word, and returns that word. */
 function findVersionAfterPrefix(linePrefix: string, valuesText: string): string | undefined {
   const linePattern = new RegExp(`^${linePrefix}(?<version>[\\w.+-]+)\\r?$`, 'm')
   return linePattern.exec(valuesText)?.groups?.['version']
 }
 
 /**
- * Removes `"$@"` from a loop body that defines `apply() { helm upgrade … "$@" }` and ends with a plain
- * `apply`. That call does the installation, and it passes no arguments, so `"$@"` is empty.
+ * Matches `regex("PREFIX(\\S+)", file("${path.module}/clusters/shop.yaml"))[0]`.
+ *
+ * The two groups are the prefix and the path `clusters/shop.yaml`.
  */
-function dropUnusedArguments(body: string): string {
+const terraformVersionLookupPattern =
+  /regex\("([\w #:-]+)\(\\\\S\+\)", file\("\$\{path\.module\}\/([\w./-]+)"\)\)\[0\]/g
+
+/** Returns the text that replaces a Terraform loop in one pass. That text follows `for_each = `. */
+function formatTerraformPass(
+  { body }: Loop,
+  clusterName: string,
+  readRelativeFile: (relativePath: string) => string,
+): string {
+  const headWithOneCluster = `["${clusterName}"]`
+  const textWithClusterName = `${headWithOneCluster}${body}`
+    .replaceAll('${each.key}', clusterName)
+    .replaceAll(/= each\.key$/gm, `= "${clusterName}"`)
+  return textWithClusterName.replaceAll(
+    terraformVersionLookupPattern,
+    (lookup, linePrefix: string, relativePath: string) => {
+      const version = findVersionAfterPrefix(linePrefix, readRelativeFile(relativePath))
+      return version === undefined ? lookup : `"${version}"`
+    },
+  )
+}
+
+/** Matches `$(sed -n 's/^PREFIX//p' "$file")`. The two groups are the prefix and the variable `file`. */
+const shellVersionLookupPattern = /\$\(sed -n 's\/\^([\w #:-]+)\/\/p' "\$(\w+)"\)/g
+
+/** Returns the text that replaces a shell loop in one pass. The head becomes `file=clusters/shop.yaml`. */
+function formatShellPass({ variable, folder, body }: Loop, clusterName: string, valuesText: string): string {
+  const assignment = `${variable}=${folder}/${clusterName}.yaml`
+  const textWithClusterName = `${assignment}${dropEmptyArgumentList(body)}`.replaceAll(
+    `$(basename "$${variable}" .yaml)`,
+    clusterName,
+  )
+  return textWithClusterName.replaceAll(
+    shellVersionLookupPattern,
+    (lookup, linePrefix: string, fileVariable: string) => {
+      if (fileVariable !== variable) return lookup
+      const version = findVersionAfterPrefix(linePrefix, valuesText)
+      return version === undefined ? lookup : `"${version}"`
+    },
+  )
+}
+
+/**
+ * Removes `"$@"` from the install command in a loop body of this form:
+ *
+ *     apply() {
+ *       helm upgrade … "$@"
+ *     }
+ *     …
+ *     apply
+ *
+ * The wizard generates such a body if etcd has several members. The call in the last line does the final
+ * installation. That call passes no arguments, so `"$@"` is empty.
+ */
+function dropEmptyArgumentList(body: string): string {
   const lastLine = body.trimEnd().split('\n').at(-1)?.trim() ?? ''
-  const endsWithCallOfOwnFunction = body.includes(` ${lastLine}() {`)
-  return endsWithCallOfOwnFunction ? body.replace(' "$@"', '') : body
+  // If the last line is `apply`, the body must contain the indented definition `apply() {`.
+  const expectedDefinition = ` ${lastLine}() {`
+  return body.includes(expectedDefinition) ? body.replace(' "$@"', '') : body
 }

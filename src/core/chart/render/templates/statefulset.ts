@@ -18,14 +18,12 @@ import { usesEmbeddedDatabase, buildControlPlaneVolumes, buildVolumeClaimTemplat
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 
 // The workload of vCluster's control plane, which is a StatefulSet or a Deployment, ported from the chart's
-// templates/statefulset.yaml. The `emulate…` functions return the value that YAML would read from the text
-// that the chart prints. `Unquoted` stands for `{{ value }}`, and `ToYaml` for `{{ toYaml value }}`. With
-// `IfSet`, the result is an object with that one key, or `{}` if the value is empty.
+// templates/statefulset.yaml. `context.versionSpecific` holds the functions that differ between chart
+// versions.
 //
-// `context.versionSpecific` holds the functions that differ between chart versions. For the newest chart, it
-// holds `chooseWorkloadKind` and `buildDeploymentStrategy` from this file.
-
-const minKubeMinorForRetentionPolicy = 27
+// The chart prints text, which is then parsed as YAML. Each `emulate…` function imitates one way in which the
+// chart prints a value, and returns what YAML would read. For example, if the chart prints the string "10"
+// without quotes, YAML reads the number 10.
 
 export const controlPlaneWorkloadTemplate: Template = (context) => {
   runValueValidators(context)
@@ -133,6 +131,8 @@ function buildStatefulSetFields(context: TemplateContext): Partial<StatefulSetSp
   }
 }
 
+const minKubeMinorForRetentionPolicy = 27
+
 function buildRetentionPolicy(
   context: TemplateContext,
 ): Pick<StatefulSetSpec, 'persistentVolumeClaimRetentionPolicy'> {
@@ -165,8 +165,8 @@ function buildPodMetadata(context: TemplateContext): ObjectMeta {
 }
 
 /**
- * Builds the pod spec for every chart version. If an older chart lacks a setting, its values cannot contain
- * it, so the field is simply left out.
+ * Builds the pod spec for every chart version. Each `…IfSet` call adds its field only if the setting has a
+ * value. A setting that an older chart lacks never has a value, so no check of the version is needed.
  */
 function buildPodSpec(context: TemplateContext): PodSpec {
   return {

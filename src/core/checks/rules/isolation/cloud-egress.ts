@@ -11,19 +11,49 @@ import { checkWorkloadsReachIdentityAgent } from './workload-identity.ts'
 // In the clouds, DNS and cloud credentials may be served by an address on the node. These rules warn if the
 // network policies of the chart block those addresses.
 
+const networkPolicyTemplateSource = 'loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.36.1'
+
 interface ExampleSettings {
   /** Settings below `policies.networkPolicy`, which is always enabled in the examples. */
   readonly policy?: JsonObject
   readonly otherOverrides?: JsonObject
 }
 
-const networkPolicyTemplateSource = 'loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.36.1'
+/** Builds an example for a platform, without naming a chart version. */
+function platformExample(
+  platform: Platform,
+  { policy = {}, otherOverrides = {} }: ExampleSettings = {},
+): RuleExample {
+  return { ...ruleExample.networkPolicy(policy, otherOverrides), cluster: { platform } }
+}
+
+/** Builds the same example for chart 0.36 only. Use it for settings that older charts lack. */
+function chart036Example(platform: Platform, settings: ExampleSettings): RuleExample {
+  return { ...platformExample(platform, settings), chart: '0.36' }
+}
+
+/**
+ * Binds a service account of the chart to one of Google Cloud. `serviceAccount` is that of the control plane.
+ */
+function buildGoogleIdentityOverrides(accountKey: 'serviceAccount' | 'workloadServiceAccount'): JsonObject {
+  const annotations = { 'iam.gke.io/gcp-service-account': 'a@example.iam.gserviceaccount.com' }
+  return { controlPlane: { advanced: { [accountKey]: { annotations } } } }
+}
+
+function buildS3SnapshotOverrides(s3Settings: JsonObject): JsonObject {
+  const storage = { type: 's3', s3: { url: 's3://backups/team', ...s3Settings } }
+  return { snapshots: { auto: { schedule: '0 3 * * *', storage } } }
+}
 
 // The examples share these settings.
 const blockedLinkLocal = { workload: { publicEgress: { except: [linkLocalCidr] } } }
 const egressToNodeDns = {
   egress: [{ to: [{ ipBlock: { cidr: '169.254.20.10/32' } }], ports: [{ port: 53 }] }],
 }
+/**
+ * Allows DNS to the pods of NodeLocal DNSCache, which answer queries on the node. The unrelated IPv6 range
+ * tests that the pod selector alone is enough.
+ */
 const egressToDnsCachePods = {
   egress: [
     {
@@ -56,18 +86,18 @@ export const cloudEgressRules: readonly Rule[] = [
       bad: [
         platformExample('gke'),
         platformExample('eks'),
-        recentChartExample('aks', { policy: { controlPlane: egressToNamespace } }),
+        chart036Example('aks', { policy: { controlPlane: egressToNamespace } }),
         // The control plane reaches the resolver, but the workloads do not.
-        recentChartExample('gke', { policy: { controlPlane: egressToNodeDns, ...blockedLinkLocal } }),
+        chart036Example('gke', { policy: { controlPlane: egressToNodeDns, ...blockedLinkLocal } }),
         // Chart 0.30 blocks only the control plane. From 0.31 on, the workloads are blocked too.
         { ...platformExample('eks'), chart: '0.30' },
         { ...platformExample('eks'), chart: '0.31' },
-        recentChartExample('gke', { policy: { controlPlane: egressToPublicDns } }),
+        chart036Example('gke', { policy: { controlPlane: egressToPublicDns } }),
       ],
       good: [
         platformExample('kind'),
-        recentChartExample('gke', { policy: { controlPlane: egressToNodeDns } }),
-        recentChartExample('gke', { policy: { controlPlane: egressToDnsCachePods } }),
+        chart036Example('gke', { policy: { controlPlane: egressToNodeDns } }),
+        chart036Example('gke', { policy: { controlPlane: egressToDnsCachePods } }),
       ],
     },
   },
@@ -81,6 +111,7 @@ export const cloudEgressRules: readonly Rule[] = [
       'https://cloud.google.com/kubernetes-engine/docs/concepts/workload-identity',
     ],
     check(context) {
+      // A NetworkPolicy among the host manifests might allow anything, so we could not tell what is blocked.
       if (!areOnlyChartPoliciesActive(context)) return []
       const controlPlaneFindings = reportBlockedControlPlaneEgress(context, 'identity')
       const workloadFindings = checkWorkloadsReachIdentityAgent(context)
@@ -89,12 +120,13 @@ export const cloudEgressRules: readonly Rule[] = [
     examples: {
       bad: [
         platformExample('gke', { otherOverrides: buildGoogleIdentityOverrides('serviceAccount') }),
-        recentChartExample('gke', {
+        chart036Example('gke', {
           policy: blockedLinkLocal,
           otherOverrides: buildGoogleIdentityOverrides('workloadServiceAccount'),
         }),
-        recentChartExample('eks', { policy: blockedLinkLocal, otherOverrides: serviceAccountSync }),
-        // There is a fix only from 0.25 on.
+        chart036Example('eks', { policy: blockedLinkLocal, otherOverrides: serviceAccountSync }),
+        // Both charts get the finding. We offer a fix only from 0.25 on, which has a setting for extra egress
+        // rules.
         ...['0.24', '0.25'].map((chart) => ({
           ...platformExample('eks', {
             policy: { outgoingConnections: { ipBlock: { except: [linkLocalCidr] } } },
@@ -103,28 +135,28 @@ export const cloudEgressRules: readonly Rule[] = [
           chart,
         })),
         // Without a credential, the control plane needs a cloud identity to store its snapshots.
-        recentChartExample('eks', { otherOverrides: buildS3SnapshotOverrides({}) }),
+        chart036Example('eks', { otherOverrides: buildS3SnapshotOverrides({}) }),
       ],
       good: [
-        recentChartExample('eks', {
+        chart036Example('eks', {
           otherOverrides: buildS3SnapshotOverrides({ credential: { secretName: 'aws' } }),
         }),
-        recentChartExample('eks', {
+        chart036Example('eks', {
           policy: { controlPlane: { egress: [eksPodIdentityEgress] } },
           otherOverrides: buildS3SnapshotOverrides({}),
         }),
         // By default, public egress includes the link-local range.
         platformExample('gke', { otherOverrides: buildGoogleIdentityOverrides('workloadServiceAccount') }),
-        recentChartExample('gke', { policy: blockedLinkLocal }),
-        recentChartExample('aks', { policy: blockedLinkLocal, otherOverrides: serviceAccountSync }),
+        chart036Example('gke', { policy: blockedLinkLocal }),
+        chart036Example('aks', { policy: blockedLinkLocal, otherOverrides: serviceAccountSync }),
         // Either port of the GKE metadata server is enough.
         ...[80, 988].map((port) =>
-          recentChartExample('gke', {
+          chart036Example('gke', {
             policy: { controlPlane: { egress: [{ ports: [{ port }] }] } },
             otherOverrides: buildGoogleIdentityOverrides('serviceAccount'),
           }),
         ),
-        recentChartExample('eks', {
+        chart036Example('eks', {
           policy: { workload: { ...blockedLinkLocal.workload, egress: [{ ports: [{ port: 80 }] }] } },
           otherOverrides: serviceAccountSync,
         }),
@@ -132,28 +164,3 @@ export const cloudEgressRules: readonly Rule[] = [
     },
   },
 ]
-
-function platformExample(
-  platform: Platform,
-  { policy = {}, otherOverrides = {} }: ExampleSettings = {},
-): RuleExample {
-  return { ...ruleExample.networkPolicy(policy, otherOverrides), cluster: { platform } }
-}
-
-/** Builds an example for one chart version, because older charts lack some of its settings. */
-function recentChartExample(platform: Platform, settings: ExampleSettings): RuleExample {
-  return { ...platformExample(platform, settings), chart: '0.36' }
-}
-
-/**
- * Binds a service account of the chart to one of Google Cloud. `serviceAccount` is that of the control plane.
- */
-function buildGoogleIdentityOverrides(accountKey: 'serviceAccount' | 'workloadServiceAccount'): JsonObject {
-  const annotations = { 'iam.gke.io/gcp-service-account': 'a@example.iam.gserviceaccount.com' }
-  return { controlPlane: { advanced: { [accountKey]: { annotations } } } }
-}
-
-function buildS3SnapshotOverrides(s3Settings: JsonObject): JsonObject {
-  const storage = { type: 's3', s3: { url: 's3://backups/team', ...s3Settings } }
-  return { snapshots: { auto: { schedule: '0 3 * * *', storage } } }
-}
