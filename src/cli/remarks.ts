@@ -1,8 +1,10 @@
 import type { ImportedRelease } from '../core/exchange/import/index.ts'
 import { formatPath, type Path } from '../core/index.ts'
 
-// Selects what the command line tells the user about the import of a file: syntax errors, keys that Helm
-// ignores, and values that the import changed or left out.
+// Selects what the command line tells the user about the import of a file. The import reports syntax defects
+// and "import notes". Both become "remarks" here.
+//
+// The "legacy format" is the format of the values before chart 0.20.
 
 type ImportNote = ImportedRelease['notes'][number]
 
@@ -10,8 +12,8 @@ type ImportNote = ImportedRelease['notes'][number]
 export interface FileRemark {
   readonly kind:
     | 'unreadable' // Helm cannot read the file.
-    | 'ignored' // Helm ignores a key, such as the first of two equal ones.
-    | 'note' // Any other remark, which is only for information.
+    | 'ignored' // Helm ignores a key, because the file sets the same key again.
+    | 'note' // Only for information.
   readonly message: string
   /** The path of the ignored key. */
   readonly path?: Path
@@ -20,53 +22,47 @@ export interface FileRemark {
   readonly file?: string
 }
 
-/**
- * Lists the syntax defects of an imported file, and then those notes of the import that are worth reporting.
- */
+/** Lists the syntax defects of an imported file, and then the import notes that are worth reporting. */
 export function listFileRemarks(importedRelease: ImportedRelease): readonly FileRemark[] {
   const { syntaxDefects, notes: importNotes } = importedRelease
   const remarks = syntaxDefects.map((defect): FileRemark => ({ kind: 'unreadable', ...defect }))
-  for (const note of importNotes) {
-    const isRepeatedDefect = syntaxDefects.some((defect) => defect.message === note.message)
-    if (isWorthReporting(note) && !isRepeatedDefect) remarks.push(toRemark(note, importedRelease))
+  for (const importNote of importNotes) {
+    const repeatsDefect = syntaxDefects.some((defect) => defect.message === importNote.message)
+    if (repeatsDefect || !isWorthReporting(importNote)) continue
+    const remark = toRemark(importNote, importedRelease)
+    remarks.push(importNote.file === undefined ? remark : { ...remark, file: importNote.file })
   }
   return remarks
 }
 
 /**
- * Accepts notes about values that the import left out or changed, and about keys from before chart 0.20.
- * Other notes are dropped, such as notes about unknown settings, which the rules report anyway.
+ * Accepts import notes about values that were left out or changed, and about a key of the legacy format in an
+ * otherwise current file. The rest is dropped. For example, the rules report unknown settings anyway.
  */
 function isWorthReporting({ kind, isAboutLegacyKey }: ImportNote): boolean {
   return kind === 'not-included' || kind === 'changed' || isAboutLegacyKey === true
 }
 
 function toRemark(importNote: ImportNote, importedRelease: ImportedRelease): FileRemark {
-  const { path, file } = importNote
-  const message = needsPathPrefix(importNote, importedRelease)
-    ? `${formatPath(path)}: ${importNote.message}`
-    : importNote.message
-  const remark: FileRemark = isAboutIgnoredKey(importNote)
-    ? { kind: 'ignored', line: importNote.line, path, message }
-    : { kind: 'note', message }
-  return file === undefined ? remark : { ...remark, file }
-}
+  const { line, path, message } = importNote
+  // The import gives a line only when it reports a key that the file sets twice.
+  const isAboutDuplicateKey = line !== undefined
+  if (isAboutDuplicateKey) return { kind: 'ignored', line, path, message }
 
-/** Only a note about a key that Helm ignores has a line. */
-function isAboutIgnoredKey(importNote: ImportNote): importNote is ImportNote & { readonly line: number } {
-  return importNote.line !== undefined
+  // A message about the legacy format does not name its setting, so the path is put in front.
+  const needsPath = importNote.isAboutLegacyKey || isAboutConvertedSetting(importNote, importedRelease)
+  return { kind: 'note', message: needsPath ? `${formatPath(path)}: ${message}` : message }
 }
 
 /**
- * Checks whether the path must be put before the message of a note. Notes about the legacy values format,
- * from before chart 0.20, need that, because their messages do not name the setting.
+ * Checks whether an import note is about a setting that changed when a whole file was converted from the
+ * legacy format.
  */
-function needsPathPrefix(importNote: ImportNote, { convertedFromDistro }: ImportedRelease): boolean {
-  // A file in the current format can have single legacy keys.
-  if (importNote.isAboutLegacyKey) return true
-  // A file that is wholly in the legacy format was converted, with a note for each setting that changed.
-  const wasFileConverted = convertedFromDistro !== null
-  const isConversionNote =
-    importNote.kind === 'changed' && importNote.path.length > 0 && !isAboutIgnoredKey(importNote)
-  return wasFileConverted && isConversionNote
+function isAboutConvertedSetting({ kind, path }: ImportNote, importedRelease: ImportedRelease): boolean {
+  // The legacy format had one chart for each distribution, such as k3s. The import records the distribution
+  // only if it converts the file.
+  const wasFileConverted = importedRelease.convertedFromDistro !== null
+  // An import note about the file as a whole has an empty path.
+  const isAboutSetting = path.length > 0
+  return wasFileConverted && isAboutSetting && kind === 'changed'
 }

@@ -11,11 +11,12 @@ import { PartsRow, PartsTable } from '../../ui/PartsTable.tsx'
 import { backingStores, type StoreInfo } from '../../wizard/steps/backing-store/stores.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { setLastFocusedField } from '../base/state/last-focused-field.ts'
-import { useDeepEqualSelector, useWizard, type WizardState } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
-import { dispatchAnswer, computeConfigAfterAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
+import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { FindingCards, useFieldFindings } from './FieldFindings.tsx'
 import { LicenceTag, describeTier } from './LicenceTag.tsx'
+import { predictReplicaCounts, type ReplicaCounts } from './store-replica-counts.ts'
 import styles from './StoreTable.module.css'
 
 // The table in which the user selects the backing store: SQLite, etcd or an external database.
@@ -51,30 +52,22 @@ const tableAnchor = 'stores'
 /** The stores that certainly work without a host cluster, with Standalone or Docker. */
 const hostlessStoreIds: readonly StoreId[] = ['sqlite', 'embedded-etcd']
 
-/** How many replicas the virtual cluster would have if the user selected a certain store. */
-interface ReplicaCounts {
-  readonly controlPlaneReplicas: number
-  readonly etcdMembers: number
-}
-
-const singleReplicas: ReplicaCounts = { controlPlaneReplicas: 1, etcdMembers: 1 }
-
 export function StoreTable(): React.JSX.Element {
   const helpId = useId()
   // The radio buttons need a common name, and any unique text will do.
   const radioGroupName = helpId
-  const storeIdInValues = useWizard(
+  const currentStoreId = useWizard(
     ({ view, catalog }) => deriveTopology(view.effectiveValues, catalog.minor).store,
   )
-  // A click shows at once, even while its answer still waits to be applied to the values.
-  const selectedStoreId = useQueuedAnswer('store') ?? storeIdInValues
-  const storeInValues = backingStores.find((store) => store.id === storeIdInValues)
-  const enabledPath = (storeInValues?.enabledPath ?? '').split('.')
+  const currentStore = backingStores.find((store) => store.id === currentStoreId)
+  // A click selects its radio button at once, even while the values still have the old store.
+  const selectedRadioValue = useQueuedAnswer('store') ?? currentStoreId
+  const enabledPath = (currentStore?.enabledPath ?? '').split('.')
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(enabledPath, catalog.minor)?.tier)
   const hasHost = useDeploymentMode() === null
   const findings = useFieldFindings([tableAnchor])
   const offeredStores = backingStores.filter(
-    (store) => hasHost || store.id === storeIdInValues || hostlessStoreIds.includes(store.id),
+    (store) => hasHost || store.id === currentStoreId || hostlessStoreIds.includes(store.id),
   )
   return (
     <div data-path={tableAnchor} className={styles['stores']}>
@@ -89,7 +82,7 @@ export function StoreTable(): React.JSX.Element {
             store={store}
             radioGroupName={radioGroupName}
             helpId={helpId}
-            isSelected={store.id === selectedStoreId}
+            isSelected={store.id === selectedRadioValue}
           />
         ))}
       </PartsTable>
@@ -97,7 +90,7 @@ export function StoreTable(): React.JSX.Element {
         <FindingCards findings={findings} />
         <AlsoChangedSettingsNote controlId="store" stepId="backing-store" />
         <p id={helpId}>
-          {findings.length === 0 && translate(storeInValues?.help ?? '')}{' '}
+          {findings.length === 0 && translate(currentStore?.help ?? '')}{' '}
           {licenceTier && describeTier(licenceTier)}{' '}
           {hasHost ? messages.unchangeableExceptEtcd() : messages.unchangeable()}
         </p>
@@ -121,9 +114,7 @@ interface StoreOutlook extends ReplicaCounts {
 }
 
 function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps): React.JSX.Element {
-  const replicaCounts = useDeepEqualSelector(
-    (state) => getCountsByStoreId(state).get(store.id) ?? singleReplicas,
-  )
+  const replicaCounts = useDeepEqualSelector((state) => predictReplicaCounts(store.id, state))
   const hasHost = useDeploymentMode() === null
   const enabledPath = store.enabledPath.split('.')
   const isUnsupportedByChart = useWizard(({ catalog }) => findChartSetting(catalog, enabledPath) === null)
@@ -168,27 +159,25 @@ function StoreRow({ store, radioGroupName, helpId, isSelected }: StoreRowProps):
   )
 }
 
-// To survive a failed node, the control plane needs a second replica, and etcd needs three members for its
-// quorum. The texts recommend three in both cases.
-const minRedundantReplicas = 2
-const minRedundantEtcdMembers = 3
-
-/**
- * Says whether the API survives a failed node with this store: "yes", "no", "depends", or only with more
- * replicas.
- */
+/** Says whether the API survives a failed node with this store. */
 function describeSurvival(store: StoreInfo, outlook: StoreOutlook): string {
-  const survivesNodeFailure = store.survivesNodeFailure
-  // The answers 'yes', 'no' and 'depends' are also the English texts that the table shows.
-  if (survivesNodeFailure === 'no') return translate(survivesNodeFailure)
+  // This text assumes enough replicas: "yes", "no" or "depends".
+  const bestCaseText = translate(store.survivesNodeFailure)
+  // SQLite cannot have replicas.
+  if (store.id === 'sqlite') return bestCaseText
   // Without a host cluster, the control planes are not pods, so the replica counts do not apply.
   if (!outlook.hasHost) return messages.onlyWithThreeControlPlanes()
-  const hasTooFewReplicas = outlook.controlPlaneReplicas < minRedundantReplicas
-  // Only an external store has the answer "depends". We do not know its members, so only the control plane
-  // counts.
-  const isExternalStore = survivesNodeFailure === 'depends'
-  const lacksEtcdQuorum = !isExternalStore && outlook.etcdMembers < minRedundantEtcdMembers
-  return hasTooFewReplicas || lacksEtcdQuorum ? messages.onlyWithThreePods() : translate(survivesNodeFailure)
+  // The hint names 3 pods because that is the recommended size, also where 2 pods would do.
+  return hasTooFewReplicas(store, outlook) ? messages.onlyWithThreePods() : bestCaseText
+}
+
+/** Checks whether one failed node would stop the control plane, or cost etcd its quorum. */
+function hasTooFewReplicas(store: StoreInfo, { controlPlaneReplicas, etcdMembers }: ReplicaCounts): boolean {
+  const lacksSpareControlPlane = controlPlaneReplicas < 2
+  // We do not know how many members an external store has.
+  const runsOwnEtcd = store.id === 'deployed-etcd' || store.id === 'embedded-etcd'
+  const lacksSpareEtcdMember = runsOwnEtcd && etcdMembers < 3
+  return lacksSpareControlPlane || lacksSpareEtcdMember
 }
 
 /** Shows what a store needs: a newer chart, more pods, a licence, or something that the user provides. */
@@ -200,33 +189,4 @@ function renderRequirement(store: StoreInfo, outlook: StoreOutlook): React.React
   const userRequirement = store.needs
   if (userRequirement !== undefined) return translate(userRequirement)
   return <LicenceTag isFree={store.licence === 'free'} />
-}
-
-/**
- * The last result of `getCountsByStoreId`. Computing it is slow, because it simulates the selection of each
- * store, and most edits do not change it.
- */
-let countsCache:
-  | { readonly key: string; readonly countsByStoreId: ReadonlyMap<StoreId, ReplicaCounts> }
-  | undefined
-
-/** Returns the replica counts that the virtual cluster would have with each store. */
-function getCountsByStoreId({ config, view }: WizardState): ReadonlyMap<StoreId, ReplicaCounts> {
-  // The counts depend on the current topology. Selecting a store may also take values from the starting
-  // point, or restore the values that were set aside when the user left that store.
-  const currentTopology = deriveTopology(view.effectiveValues, config.chart)
-  const key = JSON.stringify([currentTopology, config.start.presetId, config.aside])
-  if (countsCache?.key !== key) {
-    const countsByStoreId = new Map(backingStores.map(({ id }) => [id, computeCountsWithStore(id, config)]))
-    countsCache = { key, countsByStoreId }
-  }
-  return countsCache.countsByStoreId
-}
-
-function computeCountsWithStore(storeId: StoreId, config: WizardState['config']): ReplicaCounts {
-  const { overrides } = computeConfigAfterAnswer('store', storeId, config)
-  const { controlPlaneReplicas, etcdReplicas } = deriveTopology(overrides, config.chart)
-  // Embedded etcd has one member in each pod of the control plane.
-  const etcdMembers = storeId === 'deployed-etcd' ? etcdReplicas : controlPlaneReplicas
-  return { controlPlaneReplicas, etcdMembers }
 }

@@ -17,6 +17,7 @@ import { buildSettingFieldName, createUnmountedSettingField } from './setting-fi
 // Connects the control of a chart setting, such as a text box, to the form and the config.
 // - The "content" is what the control holds, such as a text.
 // - The "value" is what the config stores for that content. Valid content is stored at each keystroke.
+// - A "codec" converts between the two: `toContent` gives the content, and `contentParser` gives the value.
 // - The form keeps what the user has typed, and validates it. `discardInput` makes the form forget that
 //   input, so that the control shows the value from the config again.
 //
@@ -46,7 +47,7 @@ interface EditedSetting {
   readonly entry: FieldEntry
 }
 
-interface FormFieldOptions<Content> extends ControlCodec<Content> {
+interface FieldDefinitionOptions<Content> extends ControlCodec<Content> {
   /** The value that the setting had before the user began to type. */
   readonly valueBeforeEditRef: React.RefObject<Json | undefined>
 }
@@ -60,16 +61,21 @@ export function useSettingInput<Content>(
   const { toContent } = codec
   const contentParser = useContentParser(editedSetting, codec)
   const valueBeforeEditRef = useRef(readConfigValue(editedSetting))
-  const formField = useFormField(editedSetting, { toContent, contentParser, valueBeforeEditRef })
-  const fieldState = useField(formField, toContent)
-  const { content, isShowingConfigValue } = fieldState
+  const fieldDefinition = useFieldDefinition(editedSetting, { toContent, contentParser, valueBeforeEditRef })
+  const {
+    content,
+    isShowingConfigValue,
+    error: typedContentError,
+    onChange: storeContent,
+    onBlur,
+  } = useField(fieldDefinition, toContent)
   // The form validates only what the user has typed. An invalid value from the values file needs this
   // separate check.
   const configValueIssue = useMemo(
     () => (isShowingConfigValue ? findFirstIssue(contentParser, content) : null),
     [isShowingConfigValue, contentParser, content],
   )
-  const error = configValueIssue?.message ?? fieldState.error
+  const error = configValueIssue?.message ?? typedContentError
 
   function rememberValueBeforeEdit(): void {
     valueBeforeEditRef.current = readConfigValue(editedSetting)
@@ -78,29 +84,20 @@ export function useSettingInput<Content>(
   function onChange(newContent: Content): void {
     // A control may change without a focus event.
     if (isShowingConfigValue) rememberValueBeforeEdit()
-    fieldState.onChange(newContent)
-    // The values file itself may have an invalid value. If the user types that same value again, nothing has
-    // changed, so the input is discarded.
-    const isSameAsBeforeEdit = newContent === toContent(valueBeforeEditRef.current)
-    const isSameInvalidValue = isSameAsBeforeEdit && findFirstIssue(contentParser, newContent)
-    if (isSameInvalidValue) discardInput(formField.name)
+    storeContent(newContent)
+    // Suppose that the values file has the invalid `50 GB`, and the user deletes the `B` and types it again.
+    // The config then has `50 GB` again. The form must not keep that text as input that could not be stored.
+    const isBackAtOriginal = newContent === toContent(valueBeforeEditRef.current)
+    if (isBackAtOriginal && findFirstIssue(contentParser, newContent)) discardInput(fieldDefinition.name)
   }
 
   function onReset(): void {
-    dispatch(buildSetAction(editedSetting, undefined), { undoGroup: formField.name })
-    discardInput(formField.name)
+    dispatch(buildSetAction(editedSetting, undefined), { undoGroup: fieldDefinition.name })
+    discardInput(fieldDefinition.name)
   }
 
-  const suggestedFix = error === null ? undefined : findSuggestedFix(editedSetting, formField, content)
-  return {
-    content,
-    error,
-    suggestedFix,
-    onFocus: rememberValueBeforeEdit,
-    onBlur: fieldState.onBlur,
-    onChange,
-    onReset,
-  }
+  const suggestedFix = error === null ? undefined : findSuggestedFix(editedSetting, fieldDefinition, content)
+  return { content, error, suggestedFix, onFocus: rememberValueBeforeEdit, onBlur, onChange, onReset }
 }
 
 /** Whether the user has set the value to null, which in Helm deletes the chart default. */
@@ -129,19 +126,15 @@ function rejectLockedValue() {
   return { ok: false, reason: t`The form cannot change this as it is written. Use the editor.` } as const
 }
 
-/** Tells the form how to read and write the setting. */
-function useFormField<Content>(
+/** Returns the definition that tells the form how to read, validate and write the setting. */
+function useFieldDefinition<Content>(
   editedSetting: EditedSetting,
-  options: FormFieldOptions<Content>,
+  options: FieldDefinitionOptions<Content>,
 ): FormField<Content> {
   const { setting, entry } = editedSetting
   const { toContent, contentParser, valueBeforeEditRef } = options
   const stepId = use(StepIdContext)
   const name = buildSettingFieldName(setting.path, entry)
-  const path = buildFieldPath(editedSetting)
-  // `isShown` tells whether the step has this field. `writeSuggestion` stores a proposed text, such as
-  // `50Gi`. Both work without a control on the page, which is what "unmounted" means.
-  const { isShown, writeSuggestion } = createUnmountedSettingField(name, path, stepId)
 
   /** Returns the value from before the edit if `newValue` means the same, and otherwise `newValue`. */
   function keepOriginalSpelling(newValue: Json | undefined): Json | undefined {
@@ -155,11 +148,9 @@ function useFormField<Content>(
   }
 
   return {
-    name,
-    path,
-    step: stepId,
-    isShown,
-    writeSuggestion,
+    // Invalid input is still listed after the user has left the step and the control is unmounted. So the
+    // definition starts with the members that work without a control.
+    ...createUnmountedSettingField(name, buildFieldPath(editedSetting), stepId),
     title: () => entry.title,
     schema: contentParser,
     read: (state) => readField(entry, setting, state),
@@ -187,16 +178,16 @@ function buildFieldPath({ setting, entry: { lens } }: EditedSetting): Path {
  */
 function findSuggestedFix<Content>(
   editedSetting: EditedSetting,
-  formField: FormField<Content>,
+  fieldDefinition: FormField<Content>,
   content: Content,
 ): SuggestedFix | undefined {
-  const text = readSuggestion(findFirstIssue(formField.schema, content))
+  const text = readSuggestion(findFirstIssue(fieldDefinition.schema, content))
   if (text === undefined) return undefined
   return {
     text,
     apply: () => {
       dispatch(buildSetAction(editedSetting, text))
-      discardInput(formField.name)
+      discardInput(fieldDefinition.name)
     },
   }
 }

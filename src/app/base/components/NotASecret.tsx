@@ -1,6 +1,13 @@
 import { createSecretsAtPathLookup } from '../../../core/cluster/secrets/index.ts'
-import { listValidNotSecretMarks, createNotSecretMark } from '../../../core/exchange/share/index.ts'
-import { isSameJson, formatPath, memoizePerObject, type Path, type Config } from '../../../core/index.ts'
+import { listValidNotSecretMarks } from '../../../core/exchange/share/index.ts'
+import {
+  isSameJson,
+  formatPath,
+  memoizePerObject,
+  type Path,
+  type Config,
+  getAtPath,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { dispatchEdit } from '../state/dispatch.ts'
@@ -13,60 +20,80 @@ import styles from './NotASecret.module.css'
 // value, such as the password in a URL, `part` has that piece.
 
 /**
- * Returns a function that lists the secrets in the value at a path of the overrides. It is cached for each
- * config.
+ * Returns a lookup that lists the detected secrets in the value at a path of the overrides. The lookup is
+ * cached for each config.
  */
 export const getSecretFinder = memoizePerObject(({ overrides, notSecret }: Config) =>
   createSecretsAtPathLookup(overrides, notSecret),
 )
 
+type NotSecretMark = NonNullable<Config['notSecret']>[number]
+
+/** A text, and the button that adds or removes its mark. */
+interface Row {
+  /** The piece of the value that the row is about; undefined for the whole value. */
+  readonly part: string | undefined
+  readonly buttonLabel: string
+  /** All marks of the config, as they will be after a click on the button. */
+  readonly marksAfterClick: readonly NotSecretMark[]
+}
+
 /**
- * Shows a row for each text in the value at `path` that was detected as a secret. The button in the row adds
- * or removes the mark for that text.
+ * Shows a row for each secret in the value at `path`, and for each text there that the user has marked as not
+ * a secret.
  */
 export function SecretMarkToggles({ path }: { readonly path: Path }): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
-  const markTemplate = createNotSecretMark(config.overrides, path)
+  const value = getAtPath(config.overrides, path)
   // Only a string or number can be marked. A secret in a comment, for example, cannot.
-  if (!markTemplate) return null
-  const valueText = String(markTemplate.value)
-  const savedMarks = listValidNotSecretMarks(config)
+  if (typeof value !== 'string' && typeof value !== 'number') return null
 
-  // Each row has the mark that its button removes or adds.
-  const rowsWithSavedMark = savedMarks
-    .filter((mark) => isSameJson(mark.path, path))
-    .map((mark) => ({ mark, isSaved: true }))
-  // A marked text is no longer found as a secret, so no text gets two rows.
-  const findSecrets = getSecretFinder(config)
-  const rowsWithSecret = findSecrets(path).map((secretText) => ({
-    mark: { ...markTemplate, part: secretText },
-    isSaved: false,
-  }))
-  const findPositionInValue = (part: string | undefined): number =>
-    part === undefined ? 0 : valueText.indexOf(part)
-  const rows = [...rowsWithSavedMark, ...rowsWithSecret].toSorted(
-    (a, b) => findPositionInValue(a.mark.part) - findPositionInValue(b.mark.part),
+  const valueText = String(value)
+  const findPositionInValue = ({ part }: Row): number => (part === undefined ? 0 : valueText.indexOf(part))
+  // A marked text is no longer detected as a secret, so no text gets two rows.
+  const rows = [...listRowsOfMarkedTexts(config, path), ...listRowsOfSecrets(config, path, value)].toSorted(
+    (a, b) => findPositionInValue(a) - findPositionInValue(b),
   )
   const hasSeveralRows = rows.length > 1
   return (
     <>
-      {rows.map(({ mark, isSaved }) => {
-        const label = isSaved ? t`Treat as a secret` : t`Not a secret`
-        const marksAfterClick = isSaved ? savedMarks.filter((other) => other !== mark) : [...savedMarks, mark]
-        return (
-          <div key={mark.part ?? valueText} className={styles['value']}>
-            <samp>{mark.part ?? valueText}</samp>
-            <Button
-              variant="link"
-              size="small"
-              aria-label={`${label}: ${hasSeveralRows ? mark.part : formatPath(path)}`}
-              onClick={() => dispatchEdit({ notSecret: marksAfterClick })}
-            >
-              {label}
-            </Button>
-          </div>
-        )
-      })}
+      {rows.map(({ part, buttonLabel, marksAfterClick }) => (
+        <div key={part ?? valueText} className={styles['value']}>
+          <samp>{part ?? valueText}</samp>
+          <Button
+            variant="link"
+            size="small"
+            aria-label={`${buttonLabel}: ${hasSeveralRows ? part : formatPath(path)}`}
+            onClick={() => dispatchEdit({ notSecret: marksAfterClick })}
+          >
+            {buttonLabel}
+          </Button>
+        </div>
+      ))}
     </>
   )
+}
+
+/** Lists a row for each mark at `path`. The button removes the mark. */
+function listRowsOfMarkedTexts(config: Config, path: Path): readonly Row[] {
+  const allMarks = listValidNotSecretMarks(config)
+  const marksAtPath = allMarks.filter((mark) => isSameJson(mark.path, path))
+  return marksAtPath.map((mark) => ({
+    part: mark.part,
+    buttonLabel: t`Treat as a secret`,
+    marksAfterClick: allMarks.filter((other) => other !== mark),
+  }))
+}
+
+/**
+ * Lists a row for each secret that is detected in the value at `path`. The button adds a mark for the secret.
+ */
+function listRowsOfSecrets(config: Config, path: Path, value: string | number): readonly Row[] {
+  const allMarks = listValidNotSecretMarks(config)
+  const lookUpSecretsAtPath = getSecretFinder(config)
+  return lookUpSecretsAtPath(path).map((secret) => ({
+    part: secret,
+    buttonLabel: t`Not a secret`,
+    marksAfterClick: [...allMarks, { path, value, part: secret }],
+  }))
 }
