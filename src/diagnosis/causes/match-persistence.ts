@@ -3,9 +3,10 @@ import { symptoms } from '../symptoms/index.ts'
 import type { SymptomMatch } from './match-collector.ts'
 import { getSymptomById } from './symptom-lookup.ts'
 
-// Judges the symptoms (known error messages) in a log by how long they last. A harmless message becomes a
-// fault if it is repeated for long. A fault no longer counts if it is rare, or if a later line shows that it
-// is over.
+// Decides which of the symptoms (known error messages) found in a log count as faults. There are two steps:
+// 1. `addEscalatedSymptoms`: a harmless message becomes a fault if it is repeated for long.
+// 2. `keepRelevantMatches`: a fault is dropped if its lines have another explanation, if it is resolved
+//    later, or if it is rare.
 
 /** Matches `2026-12-22T09:00:00` and `2026-12-22 09:00:00`. */
 const timestampPattern = /(?<date>\d{4}-\d\d-\d\d)[T ](?<time>\d\d:\d\d:\d\d)/
@@ -58,8 +59,8 @@ export function parseLogTime(line: string): number {
 
 /**
  * Returns the matches that still count. The match of a harmless symptom always stays. The match of a fault
- * keeps only the lines that show the fault. It is dropped if no line is left, if the fault is over, or if the
- * fault is too rare.
+ * keeps only the lines that show the fault. That match is dropped if no line is left, if the fault is
+ * resolved, or if the fault is too rare.
  */
 export function keepRelevantMatches(
   matches: readonly SymptomMatch[],
@@ -76,8 +77,10 @@ export function keepRelevantMatches(
     .flatMap(({ patterns }) => patterns)
 
   function showsFault(lineIndex: number, match: SymptomMatch): boolean {
-    // A line that shows a backup fault counts for no other kind of fault.
-    if (backupFaultLineIndices.has(lineIndex) && !isBackupFault(match)) return false
+    // A line about a failed backup may also match the pattern of another fault. The backup explains that
+    // line, so the line counts only for backup faults.
+    const isExplainedByBackup = backupFaultLineIndices.has(lineIndex) && !isBackupFault(match)
+    if (isExplainedByBackup) return false
     if (isResolvedByLaterLine(lineIndex, matches, output)) return false
     const line = lines[lineIndex] ?? ''
     return !alwaysHarmlessPatterns.some((pattern) => pattern.test(line))
@@ -90,7 +93,7 @@ export function keepRelevantMatches(
       continue
     }
     const lineIndices = match.lineIndices.filter((lineIndex) => showsFault(lineIndex, match))
-    if (lineIndices.length === 0 || isFaultOver(match, lines) || isTooRare(match, lines.length)) continue
+    if (lineIndices.length === 0 || isFaultResolved(match, lines) || isTooRare(match, lines.length)) continue
     relevantMatches.push({ ...match, lineIndices })
   }
   return relevantMatches
@@ -101,9 +104,9 @@ function isBackupFault({ symptom }: SymptomMatch): boolean {
 }
 
 /**
- * Checks whether the program went on after one line with an error. For example, an error of rclone does not
- * count if the backup job later reports a stored backup. That report is a symptom too, and its
- * `earlierErrorsToIgnorePattern` matches the errors of rclone.
+ * Checks whether one line with an error can be ignored, because a later report proves that the program went
+ * on. For example, an error of rclone does not count if the backup job later reports a stored backup. That
+ * report is a symptom too, and its `earlierErrorsToIgnorePattern` matches the errors of rclone.
  *
  * The report must be in the same section as the error. A section is the output of one command.
  */
@@ -125,8 +128,11 @@ export function isResolvedByLaterLine(
   )
 }
 
-/** Checks whether the message that ends a fault appears anywhere after the last line of that fault. */
-function isFaultOver({ symptom, lastLineIndex }: SymptomMatch, lines: readonly string[]): boolean {
+/**
+ * Checks whether a whole fault has ended. A symptom can name the message that ends it. For example, "elected
+ * leader" ends the fault that etcd has no leader. That message must come after the last line of the fault.
+ */
+function isFaultResolved({ symptom, lastLineIndex }: SymptomMatch, lines: readonly string[]): boolean {
   const { resolvedPattern } = symptom
   if (!resolvedPattern) return false
   return lines.some((line, lineIndex) => lineIndex > lastLineIndex && resolvedPattern.test(line))
@@ -138,5 +144,6 @@ const maxShortLogLines = 200
 function isTooRare({ symptom, matchCount }: SymptomMatch, lineCount: number): boolean {
   const minShareOfLines = symptom.harmlessBelowShareOfLines
   if (minShareOfLines === undefined || lineCount <= maxShortLogLines) return false
+  // `matchCount` counts every occurrence, whereas a match keeps only a limited number of `lineIndices`.
   return matchCount < lineCount * minShareOfLines
 }

@@ -26,26 +26,17 @@ import { findSettingLocation, findVersionLocation } from './instruction-location
 import { findVersionLine } from './line-edits.ts'
 import type { BlockedEditTask } from './write-back.ts'
 
-// Describes edits of the user's files: as a Git patch where we could write them, and as instructions where
-// they must be made by hand.
+// Describes edits of the user's files, in three parts:
+// 1. A Git patch, for the edits that we could write.
+// 2. Instructions, for the edits that the user must make by hand.
+// 3. A plan with only instructions, if we do not have the files at all.
 
-/** The usual number of unchanged lines around a hunk. */
-const minContextLineCount = 3
+// Part 1: the Git patch.
 
-/**
- * An instruction does not quote a longer value. It refers to the values.yaml that the wizard writes instead.
- */
-const maxShownValueLength = 80
-
-/** Matches the files in which a chart lists its dependencies, such as `app/Chart.yaml`. */
-const dependencyFilePattern = /(?:^|\/)(?:Chart|requirements)\.yaml$/
-
-const obstacleExplanations: Readonly<Record<EditObstacle, () => string>> = {
-  secret: () => t`It contains a secret, which must stay out of Git.`,
-  unreadable: () => t`It may already be among values that are encrypted or not in these files.`,
-  shared: () =>
-    t`Other virtual clusters use this line or file, and these steps do not cover them. To change only this one, give it its own.`,
-  indirect: () => t`It comes from a variable, a template or a place that cannot be edited here.`,
+/** Restores the byte order mark that a changed file has on disk, so that the patch applies. */
+export function restoreByteOrderMark(changedFile: ChangedFile, files: readonly NamedFile[]): ChangedFile {
+  const mark = files.find(({ name }) => name === changedFile.name)?.hasByteOrderMark ? '\ufeff' : ''
+  return { ...changedFile, before: mark + changedFile.before, after: mark + changedFile.after }
 }
 
 /**
@@ -67,6 +58,9 @@ export const formatGitPatch = (files: readonly ChangedFile[]): string =>
       ),
     )
     .join('')
+
+/** The usual number of unchanged lines around a hunk. */
+const minContextLineCount = 3
 
 /**
  * Returns hunks with so much context that each matches only one place in the file, both for applying and for
@@ -91,6 +85,21 @@ function occursOnce(text: string, lines: Hunk['lines'], sign: '+' | '-'): boolea
   const sideText = `\n${sideLines.map((line) => line.slice(1)).join('\n')}\n`
   const paddedText = `\n${text}\n`
   return paddedText.indexOf(sideText) === paddedText.lastIndexOf(sideText)
+}
+
+/** Warns that a patch also changes releases for which we found no installer. */
+export const describeOtherChangedReleases = (labels: readonly string[]): string =>
+  t`This patch also changes ${labels.join(', ')}, for which we found no installer. These steps do not cover that.`
+
+// Part 2: instructions for edits by hand.
+
+/** An obstacle is the reason why we could not write an edit. */
+const obstacleExplanations: Readonly<Record<EditObstacle, () => string>> = {
+  secret: () => t`It contains a secret, which must stay out of Git.`,
+  unreadable: () => t`It may already be among values that are encrypted or not in these files.`,
+  shared: () =>
+    t`Other virtual clusters use this line or file, and these steps do not cover them. To change only this one, give it its own.`,
+  indirect: () => t`It comes from a variable, a template or a place that cannot be edited here.`,
 }
 
 /**
@@ -126,6 +135,11 @@ function formatSettingInstruction(
   return addLocationAndObstacle(describeChange(change, pathPrefix), location, obstacleToExplain)
 }
 
+/**
+ * An instruction does not quote a longer value. It refers to the values.yaml that the wizard writes instead.
+ */
+const maxShownValueLength = 80
+
 /** Tells the user how to change one setting by hand, such as "Set a.b to 1." It never shows a secret. */
 function describeChange({ path, after }: PathChange, pathPrefix: Path): string {
   const name = formatPath([...pathPrefix, ...path])
@@ -143,19 +157,16 @@ function formatSecretInstruction(name: string): string {
 }
 
 /**
- * Returns what precedes the path of each setting in the files of a cluster. A wrapper chart, which has
- * vCluster as a dependency, has vCluster's values below a key.
+ * Returns what precedes the path of each setting in the files of a cluster. A wrapper chart has vCluster as a
+ * dependency, and has vCluster's values below a key. The prefix is then, for example, `['vcluster']`. Without
+ * a wrapper chart, the prefix is empty.
  */
 function findClusterPathPrefix({ tracedCluster, importedRelease }: ImportedCluster): Path {
-  // A traced cluster already has that key as a path.
-  const tracedKeyPath = tracedCluster?.wrapperChart?.key
-  return tracedKeyPath ?? toPathPrefix(importedRelease.wrapperKey)
+  // Only a cluster from a repository has a `tracedCluster`. A cluster from a single file has only the import.
+  const prefixInRepository: Path | undefined = tracedCluster?.wrapperChart?.key
+  return prefixInRepository ?? toPathPrefix(importedRelease.wrapperKey)
 }
 
-/**
- * Converts the key below which a wrapper chart has vCluster's values to a path, which is empty without a
- * wrapper.
- */
 function toPathPrefix(wrapperKey: string | undefined): Path {
   return wrapperKey === undefined ? [] : [wrapperKey]
 }
@@ -169,6 +180,9 @@ function addLocationAndObstacle(
   const locatedInstruction = `${location}: ${instruction}`
   return obstacle ? `${locatedInstruction} ${obstacleExplanations[obstacle]()}` : locatedInstruction
 }
+
+/** Matches the files in which a chart lists its dependencies, such as `app/Chart.yaml`. */
+const dependencyFilePattern = /(?:^|\/)(?:Chart|requirements)\.yaml$/
 
 function formatVersionInstruction(
   cluster: ImportedCluster,
@@ -186,37 +200,38 @@ function formatVersionInstruction(
   return isDependency ? `${text} ${t`Then run helm dependency update.`}` : text
 }
 
-/** Warns that a patch also changes releases for which we found no installer. */
-export const describeOtherChangedReleases = (labels: readonly string[]): string =>
-  t`This patch also changes ${labels.join(', ')}, for which we found no installer. These steps do not cover that.`
+// Part 3: a plan without the user's files.
 
 /**
- * Plans an upgrade when we do not have the user's files. Instead of a patch, each upgrade lists the settings
- * to change.
+ * Plans a change that the user makes entirely by hand. A plan may take several upgrades to reach its goal,
+ * and each upgrade gets its own instructions.
  */
 export function planManualUpgrade(input: PlanInput): Plan {
-  // The first plan only tells which upgrades there are. The second one includes the instructions for them.
+  // We learn which upgrades there are only by building a plan. So the plan is built once without
+  // instructions, and again with them.
   const { upgrades } = buildPlan(input)
-  const { wrapper: wrapperKey } = input.installer
-  const pathPrefix = toPathPrefix(wrapperKey)
   const patchesByUpgradeId = new Map<string, FilePatch>()
-  for (const { id, from, to } of upgrades) {
-    const newVersion = to.catalog.chartVersion
-    const instructions: string[] = []
-    if (newVersion !== from.catalog.chartVersion) {
-      instructions.push(describeVersionChange(input, t`your file`, newVersion))
-    }
-    for (const change of diffValues(from.overrides, to.overrides)) {
-      instructions.push(describeChange(change, pathPrefix))
-    }
-    // Without the name of a patch file, the plan shows the instructions instead of `git apply`.
-    patchesByUpgradeId.set(id, { name: null, files: [], instructions })
+  for (const upgrade of upgrades) {
+    // A `FilePatch` tells the plan how the files change. Here there is no patch file to name, so the plan
+    // shows the instructions instead of `git apply`.
+    const instructionsOnly = { name: null, files: [], instructions: listUpgradeInstructions(upgrade, input) }
+    patchesByUpgradeId.set(upgrade.id, instructionsOnly)
   }
   return buildPlan({ ...input, patchesByUpgradeId })
 }
 
-/** Restores the byte order mark that a changed file has on disk, so that the patch applies. */
-export function restoreByteOrderMark(changedFile: ChangedFile, files: readonly NamedFile[]): ChangedFile {
-  const mark = files.find(({ name }) => name === changedFile.name)?.hasByteOrderMark ? '\ufeff' : ''
-  return { ...changedFile, before: mark + changedFile.before, after: mark + changedFile.after }
+function listUpgradeInstructions(
+  { from, to }: Plan['upgrades'][number],
+  input: PlanInput,
+): readonly string[] {
+  const instructions: string[] = []
+  const newVersion = to.catalog.chartVersion
+  if (newVersion !== from.catalog.chartVersion) {
+    instructions.push(describeVersionChange(input, t`your file`, newVersion))
+  }
+  const pathPrefix = toPathPrefix(input.installer.wrapper)
+  for (const change of diffValues(from.overrides, to.overrides)) {
+    instructions.push(describeChange(change, pathPrefix))
+  }
+  return instructions
 }

@@ -15,13 +15,6 @@ import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
 // Each `emulate…` function here stands for one idiom of the chart, which its comment names. It returns the
 // value that YAML would read from the printed text, including any quirks.
 
-/**
- * An object with one key or none, for spreading into a Kubernetes object. The value has the type `never`,
- * because TypeScript lets `never` be assigned to a field of any type. The real type is unknown: the user's
- * value is not checked, and YAML determines the type of unquoted text.
- */
-type OptionalField<Key extends string> = { [P in Key]?: never }
-
 /** Matches a key that contains no YAML syntax, such as `app.kubernetes.io/name`. */
 const plainKeyPattern = /^[A-Za-z0-9][A-Za-z0-9._/-]*$/
 
@@ -60,21 +53,19 @@ export function parseYamlBlock(text: string): Json {
   return isObject(document) ? (document['key'] ?? null) : null
 }
 
-/**
- * Returns the value that YAML reads from the output of `toYaml value`. That is normally the value itself.
- *
- * The exception is a string with U+0085, U+2028 or U+2029. YAML treats these characters as line breaks, but
- * the chart does not indent the text after them. So such a value is really printed and parsed.
- * @throws HelmError if the string breaks the manifest
- */
-const printAndParseToYaml = (value: Json): Json =>
-  containsUnicodeBreak(value) ? parseBelowTwoKeys(`${toYaml(value)}\n`) : value
+// The next functions reproduce `toYaml`. Printing a value with `toYaml` and parsing the text normally gives
+// the same value again. So we skip both steps wherever we can.
 
-/** Parses a text as if it were indented below two nested keys, such as `metadata` and `annotations`. */
-function parseBelowTwoKeys(text: string): Json {
-  const document = fromYaml(`outer:\n  key:\n${indentTwoSpaces(indentTwoSpaces(text))}`)
-  const outer = isObject(document) ? (document['outer'] ?? null) : null
-  return isObject(outer) ? (outer['key'] ?? null) : null
+/**
+ * Returns the value that YAML reads from `{{ toYaml value }}`.
+ *
+ * Only a string with U+0085, U+2028 or U+2029 can change. YAML treats these characters as line breaks, but
+ * the chart does not indent the text after them.
+ * @throws HelmError if such a string breaks the manifest
+ */
+function readToYamlOutput(value: Json): Json {
+  if (!containsUnicodeBreak(value)) return value
+  return parseNestedInManifest(`${toYaml(value)}\n`)
 }
 
 function containsUnicodeBreak(value: Json): boolean {
@@ -83,14 +74,25 @@ function containsUnicodeBreak(value: Json): boolean {
   return Object.entries(value).some(([key, child]) => hasUnicodeBreaks(key) || containsUnicodeBreak(child))
 }
 
+/**
+ * Parses a text as if it were two levels deep in a manifest, like the content of `metadata.annotations`. The
+ * depth matters for the text after a Unicode line break: that text gets no indentation, so it may fall out of
+ * its block.
+ */
+function parseNestedInManifest(text: string): Json {
+  const document = fromYaml(`outer:\n  key:\n${indentTwoSpaces(indentTwoSpaces(text))}`)
+  const outer = isObject(document) ? (document['outer'] ?? null) : null
+  return isObject(outer) ? (outer['key'] ?? null) : null
+}
+
 /** Reproduces `{{ if list }}{{ toYaml list }}{{ end }}` within another list. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
 export const emulateToYamlItems = <T>(list: Json | undefined): readonly T[] =>
-  isTruthyInGo(list) ? (printAndParseToYaml(list ?? null) as T[]) : []
+  isTruthyInGo(list) ? (readToYamlOutput(list ?? null) as T[]) : []
 
-/** Reproduces `key: {{ toYaml value }}`: the user's value unchanged, and null if there is none. */
+/** Reproduces `key: {{ toYaml value }}`. The result is null if there is no value. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
-export const emulateToYaml = <T>(value: Json | undefined): T => printAndParseToYaml(value ?? null) as T
+export const emulateToYaml = <T>(value: Json | undefined): T => readToYamlOutput(value ?? null) as T
 
 /** Matches a line feed, or one of the Unicode characters that also end a line in YAML. */
 const lineBreakPattern = /[\n\u0085\u2028\u2029]/
@@ -107,37 +109,42 @@ export function emulateToYamlAtDocumentEnd<T>(map: JsonObject): T {
   )
   // Trimming cannot change a string that has only one line.
   if (!hasLineBreak) return map as T
-  return parseBelowTwoKeys(toYaml(map).trimEnd()) as T
+  return parseNestedInManifest(toYaml(map).trimEnd()) as T
 }
 
 /**
  * Reproduces a bug of the chart with several legacy v2 plugins, each of which has a container. The chart
  * omits the line break between the containers, and prints `mountPath: /a- name: second` instead of starting a
- * new list item. This has two effects:
- * - The hyphen becomes part of the last value of the previous container: `/a-`.
- * - All containers merge into one, in which later fields override earlier ones.
- * @throws HelmError if that last value cannot be followed by a hyphen, such as `{}` or a quoted string
+ * new list item.
+ * @throws HelmError if the last value of a container cannot be followed by a hyphen, such as `{}`
  */
 export function emulateLegacyPluginMergeBug(containers: readonly Container[]): Container[] {
-  const [firstContainer, ...laterContainers] = containers
-  if (!firstContainer) return []
-  let mergedContainer = firstContainer
-  let previousContainer = firstContainer
-  for (const container of laterContainers) {
-    const lastFieldWithHyphen = buildLastFieldWithHyphen(previousContainer)
-    mergedContainer = { ...mergedContainer, ...lastFieldWithHyphen, ...container }
-    previousContainer = container
-  }
+  if (containers.length === 0) return []
+  // The hyphen of the next list item sticks to the end of every container but the last: `/a` becomes `/a-`.
+  const printedContainers = containers.map((container, index) =>
+    index < containers.length - 1 ? appendHyphenToLastField(container) : container,
+  )
+  // YAML sees only one list item, in which later fields override earlier ones.
+  const mergedContainer = Object.assign({}, ...printedContainers) as Container
   return [mergedContainer]
 }
 
-/**
- * Returns the last printed field of a container, with a hyphen appended to its text. That field is
- * `resources` if the container has it, and otherwise `volumeMounts`.
- */
-function buildLastFieldWithHyphen(container: Container): Partial<Container> {
+/** The last printed field of a container is `resources` if it has that, and otherwise `volumeMounts`. */
+function appendHyphenToLastField(container: Container): Container {
   const key = container.resources ? 'resources' : 'volumeMounts'
-  return { [key]: parseYamlBlock(`${toYaml(container[key] as Json | undefined)}-`) }
+  return { ...container, [key]: parseYamlBlock(`${toYaml(container[key] as Json | undefined)}-`) }
+}
+
+/**
+ * An object with one field or none, for spreading into a Kubernetes object.
+ *
+ * The field may hold any value, because the user's values are not checked. We declare it as `never` only to
+ * switch off the type check: TypeScript accepts `never` wherever any type is expected.
+ */
+type OptionalField<Key extends string> = { [P in Key]?: never }
+
+function toOptionalField<Key extends string>(key: Key, value: unknown): OptionalField<Key> {
+  return { [key]: value } as unknown as OptionalField<Key>
 }
 
 /** Reproduces `{{ if value }}key: {{ value }}{{ end }}`. */
@@ -153,7 +160,7 @@ export function emulateToYamlIfSet<Key extends string>(
   key: Key,
   value: Json | undefined,
 ): OptionalField<Key> {
-  return isTruthyInGo(value) ? toOptionalField(key, printAndParseToYaml(value ?? null)) : {}
+  return isTruthyInGo(value) ? toOptionalField(key, readToYamlOutput(value ?? null)) : {}
 }
 
 /** Reproduces `{{ if words }}key:`, followed by a list in which each word is quoted separately. */
@@ -164,10 +171,6 @@ export function emulateQuotedListIfSet<Key extends 'command' | 'args'>(
   if (!Array.isArray(words) || words.length === 0) return {}
   const quotedWords = words.map((word: Json) => toGoStringOrNull(word))
   return toOptionalField(key, quotedWords)
-}
-
-function toOptionalField<Key extends string>(key: Key, value: unknown): OptionalField<Key> {
-  return { [key]: value } as unknown as OptionalField<Key>
 }
 
 /**

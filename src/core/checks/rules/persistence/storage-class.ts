@@ -14,16 +14,16 @@ import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
 
 // These rules judge whether the storage class of each volume claim suits a database. Unless the user has
-// provided the real classes of the host cluster, they go by the name of the class and the platform.
-//
-// "Platform" means the kind of host cluster, such as EKS. Only in `isSkippedIfPlatformChoosesStore` does it
-// mean the product vCluster Platform, whose templates can choose a backing store that we cannot see.
+// provided the real classes of the host cluster, the rules go by the name of the class and by the platform,
+// such as EKS.
 
 /**
- * The storage class that a claim really gets: the setting for it in the values (`claimClass`), and the `kind`
- * of storage behind it.
+ * The storage class that a volume claim really gets. We use three of its fields:
+ * - `classSetting` has the path of the setting in the values, and the name of the class.
+ * - `storageKind` is the storage behind the class, such as `hdd`. Null means unknown.
+ * - `isSure` is false if the storage kind is only a weak guess from the name of the class.
  */
-type ResolvedClass = ReturnType<typeof resolveEffectiveStorageClasses>[number]
+type EffectiveClass = ReturnType<typeof resolveEffectiveStorageClasses>[number]
 
 const etcdDocs = [
   'etcd-io/website content/en/docs/v3.6/op-guide/hardware.md',
@@ -49,6 +49,16 @@ const customClassNames: ReadonlySet<string> = new Set([
   'premium',
 ])
 
+function etcdClassExample(storageClass: string, cluster: Partial<StatedClusterFacts> = {}): RuleExample {
+  return { ...ruleExample.etcdVolumeClaim({ storageClass }), cluster }
+}
+
+function sqliteClassExample(storageClass: string, cluster: Partial<StatedClusterFacts> = {}): RuleExample {
+  return { ...ruleExample.volumeClaim({ storageClass }), cluster }
+}
+
+// All these rules are skipped if the product vCluster Platform chooses the backing store through one of its
+// templates, because we cannot see that choice.
 export const storageClassRules: readonly Rule[] = [
   {
     id: 'storageclass-gp2',
@@ -79,7 +89,7 @@ export const storageClassRules: readonly Rule[] = [
     why: 'etcd needs each write on disk within 10 ms (99th percentile of WAL fsync). On slower disks, it keeps electing new leaders, and API requests time out. SQLite also waits for the disk.',
     docs: etcdDocs,
     check: (context) =>
-      findHardDiskClasses(context).map((resolvedClass) => reportHardDisk(context, resolvedClass)),
+      findHardDiskClasses(context).map((effectiveClass) => reportHardDisk(context, effectiveClass)),
     examples: {
       bad: [
         etcdClassExample('standard', { platform: 'gke' }),
@@ -119,8 +129,8 @@ export const storageClassRules: readonly Rule[] = [
     why: 'Network file systems write slowly, and their locks are a known cause of corrupt SQLite and etcd databases.',
     docs: etcdDocs,
     check: (context) =>
-      findClassesOfKind(context, 'net-file', 'object').map((resolvedClass) =>
-        reportFileStorage(context, resolvedClass),
+      findClassesOfKind(context, 'net-file', 'object').map((effectiveClass) =>
+        reportFileStorage(context, effectiveClass),
       ),
     examples: {
       bad: [
@@ -217,17 +227,20 @@ export const storageClassRules: readonly Rule[] = [
   },
 ]
 
-function findClassesOfKind(context: RuleContext, ...kinds: readonly StorageKind[]): readonly ResolvedClass[] {
+function findClassesOfKind(
+  context: RuleContext,
+  ...kinds: readonly StorageKind[]
+): readonly EffectiveClass[] {
   return resolveEffectiveStorageClasses(context).filter(({ kind }) => kind !== null && kinds.includes(kind))
 }
 
-function findHardDiskClasses(context: RuleContext): readonly ResolvedClass[] {
-  const hardDiskClasses: ResolvedClass[] = []
-  for (const resolvedClass of resolveEffectiveStorageClasses(context)) {
-    if (resolvedClass.kind === 'hdd') {
-      hardDiskClasses.push(resolvedClass)
-    } else if (mayBeStandardHardDisk(context, resolvedClass)) {
-      hardDiskClasses.push({ ...resolvedClass, isSure: false })
+function findHardDiskClasses(context: RuleContext): readonly EffectiveClass[] {
+  const hardDiskClasses: EffectiveClass[] = []
+  for (const effectiveClass of resolveEffectiveStorageClasses(context)) {
+    if (effectiveClass.kind === 'hdd') {
+      hardDiskClasses.push(effectiveClass)
+    } else if (mayBeStandardHardDisk(context, effectiveClass)) {
+      hardDiskClasses.push({ ...effectiveClass, isSure: false })
     }
   }
   return hardDiskClasses
@@ -238,7 +251,7 @@ function findHardDiskClasses(context: RuleContext): readonly ResolvedClass[] {
  * is unknown, we take several etcd members as a sign of a cloud, since they make little sense on one
  * computer.
  */
-function mayBeStandardHardDisk(context: RuleContext, { kind, claimClass }: ResolvedClass): boolean {
+function mayBeStandardHardDisk(context: RuleContext, { kind, claimClass }: EffectiveClass): boolean {
   const isProbablyCloud = context.cluster.platform === null && context.topology.etcdReplicas > 1
   const isUnknownStandardClass = kind === null && claimClass.className === 'standard'
   return isProbablyCloud && isUnknownStandardClass && holdsEtcdData(context, claimClass)
@@ -248,55 +261,62 @@ function holdsEtcdData({ topology }: RuleContext, { claimSettings }: StorageClas
   return claimSettings.componentName === 'etcd' || topology.store === 'embedded-etcd'
 }
 
-function reportHardDisk(context: RuleContext, resolvedClass: ResolvedClass): RawFinding {
-  const { claimClass, isSure: isKindCertain } = resolvedClass
+function reportHardDisk(context: RuleContext, effectiveClass: EffectiveClass): RawFinding {
+  const { claimClass, isSure } = effectiveClass
   const { className } = claimClass
   const owner = formatClaimOwner(claimClass)
-  const message = isKindCertain
+  // The advice is a sentence such as " Use fast.", or empty if no better class of the host cluster is known.
+  const message = isSure
     ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.` +
       formatUseHostClassSuffix(context, className)
     : t`Judging by its name, ${className} may use hard disks, which are too slow for ${owner}.`
-  const finding = { paths: [claimClass.path], message, ...suggestFasterClass(context, claimClass) }
+  const finding = { paths: [claimClass.path], message, ...buildHardDiskFixField(context, claimClass) }
   return holdsEtcdData(context, claimClass)
     ? finding
     : { ...finding, title: t`HDD storage for the control plane` }
 }
 
 /**
- * Returns `{ fix }` for a finding, with a fix that switches to a faster class. Returns `{}` if we know no
- * such class.
+ * Returns `{ fix }` for a finding about hard disks, or `{}` if we know no better class. The new class comes
+ * from the first of these sources that applies:
+ * 1. The classes of the host cluster, or those of a specific platform.
+ * 2. The name of the current class, which may belong to a cloud whose SSD class we know.
+ * 3. For the platform "other", our general recommendation, which is only a guess.
+ * 4. If no platform is stated, the default class.
  */
-function suggestFasterClass(context: RuleContext, claimClass: StorageClassSetting): Pick<RawFinding, 'fix'> {
+function buildHardDiskFixField(
+  context: RuleContext,
+  claimClass: StorageClassSetting,
+): Pick<RawFinding, 'fix'> {
   const { platform } = context.cluster
   const isSpecificPlatform = platform !== null && platform !== 'other'
   const areAvailableClassesKnown = Boolean(context.host?.storageClasses) || isSpecificPlatform
   if (areAvailableClassesKnown) return suggestBetterClass(claimClass, context)
 
-  // The name of the current class may still tell which cloud it is.
   const ssdClassName = findSsdAlternative(claimClass.className)
   if (ssdClassName !== undefined) {
     return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(claimClass.path, ssdClassName)) }
   }
-  // For the platform "other", we can only guess a class. That is why the name of the current class came
-  // first.
+
   if (platform === 'other') return suggestBetterClass(claimClass, context)
+
   return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(claimClass.path)) }
 }
 
-function reportFileStorage(context: RuleContext, resolvedClass: ResolvedClass): RawFinding {
-  const { claimClass, isSure: isKindCertain } = resolvedClass
+function reportFileStorage(context: RuleContext, effectiveClass: EffectiveClass): RawFinding {
+  const { claimClass, isSure } = effectiveClass
   const { className } = claimClass
   const owner = formatClaimOwner(claimClass)
-  const message = isKindCertain
+  const message = isSure
     ? t`${className} is not block storage, which ${owner} needs for reliable locks and writes.` +
       formatUseHostClassSuffix(context, className)
     : t`Judging by its name, ${className} is not block storage, which ${owner} needs for reliable locks and writes.`
   return { paths: [claimClass.path], message, ...suggestBetterClass(claimClass, context) }
 }
 
-function reportLocalDisk({ claimClass, isSure: isKindCertain }: ResolvedClass): RawFinding {
+function reportLocalDisk({ claimClass, isSure }: EffectiveClass): RawFinding {
   const owner = formatClaimOwner(claimClass)
-  const message = isKindCertain
+  const message = isSure
     ? t`${claimClass.className} uses local disks: if a node is lost, ${owner} loses the data on it.`
     : t`${claimClass.className} appears to use local disks: if a node is lost, ${owner} loses the data on it.`
   return { paths: [claimClass.path], message }
@@ -322,12 +342,4 @@ function reportUnsetClass(context: RuleContext, claimClass: StorageClassSetting)
 /** Returns "etcd" or "the control plane". */
 function formatClaimOwner({ claimSettings }: StorageClassSetting): string {
   return formatComponentName(claimSettings)
-}
-
-function etcdClassExample(storageClass: string, cluster: Partial<StatedClusterFacts> = {}): RuleExample {
-  return { ...ruleExample.etcdVolumeClaim({ storageClass }), cluster }
-}
-
-function sqliteClassExample(storageClass: string, cluster: Partial<StatedClusterFacts> = {}): RuleExample {
-  return { ...ruleExample.volumeClaim({ storageClass }), cluster }
 }

@@ -24,19 +24,6 @@ export interface ConvertedValues {
 }
 
 /**
- * The old on/off settings that have no row in `legacyKeyMappings`, because functions in this file convert
- * them.
- */
-const switchKeysWithoutRow = [
-  'embeddedEtcd.enabled',
-  'proxy.metricsServer.nodes.enabled',
-  'proxy.metricsServer.pods.enabled',
-]
-
-/** Matches the end of `ingress.enabled` or `openshift.enable`. */
-const switchKeyPattern = /\.enabled?$/
-
-/**
  * Converts a values file of a chart before 0.20 to the format of the target chart. Settings that the target
  * chart no longer has go to their last known path. Settings without any equivalent, and keys of neither
  * format, are reported in notes. Source: config/legacyconfig in loft-sh/vcluster, v0.20 to v0.31, and the
@@ -70,36 +57,35 @@ export function convertWholeLegacyFile(
  * if something would be lost, or depends on the distribution.
  */
 export function convertLegacyExcerpt(
-  legacyValues: JsonObject,
+  writtenValues: JsonObject,
   targetCatalog: Catalog,
   knownSettings: KnownSettingsTree,
 ): ConvertedValues | null {
+  // An excerpt names no distribution. Any one will do, because a result that depends on it is rejected below.
   const draft = startConversionDraft('k8s', targetCatalog, knownSettings)
   const rowsForAllDistros = legacyKeyMappings.filter(({ distros }) => !distros)
-  const normalizedValues = normalizeSwitches(legacyValues, draft)
-  convertKnownKeys(normalizedValues, rowsForAllDistros, draft)
-  // Pass the original values, so that a key that already has the current format stays exactly as written.
-  keepOrDropOtherKeys(legacyValues, rowsForAllDistros, draft, knownSettings)
+  convertKnownKeys(normalizeSwitches(writtenValues, draft), rowsForAllDistros, draft)
+  // Unlike for a whole file, this step gets the values as written. So a key of the excerpt that already has
+  // the current format is not altered.
+  keepOrDropOtherKeys(writtenValues, rowsForAllDistros, draft, knownSettings)
+
+  // The notes tell what has happened to each setting. A setting that went to its new path has a note of the
+  // kind `converted`. Any other note means a loss or a warning.
   const { notes } = draft
+  const isCleanConversion = notes.length > 0 && notes.every(({ kind }) => kind === 'converted')
   const values = draft.getValues()
-  // Each moved setting leaves a note of the kind `converted`, so without notes nothing was moved.
-  const hasOnlyMovedSettings = notes.length > 0 && notes.every(({ kind }) => kind === 'converted')
   const dependsOnDistro = getAtPath(values, ['controlPlane', 'distro']) !== undefined
-  return hasOnlyMovedSettings && !dependsOnDistro ? { values, notes } : null
+  return isCleanConversion && !dependsOnDistro ? { values, notes } : null
 }
 
 /**
- * Turns the values of all switches, which are the keys `enabled` and `enable`, into booleans. As in an `if`
- * of the old templates, every non-empty text is true, even "false". This step comes first, because the
+ * Turns the values of all switches into booleans. A switch is a key named `enabled` or `enable`. As in an
+ * `if` of the old templates, every non-empty text is true, even "false". This step comes first, because the
  * conversion of other keys depends on the switches.
  */
 function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): JsonObject {
-  const keysInRows = legacyKeyMappings.flatMap(({ from: legacyKey, condition }) =>
-    condition ? [legacyKey, condition.path] : [legacyKey],
-  )
-  const switchKeys = [...keysInRows.filter((key) => switchKeyPattern.test(key)), ...switchKeysWithoutRow]
   let normalizedValues = legacyValues
-  for (const key of switchKeys) {
+  for (const key of listSwitchKeys()) {
     const path = key.split('.')
     const value = getAtPath(normalizedValues, path)
     if (value === undefined) continue
@@ -107,6 +93,24 @@ function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): Js
     normalizedValues = setAtPath(normalizedValues, path, readAsTemplateCondition(value))
   }
   return normalizedValues
+}
+
+/** Matches the end of `ingress.enabled` or `openshift.enable`. */
+const switchKeyPattern = /\.enabled?$/
+
+/** Lists the dotted keys of all old switches on which the conversion depends. */
+function listSwitchKeys(): readonly string[] {
+  // A row names the old key that it converts. If the old chart used that key only when a second key had a
+  // certain value, the `condition` of the row names the second key.
+  const keysInRows = legacyKeyMappings.flatMap(({ from: legacyKey, condition }) =>
+    condition ? [legacyKey, condition.path] : [legacyKey],
+  )
+  const switchesReadInThisFile = [
+    'embeddedEtcd.enabled',
+    'proxy.metricsServer.nodes.enabled',
+    'proxy.metricsServer.pods.enabled',
+  ]
+  return [...keysInRows.filter((key) => switchKeyPattern.test(key)), ...switchesReadInThisFile]
 }
 
 function keepOldPodManagementPolicy(draft: ConversionDraft): void {
@@ -158,6 +162,8 @@ function keepOrDropOtherKeys(
   draft: ConversionDraft,
   knownSettings: KnownSettingsTree,
 ): void {
+  // These are the keys that `convertKnownKeys` handles: those with a row, the syncer flags and the metrics
+  // proxy.
   const mappedKeys = new Set([...rows.map(({ from }) => from), ...speciallyConvertedLegacyKeys])
   const visitSection = (section: JsonObject, sectionPath: Path): void => {
     for (const [key, value] of Object.entries(section)) {

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { InstallerDetails } from '../../../config.ts'
 import { fleetFolder, type FleetMember } from '../fleet/writer.ts'
 import { type ClusterAccess, kubeconfigTemplates } from '../shared/deploy-into.ts'
-import { createKubectlApplyInstallCommands } from '../shared/install-files.ts'
+import { createKubectlApplyInstallCommands, type InstallContext } from '../shared/install-files.ts'
 import { secretsFolder } from '../shared/private-files.ts'
 import type { InstallerSupport } from '../tool.ts'
 import { toFleetApplicationName } from './application-set.ts'
@@ -15,6 +15,11 @@ import { buildArgoNamedFleet } from './named-fleet.ts'
 // Describes Argo CD as an installer: the files that we write for it, and how it installs one virtual cluster
 // or a fleet of several.
 
+/** Lists the commands that follow `kubectl apply` of the Application: only the one that syncs it. */
+const listCommandsAfterApply = ({ config }: InstallContext): readonly string[] => [
+  buildArgoCommand(getArgoApplication(config), 'sync').text,
+]
+
 export const argoCdInstaller: InstallerSupport = {
   traits: {
     title: 'Argo CD',
@@ -24,31 +29,33 @@ export const argoCdInstaller: InstallerSupport = {
     // Argo CD runs `helm template`, so Helm has no record of the release.
     onlyRenders: true,
     isGitOps: true,
+    // Browser storage and the names of downloads spell the ID of this installer without a hyphen.
     storedId: 'argocd',
   },
   description: () => t`An Application that installs the chart with inline values.`,
   buildFiles: buildArgoFiles,
   folderInZip: 'argocd/',
+  // Argo CD cannot read values from a Secret, so passwords stay in the file of the Application.
   keepsSecretsInMainFile: true,
   install: {
-    // The commands apply the Application with kubectl. The callback adds the command that syncs it
-    // afterwards.
-    ...createKubectlApplyInstallCommands(({ config }) => [
-      buildArgoCommand(getArgoApplication(config), 'sync').text,
-    ]),
+    ...createKubectlApplyInstallCommands(listCommandsAfterApply),
     // This text is the note that accompanies the commands.
     describeExpectedResult: () =>
       t`If another Application creates this one, sync that one instead of applying the file.`,
   },
-  // Committing the file may install the release, namely if another Application syncs that file.
+  // Committing the file to Git installs the release only if another Application syncs that file.
   commitEffect: 'may-install',
-  // This note is shown if the values contain a password. “From a Secret” is the option of the form that lets
-  // an environment variable refer to a Secret, so that its value stays out of the Application.
+  // If the values contain a password, the user is told to keep the file out of Git. With Argo CD, that has
+  // two drawbacks, which this note adds:
+  // - The user must apply the file by hand.
+  // - The Application shows the password.
+  // An environment variable can avoid both drawbacks with “From a Secret”, an option in the form.
   adaptSecretsInstruction: (defaultInstruction) => {
     const argoNote = t`Argo CD cannot read Helm values from a Secret, so you apply this file yourself, and anyone who can view the Application sees them. For a variable, “From a Secret” avoids both.`
     return { ...defaultInstruction, note: `${argoNote} ${defaultInstruction.note}` }
   },
-  // For licensed features of vCluster, the user creates a Secret with an access key of vCluster Platform.
+  // Some features of vCluster need a licence. To get it, the user creates a Secret with an access key of
+  // vCluster Platform.
   licenceDelivery: 'secret',
   writeClusterRegistration: (access) => ({
     title: t`Let Argo CD deploy into the virtual cluster`,

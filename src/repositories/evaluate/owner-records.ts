@@ -1,0 +1,94 @@
+import type { ObjectStore } from './flux/object-store.ts'
+import { listFluxSourceChain } from './flux/referred-sources.ts'
+import {
+  findGeneratedApplication,
+  formatInstallerTaskKey,
+  type InstallerTask,
+  listTaskAndAncestors,
+  listTaskOwnerObjects,
+} from './installer-tasks.ts'
+import { addClusterOwners, describeGitOpsOwners } from './ownership.ts'
+import { metadataNamePath } from './repository.ts'
+import type { AppliedObject, TracedCluster } from './traced-cluster.ts'
+import { createTracedFieldReader } from './traced-fields.ts'
+import { getStringOrEmpty, type TracedMap } from './traced.ts'
+
+// Remembers who has applied what during the simulation of `kubectl apply`, and adds that to the virtual
+// clusters.
+//
+// An "installer" is an object that installs others, and a "task" evaluates one installer. For example, a
+// Kustomization applies a HelmRelease, which installs a virtual cluster. The task of the Kustomization is
+// then the parent of the task of the HelmRelease. Both installers are "owners" of the virtual cluster.
+//
+// An ApplicationSet installs through Applications that it generates. Such an Application is an owner too,
+// although it has no task of its own.
+
+export class OwnerRecords {
+  /** Returns the objects that have been applied to one host cluster so far. */
+  private readonly getObjectStore: (hostClusterId: string) => ObjectStore
+  /**
+   * For each task, the installers that apply its object. There are several if, for example, two
+   * Kustomizations apply the same folder.
+   */
+  private readonly appliersByTaskKey = new Map<string, TracedMap[]>()
+  private readonly namespaceByHostAndName = new Map<string, TracedCluster['namespaceObject']>()
+
+  constructor(getObjectStore: (hostClusterId: string) => ObjectStore) {
+    this.getObjectStore = getObjectStore
+  }
+
+  /** Records that the task `parent` has applied the object of `task`. */
+  recordApplier(task: InstallerTask, parent: InstallerTask): void {
+    const taskKey = formatInstallerTaskKey(task)
+    const appliers = this.appliersByTaskKey.get(taskKey) ?? []
+    appliers.push(findGeneratedApplication(parent) ?? parent.object)
+    this.appliersByTaskKey.set(taskKey, appliers)
+  }
+
+  /** Records a Namespace that the task `parent` has applied, if Flux or Argo CD owns that Namespace. */
+  recordNamespace(namespace: TracedMap, hostClusterId: string, parent: InstallerTask): void {
+    const [nearestOwner] = describeGitOpsOwners(listTaskOwnerObjects(parent))
+    if (!nearestOwner) return
+    const name = getStringOrEmpty(namespace, metadataNamePath)
+    this.namespaceByHostAndName.set(`${hostClusterId}/${name}`, {
+      fields: createTracedFieldReader(namespace),
+      owner: nearestOwner,
+    })
+  }
+
+  /**
+   * Returns the virtual cluster with its recorded Namespace. Call this after all tasks, because any task may
+   * apply the Namespace.
+   */
+  withNamespaceObject(cluster: TracedCluster, hostClusterId: string): TracedCluster {
+    const namespaceObject = this.namespaceByHostAndName.get(`${hostClusterId}/${cluster.namespace?.value}`)
+    return { ...cluster, namespaceObject }
+  }
+
+  /**
+   * Returns the virtual cluster that `task` has installed, with its owners in two forms: as short
+   * descriptions, and as whole objects.
+   */
+  withOwners(cluster: TracedCluster, task: InstallerTask): TracedCluster {
+    const clusterWithDescriptions = addClusterOwners(cluster, listTaskOwnerObjects(task))
+    return { ...clusterWithDescriptions, tracedOwnerObjects: this.listWholeOwners(task) }
+  }
+
+  /**
+   * Lists the owners of what a task installs, the nearest first. Each comes with the Flux sources that it
+   * refers to, such as a GitRepository.
+   */
+  private listWholeOwners(task: InstallerTask): readonly AppliedObject[] {
+    const owners: AppliedObject[] = []
+    for (const ancestor of listTaskAndAncestors(task)) {
+      const application = findGeneratedApplication(ancestor)
+      if (application) owners.push({ object: application, sources: [] })
+      owners.push({
+        object: ancestor.object,
+        sources: listFluxSourceChain(ancestor.object, this.getObjectStore(ancestor.hostClusterId)),
+        directOwners: this.appliersByTaskKey.get(formatInstallerTaskKey(ancestor)),
+      })
+    }
+    return owners
+  }
+}
