@@ -11,6 +11,8 @@ import styles from './ShareNote.module.css'
 
 // The part of the Share dialog that lets the user check a link for passwords. It shows the link's "free text"
 // (values and comments that could contain anything), and the secrets that were replaced by placeholders.
+//
+// The "ID" of a value is its path as one string, such as `controlPlane.backingStore`.
 
 type LinkTextProps = Pick<LinkPreview, 'freeText' | 'replacedSecrets'>
 
@@ -20,34 +22,32 @@ interface ReviewRow {
 }
 
 /**
- * Shows one row for each value to review. A replaced secret has a toggle with which the user can mark it as
- * not a secret, or remove that mark.
+ * Shows one row for each value to review. If a value was replaced as a secret, its row has a toggle that
+ * marks the value as harmless ("not a secret"). A value with that mark keeps its row and its toggle, so that
+ * the user can remove the mark again.
  */
-export function LinkReviewList(props: LinkTextProps): React.JSX.Element {
+export function LinkReviewList({ freeText, replacedSecrets }: LinkTextProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const notSecretMarks = listValidNotSecretMarks(config)
-  const notSecretPaths = new Set(notSecretMarks.map(({ path }) => formatPath(path)))
-  const secretsByPath = new Map(props.replacedSecrets.map((secret) => [formatPath(secret.path), secret]))
-  // The values that the user has marked as not a secret are listed too, so that the mark can be removed.
-  const suspectedSecrets = [...props.replacedSecrets, ...notSecretMarks]
-  const rows = listReviewRows(props.freeText, suspectedSecrets, config)
+  const valuesWithToggle = [...replacedSecrets, ...listValidNotSecretMarks(config)]
+  const togglePathsById = new Map(valuesWithToggle.map(({ path }) => [formatPath(path), path]))
+  const secretReasonsById = new Map(replacedSecrets.map(({ path, reason }) => [formatPath(path), reason]))
+  const rows = listReviewRows(freeText, togglePathsById, config)
   return (
     // The section can take the focus, so that the user can scroll it with the keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section aria-label={messages.reviewListLabel()} tabIndex={0} className={styles['text']}>
       <ul>
         {rows.map(({ path, text }, index) => {
-          const pathText = formatPath(path)
-          const secretReason = secretsByPath.get(pathText)?.reason
-          const hasSecretMarkToggle = Boolean(secretReason) || notSecretPaths.has(pathText)
+          const id = formatPath(path)
+          const secretReason = secretReasonsById.get(id)
           return (
             <li key={index}>
-              <PathCode path={findEnvVariableName(config.overrides, path) ?? pathText} />
+              <PathCode path={findEnvVariableName(config.overrides, path) ?? id} />
               <TextWithPlaceholders text={text} />
               {secretReason && (
                 <small>{messages.secretReplacedBecause(describeSecretReason(secretReason))}</small>
               )}
-              {hasSecretMarkToggle && <SecretMarkToggles path={path} />}
+              {togglePathsById.has(id) && <SecretMarkToggles path={path} />}
             </li>
           )
         })}
@@ -56,17 +56,16 @@ export function LinkReviewList(props: LinkTextProps): React.JSX.Element {
   )
 }
 
-/** Lists the free text, followed by an empty row for each suspected secret that has no free text. */
+/** Lists a row for each free text. Then adds a row without text for each toggle that has no row yet. */
 function listReviewRows(
   freeText: readonly ReviewRow[],
-  suspectedSecrets: readonly { readonly path: Path }[],
+  togglePathsById: ReadonlyMap<string, Path>,
   config: Config,
 ): readonly ReviewRow[] {
-  const freeTextPaths = new Set(freeText.map(({ path }) => formatPath(path)))
-  const rows = freeText.filter((row) => !isNameOfListedEnvVariable(row, freeTextPaths, config))
-  const uniquePathsByText = new Map(suspectedSecrets.map(({ path }) => [formatPath(path), path]))
-  for (const [pathText, path] of uniquePathsByText) {
-    if (!freeTextPaths.has(pathText)) rows.push({ path, text: '' })
+  const freeTextIds = new Set(freeText.map(({ path }) => formatPath(path)))
+  const rows = freeText.filter((row) => !isNameOfListedEnvVariable(row, freeTextIds, config))
+  for (const [id, path] of togglePathsById) {
+    if (!freeTextIds.has(id)) rows.push({ path, text: '' })
   }
   return rows
 }
@@ -77,13 +76,13 @@ function listReviewRows(
  */
 function isNameOfListedEnvVariable(
   { path, text }: ReviewRow,
-  freeTextPaths: ReadonlySet<string>,
+  freeTextIds: ReadonlySet<string>,
   config: Config,
 ): boolean {
   const isVariableName = path.at(-1) === 'name' && text === findEnvVariableName(config.overrides, path)
   if (!isVariableName) return false
   const valuePath = [...path.slice(0, -1), 'value']
-  return freeTextPaths.has(formatPath(valuePath))
+  return freeTextIds.has(formatPath(valuePath))
 }
 
 /** Shows a text, and highlights the placeholders that stand for secrets. */

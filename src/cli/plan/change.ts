@@ -5,7 +5,6 @@ import {
   type ChangeEffect,
   compareValues,
   combineEffectsOfUpgradePath,
-  namespacePrunedEffect,
   buildChangeRows,
   listSkippedMinorEffects,
   type RenderedRelease,
@@ -16,28 +15,26 @@ import { type PlanReportWarning, type Plan, type PlanInput, buildPlan } from '..
 import {
   type ChangedFile,
   compareInstallers,
-  findInstallerOfImportedRelease,
   mergeValuesThatFluxPreserves,
   type InstallerReport,
   isHarmful,
   listInstallerFieldEffects,
   type PlannedChange,
-  type ReleaseSide,
-  mapNamespacesToPrunability,
 } from '../../repositories/index.ts'
 import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { buildTeamPolicyForRelease } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
-import { findWrapperChartFolder, listFilesForPlanCommands } from './input-files.ts'
+import { listFilesForPlanCommands } from './input-files.ts'
+import {
+  completeInstallerDetails,
+  listNamespaceLossEffects,
+  readInstallerInputs,
+} from './installer-change.ts'
 import { buildSaveValuesBlocks } from './save-files.ts'
 import { getInputName } from '../read-input.ts'
 
-// Plans one change for `plan --from FILE --to FILE`: it works out the effects and the steps.
-//
-// A "side" is what the files say: `--from` gives the running side, and `--to` the new side. A "release" is a
-// side after rendering. The new side exists twice:
-// - `newSideWithSetFlags` has the `--set` flags applied, and supplies the new values.
-// - `newSideAsWritten` supplies the facts about the new files, such as their installer.
+// Plans one change for `plan --from FILE --to FILE`: it works out the effects and the steps. The files of
+// `--from` are the "running side" of the change, and the files of `--to` are the "new side".
 
 /**
  * The effects and steps of a change that upgrades the release, as opposed to replacing it with another
@@ -92,11 +89,10 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
 /** Plans the steps from the running release to the new one, through all chart versions between them. */
 export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis> {
   const { runningSide } = change
-  const runningInstallerInput = readRunningInstallerInput(change)
-  const newInstallerInput = readNewInstallerInput(change)
-  const installerReport = compareInstallers(runningInstallerInput, newInstallerInput)
+  const { before, after } = readInstallerInputs(change)
+  const installerReport = compareInstallers(before, after)
   // An installer may merge the new values over the old ones, as Flux does with `preserveValues`.
-  const newValues = mergeValuesThatFluxPreserves(runningInstallerInput, newInstallerInput)
+  const newValues = mergeValuesThatFluxPreserves(before, after)
   const { newRelease, requiredMigrations } = renderNewValues(change, newValues)
   const harmfulInstallerEffects = listInstallerFieldEffects(installerReport).filter(
     ({ severity }) => severity === 'error',
@@ -109,7 +105,7 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
     chart: await loadUpgradeCharts(change),
     codec: nodeJsEncodings,
     getLintEnvironment: createLintEnvironmentGetter(change, newRelease),
-    installer: mergeInstallerDetails(change),
+    installer: completeInstallerDetails(change),
     files: listFilesForPlanCommands(change),
     // `assumed` lists the facts about the running release that neither the files nor the options give.
     assumedReleaseFields: change.assumed.filter((field) => field !== 'version'),
@@ -120,34 +116,6 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
     harmfulFileEffects: [...listNamespaceLossEffects(change), ...harmfulInstallerEffects],
   })
   return { plan, newRelease, requiredMigrations, installerReport }
-}
-
-/** Returns what the installer gets on the running side: its own object, the chart version and the values. */
-function readRunningInstallerInput({ runningSide, charts }: LoadedChange): ReleaseSide {
-  return {
-    definition: findInstallerOfImportedRelease(runningSide, runningSide.sources),
-    version: charts.runningChart.catalog.chartVersion,
-    values: runningSide.values,
-  }
-}
-
-/** Returns what the installer gets on the new side: its own object, the chart version and the values. */
-function readNewInstallerInput({
-  runningSide,
-  newSideAsWritten,
-  newSideWithSetFlags,
-  charts,
-}: LoadedChange): ReleaseSide {
-  const definition = findInstallerOfImportedRelease(newSideAsWritten, newSideAsWritten.sources)
-  const hasNoVersion = newSideAsWritten.exactChartVersion === null && newSideAsWritten.declaredChart === null
-  // For example, the user has deleted `version` from a HelmRelease. A plain values file has no installer
-  // object, so it cannot lose a version.
-  const isVersionMissing = definition !== null && hasNoVersion && runningSide.exactChartVersion !== null
-  return {
-    definition,
-    version: isVersionMissing ? null : charts.newChart.catalog.chartVersion,
-    values: newSideWithSetFlags.values,
-  }
 }
 
 /**
@@ -193,6 +161,9 @@ function createLintEnvironmentGetter(
 ): (release: RenderedRelease) => DeriveOptions {
   const { runningSide, newSideAsWritten, newSideWithSetFlags, team } = change
   const runningTeamPolicy = buildTeamPolicyForRelease(runningSide, { files: runningSide.sources, team })
+  // A comment accepts a finding at one place in a file. The `--set` flags move the place of a setting to the
+  // command line, so the settings are located with the flags applied. The comments come from the files as
+  // written.
   const newTeamPolicy = buildTeamPolicyForRelease(newSideWithSetFlags, {
     files: newSideAsWritten.sources,
     team,
@@ -203,44 +174,6 @@ function createLintEnvironmentGetter(
     const hasReachedNewChart = !isRunningRelease && release.catalog.minor === newRelease.catalog.minor
     return { ...createCliDeriveOptions(), team: hasReachedNewChart ? newTeamPolicy : runningTeamPolicy }
   }
-}
-
-const defaultTimeoutMinutes = 10
-
-/** Completes the installer of the change with what the new side's files say about it. */
-function mergeInstallerDetails(change: LoadedChange): PlanInput['installer'] {
-  const { installer, newSideAsWritten: newSide } = change
-  let details: PlanInput['installer'] = {
-    ...installer,
-    chartFolder: findWrapperChartFolder(change),
-    isAutomatic: installer.isAutomatic ?? newSide.installer?.isAutomatic,
-    timeoutMinutes: Math.max(
-      installer.timeoutMinutes ?? defaultTimeoutMinutes,
-      newSide.installer?.timeoutMinutes ?? defaultTimeoutMinutes,
-    ),
-  }
-  if (newSide.hasUnknownInputs) details = { ...details, areInputsKnown: false }
-  // An installer that declares a chart, but no exact version, has a range such as `0.36.x`.
-  const hasVersionRange = newSide.installer && newSide.declaredChart && newSide.exactChartVersion === null
-  if (hasVersionRange) details = { ...details, hasVersionRange: true }
-  return details
-}
-
-/**
- * Returns an effect if Flux would delete the Namespace of the release. That happens if the running files have
- * the Namespace and allow pruning it, and the new files lack it.
- */
-function listNamespaceLossEffects({
-  runningSide,
-  newSideAsWritten,
-  config,
-}: LoadedChange): readonly ChangeEffect[] {
-  if (runningSide.kind !== 'flux' || newSideAsWritten.kind !== 'flux') return []
-  const { namespace } = config.release
-  const runningNamespaces = mapNamespacesToPrunability(runningSide.sources.map(({ text }) => text))
-  const newNamespaces = mapNamespacesToPrunability(newSideAsWritten.sources.map(({ text }) => text))
-  const isPrunable = runningNamespaces.get(namespace) === true
-  return isPrunable && !newNamespaces.has(namespace) ? [namespacePrunedEffect] : []
 }
 
 function listAllEffects(
@@ -274,10 +207,12 @@ function hasHarmOrRejection(
   )
 }
 
-function findChangedFile({ options, runningSide, newSideWithSetFlags }: LoadedChange): ChangedFile | null {
-  const runningText = runningSide.file
-  const newText = newSideWithSetFlags.file
-  if (runningText === null || newText === null) return null
-  if (runningSide.kind !== newSideWithSetFlags.kind) return null
-  return { name: getInputName(options.to?.[0] ?? ''), before: runningText, after: newText }
+/** Returns the text of the installer's file, such as a HelmRelease, before and after the change. */
+function findChangedFile({ options, runningSide, newSideAsWritten }: LoadedChange): ChangedFile | null {
+  // `file` is the text of the installer's file, not its name. It is null for a plain values file.
+  const before = runningSide.file
+  const after = newSideAsWritten.file
+  if (before === null || after === null) return null
+  if (runningSide.kind !== newSideAsWritten.kind) return null
+  return { name: getInputName(options.to?.[0] ?? ''), before, after }
 }

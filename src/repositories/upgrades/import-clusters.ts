@@ -61,10 +61,13 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
   const estimateFilesRead = (clusterIndex: number): number =>
     Math.floor((files.length * (clusterIndex + 1)) / batchCount)
 
+  // A file with placeholders such as `__NODES__` is a template. The problems on those lines are collapsed
+  // into one.
   const fileProblems = collapseTemplateProblems([...listGapProblems(repository), ...singleFiles.problems])
   yield {
     ...emptyBatch,
     importProblems: fileProblems,
+    // The repository calls the gaps that have nothing to do with vCluster "irrelevant".
     unrelatedGapCount: repository.irrelevantGapCount,
     filesRead: estimateFilesRead(0),
   }
@@ -83,6 +86,8 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
   }
 
   const allProblems = [...fileProblems, ...clusterProblems]
+  // A cluster can take values from other files, such as that of a ConfigMap. These "source files" get an
+  // outcome too.
   const fileOutcomes = listFileOutcomes(importedClusters, singleFiles.valuesSourceFiles, allProblems)
   const unrelatedFileCount = countUnrelatedFiles(files, fileOutcomes)
   yield {
@@ -105,24 +110,20 @@ interface ClusterToImport {
   readonly runImport: () => ClusterOrProblem | Promise<ClusterOrProblem>
 }
 
-interface ClusterReference {
-  /**
-   * Whether something that we have evaluated, such as a Flux Kustomization, refers to the cluster's files.
-   */
-  readonly isReferenced: boolean
-}
-
+/**
+ * Lists the traced clusters, and then the clusters from single files. A traced cluster is "referenced" if
+ * something that we have evaluated, such as a Flux Kustomization, refers to its files.
+ */
 function listClustersToImport(
   repository: RepositoryWithFiles,
   singleFileClusters: readonly ClusterWithoutLabel[],
 ): readonly ClusterToImport[] {
-  const prepareTracedImport = (traced: TracedCluster, reference: ClusterReference): ClusterToImport => ({
-    labelParts: getTracedLabelParts(traced),
-    runImport: () => importRepositoryCluster(traced, reference, repository),
-  })
   return [
-    ...repository.clusters.map((traced) => prepareTracedImport(traced, { isReferenced: true })),
-    ...repository.unreferencedClusters.map((traced) => prepareTracedImport(traced, { isReferenced: false })),
+    ...repository.clusters.map((traced) => deferTracedImport(traced, repository, { isReferenced: true })),
+    ...repository.unreferencedClusters.map((traced) =>
+      deferTracedImport(traced, repository, { isReferenced: false }),
+    ),
+    // These clusters are imported already.
     ...singleFileClusters.map((cluster) => ({
       labelParts: getSingleFileLabelParts(cluster, repository),
       runImport: () => ({ cluster }),
@@ -130,54 +131,55 @@ function listClustersToImport(
   ]
 }
 
-async function importRepositoryCluster(
+function deferTracedImport(
   traced: TracedCluster,
-  reference: ClusterReference,
   repository: RepositoryWithFiles,
-): Promise<ClusterOrProblem> {
+  { isReferenced }: { readonly isReferenced: boolean },
+): ClusterToImport {
   const { getFile } = repository
-  const file = getFile(traced.file)
-  const importResult = await importTracedCluster(traced, getFile)
-  if (!importResult.ok) return { problem: createFailureProblem(file, importResult) }
-  const isInstallerFound = decideIsInstallerFound(traced, reference, repository)
-  return {
-    cluster: {
-      file,
-      importedRelease: importResult,
-      releaseIdInFile: null,
-      tracedCluster: { ...traced, getFile },
-      isInstallerFound,
-    },
+  const runImport = async (): Promise<ClusterOrProblem> => {
+    const file = getFile(traced.file)
+    const importResult = await importTracedCluster(traced, getFile)
+    if (!importResult.ok) return { problem: createFailureProblem(file, importResult) }
+    return {
+      cluster: {
+        file,
+        importedRelease: importResult,
+        releaseIdInFile: null,
+        tracedCluster: { ...traced, getFile },
+        isInstallerFound: decideIsInstallerFound(traced, repository, { isReferenced }),
+      },
+    }
   }
+  return { labelParts: getTracedLabelParts(traced), runImport }
 }
 
-function getTracedLabelParts({
-  name,
-  namespace,
-  hostCluster,
-  file: filePath,
-  comparisonKey,
-}: TracedCluster): LabelParts {
-  const shownName = hasExternalPlaceholder(name.value)
-    ? (toNameWithWildcards(name.value) ?? guessClusterName(filePath))
-    : name.value
+function getTracedLabelParts(traced: TracedCluster): LabelParts {
+  const name = traced.name.value
+  // A name with a variable, such as `preview-${PR}`, is shown as `preview-*`.
+  const shownName = hasExternalPlaceholder(name)
+    ? (toNameWithWildcards(name) ?? guessClusterName(traced.file))
+    : name
   return {
     name: shownName,
-    namespace: namespace?.value ?? null,
-    host: hostCluster,
-    filePath,
-    comparisonKey,
+    namespace: traced.namespace?.value ?? null,
+    host: traced.hostCluster,
+    filePath: traced.file,
+    // Two Kustomize overlays can share one file. This key tells their clusters apart.
+    comparisonKey: traced.comparisonKey,
   }
 }
 
-const getSingleFileLabelParts = (
+function getSingleFileLabelParts(
   { file, importedRelease }: ClusterWithoutLabel,
   { getPath }: RepositoryWithFiles,
-): LabelParts => ({
-  name: importedRelease.release.name ?? importedRelease.installer?.name ?? guessClusterName(file.name),
-  namespace: importedRelease.release.namespace ?? null,
-  filePath: getPath(file),
-})
+): LabelParts {
+  return {
+    name: importedRelease.release.name ?? importedRelease.installer?.name ?? guessClusterName(file.name),
+    namespace: importedRelease.release.namespace ?? null,
+    filePath: getPath(file),
+  }
+}
 
 /**
  * Checks whether something installs the cluster. Returns null if that is unknown, because we found no
@@ -185,8 +187,8 @@ const getSingleFileLabelParts = (
  */
 function decideIsInstallerFound(
   traced: TracedCluster,
-  { isReferenced }: ClusterReference,
   { isFileInRelevantGap }: RepositoryWithFiles,
+  { isReferenced }: { readonly isReferenced: boolean },
 ): boolean | null {
   // Terraform installs nothing for `count = 0` or an empty `for_each`.
   if (traced.importNotes?.some(isEmptyLoopNote)) return false

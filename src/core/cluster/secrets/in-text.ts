@@ -1,6 +1,6 @@
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { findUrlSecretsInText, findSecretsInUrlValue } from './addresses.ts'
+import { findSecretsInUrlValue } from './addresses.ts'
 import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
 import { findSecretsInComments, findTrailingCommentSecrets } from './in-comments.ts'
 import {
@@ -11,10 +11,10 @@ import {
 } from './names.ts'
 import { findSecretsInPlainText } from './plain-text.ts'
 import { parseStructure } from './read-structure.ts'
-import { type SecretReason, type SecretSpan, findSecretsInJoinedParts, shiftSpans } from './spans.ts'
+import { type SecretReason, type SecretSpan, shiftSpans } from './spans.ts'
 import { type ClassifiedScalar, classifyScalars } from './walk.ts'
 import { findArgumentSecrets } from './arguments.ts'
-import { findSecretsInQuotedString } from './quoted.ts'
+import { isBareScalar, searchScalarOfAnyStyle } from './scalar-styles.ts'
 import { findOutermostBraces } from './outermost-braces.ts'
 import { outlineStructure } from './outline-structure.ts'
 import type { PositionedNode } from './text-node.ts'
@@ -23,11 +23,12 @@ import type { PositionedNode } from './text-node.ts'
 // is parsed as YAML or JSON where possible, because a key such as `password` reveals that its value is a
 // secret. A scalar may contain another document, which is searched in the same way.
 //
-// - A scalar has one of three styles: "quoted", a "block" after `|` or `>`, or else "bare".
 // - A scalar is "marked as secret" if its place in the document, such as the key `password`, says that it is
 //   one. Its `secretReason` is then not null.
+// - A scalar is "bare" if it is neither quoted, nor a block after `|` or `>`.
 // - A search "as plain text" ignores the structure of the document.
 // - `depth` counts the documents around the current one.
+// - A function that takes a `document` returns offsets in that document.
 
 /** A scalar whose node knows its position in the document. */
 type DocumentScalar = ClassifiedScalar<PositionedNode>
@@ -72,9 +73,121 @@ export function findSecretsInDocument(document: string, depth = 0): readonly Sec
   ]
 }
 
+/** Guesses the structure from the indentation, and also searches the whole document as plain text. */
+function searchInvalidYaml(document: string, depth: number): readonly SecretSpan[] {
+  const scalars = outlineStructure(document).flatMap((root) => classifyScalars(root))
+  const scalarRanges = scalars.map(({ node }) => node)
+  return [
+    ...scalars
+      .filter(needsMoreThanPlainTextSearch)
+      .flatMap((scalar) => searchScalar(document, scalar, depth)),
+    ...findSecretsInPlainText(document),
+    ...searchEmbeddedJson(document, depth),
+    ...findSecretsInComments(document, scalarRanges, (block) => findSecretsInDocument(block, depth + 1)),
+  ]
+}
+
+/** Whether a search of the document as plain text could miss a secret in this scalar. */
+function needsMoreThanPlainTextSearch({ node, name, text, secretReason }: DocumentScalar): boolean {
+  const isMarkedAsSecret = secretReason !== null
+  return (
+    isMarkedAsSecret || !isBareScalar(node) || text.includes('\n') || isDatabaseConnectionString(name, text)
+  )
+}
+
+function searchEmbeddedJson(document: string, depth: number): SecretSpan[] {
+  return findOutermostBraces(document).flatMap(({ start, end }) => {
+    const json = document.slice(start, end)
+    // Searching the whole document again would only repeat this search.
+    const isWholeDocument = json === document
+    return isWholeDocument ? [] : shiftSpans(findSecretsInDocument(json, depth + 1), start)
+  })
+}
+
+/** Matches a key such as `login failed for user`, which is probably a sentence. */
+const unquotedKeyWithSpacePattern = /^[^"'].* /
+/** How much of the line after a key is searched together with the key. */
+const maxValueLengthAfterKey = 500
+
+/** A log line may be valid YAML by chance. Its "key" is then a sentence, which can contain a secret too. */
+function searchKey(document: string, key: OffsetRange): SecretSpan[] {
+  let text = document.slice(key.start, key.end)
+  // For a sentence or an HTTP header, the search must also see the rest of the line.
+  const isSentence = unquotedKeyWithSpacePattern.test(text)
+  const isAuthorizationHeader = text.toLowerCase() === 'authorization'
+  if (isSentence || isAuthorizationHeader) {
+    const [restOfLine = ''] = document.slice(key.end, key.end + maxValueLengthAfterKey).split('\n', 1)
+    text += restOfLine
+  }
+  return shiftSpans(findSecretsInPlainText(text), key.start)
+}
+
+/** Finds the secrets in one scalar of a document. */
+function searchScalar(document: string, scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
+  const { node, text, secretReason } = scalar
+  const searchInside = (): readonly SecretSpan[] =>
+    searchScalarOfAnyStyle(document, scalar, (value) =>
+      findSecretsInScalarText({ ...scalar, text: value }, depth),
+    )
+
+  const isMarkedAsSecret = secretReason !== null
+  if (!isMarkedAsSecret) {
+    // An alias (`*name`) has the offsets of its anchored value, which is searched where it is defined.
+    return node.isAlias ? [] : searchInside()
+  }
+
+  const isLiteral = couldBeLiteralSecret(text)
+  const isFalseAlarm = isProse(scalar) || (isLiteral && isHarmlessJsonNumber(scalar))
+  if (isFalseAlarm) return []
+  // A literal is hidden as a whole. A variable or template such as `${PASSWORD}` only provides the secret
+  // later, so we search inside it.
+  const valueSpans = isLiteral ? [coverWholeValue(node, secretReason)] : searchInside()
+  // The comment after a secret often names the previous secret: `password: abc # was Tr0ub4dor`.
+  const offsetAfterScalar = node.end + node.quote.length
+  return [...valueSpans, ...findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)]
+}
+
+/** Matches a word that is typical of English sentences, such as `the` or `not`. */
+const commonWordPattern = /(?:^| )(?:the|an?|is|are|not|to|of|for|in) /i
+
+/** Whether a value under a secret-like key is only a sentence, as in `token: not found in the request`. */
+function isProse({ node, name, text, secretReason }: DocumentScalar): boolean {
+  const hasSecretLikeKey = secretReason === 'name says secret'
+  const canBeProse = hasSecretLikeKey && isBareScalar(node) && !doesNameSuggestPassword(name)
+  if (!canBeProse) return false
+  return commonWordPattern.test(text) && !text.split(/\s/).some(looksLikeRandomPassword)
+}
+
 /**
- * Finds the secrets in a scalar: the whole value, a part of a URL or connection string, or secrets in a
- * document embedded in it. The positions are relative to the scalar's text.
+ * Whether a value is like the `1234` in `"token": 1234`. A key in double quotes is taken as a sign of JSON.
+ */
+function isUnquotedJsonValue(node: PositionedNode): boolean {
+  const isInJson = node.hasDoubleQuotedKey === true
+  return isInJson && node.quote === ''
+}
+
+const onlyDigitsPattern = /^\d+$/
+
+/**
+ * A number in JSON is a secret only under the name of a password: in `"password": 1234`, but not in
+ * `"token": 1234`.
+ */
+function isHarmlessJsonNumber({ node, name, text }: DocumentScalar): boolean {
+  return isUnquotedJsonValue(node) && onlyDigitsPattern.test(text) && !doesNameSuggestPassword(name)
+}
+
+function coverWholeValue(node: PositionedNode, reason: SecretReason): SecretSpan {
+  // JSON stays valid only if the placeholder is in quotes.
+  const replacement = isUnquotedJsonValue(node) ? `"${secretPlaceholder}"` : secretPlaceholder
+  return { start: node.blockIndicatorOffset ?? node.start, end: node.end, reason, replacement }
+}
+
+/**
+ * Finds the secrets in the value of a scalar: the whole value, a part of a URL or connection string, or
+ * secrets in a document embedded in the value. The returned offsets count from the start of `text`.
+ *
+ * Helm values that are already parsed have no document, and are searched with this function alone. That is
+ * why it recognises a literal secret, although `searchScalar` does that too.
  */
 export function findSecretsInScalarText(
   { text, name, secretReason }: ClassifiedScalar<unknown>,
@@ -108,182 +221,5 @@ function findTemplateLiterals(template: string, reason: SecretReason): SecretSpa
     const { literal = '' } = match.groups ?? {}
     const end = match.index + match[0].length
     return { start: end - literal.length, end, reason }
-  })
-}
-
-/** Guesses the structure from the indentation, and also searches the whole document as plain text. */
-function searchInvalidYaml(document: string, depth: number): readonly SecretSpan[] {
-  const scalars = outlineStructure(document).flatMap((root) => classifyScalars(root))
-  const scalarRanges = scalars.map(({ node }) => node)
-  return [
-    ...scalars
-      .filter(needsMoreThanPlainTextSearch)
-      .flatMap((scalar) => searchScalar(document, scalar, depth)),
-    ...findSecretsInPlainText(document),
-    ...searchEmbeddedJson(document, depth),
-    ...findSecretsInComments(document, scalarRanges, (block) => findSecretsInDocument(block, depth + 1)),
-  ]
-}
-
-/** Whether a search of the document as plain text could miss a secret in this scalar. */
-function needsMoreThanPlainTextSearch({ node, name, text, secretReason }: DocumentScalar): boolean {
-  const isMarkedAsSecret = secretReason !== null
-  return (
-    isMarkedAsSecret || !isBareScalar(node) || text.includes('\n') || isDatabaseConnectionString(name, text)
-  )
-}
-
-/** Whether a scalar is neither quoted, nor a block after `|` or `>`. */
-function isBareScalar(node: PositionedNode): boolean {
-  return node.quote === '' && node.blockIndicatorOffset === undefined
-}
-
-function searchEmbeddedJson(document: string, depth: number): SecretSpan[] {
-  return findOutermostBraces(document).flatMap(({ start, end }) => {
-    const json = document.slice(start, end)
-    // Searching the whole document again would only repeat this search.
-    const isWholeDocument = json === document
-    return isWholeDocument ? [] : shiftSpans(findSecretsInDocument(json, depth + 1), start)
-  })
-}
-
-/** Matches a key such as `login failed for user`, which is probably a sentence. */
-const unquotedKeyWithSpacePattern = /^[^"'].* /
-/** How much of the line after a key is searched together with the key. */
-const maxValueLengthAfterKey = 500
-
-/** A log line may be valid YAML by chance. Its "key" is then a sentence, which can contain a secret too. */
-function searchKey(document: string, key: OffsetRange): SecretSpan[] {
-  let text = document.slice(key.start, key.end)
-  // For a sentence or an HTTP header, the search must also see the rest of the line.
-  const isSentence = unquotedKeyWithSpacePattern.test(text)
-  const isAuthorizationHeader = text.toLowerCase() === 'authorization'
-  if (isSentence || isAuthorizationHeader) {
-    const [restOfLine = ''] = document.slice(key.end, key.end + maxValueLengthAfterKey).split('\n', 1)
-    text += restOfLine
-  }
-  return shiftSpans(findSecretsInPlainText(text), key.start)
-}
-
-/** Finds the secrets in a scalar. The positions are relative to the document. */
-function searchScalar(document: string, scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
-  const { node, secretReason } = scalar
-  if (isProse(scalar)) return []
-  if (secretReason !== null) return searchMarkedScalar(document, { ...scalar, secretReason }, depth)
-  // An alias (`*name`) has the offsets of its anchored value, which is searched where it is defined.
-  return node.isAlias ? [] : searchScalarByStyle(document, scalar, depth)
-}
-
-/**
- * Finds the secrets in a scalar that is marked as secret. The comment after it is searched too, because it
- * often names the previous secret: `password: abc # was Tr0ub4dor`.
- */
-function searchMarkedScalar(
-  document: string,
-  scalar: DocumentScalar & { readonly secretReason: SecretReason },
-  depth: number,
-): readonly SecretSpan[] {
-  const { node, text, secretReason } = scalar
-  const isLiteral = couldBeLiteralSecret(text)
-  if (isLiteral && isHarmlessJsonNumber(scalar)) return []
-  // A literal is hidden as a whole. A variable or template such as `${PASSWORD}` only provides the secret
-  // later, so we search within it.
-  const valueSpans = isLiteral
-    ? [coverWholeValue(node, secretReason)]
-    : searchScalarByStyle(document, scalar, depth)
-  const offsetAfterScalar = node.end + node.quote.length
-  return [...valueSpans, ...findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)]
-}
-
-function coverWholeValue(node: PositionedNode, reason: SecretReason): SecretSpan {
-  // JSON stays valid only if the placeholder is in quotes.
-  const replacement = isUnquotedJsonValue(node) ? `"${secretPlaceholder}"` : secretPlaceholder
-  return { start: node.blockIndicatorOffset ?? node.start, end: node.end, reason, replacement }
-}
-
-function isUnquotedJsonValue(node: PositionedNode): boolean {
-  return node.hasDoubleQuotedKey === true && node.quote === ''
-}
-
-const onlyDigitsPattern = /^\d+$/
-
-/**
- * A number in JSON is a secret only under the name of a password: in `"password": 1234`, but not in
- * `"token": 1234`.
- */
-function isHarmlessJsonNumber({ node, name, text }: DocumentScalar): boolean {
-  return isUnquotedJsonValue(node) && onlyDigitsPattern.test(text) && !doesNameSuggestPassword(name)
-}
-
-/** Matches a word that is typical of English sentences, such as `the` or `not`. */
-const commonWordPattern = /(?:^| )(?:the|an?|is|are|not|to|of|for|in) /i
-
-/** Whether a value under a secret-like key is only a sentence, as in `token: not found in the request`. */
-function isProse({ node, name, text, secretReason }: DocumentScalar): boolean {
-  const hasSecretLikeKey = secretReason === 'name says secret'
-  const canBeProse = hasSecretLikeKey && isBareScalar(node) && !doesNameSuggestPassword(name)
-  if (!canBeProse) return false
-  return commonWordPattern.test(text) && !text.split(/\s/).some(looksLikeRandomPassword)
-}
-
-/**
- * Searches within a scalar, in the way that its style (quoted, bare or block) requires. The positions are
- * relative to the document.
- */
-function searchScalarByStyle(document: string, scalar: DocumentScalar, depth: number): SecretSpan[] {
-  const { node } = scalar
-  const { quote, blockIndicatorOffset } = node
-  const isQuoted = quote !== ''
-  const isBlock = blockIndicatorOffset !== undefined
-  let spans: readonly SecretSpan[]
-  if (isQuoted) {
-    spans = findSecretsInQuotedString(scalar.text, quote, (text) =>
-      findSecretsInScalarText({ ...scalar, text }, depth),
-    )
-  } else if (isBlock) {
-    spans = searchBlockScalar(scalar, depth, { isFolded: document[blockIndicatorOffset] === '>' })
-  } else {
-    spans = searchBareScalar(scalar, depth)
-  }
-  return shiftSpans(spans, node.start)
-}
-
-function searchBareScalar(scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
-  const spans = findSecretsInScalarText(scalar, depth)
-  if (!scalar.text.includes('\n')) return spans
-  // YAML joins the lines of a bare scalar, so a URL may continue on the next line.
-  const joinedLines = scalar.text.replaceAll(/\s/g, ' ')
-  return [...spans, ...findSecretsInUrlValue(joinedLines)]
-}
-
-/** Matches the line breaks that YAML turns into spaces in a `>` block. */
-const foldedLineBreakPattern = /(?<=\S)\n(?=\S)/g
-
-/** Searches a block scalar without its indentation, which would hide the `---` between documents. */
-function searchBlockScalar(
-  scalar: DocumentScalar,
-  depth: number,
-  { isFolded }: { readonly isFolded: boolean },
-): readonly SecretSpan[] {
-  return findSecretsInJoinedParts(scalar.text, listUnindentedLines(scalar.text), (text) => {
-    const spans = findSecretsInScalarText({ ...scalar, text }, depth)
-    if (!isFolded) return spans
-    return [...spans, ...findUrlSecretsInText(text.replaceAll(foldedLineBreakPattern, ' '))]
-  })
-}
-
-/** Matches the indentation of the first line that is not blank. */
-const firstIndentPattern = /^ *(?=\S)/m
-/** Matches each line with its line break. The lookahead prevents an empty match at the end of the text. */
-const linePattern = /(?=[^])(?<indent> *)[^\n]*\n?/g
-
-function listUnindentedLines(block: string): readonly OffsetRange[] {
-  const blockIndentWidth = firstIndentPattern.exec(block)?.[0].length ?? 0
-  return [...block.matchAll(linePattern)].map((match) => {
-    const { indent = '' } = match.groups ?? {}
-    return {
-      start: match.index + Math.min(blockIndentWidth, indent.length),
-      end: match.index + match[0].length,
-    }
   })
 }

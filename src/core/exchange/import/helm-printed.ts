@@ -1,19 +1,15 @@
 import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
-import { isObject, type Json, type Path } from '../../text/json.ts'
-import { getAtPath } from '../../text/values/tree.ts'
-import { parseYaml } from '../../text/values/yaml.ts'
+import type { Path } from '../../text/json.ts'
 import { parseCommandOptions } from './command-options.ts'
 import {
   parseHelmFactLines,
-  parseHelmFactsFromJson,
   parseHelmListRow,
   keepValidHelmFacts,
   findChartVersionInLabels,
   type HelmFacts,
 } from './helm-facts.ts'
+import { classifyHelmOutput } from './helm-output-kind.ts'
 import { isHelmLogLine, type TranscriptSection, splitTranscript } from './helm-transcript.ts'
-import { detectValuesFormat } from './values-format.ts'
-import { findVclusterSubchartValues } from './subchart-values.ts'
 
 // Goes through the sections of a pasted terminal session and collects what Helm printed: values, and facts
 // about releases such as their name and chart version.
@@ -46,11 +42,11 @@ export interface HelmOutputs {
 interface SessionLines {
   /** The lines as the terminal showed them, including prompts and commands. */
   readonly terminalLines: readonly string[]
-  /** The same lines with copy-and-paste damage to the YAML repaired. Commands may be blank here. */
+  /** The same lines, prepared for parsing as YAML. Lines with commands may have been emptied. */
   readonly yamlLines: readonly string[]
 }
 
-/** A `helm get values` or `helm get all`. */
+/** What the arguments of a `helm get values` or `helm get all` say about the values that it prints. */
 type ValuesCommand = Pick<PrintedValues, 'facts' | 'includesChartDefaults'>
 
 /**
@@ -60,8 +56,9 @@ type ValuesCommand = Pick<PrintedValues, 'facts' | 'includesChartDefaults'>
 interface Collector extends HelmOutputs, SessionLines {
   readonly knownSettings: KnownSettingsTree
   /**
-   * The commands whose output has not appeared yet, oldest first. The user can enter several commands at
-   * once, and Helm then prints their values in the same order.
+   * The commands whose values have not appeared yet, oldest first. For example, a user enters
+   * `helm get values a; helm get values b`. The first values below that line then belong to `a`, and the
+   * second to `b`.
    */
   pendingCommands: ValuesCommand[]
 }
@@ -107,7 +104,7 @@ function addSection(
       break
     case 'structuredOutput':
     case 'otherYaml':
-      addUnlabelledOutput(collector, extractYaml(collector, section))
+      addOutputWithoutHeading(collector, extractYaml(collector, section))
       break
     case 'userValues':
     case 'computedValues':
@@ -198,16 +195,16 @@ function addValuesBelowHeading(
   // If one command prints both, the computed values only repeat the user's values with the defaults.
   if (includesChartDefaults && previousSection?.kind === 'userValues') return
 
+  // Two sources can say whose values these are: the command, and lines such as `NAME: team-a` above the
+  // values. Both are used, unless the command names a release that those lines do not name.
   const commandFacts = takeOldestPendingCommand(collector)?.facts ?? {}
-  const metadataFacts = findMetadataAboveValues(collector, previousSection)
-  // If the command names a release, the metadata is used only if it has the same release name.
-  const isSameRelease = commandFacts.name === undefined || commandFacts.name === metadataFacts.name
-  const facts = isSameRelease ? { ...commandFacts, ...metadataFacts } : commandFacts
+  const factsAbove = findFactsAboveValues(collector, previousSection)
+  const doSourcesAgree = commandFacts.name === undefined || commandFacts.name === factsAbove.name
   collector.printedValues.push({
     ...extractYaml(collector, section),
     valuesPath: [],
     includesChartDefaults,
-    facts,
+    facts: doSourcesAgree ? { ...commandFacts, ...factsAbove } : commandFacts,
   })
 }
 
@@ -220,7 +217,7 @@ function takeOldestPendingCommand({ pendingCommands }: Collector): ValuesCommand
  * if one command printed both. Only `helm get all` and `helm install --debug` print both. Their metadata is
  * recognised by the line `TEST SUITE:`.
  */
-function findMetadataAboveValues(
+function findFactsAboveValues(
   collector: Collector,
   previousSection: TranscriptSection | undefined,
 ): HelmFacts {
@@ -228,65 +225,43 @@ function findMetadataAboveValues(
   const metadataLines = getTerminalLines(collector, previousSection)
   const isPrintedWithValues = metadataLines.some((line) => line.startsWith('TEST SUITE:'))
   if (!isPrintedWithValues) return {}
-  // The metadata lines were the previous section, so their facts were the last to be collected.
+  // Both commands print the release name, so `addSection` has just added the facts of these lines to the
+  // list.
   return collector.singleReleaseFacts.at(-1) ?? {}
 }
 
-/**
- * Adds JSON or YAML without a heading. Only its content shows whether it is values or facts about releases.
- */
-function addUnlabelledOutput(collector: Collector, output: OutputText): void {
-  const parsedOutput = parseYaml(output.text)
-  if (!parsedOutput.ok) {
-    if (isInvalidYamlMeantAsValues(collector, output.text)) addUnlabelledValues(collector, output)
-    return
+/** Adds JSON or YAML that has no heading. Only its content shows which command has printed it. */
+function addOutputWithoutHeading(collector: Collector, output: OutputText): void {
+  const { knownSettings, pendingCommands, printedValues } = collector
+  const content = classifyHelmOutput(output.text, {
+    knownSettings,
+    areValuesExpected: pendingCommands.length > 0,
+  })
+  switch (content.kind) {
+    case 'values': {
+      // Only the command tells whose values these are, and whether they include the defaults.
+      const { facts = {}, includesChartDefaults = false } = takeOldestPendingCommand(collector) ?? {}
+      printedValues.push({ ...output, valuesPath: [], includesChartDefaults, facts })
+      break
+    }
+    case 'list':
+      for (const facts of content.factsOfItems) addHelmListFacts(collector, facts)
+      break
+    case 'metadata':
+      addSingleReleaseFacts(collector, content.facts)
+      break
+    case 'status':
+      addSingleReleaseFacts(collector, content.facts)
+      // `helm status` also prints the values, in the field `config`. That field is missing if there are no
+      // values.
+      printedValues.push({
+        ...output,
+        valuesPath: ['config'],
+        includesChartDefaults: false,
+        facts: content.facts,
+      })
+      break
+    case 'unrelated':
+      break
   }
-  const content = parsedOutput.value
-  if (Array.isArray(content)) {
-    for (const item of content as readonly Json[]) addHelmListFacts(collector, parseHelmFactsFromJson(item))
-    return
-  }
-  const facts = parseHelmFactsFromJson(content)
-  if (!facts) {
-    if (looksLikeValues(collector, content, output.text)) addUnlabelledValues(collector, output)
-    return
-  }
-  addSingleReleaseFacts(collector, facts)
-  // `helm status` also has the values, in `config`. It leaves out that field if there are none.
-  const isStatusOutput = getAtPath(content, ['info']) !== undefined
-  if (isStatusOutput) {
-    collector.printedValues.push({ ...output, valuesPath: ['config'], includesChartDefaults: false, facts })
-  }
-}
-
-/**
- * Without a heading, only the command tells whose values these are, and whether they include the defaults.
- */
-function addUnlabelledValues(collector: Collector, output: OutputText): void {
-  const { facts = {}, includesChartDefaults = false } = takeOldestPendingCommand(collector) ?? {}
-  collector.printedValues.push({ ...output, valuesPath: [], includesChartDefaults, facts })
-}
-
-const firstWordPattern = /\w+/
-
-/** Invalid YAML counts as values if a command asked for them, or if its first word is a top-level setting. */
-function isInvalidYamlMeantAsValues({ pendingCommands, knownSettings }: Collector, text: string): boolean {
-  if (pendingCommands.length > 0) return true
-  const firstWord = firstWordPattern.exec(text)?.[0] ?? ''
-  return knownSettings.children.has(firstWord)
-}
-
-function looksLikeValues(
-  { pendingCommands, knownSettings }: Collector,
-  content: Json,
-  text: string,
-): boolean {
-  // Helm prints `null` for a release without values.
-  if (content === null) return text.trim() === 'null'
-  if (!isObject(content)) return false
-  const isKubernetesObject = content['kind'] !== undefined
-  if (isKubernetesObject) return false
-  if (pendingCommands.length > 0) return true
-  const hasVclusterSettings = detectValuesFormat(content, knownSettings) !== 'unrelated'
-  return hasVclusterSettings || findVclusterSubchartValues(content, knownSettings) !== null
 }

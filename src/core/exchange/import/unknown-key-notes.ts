@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { findSimilarName } from '../../chart/catalog/fields.ts'
-import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree, Lifetime } from '../../chart/catalog/lifetimes.ts'
 import { compareMinors } from '../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { formatPath, getAtPath } from '../../text/values/tree.ts'
@@ -10,20 +10,18 @@ import { existsInMinor, findKnownSettingNode } from './minors.ts'
 import type { ImportNote } from './result.ts'
 import { findCurrentPathForLegacyKey, detectValuesFormat } from './values-format.ts'
 
-// Explains the keys of imported values that a chart version does not have. Such a key belongs to another
-// version, comes from the legacy format before 0.20, or is a typo.
+// Explains the "unknown" keys of imported values, which are the keys that the target chart does not have.
+// Such a key belongs to another chart version, comes from the legacy format before 0.20, or is a typo.
 
 /** The chart version against which the keys are checked. */
 interface TargetChart {
   readonly minor: string
-  /** All settings since 0.20. Each node has the first and the last minor version with that setting. */
+  /** The settings of all minor versions since 0.20. */
   readonly knownSettings: KnownSettingsTree
 }
 
 /** Nobody reads more notes than this. */
 const maxNotes = 100
-/** In the tree of known settings, this name stands for any key of a map. */
-const wildcardName = '*'
 
 /**
  * Returns a note for each key that a minor version lacks, with a suggestion or the version that added or
@@ -36,20 +34,22 @@ export function listUnknownKeyNotes(
 ): readonly ImportNote[] {
   const chart: TargetChart = { minor, knownSettings }
   const isCurrentFormat = detectValuesFormat(values, knownSettings) === 'current'
-  const isKnown = ({ knownSetting }: SettingKey): boolean => existsInMinor(knownSetting, minor)
-  // The walk only descends into known keys, so an unknown section gets a single note.
-  const visitedKeys = walkSettingKeys(values, knownSettings, isKnown)
+  const isInTargetChart = (key: SettingKey): boolean => existsInMinor(key.knownSetting, minor)
+  // The walk only descends into keys of the target chart, so an unknown section gets a single note.
+  const visitedKeys = walkSettingKeys(values, knownSettings, isInTargetChart)
   const notes: ImportNote[] = []
   for (const key of visitedKeys) {
-    if (isKnown(key)) continue
+    if (isInTargetChart(key)) continue
     if (notes.length === maxNotes) {
       notes.push({ kind: 'unknown', path: [], message: t`There are more unknown keys than listed here.` })
       break
     }
     const message = explainUnknownKey(key, getAtPath(values, key.path) ?? null, chart)
     const note: ImportNote = { kind: 'unknown', path: key.path, message }
-    const isAboutLegacyKey = isCurrentFormat && isRenamedLegacyKey(key, chart)
-    notes.push(isAboutLegacyKey ? { ...note, isAboutLegacyKey } : note)
+    // A "stray" legacy key is one that was left behind in values that otherwise have the current format. The
+    // command line reports such a key, while it leaves other unknown keys to the rules.
+    const isStrayLegacyKey = isCurrentFormat && isRenamedLegacyKey(key, chart)
+    notes.push(isStrayLegacyKey ? { ...note, isAboutLegacyKey: true } : note)
   }
   return notes
 }
@@ -57,8 +57,8 @@ export function listUnknownKeyNotes(
 /**
  * Checks whether a key exists only in the legacy format, and the chart has its setting under another path.
  */
-function isRenamedLegacyKey({ knownSetting, path }: SettingKey, chart: TargetChart): boolean {
-  return !knownSetting && findReplacementPath(path, chart) !== null
+function isRenamedLegacyKey(key: SettingKey, chart: TargetChart): boolean {
+  return !key.knownSetting && findReplacementPath(key.path, chart) !== null
 }
 
 /**
@@ -72,13 +72,18 @@ function findReplacementPath(path: Path, { minor, knownSettings }: TargetChart):
   return findCurrentPathForLegacyKey(path, existsInChart)
 }
 
+/** Returns the first and the last minor version with the key; undefined if no version since 0.20 has it. */
+function findLifetime(key: SettingKey): Lifetime | undefined {
+  return key.knownSetting?.data ?? undefined
+}
+
 function explainUnknownKey(key: SettingKey, value: Json, chart: TargetChart): string {
   const { minor } = chart
   const setting = key.knownSetting
-  // `data` has the first and the last minor version with the setting.
-  if (!setting?.data) return explainTypoOrLegacyKey(key, chart)
-  const firstMinor = setting.data.first
-  const lastMinor = setting.data.last ?? ''
+  const lifetime = findLifetime(key)
+  if (!setting || !lifetime) return explainTypoOrLegacyKey(key, chart)
+  const firstMinor = lifetime.first
+  const lastMinor = lifetime.last ?? ''
   // The chart lacks the setting. So if the chart is not too old for the setting, it is too new.
   const wasRemoved = compareMinors(minor, firstMinor) >= 0
   if (wasRemoved) return t`Chart ${minor} no longer has this setting; ${lastMinor} is the last with it.`
@@ -104,7 +109,7 @@ function findNewestChildSetting(
   let newestChild = null
   let newestMinor = sectionFirstMinor
   for (const child of walkSettingKeys(sectionValues, section)) {
-    const firstMinor = child.knownSetting?.data?.first
+    const firstMinor = findLifetime(child)?.first
     if (firstMinor && compareMinors(firstMinor, newestMinor) > 0) {
       newestChild = { relativePath: child.path, firstMinor }
       newestMinor = firstMinor
@@ -127,6 +132,9 @@ function explainTypoOrLegacyKey(key: SettingKey, chart: TargetChart): string {
     ? t`This is the format before 0.20, and later charts do not have this setting.`
     : t`No chart version has this setting.`
 }
+
+/** In the tree of known settings, this name stands for any key of a map. */
+const wildcardName = '*'
 
 /**
  * Finds the setting in the same section that a mistyped key probably means. Returns null if none is similar.

@@ -40,30 +40,6 @@ export interface ChangeStep extends PlanStep {
 
 const mainStepId = 'upgrade'
 
-/**
- * After these manual steps, the cluster differs from Git. A GitOps tool would undo them unless it is paused.
- */
-const stepsThatDepartFromGit: ReadonlySet<RemedyStepId> = new Set([
-  'move-data-first',
-  'retain-claims',
-  'expand-claims',
-  'orphan-statefulset',
-  'orphan-service',
-  'stop-first',
-])
-
-/**
- * The user's files must have the new values before these steps. The manual steps in this list stop or delete
- * something that only the main step brings back, so there is no time to edit files after them.
- */
-const stepsThatNeedNewFiles: ReadonlySet<RemedyStepId> = new Set([
-  'move-data-first',
-  'orphan-statefulset',
-  'orphan-service',
-  'stop-first',
-  mainStepId,
-])
-
 /** Returns the main step of an upgrade with the steps around it, in order. */
 export function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   const hasHostCluster = !input.runningRelease.deploymentMode
@@ -88,32 +64,39 @@ function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly
   return [...buildPatchStepsWithWarning(input, upgrade), mainStep]
 }
 
-/** Builds the required manual steps and the main step, and inserts the steps that prepare for them. */
+/** What the user must do or know before a certain step. */
+interface Preparation {
+  /** The step that needs the preparation; undefined if no step of this upgrade does. */
+  readonly forStepId: RemedyStepId | undefined
+  /** These steps are inserted before that step. */
+  readonly extraSteps: readonly PlanStep[]
+  /** That step starts with these hints and warnings. */
+  readonly notices: readonly RunbookBlock[]
+}
+
+/** What the writers of the steps must know, except whether the installer gets paused. */
+type UpgradeFacts = Omit<UpgradeContext, 'isInstallerPaused'>
+
+/**
+ * Builds the required manual steps and the main step. Two preparations are inserted where they are first
+ * needed: pausing the GitOps tool, and updating the user's files.
+ */
 function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
-  const contextWithoutPause = buildUpgradeContext(input, upgrade)
-  if (!contextWithoutPause) return []
+  const facts = collectUpgradeFacts(input, upgrade)
+  if (!facts) return []
   const stepIds = listStepIdsInOrder(upgrade)
-  // The GitOps tool is paused before the first step that departs from Git.
-  const stepIdAfterPause = stepIds.find((stepId) => stepsThatDepartFromGit.has(stepId))
-  // The user's files are patched before the first step that needs the new files.
-  const stepIdAfterPatch = stepIds.find((stepId) => stepsThatNeedNewFiles.has(stepId))
-  const pauseSteps = stepIdAfterPause ? buildGitOpsPauseSteps(contextWithoutPause) : []
-  const context = { ...contextWithoutPause, isInstallerPaused: pauseSteps.length > 0 }
+  const pause = planPause(stepIds, facts, upgrade)
+  const fileUpdate = planFileUpdate(stepIds, input, upgrade)
+  const context = { ...facts, isInstallerPaused: pause.extraSteps.length > 0 }
 
-  const steps: ChangeStep[] = []
-  for (const stepId of stepIds) {
-    if (stepId === stepIdAfterPause) steps.push(...pauseSteps)
-    if (stepId === stepIdAfterPatch) steps.push(...buildPatchStepsWithWarning(input, upgrade))
+  return stepIds.flatMap((stepId) => {
+    const preparations = [pause, fileUpdate].filter(({ forStepId }) => forStepId === stepId)
+    const extraSteps = preparations.flatMap((preparation) => preparation.extraSteps)
+    const notices = preparations.flatMap((preparation) => preparation.notices)
     const step = buildStepById(input, stepId, context)
-    if (!step) continue
-
-    const notices: RunbookBlock[] = []
-    // The user must learn of a coming restart before they first change the cluster by hand.
-    if (stepId === stepIdAfterPause) notices.push(...buildRestartHint(upgrade))
-    if (stepId === stepIdAfterPatch && stepId !== mainStepId) notices.push(...buildPrepareFilesWarning(input))
-    steps.push({ ...step, blocks: [...notices, ...step.blocks] })
-  }
-  return steps
+    if (!step) return extraSteps
+    return [...extraSteps, { ...step, blocks: [...notices, ...step.blocks] }]
+  })
 }
 
 function listStepIdsInOrder(upgrade: PlannedUpgrade): readonly RemedyStepId[] {
@@ -124,32 +107,32 @@ function listStepIdsInOrder(upgrade: PlannedUpgrade): readonly RemedyStepId[] {
   return remedyStepIds.filter((stepId) => stepId === mainStepId || isRequired(stepId))
 }
 
-/** Collects what the writers of the steps must know; null if the control plane does not run in pods. */
-function buildUpgradeContext(
-  input: PlanInput,
-  upgrade: PlannedUpgrade,
-): Omit<UpgradeContext, 'isInstallerPaused'> | null {
+/** Returns null if the control plane does not run in pods. */
+function collectUpgradeFacts(input: PlanInput, upgrade: PlannedUpgrade): UpgradeFacts | null {
   const { from, to, effects, file, undoMethod } = upgrade
-  const installationBefore = findRunbookContextOfRelease(input, from)
-  const installationAfter = findRunbookContextOfRelease(input, to)
-  if (!installationBefore || !installationAfter) return null
+  // A runbook context has what commands must know about a release, such as the names of its objects.
+  const contextBeforeChange = findRunbookContextOfRelease(input, from)
+  const contextAfterChange = findRunbookContextOfRelease(input, to)
+  if (!contextBeforeChange || !contextAfterChange) return null
   // The rollback commands are for the step `finish-or-roll-back` ("If it fails halfway"). They help only if a
   // rollback can undo the upgrade.
   const shouldPrintRollback =
     undoMethod.kind === 'roll-back' && listRequiredStepIds(upgrade).has('finish-or-roll-back')
-  // These fields say how the user can see that the upgrade has arrived: by the chart version, the Kubernetes
-  // image tag, or the age of the pods.
-  const deploymentEvidence = chooseDeploymentEvidence(from, to)
   return {
-    before: installationBefore,
-    contextAfterChange: installationAfter,
+    before: contextBeforeChange,
+    contextAfterChange,
     effects,
     installer: getInstallerForCommands(input),
     valuesFile: file,
     overridingValuesFiles: listSecretValuesFiles(input, upgrade),
-    ...deploymentEvidence,
+    // The evidence shows the user that the upgrade has arrived. It is the chart version, the Kubernetes image
+    // tag, or the age of the pods.
+    ...chooseDeploymentEvidence(from, to),
     rollback: shouldPrintRollback ? buildRollbackBlocks(input, [upgrade]) : [],
-    obsoleteObjects: findObsoleteObjects(installationBefore.view.manifests, installationAfter.view.manifests),
+    obsoleteObjects: findObsoleteObjects(
+      contextBeforeChange.view.manifests,
+      contextAfterChange.view.manifests,
+    ),
   }
 }
 
@@ -175,11 +158,32 @@ function buildStepById(input: PlanInput, stepId: RemedyStepId, context: UpgradeC
   return { id: stepId, title, blocks: buildCommands({}), buildCommands }
 }
 
+/** These steps change the cluster by hand. A GitOps tool would undo such a change unless it is paused. */
+const stepsThatDepartFromGit: ReadonlySet<RemedyStepId> = new Set([
+  'move-data-first',
+  'retain-claims',
+  'expand-claims',
+  'orphan-statefulset',
+  'orphan-service',
+  'stop-first',
+])
+
+/**
+ * Plans to pause the GitOps tool before the first change by hand. That is also the last moment to tell the
+ * user of a coming restart, while the cluster is still untouched.
+ */
+function planPause(
+  stepIds: readonly RemedyStepId[],
+  facts: UpgradeFacts,
+  upgrade: PlannedUpgrade,
+): Preparation {
+  const forStepId = stepIds.find((stepId) => stepsThatDepartFromGit.has(stepId))
+  if (forStepId === undefined) return { forStepId, extraSteps: [], notices: [] }
+  return { forStepId, extraSteps: buildGitOpsPauseSteps(facts), notices: buildRestartHint(upgrade) }
+}
+
 /** Returns nothing if the installer needs no pause, or is paused already. */
-function buildGitOpsPauseSteps({
-  before,
-  installer,
-}: Pick<UpgradeContext, 'before' | 'installer'>): readonly PlanStep[] {
+function buildGitOpsPauseSteps({ before, installer }: UpgradeFacts): readonly PlanStep[] {
   const { pauseAndResume } = getInstallerOperations(installer)
   if (before.isGitOpsPaused || !pauseAndResume) return []
   const { text, commands, note } = pauseAndResume.pause(installer)
@@ -193,6 +197,33 @@ function buildGitOpsPauseSteps({
 function buildRestartHint({ effects }: PlannedUpgrade): readonly RunbookBlock[] {
   const text = describeRestartAfterOrphaning(effects)
   return text === null ? [] : [runbookBlock.text(text)]
+}
+
+/**
+ * The user's files must have the new values before these steps. The manual steps in this list stop or delete
+ * something that only the main step brings back, so there is no time to edit files after them.
+ */
+const stepsThatNeedNewFiles: ReadonlySet<RemedyStepId> = new Set([
+  'move-data-first',
+  'orphan-statefulset',
+  'orphan-service',
+  'stop-first',
+  mainStepId,
+])
+
+/** Plans to update the user's files before the first step that needs the new files. */
+function planFileUpdate(
+  stepIds: readonly RemedyStepId[],
+  input: PlanInput,
+  upgrade: PlannedUpgrade,
+): Preparation {
+  const forStepId = stepIds.find((stepId) => stepsThatNeedNewFiles.has(stepId))
+  const isForManualStep = forStepId !== mainStepId
+  return {
+    forStepId,
+    extraSteps: buildPatchStepsWithWarning(input, upgrade),
+    notices: isForManualStep ? buildPrepareFilesWarning(input) : [],
+  }
 }
 
 /**

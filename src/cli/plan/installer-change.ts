@@ -1,0 +1,82 @@
+import { type ChangeEffect, namespacePrunedEffect } from '../../core/cluster/changes/index.ts'
+import type { PlanInput } from '../../core/operate/plan/plan.ts'
+import {
+  findInstallerOfImportedRelease,
+  mapNamespacesToPrunability,
+  type ReleaseSide,
+} from '../../repositories/index.ts'
+import { findWrapperChartFolder } from './input-files.ts'
+import type { LoadedChange } from './load-change.ts'
+
+// Reads what the files of `plan --from FILE --to FILE` say about the installer, such as Flux. The files of
+// `--from` are the "running side" of the change, and the files of `--to` are the "new side".
+
+/**
+ * Returns what the installer gets on each side: its definition (such as a HelmRelease), the chart version and
+ * the values.
+ */
+export function readInstallerInputs(change: LoadedChange): { before: ReleaseSide; after: ReleaseSide } {
+  const { runningSide, newSideAsWritten, newSideWithSetFlags, charts } = change
+  const runningDefinition = findInstallerOfImportedRelease(runningSide, runningSide.sources)
+  const newDefinition = findInstallerOfImportedRelease(newSideAsWritten, newSideAsWritten.sources)
+
+  // The user may have deleted `version` from the definition. A plain values file has no definition, so it
+  // cannot lose a version.
+  const hadExactVersion = runningSide.exactChartVersion !== null
+  const wasVersionDeleted =
+    newDefinition !== null && hadExactVersion && classifyChartVersion(newSideAsWritten) === 'none'
+  return {
+    before: {
+      definition: runningDefinition,
+      version: charts.runningChart.catalog.chartVersion,
+      values: runningSide.values,
+    },
+    after: {
+      definition: newDefinition,
+      version: wasVersionDeleted ? null : charts.newChart.catalog.chartVersion,
+      // The `--set` flags of the command line count as part of the new values.
+      values: newSideWithSetFlags.values,
+    },
+  }
+}
+
+/** Returns how a side states its chart version: exactly (`0.36.1`), as a range (`0.36.x`), or not at all. */
+function classifyChartVersion(side: LoadedChange['runningSide']): 'exact' | 'range' | 'none' {
+  if (side.exactChartVersion !== null) return 'exact'
+  // `declaredChart` has the minor version, which a range states too.
+  return side.declaredChart === null ? 'none' : 'range'
+}
+
+const defaultTimeoutMinutes = 10
+
+/** Completes the installer of the change with what the new side says about it. */
+export function completeInstallerDetails(change: LoadedChange): PlanInput['installer'] {
+  const { installer, newSideAsWritten: newSide } = change
+  let details: PlanInput['installer'] = {
+    ...installer,
+    chartFolder: findWrapperChartFolder(change),
+    isAutomatic: installer.isAutomatic ?? newSide.installer?.isAutomatic,
+    timeoutMinutes: Math.max(
+      installer.timeoutMinutes ?? defaultTimeoutMinutes,
+      newSide.installer?.timeoutMinutes ?? defaultTimeoutMinutes,
+    ),
+  }
+  if (newSide.hasUnknownInputs) details = { ...details, areInputsKnown: false }
+  const hasVersionRange = newSide.installer !== null && classifyChartVersion(newSide) === 'range'
+  if (hasVersionRange) details = { ...details, hasVersionRange: true }
+  return details
+}
+
+/**
+ * Returns an effect if Flux would delete the Namespace of the release. That happens if the running side has
+ * the Namespace and allows pruning it, and the new side lacks the Namespace.
+ */
+export function listNamespaceLossEffects(change: LoadedChange): readonly ChangeEffect[] {
+  const { runningSide, newSideAsWritten: newSide, config } = change
+  if (runningSide.kind !== 'flux' || newSide.kind !== 'flux') return []
+  const { namespace } = config.release
+  const runningNamespaces = mapNamespacesToPrunability(runningSide.sources.map(({ text }) => text))
+  const newNamespaces = mapNamespacesToPrunability(newSide.sources.map(({ text }) => text))
+  const isPrunable = runningNamespaces.get(namespace) === true
+  return isPrunable && !newNamespaces.has(namespace) ? [namespacePrunedEffect] : []
+}
