@@ -51,26 +51,7 @@ export interface DeriveOptions extends RuleEnvironment {
   readonly setUps?: readonly InstallContributions[] | undefined
 }
 
-interface PreviousDerivation {
-  readonly config: Config
-  readonly view: DerivedView
-}
-
 type BuiltRuleInput = ReturnType<typeof buildRuleInput>
-
-/** If one of these fields changes, everything has to be derived again. */
-const fieldsAffectingResults = [
-  'chart',
-  'release',
-  'cluster',
-  'host',
-  'overrides',
-  'mutes',
-  'confirmedChecks',
-] as const
-
-/** Each step of `warmUpDerive` runs this many rules, which takes about as long as rendering one template. */
-const rulesPerWarmUpStep = 3
 
 /**
  * Computes the effective values, values file, manifests, findings and host cluster checks of a config. It is
@@ -81,44 +62,51 @@ export function derive(
   loadedChart: LoadedChart,
   { team, setUps, rulesToRun = rules, ...environment }: DeriveOptions = {},
 ): DerivedView {
+  // 1. Merge the values and render the chart. Faster Base64 and SHA-256 are used if the runtime has them.
   const renderedConfig = renderConfig(config, loadedChart, environment.fastEncodings)
   const { catalog, minimalOverrides, effectiveValues } = renderedConfig
   const manifests = getManifests(renderedConfig)
+
+  // 2. Write the values file. The "values to fill" are those that the user still has to enter.
   const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
   const valuesToFill = findValuesToFill(effectiveValues, valuesYaml)
 
+  // 3. Run the rules. A team's policy then sets aside the findings that were accepted.
   const environmentWithFile = { ...environment, valuesFileText: environment.valuesFileText ?? valuesYaml }
   const ruleInput = buildRuleInput(config, loadedChart, environmentWithFile, renderedConfig)
   const allRules = team ? [...rulesToRun, ...team.rules] : rulesToRun
   const allFindings = flagFindingsAboutValuesToFill(runRules(ruleInput, allRules), valuesToFill)
   const teamVerdict = team?.applyToFindings(allFindings, valuesYaml, environment.today ?? '')
-  const findingGroups = groupFindings(teamVerdict?.findings ?? allFindings, config, ruleInput, environment)
+  const acceptedFindings = teamVerdict?.accepted ?? []
+  const unacceptedFindings = teamVerdict?.findings ?? allFindings
+  const { activeFindings, mutedFindings, openQuestions, licenceFindings } = groupFindings(
+    unacceptedFindings,
+    config,
+    ruleInput,
+    environment,
+  )
 
-  // The deployment modes, Standalone and Docker, have no host cluster.
+  // 4. Check the host cluster. The deployment modes, Standalone and Docker, have none.
   const hasHostCluster = !ruleInput.deploymentMode
   const nodeShortage = hasHostCluster ? findNodeShortage(config, { manifests, effectiveValues }) : null
   const hostCheckResults = hasHostCluster ? checkHostCluster(config, renderedConfig, ruleInput, setUps) : []
-  const templateRejection = ruleInput.renderedChart?.rejection
-  const { activeFindings } = findingGroups
-  // A user who has accepted that the host cluster has too few nodes is not warned about it again.
-  const shownFindings = nodeShortage?.isAccepted
-    ? activeFindings.filter(({ rule }) => rule !== missingNodesRuleId)
-    : activeFindings
+
   return {
     effectiveValues,
     minimalOverrides,
     valuesYaml,
-    findings: shownFindings,
-    // The user mutes a finding in the config. A team's file or a comment in the values file accepts one.
-    mutedFindings: findingGroups.mutedFindings,
-    acceptedFindings: teamVerdict?.accepted ?? [],
+    // A user who has accepted that the host cluster has too few nodes is not warned about it again.
+    findings: nodeShortage?.isAccepted
+      ? activeFindings.filter(({ rule }) => rule !== missingNodesRuleId)
+      : activeFindings,
+    mutedFindings,
+    acceptedFindings,
     manifests,
-    // Helm checks the schema first, so the templates can fail only if the schema has rejected nothing.
-    helmRejections: templateRejection ? [templateRejection] : renderedConfig.rejections,
+    helmRejections: listHelmRejections(renderedConfig, ruleInput),
     manualHostChecks: hostCheckResults.filter(needsUserAttention),
     hostCheckResults,
-    openQuestions: findingGroups.openQuestions,
-    licenceFindings: findingGroups.licenceFindings,
+    openQuestions,
+    licenceFindings,
     valuesToFill,
     runningChanges: ruleInput.changes ?? null,
     nodeShortage,
@@ -160,6 +148,19 @@ function groupFindings(
   }
 }
 
+/**
+ * Lists why Helm rejects the values. Helm first checks the schema, which can report several violations. Only
+ * if there are none, it runs the templates, which stop at their first error.
+ */
+function listHelmRejections(
+  renderedConfig: RenderedConfig,
+  ruleInput: BuiltRuleInput,
+): DerivedView['helmRejections'] {
+  const schemaViolations = renderedConfig.rejections
+  const templateError = ruleInput.renderedChart?.rejection
+  return templateError ? [templateError] : schemaViolations
+}
+
 /** Lists the requirements on the host cluster, each with whether the host cluster is known to meet it. */
 function checkHostCluster(
   config: Config,
@@ -193,6 +194,11 @@ export function deriveManifests(config: Config, loadedChart: LoadedChart): Deriv
   return getManifests(renderConfig(config, loadedChart))
 }
 
+interface PreviousDerivation {
+  readonly config: Config
+  readonly view: DerivedView
+}
+
 /**
  * Works like `derive`, but reuses the last result. If the config differs only in its text (a typed
  * comment, or text that cannot be parsed for the moment), only the values file is computed again.
@@ -214,18 +220,27 @@ export function deriveIncrementally(
   return { ...last.view, valuesYaml }
 }
 
+/** If one of these fields changes, everything has to be derived again. */
+const fieldsAffectingResults = [
+  'chart',
+  'release',
+  'cluster',
+  'host',
+  'overrides',
+  'mutes',
+  'confirmedChecks',
+] as const
+
 function needsFullDerive(last: PreviousDerivation, config: Config, options: DeriveOptions): boolean {
   if (fieldsAffectingResults.some((field) => last.config[field] !== config[field])) return true
   if (last.config.text === config.text) return false
-  // Only the text has changed. Under a team's policy, a comment in the text can accept a finding.
-  const canCommentsAcceptFindings = options.team !== undefined
-  if (canCommentsAcceptFindings) return true
-  // A shared link may leave values out, and comments in the text then mark their places. While such a comment
-  // exists, the effect on a running virtual cluster is unknown. So derive again if the old or the new text
-  // has one.
-  const hadMissingValues = last.view.runningChanges?.hasMissingValues === true
-  const hasMissingValues = isChangeImpactUnknown(config)
-  return hadMissingValues || hasMissingValues
+  // Only the text has changed, but two kinds of comments in the text affect the results.
+  // 1. Under a team's policy, a comment can accept a finding.
+  if (options.team !== undefined) return true
+  // 2. A comment can mark a value that a shared link has omitted. Without that value, the impact of the
+  //    config on a running virtual cluster is unknown.
+  const wasChangeImpactUnknown = last.view.runningChanges?.hasMissingValues === true
+  return wasChangeImpactUnknown || isChangeImpactUnknown(config)
 }
 
 /**
@@ -279,6 +294,9 @@ function* warmUpRendering(
   yield
   return { catalog, minimalOverrides, effectiveValues, rejections, renderResult }
 }
+
+/** Running this many rules takes about as long as rendering one template. */
+const rulesPerWarmUpStep = 3
 
 function* warmUpRules(
   config: Config,

@@ -11,29 +11,29 @@ import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log
 import { hasKnownPodName, showLogPseudoCommand } from './template-words.ts'
 
 // Writes the remarks that accompany a diagnosis of pasted text, such as which cluster sent an error, or which
-// output would prove more. The "subject" is the object that the error is about.
+// output would prove more.
+//
+// Most functions here take a `ProblemInvestigation`, which has these parts:
+// - `outputWithClusters` is the pasted text. Its `evidence` has the parsed lines and objects.
+// - `problemDetails.problem` is the one error in that text that is being explained. Its `subject` is the
+//   object that the error is about, and its `logSources` are the programs that wrote the error.
+// - `diagnosedCluster` says whether the subject belongs to a virtual cluster. Its `cluster` is that virtual
+//   cluster, or null if there is none or it is unknown.
 
 /** One possible cause of a problem, with all that the remarks on it depend on. */
 interface CauseReport extends ProblemInvestigation {
   readonly cause: Cause
+  /**
+   * How the pasted text falls short of proving the cause:
+   * - `isVirtualClusterAssumed`: the cause speaks of a virtual cluster, but nothing in the text belongs to
+   *   one.
+   * - `hasWithheldRepairSteps`: the diagnosis hides the repair steps that change something, until the cause
+   *   is proven.
+   */
   readonly proofGaps: ProofGaps
   /** The values of placeholders: `VC` is the release name, `NS` its namespace, and `POD` the faulty pod. */
   readonly names: PlaceholderValues
 }
-
-const timeoutPattern = /i\/o timeout|timed out|deadline ?exceeded|Client\.Timeout|Gateway Time-?out/i
-/**
- * Matches the IDs of the lint rules that report traffic which a network policy blocks. The rules
- * `netpol-cni…` and `netpol-private-nodes…` report something else.
- */
-const blockedTrafficRuleIdPattern = /^(?:netpol-(?!cni|private-nodes)|isolation-blocks-)/
-/** Matches `Service "kubernetes"`, also with escaped quotes. */
-const kubernetesServicePattern = /Service \\?"kubernetes\\?"/
-/** Matches the syncer's "patch virtual object" and "patch host object". */
-const patchedObjectPattern = /patch (?<clusterKind>virtual|host) object/
-
-/** Users run these tools themselves, so they know which cluster a message is about. */
-const clientTools: readonly LogSource[] = ['kubectl', 'cli', 'helm']
 
 /**
  * Lists the remarks on one possible cause of a problem. Each helper below returns null if its remark does not
@@ -66,6 +66,13 @@ export function listRemarksOnCause(
   ]
   return remarks.filter((remark) => remark !== null)
 }
+
+const timeoutPattern = /i\/o timeout|timed out|deadline ?exceeded|Client\.Timeout|Gateway Time-?out/i
+/**
+ * Matches the IDs of the lint rules that report traffic which a network policy blocks. The rules
+ * `netpol-cni…` and `netpol-private-nodes…` report something else.
+ */
+const blockedTrafficRuleIdPattern = /^(?:netpol-(?!cni|private-nodes)|isolation-blocks-)/
 
 /**
  * If the pasted text has a timeout, lists what the network policy in the user's values blocks. A policy drops
@@ -113,6 +120,11 @@ function describeObjectOutsideVcluster({
   return t`${name} does not belong to vCluster.`
 }
 
+/** Matches `Service "kubernetes"`, also with escaped quotes. */
+const kubernetesServicePattern = /Service \\?"kubernetes\\?"/
+/** Matches the syncer's "patch virtual object" and "patch host object". */
+const patchedObjectPattern = /patch (?<clusterKind>virtual|host) object/
+
 /**
  * For an error that either API server can send, says whether the host cluster or the virtual cluster sent it.
  */
@@ -129,7 +141,8 @@ function describeRespondingCluster(investigation: ProblemInvestigation): string 
   if (clusterKind === 'host') return t`The host cluster answered.`
   if (clusterKind === 'virtual') return t`The virtual cluster answered.`
   if (isFromSyncer) return t`vCluster usually writes to the host cluster here, so look there first.`
-  if (doesTextIdentifyCluster(investigation)) return null
+  // A line in etcd's own log comes from neither API server.
+  if (logSources.has('etcd') || doesTextIdentifyCluster(investigation)) return null
   const remark = t`The text does not say which cluster answered, the host cluster or a virtual one.`
   if (!logSources.has('kubectl')) return remark
   return `${remark} ${t`This shows it: ${formatInlineCommand('kubectl config current-context')}`}`
@@ -137,14 +150,15 @@ function describeRespondingCluster(investigation: ProblemInvestigation): string 
 
 /** Checks whether anything in the pasted text tells which cluster the error is from. */
 function doesTextIdentifyCluster({ problemDetails, diagnosedCluster }: ProblemInvestigation): boolean {
-  const { subject, logSources } = problemDetails.problem
+  const { subject } = problemDetails.problem
   const hasVirtualCluster = problemDetails.involvesVirtualCluster || diagnosedCluster.cluster !== null
   // A known role, such as `control-plane`, tells which cluster the subject is in. CoreDNS does not, because
   // both clusters have one.
   const doesRoleIdentifyCluster = subject.role !== 'unknown' && subject.role !== 'coredns'
   const hasKubeContext = diagnosedCluster.kubeContext !== undefined
-  if (hasVirtualCluster || diagnosedCluster.isObjectOutsideVcluster || doesRoleIdentifyCluster) return true
-  return hasKubeContext || logSources.has('etcd')
+  return (
+    hasVirtualCluster || diagnosedCluster.isObjectOutsideVcluster || doesRoleIdentifyCluster || hasKubeContext
+  )
 }
 
 /** Checks whether the subject has a name, but nothing shows whether it belongs to a virtual cluster. */
@@ -159,7 +173,7 @@ function isMembershipUnclear({
   return diagnosedCluster.cluster === null && !diagnosedCluster.isObjectOutsideVcluster
 }
 
-/** The labels of the subject show whether it belongs to a virtual cluster. */
+/** Asks for the labels of the subject, which show whether it belongs to a virtual cluster. */
 function askForLabelsOfSubject(report: CauseReport): string | null {
   const { cause, proofGaps, problemDetails, outputWithClusters } = report
   const { subject } = problemDetails.problem
@@ -174,21 +188,25 @@ function askForLabelsOfSubject(report: CauseReport): string | null {
   return t`The text does not say whether ${subject.name ?? ''} belongs to a virtual cluster. Add the output of: ${command}`
 }
 
-/**
- * The pod of an event may be gone or was never created, so the other objects of its namespace are listed
- * instead.
- */
+/** Returns the command that shows the labels of the faulty pod, or else of all workloads in its namespace. */
 function formatShowLabelsCommand({ names, outputWithClusters, problemDetails }: CauseReport): string {
   const isPodInOutput = outputWithClusters.evidence
     .findObjectsByName(names.POD)
     .some(({ kind }) => kind === 'pod')
+  // An event can name a pod that is gone, or that was never created.
   const mayPodBeGone = problemDetails.problem.subject.kind === 'event' && !isPodInOutput
   const objects =
     hasKnownPodName(names) && !mayPodBeGone ? `pod/${names.POD}` : 'pods,statefulsets,deployments'
   return formatInlineCommand('kubectl get', objects, ['--show-labels'], ['--namespace', names.NS])
 }
 
-/** If the error names no object, the labels of all pods show whether a virtual cluster is involved. */
+/** Users run these tools themselves, so they know which cluster a message is about. */
+const clientTools: readonly LogSource[] = ['kubectl', 'cli', 'helm']
+
+/**
+ * Asks for the labels of all pods if the error names no object. They show whether a virtual cluster is
+ * involved.
+ */
 function askForLabelsOfAllPods({
   proofGaps,
   problemDetails,
@@ -240,15 +258,15 @@ function suggestPathForUnknownKey({ cause, problemDetails, referenceData }: Caus
   return t`The chart has this key at ${rightPath.join('.')}.`
 }
 
-/**
- * Without a host cluster, says how to read the log, unless the command that confirms the cause already does.
- */
+/** Says how to read the log of a control plane that runs without a host cluster. */
 function mentionLogCommand({
   cause,
   names,
   outputWithClusters: { deploymentMode },
 }: CauseReport): string | null {
-  if (!deploymentMode || cause.checkCommand === showLogPseudoCommand) return null
+  // A cause has a command that confirms it. If that command is "show the log", the user already sees it.
+  const doesCheckShowLog = cause.checkCommand === showLogPseudoCommand
+  if (!deploymentMode || doesCheckShowLog) return null
   return t`The log of the control plane: ${formatHostlessLogCommand(deploymentMode, names.VC)}`
 }
 

@@ -13,12 +13,9 @@ import { isReadme } from './installer-files.ts'
 import { extractRemainingReleases, indexEvaluatedLines } from './remaining-releases.ts'
 import { listValuesSources, listSourceFiles } from './values-sources.ts'
 
-// Imports, one by one, the files that the evaluation of a repository has not reached, such as a lone values
-// file or saved output of Helm. It also reports gaps, which are parts that we cannot check.
-//
-// The evaluation follows Flux objects, Applications, scripts and modules to their virtual clusters. It calls
-// a file "covered" if the file must not be imported as a whole. For example, the evaluation has taken a
-// virtual cluster from the file, or the file is only a template.
+// A repository is first evaluated: we follow its Flux objects, Applications, scripts and modules to their
+// virtual clusters. This file then imports what the evaluation has left over, such as a lone values file or
+// saved output of Helm. It also reports gaps, which are parts that we cannot check.
 
 /** Matches the chart name in saved output of Helm or kubectl, such as `vcluster-0.36.1`. */
 const releaseChartPattern = /\bvcluster(?:-k8s|-k0s|-eks|-pro)?-\d+\.\d+\.\d/
@@ -31,32 +28,28 @@ interface SingleFileImports extends ClustersAndProblems {
   readonly valuesSourceFiles: ReadonlySet<NamedFile>
 }
 
-/** A file with releases that the evaluation has not reached. */
 interface RemainingFile {
   readonly file: NamedFile
-  /** If the evaluation has reached some releases of the file, this text has only the others. */
+  /** Set if only some releases of the file remain to be imported. The text then has only those releases. */
   readonly remainingText?: string
 }
 
-/** Imports the virtual clusters that the evaluation of the repository has not reached. */
+/** Imports the virtual clusters that the evaluation of the repository has left over. */
 export async function importSingleFiles(
   files: readonly NamedFile[],
   repository: RepositoryWithFiles,
 ): Promise<SingleFileImports> {
   const candidateFiles = files.filter(isCandidateFile)
-  // For each file from which the evaluation has taken a virtual cluster, these are the lines that it has
-  // used.
-  const evaluatedLinesByPath = indexEvaluatedLines([
-    ...repository.clusters,
-    ...repository.unreferencedClusters,
-  ])
+  const evaluatedClusters = [...repository.clusters, ...repository.unreferencedClusters]
+  // For each file, these are the line numbers from which those clusters take a name, a version or values.
+  const clusterLinesByPath = indexEvaluatedLines(evaluatedClusters)
   const remainingFiles = candidateFiles
-    .map((file) => findRemainingPart(file, repository, evaluatedLinesByPath))
+    .map((file) => findRemainingPart(file, repository, clusterLinesByPath))
     .filter((remainingFile) => remainingFile !== null)
   const imports = await importRemainingFiles(remainingFiles, files, repository)
 
   const filesWithoutCluster = candidateFiles.filter(
-    (file) => !evaluatedLinesByPath.has(repository.getPath(file)),
+    (file) => !clusterLinesByPath.has(repository.getPath(file)),
   )
   const gaps = await listTemplateAndChartCopyGaps(filesWithoutCluster, repository)
   const skippedFileProblems = files.flatMap((file) => findSkippedFileProblem(file, repository) ?? [])
@@ -71,20 +64,28 @@ export function isCandidateFile({ name, text, unreadReason }: NamedFile): boolea
   return !isReadme(name) && releaseChartPattern.test(text)
 }
 
+/**
+ * Checks whether a file may be imported as a whole. The evaluation rules this out for files that it has dealt
+ * with, for example because it took a virtual cluster from the file, or because the file is only a template.
+ */
+function canImportWholeFile(filePath: string, repository: RepositoryWithFiles): boolean {
+  return !repository.isFileCoveredByEvaluation(filePath)
+}
+
 /** Returns what is still to be imported of a file: all of it, some releases, or nothing (null). */
 function findRemainingPart(
   file: NamedFile,
   repository: RepositoryWithFiles,
-  evaluatedLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
+  clusterLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
 ): RemainingFile | null {
   const filePath = repository.getPath(file)
-  if (!repository.isFileCoveredByEvaluation(filePath)) {
+  if (canImportWholeFile(filePath, repository)) {
     return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
   }
-  // A covered file may define several releases, of which the evaluation has reached only some.
-  const evaluatedLines = evaluatedLinesByPath.get(filePath)
-  if (!evaluatedLines) return null
-  const remainingText = extractRemainingReleases(file.text, evaluatedLines)
+  // If the evaluation took a virtual cluster from the file, the other lines may define further releases.
+  const clusterLines = clusterLinesByPath.get(filePath)
+  if (!clusterLines) return null
+  const remainingText = extractRemainingReleases(file.text, clusterLines)
   return remainingText ? { file, remainingText } : null
 }
 
@@ -128,29 +129,31 @@ async function listTemplateAndChartCopyGaps(
   return gaps
 }
 
-/** Returns a gap for a file about vCluster whose path is a template, such as `{{team}}/vcluster.yaml`. */
+/** Creates a gap for something that is not installed itself, so that we miss no virtual cluster. */
+function createHarmlessGap(file: NamedFile, message: string): ImportProblem {
+  return createGapProblem(file, message, { hidesNoCluster: true })
+}
+
+/**
+ * Returns a gap for a skipped file about vCluster whose path is a template, such as `{{team}}/vcluster.yaml`.
+ */
 async function findTemplateGap(
   file: NamedFile,
   repository: RepositoryWithFiles,
 ): Promise<ImportProblem | null> {
   const filePath = repository.getPath(file)
-  // A template that is not covered has been imported like any other file, and needs no gap.
-  const isSkippedTemplate = filePath.includes('{{') && repository.isFileCoveredByEvaluation(filePath)
+  const isSkippedTemplate = filePath.includes('{{') && !canImportWholeFile(filePath, repository)
   if (!isSkippedTemplate) return null
   const isAboutVcluster = (await importIfAboutVcluster(file, { filePath })) !== null
   if (!isAboutVcluster) return null
-  const message = t`The path has a placeholder, so this template is not checked.`
-  // A template is not installed itself, so no virtual cluster is missed because of this gap.
-  return createGapProblem(file, message, { hidesNoCluster: true })
+  return createHarmlessGap(file, t`The path has a placeholder, so this template is not checked.`)
 }
 
 /** Returns a gap for the Chart.yaml of a copy of the vCluster chart. */
 function findChartCopyGap(file: NamedFile, repository: RepositoryWithFiles): ImportProblem | null {
   if (!repository.isChartYamlOfVcluster(repository.getPath(file))) return null
   const message = t`This is a copy of the vCluster chart. Changes to its defaults are not checked.`
-  // Without any other virtual cluster, the copy is probably installed as it is, and we miss that cluster.
-  const mayHideCluster = repository.clusters.length === 0
-  return mayHideCluster
-    ? createGapProblem(file, message)
-    : createGapProblem(file, message, { hidesNoCluster: true })
+  // If the repository has no other virtual cluster, the copy itself is probably what gets installed.
+  const isCopyProbablyInstalled = repository.clusters.length === 0
+  return isCopyProbablyInstalled ? createGapProblem(file, message) : createHarmlessGap(file, message)
 }

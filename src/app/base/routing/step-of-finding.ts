@@ -78,17 +78,15 @@ function hasFindingOfRule({ view }: FormState, ruleId: string): boolean {
 
 /**
  * Returns the paths that locate a finding in the form. A finding about the default backing store has no
- * paths, because the user has set nothing. It gets the path that enables SQLite, the default store.
+ * paths, because the user has set nothing. Such a finding gets the path that enables SQLite, the default
+ * store.
  */
-function listFormPaths(finding: Finding): readonly Path[] {
-  const { paths, configField } = finding
-  const isAboutDefaultStore = dependsOnBackingStore(finding) && paths.length === 0 && !configField
-  return isAboutDefaultStore ? [storeEnabledPaths.sqlite] : paths
-}
-
-/** A rule that must know the backing store is marked to be hidden if several backing stores are enabled. */
-function dependsOnBackingStore(finding: Finding): boolean {
-  return finding.hiddenIfSeveralEnabled === 'backing-stores'
+function listFormPaths({ paths, configField, hiddenIfSeveralEnabled }: Finding): readonly Path[] {
+  if (paths.length > 0 || configField) return paths
+  // Findings have no field for their topic. But findings about the backing store are hidden while several
+  // stores are enabled, so we recognise them by that.
+  const isAboutBackingStore = hiddenIfSeveralEnabled === 'backing-stores'
+  return isAboutBackingStore ? [storeEnabledPaths.sqlite] : paths
 }
 
 /**
@@ -126,18 +124,25 @@ function findStepByParentSection({ severity, paths }: Finding): string | null {
  * before the field for the whole setting.
  */
 function findLensAndFieldLocations(path: Path): readonly FormLocation[] {
-  const lensLocations = listLensIds(path).flatMap((lensId) => findFormLocations([lensId]))
-  return [...lensLocations, ...findFormLocations(path)]
+  const parentPath = path.slice(0, -1)
+  const lastKey = String(path.at(-1))
+  // We try both kinds of lenses. Most paths have neither.
+  return [
+    // A lens for one key of a map, such as `team` in `statefulSet.labels`.
+    ...findLensLocations(parentPath, lastKey),
+    // A lens for the namespaces in the rules of a network policy.
+    ...findLensLocations(path, namespacesLensName),
+    ...findFormLocations(path),
+  ]
 }
 
 /**
- * Lists the IDs of the lens fields that edit the value at a path. Such an ID consists of the dotted path of a
- * setting, a slash, and the name of the part. The form indexes a lens field by this ID, in place of a path.
+ * Finds the lens field that edits the named part of a setting. The list is empty if there is no such field.
  */
-function listLensIds(path: Path): readonly string[] {
-  // The path may end in the key of a map: `statefulSet.labels.team` has the lens `statefulSet.labels/team`.
-  const mapKeyLensId = `${path.slice(0, -1).join('.')}/${path.at(-1)}`
-  // The path may lead to the rules of a network policy. A lens edits the namespaces that the rules admit.
-  const namespacesLensId = `${path.join('.')}/${namespacesLensName}`
-  return [mapKeyLensId, namespacesLensId].filter((id) => lensFieldsByElementId.has(id))
+function findLensLocations(settingPath: Path, partName: string): readonly FormLocation[] {
+  const lensId = `${settingPath.join('.')}/${partName}`
+  if (!lensFieldsByElementId.has(lensId)) return []
+  // `findFormLocations` joins a path with dots, and looks that text up in an index. The same index has the
+  // lens IDs, so a path of only the ID finds the lens field.
+  return findFormLocations([lensId])
 }

@@ -26,8 +26,9 @@ import {
 import { doesAffinityAvoidSpotNodes, withSpotNodesExcluded } from './spot-nodes.ts'
 import { whichNodesQuestion } from './which-nodes.ts'
 
-// The form asks on which nodes vCluster runs. The answer is `any`, `no-spot` or `pool`. It is stored in the
-// scheduling settings of three components: the control plane, etcd and CoreDNS.
+// The form asks on which nodes vCluster runs. The answer is `any`, `no-spot` or `pool`. It is stored in three
+// components: the control plane, etcd and CoreDNS. Each component has a "scheduling path", below which its
+// node selector, tolerations and affinity are set.
 //
 // This file updates those settings when something else changes: a component is turned on or off, a backup job
 // is added, or the host platform changes.
@@ -56,32 +57,43 @@ export const nodeSelectionSetUp: SetUp = {
  */
 function applyAnswerToEtcdAndCoreDns(before: FormState, after: FormState): JsonObject {
   let values = after.config.overrides
-  // The answer is null if the components differ from each other, or have a custom node affinity.
-  const answerBefore = readNodesAnswer(before)
-  if (answerBefore === null || answerBefore === 'any') return values
-  // If the change itself gives another answer, the old answer must not be written back. Only the control
-  // plane is read here, because a component that was just turned on has no answer yet.
-  const answerAfter = readComponentNodesAnswer(values, schedulingPathByComponent.controlPlane)
-  if (answerAfter !== answerBefore) return values
+  const answer = findKeptAnswer(before, after)
+  if (answer === null) return values
 
-  // These list the components that are turned on and follow the answer.
-  const activePathsBefore = listSchedulingPaths(before)
-  const activePathsAfter = listSchedulingPaths(after)
+  const pathsBefore = listSchedulingPaths(before)
+  const pathsAfter = listSchedulingPaths(after)
   // If the change names the pool of the control plane, etcd and CoreDNS need that name too.
-  const wasPoolJustNamed = answerBefore === 'pool' && !hasPoolName(before) && hasPoolName(after)
+  const wasPoolJustNamed = answer === 'pool' && !hasPoolName(before) && hasPoolName(after)
   for (const schedulingPath of [schedulingPathByComponent.etcd, schedulingPathByComponent.coredns]) {
-    const wasOn = activePathsBefore.includes(schedulingPath)
-    const isOn = activePathsAfter.includes(schedulingPath)
-    const needsUpdate = isOn !== wasOn || wasPoolJustNamed
+    // A component follows the answer only while it is turned on.
+    const followedAnswer = pathsBefore.includes(schedulingPath)
+    const followsAnswer = pathsAfter.includes(schedulingPath)
+    const needsUpdate = followsAnswer !== followedAnswer || wasPoolJustNamed
     if (!needsUpdate) continue
-    // Writing the answer `pool` copies the pool name from the control plane in `sourceConfig`.
     values = writeComponentNodesAnswer(values, {
       schedulingPath,
-      answer: isOn ? answerBefore : 'any',
+      answer: followsAnswer ? answer : 'any',
+      // The answer `pool` does not say which pool. The name is taken from the control plane in this config.
       sourceConfig: after.config,
     })
   }
   return values
+}
+
+/**
+ * Returns the answer `no-spot` or `pool` if it holds both before and after the change, and otherwise null.
+ */
+function findKeptAnswer(before: FormState, after: FormState): 'no-spot' | 'pool' | null {
+  // The answer is null if the components differ from each other, or have a custom node affinity.
+  const answer = readNodesAnswer(before)
+  if (answer === null || answer === 'any') return null
+  // After the change, the components may differ, because one was just turned on. So only the control plane
+  // tells whether the user has kept the answer.
+  const controlPlaneAnswer = readComponentNodesAnswer(
+    after.config.overrides,
+    schedulingPathByComponent.controlPlane,
+  )
+  return controlPlaneAnswer === answer ? answer : null
 }
 
 /** Checks whether the node selector of the control plane has the name of a pool. */
@@ -158,12 +170,18 @@ function translateSpotLabels(
   affinity: Json | undefined,
   { oldPlatform, newPlatform }: PlatformChange,
 ): Json | undefined {
-  if (!doesAffinityAvoidSpotNodes(affinity)) return affinity
-  // We generate one of two affinities, because EKS Auto Mode and GKE Autopilot have their own spot labels.
-  const generatedAffinities = [
-    withSpotNodesExcluded(affinity, oldPlatform, { isAutoMode: false }),
-    withSpotNodesExcluded(affinity, oldPlatform, { isAutoMode: true }),
-  ]
-  const isUnedited = generatedAffinities.some((generated) => isSameJson(affinity, generated))
-  return isUnedited ? withSpotNodesExcluded(affinity, newPlatform) : affinity
+  const shouldTranslate = doesAffinityAvoidSpotNodes(affinity) && hasUneditedSpotLabels(affinity, oldPlatform)
+  return shouldTranslate ? withSpotNodesExcluded(affinity, newPlatform) : affinity
+}
+
+/**
+ * Checks whether an affinity excludes exactly the spot labels that the wizard writes for a platform. To find
+ * out, we write those labels again, which replaces the existing spot labels, and see whether anything
+ * changes.
+ */
+function hasUneditedSpotLabels(affinity: Json | undefined, platform: Platform | null): boolean {
+  const withUsualLabels = withSpotNodesExcluded(affinity, platform, { isAutoMode: false })
+  // EKS Auto Mode and GKE Autopilot have their own spot labels.
+  const withAutoModeLabels = withSpotNodesExcluded(affinity, platform, { isAutoMode: true })
+  return isSameJson(affinity, withUsualLabels) || isSameJson(affinity, withAutoModeLabels)
 }
