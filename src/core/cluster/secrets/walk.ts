@@ -32,7 +32,10 @@ export interface ClassifiedScalar<Node> {
   readonly text: string
   /** The nearest key, flag or variable that names it. */
   readonly name: string
-  /** Why its position marks it as a secret. It is null if only the content can tell. */
+  /**
+   * Why its position is a place for a secret. It is null if only the content can tell. It is also set if that
+   * place holds a template or an empty text, so that callers can search the template or a comment beside it.
+   */
   readonly secretReason: SecretReason | null
 }
 
@@ -41,16 +44,23 @@ interface NodeContext {
   /** The nearest key, flag or variable that names it. */
   readonly name: string
   /**
-   * The name of the map that contains it. It is empty at the root, and if a flag or variable names the node.
+   * The name of the map that has the key `name`: `labels` for `labels: { token: abc }`. It is empty at the
+   * root, and if `name` is a flag or variable and not a key. The rules for certain maps, such as `labels`,
+   * then do not apply.
    */
   readonly parentName: string
-  /**
-   * The reason to report if the node is a secret:
-   * - 'flag' or 'environment variable' if `name` is that of a flag or variable.
-   * - 'data of a Secret' inside the data of a Kubernetes Secret, where every scalar is a secret.
-   * - Null if `name` is an ordinary key. The reason is then 'name says secret'.
-   */
-  readonly reason: SecretReason | null
+  /** The reason to report if `name` turns out to suggest a secret. It tells a key from a flag or variable. */
+  readonly reasonIfNameIsSecret: SecretReason
+  /** Set inside the data of a Kubernetes Secret, where every scalar is a secret. */
+  readonly isInSecretData?: true
+}
+
+function buildKeyContext(key: string, parentName: string): NodeContext {
+  return { name: key, parentName, reasonIfNameIsSecret: 'name says secret' }
+}
+
+function buildFlagOrVariableContext(name: string, kind: 'flag' | 'environment variable'): NodeContext {
+  return { name, parentName: '', reasonIfNameIsSecret: kind }
 }
 
 /** What the children of one map say about each other. */
@@ -94,21 +104,23 @@ export function classifyScalars<Node extends KeyedNode<Node>>(root: Node): reado
     }
   }
 
-  visit(root, { name: '', parentName: '', reason: null })
+  const rootContext = buildKeyContext('', '')
+  visit(root, rootContext)
   return scalars
 }
 
-function findSecretReason({ name, parentName, reason }: NodeContext, text: string): SecretReason | null {
-  if (reason === 'data of a Secret') return reason
+function findSecretReason(context: NodeContext, text: string): SecretReason | null {
+  const { name, parentName } = context
+  if (context.isInSecretData) return 'data of a Secret'
   if (harmlessMapKeys.has(parentName) || isProse(name, text)) return null
   if (secretMapKeys.has(parentName) && looksLikeGeneratedPassword(name, text)) return 'name says secret'
   if (isAnnotationNamingSecretObject(parentName, name, text)) return null
 
-  const reasonToReport = reason ?? 'name says secret'
-  if (couldBeLiteralSecret(text)) return doNameAndValueSuggestSecret(name, text) ? reasonToReport : null
-  // The text is no secret itself: it is empty, a template or already redacted. It is still reported if its
-  // name suggests a secret, so that callers can search the template or a comment beside it.
-  return doesNameSuggestSecret(name) ? reasonToReport : null
+  // An empty text, a template or a redacted value says nothing about its place, so the name alone decides.
+  const isPlaceForSecret = couldBeLiteralSecret(text)
+    ? doNameAndValueSuggestSecret(name, text)
+    : doesNameSuggestSecret(name)
+  return isPlaceForSecret ? context.reasonIfNameIsSecret : null
 }
 
 /**
@@ -159,18 +171,18 @@ function deriveChildContext(
   previousSiblingText: string | null,
 ): NodeContext {
   const { key, text } = child
-  if (parentContext.reason === 'data of a Secret') return parentContext
-  if (isSecretAccessKey(child, siblingFacts)) {
-    return { name: 'secretAccessKey', parentName: parentContext.name, reason: null }
-  }
+  if (parentContext.isInSecretData) return parentContext
+  if (isSecretAccessKey(child, siblingFacts)) return buildKeyContext('secretAccessKey', parentContext.name)
   if (holdsKubernetesSecretData(key, parentContext, siblingFacts))
-    return { ...parentContext, reason: 'data of a Secret' }
+    return { ...parentContext, isInSecretData: true }
   if (isListItemOrMergedMap(key)) {
     const flagName = findPrecedingFlagName(previousSiblingText, text)
-    return flagName === undefined ? parentContext : { name: flagName, parentName: '', reason: 'flag' }
+    if (flagName !== undefined) return buildFlagOrVariableContext(flagName, 'flag')
+    // The child has no name of its own. In `token: [abc]`, the item `abc` is judged like `token: abc`.
+    return parentContext
   }
   if (key === 'value') return deriveValueFieldContext(parentContext, siblingFacts)
-  return { name: key.slice(-maxExaminedNameLength), parentName: parentContext.name, reason: null }
+  return buildKeyContext(key.slice(-maxExaminedNameLength), parentContext.name)
 }
 
 /**
@@ -216,5 +228,5 @@ function deriveValueFieldContext(
   const isOnlyParentSecretLike =
     doesNameSuggestSecret(parentContext.name) && !doesNameSuggestSecret(variableName)
   if (isOnlyParentSecretLike) return parentContext
-  return { name: variableName.slice(-maxExaminedNameLength), parentName: '', reason: 'environment variable' }
+  return buildFlagOrVariableContext(variableName.slice(-maxExaminedNameLength), 'environment variable')
 }
