@@ -28,18 +28,6 @@ export interface FileProblem {
   readonly repairedText?: string
 }
 
-/** While the user types, the file is often wrong for a moment. A problem is shown only after this pause. */
-const typingPauseMs = 700
-
-/** This many characters fit beside the line number on a laptop. */
-const maxShortMessageLength = 44
-
-const schedulingKeyPattern = /^(replicas|affinity|topologySpreadConstraints|nodeSelector)$/
-/** Matches the text up to the first colon, including it and the space after it. */
-const textUpToColonPattern = /^.+?: /
-/** Matches the colon or full stop that ends a clause, but not the dot in `sync.toHost`. */
-const clauseEndPattern = /[:.] |\.$/
-
 /** Checks whether the text cannot be parsed, or has values that Helm rejects or that will not start. */
 export function hasValuesFileError(state: WizardState): boolean {
   const isUnparsable = state.config.invalidText !== null
@@ -47,47 +35,13 @@ export function hasValuesFileError(state: WizardState): boolean {
 }
 
 /**
- * Returns the problem of the file, or null if it has none. The result is updated only when the user pauses,
- * so it may lag behind their typing.
- */
-export function useValuesFileProblem(): FileProblem | null {
-  // The config is selected only while it has a problem, so that edits of a working file cause no rendering.
-  const configWithProblem = useWizard((state) => (hasValuesFileError(state) ? state.config : null))
-  const [problem, setProblem] = useState<FileProblem | null>(null)
-  useEffect(() => {
-    // Describing a syntax error is asynchronous. If the user edits the file meanwhile, the result is dropped.
-    let isCancelled = false
-    const updateProblem = async ({ invalidText }: WizardState['config']): Promise<void> => {
-      const isParsable = invalidText === null
-      if (isParsable) {
-        setProblem(describeValuesProblem(getWizardState()))
-        return
-      }
-      const syntaxProblem = await describeSyntaxProblem(invalidText)
-      if (!isCancelled) setProblem(syntaxProblem)
-    }
-    // A new problem appears after the pause. A solved problem is cleared without waiting.
-    const timer = configWithProblem
-      ? setTimeout(() => void updateProblem(configWithProblem), typingPauseMs)
-      : setTimeout(() => setProblem(null), 0)
-    return () => {
-      isCancelled = true
-      clearTimeout(timer)
-    }
-  }, [configWithProblem])
-  if (!configWithProblem) return null
-  // Hide an outdated problem of the wrong kind, such as a syntax error in text that now parses.
-  const isUnparsable = configWithProblem.invalidText !== null
-  return problem?.isUnparsable === isUnparsable ? problem : null
-}
-
-/**
- * Returns the first error that makes the diagram wrong. It skips violations of team rules, and errors that
- * the diagram itself can show.
+ * Returns the first error in the values that makes the diagram wrong. It skips violations of team rules, and
+ * errors that the diagram itself can show.
  */
 function findFirstValuesError({ view }: WizardState): Finding | undefined {
-  // For a running cluster, an error may only say that it cannot be changed in this way, while the values
-  // themselves work. So its errors are ignored, unless Helm rejects the values.
+  // While the user changes a running cluster, an error may be about the change and not about the values. For
+  // example, the new values work, but the running cluster cannot switch to them. So errors then count only if
+  // Helm rejects the values.
   const isChangingRunningCluster = Boolean(view.runningChanges)
   if (isChangingRunningCluster && view.helmRejections.length === 0) return undefined
   return listActionableFindings(view).find(({ severity, teamName, paths }) => {
@@ -97,6 +51,8 @@ function findFirstValuesError({ view }: WizardState): Finding | undefined {
   })
 }
 
+const schedulingKeyPattern = /^(replicas|affinity|topologySpreadConstraints|nodeSelector)$/
+
 /**
  * Checks whether the diagram itself shows an error at this path. If there are too few nodes, the diagram
  * shows the pods that find no node, which covers the errors in scheduling settings. Otherwise, it can only
@@ -105,6 +61,56 @@ function findFirstValuesError({ view }: WizardState): Finding | undefined {
 function canDiagramShowError(path: Path, { effectiveValues, nodeShortage }: WizardState['view']): boolean {
   if (nodeShortage) return path.some((key) => schedulingKeyPattern.test(key))
   return path.at(-1) === 'replicas' && getAtPath(effectiveValues, path) === 0
+}
+
+/**
+ * Returns the problem of the file, or null if it has none. The result is updated only when the user pauses,
+ * so it may lag behind their typing.
+ */
+export function useValuesFileProblem(): FileProblem | null {
+  // The config is selected only while the file has an error, so that edits of a working file cause no
+  // rendering.
+  const faultyConfig = useWizard((state) => (hasValuesFileError(state) ? state.config : null))
+  const lastProblem = useProblemAtLastPause(faultyConfig)
+  if (!faultyConfig || !lastProblem) return null
+  // Since the last pause, the user may have fixed the syntax or broken it. The last problem is then outdated.
+  const isUnparsableNow = faultyConfig.invalidText !== null
+  const isOutdated = lastProblem.isUnparsable !== isUnparsableNow
+  return isOutdated ? null : lastProblem
+}
+
+/** While the user types, the file is often wrong for a moment. A problem is shown only after this pause. */
+const typingPauseMs = 700
+
+/** Describes the problem whenever the user pauses typing. `faultyConfig` is null while the file works. */
+function useProblemAtLastPause(faultyConfig: WizardState['config'] | null): FileProblem | null {
+  const [problem, setProblem] = useState<FileProblem | null>(null)
+  useEffect(() => {
+    if (!faultyConfig) {
+      // Forget a solved problem without waiting for a pause.
+      const resetTimer = setTimeout(() => setProblem(null), 0)
+      return () => clearTimeout(resetTimer)
+    }
+
+    const { invalidText } = faultyConfig
+    // Describing a syntax error is asynchronous. If the user edits the file meanwhile, the result is dropped.
+    let isCancelled = false
+    const updateProblem = async (): Promise<void> => {
+      const isParsable = invalidText === null
+      if (isParsable) {
+        setProblem(describeValuesProblem(getWizardState()))
+        return
+      }
+      const syntaxProblem = await describeSyntaxProblem(invalidText)
+      if (!isCancelled) setProblem(syntaxProblem)
+    }
+    const pauseTimer = setTimeout(() => void updateProblem(), typingPauseMs)
+    return () => {
+      isCancelled = true
+      clearTimeout(pauseTimer)
+    }
+  }, [faultyConfig])
+  return problem
 }
 
 /**
@@ -119,6 +125,14 @@ function describeValuesProblem(state: WizardState): FileProblem | null {
   if (!line) return null
   return { line, message: error.message, shortMessage: shortenMessage(error), isUnparsable: false }
 }
+
+/** This many characters fit beside the line number on a laptop. */
+const maxShortMessageLength = 44
+
+/** Matches the text up to the first colon, including it and the space after it. */
+const textUpToColonPattern = /^.+?: /
+/** Matches the colon or full stop that ends a clause, but not the dot in `sync.toHost`. */
+const clauseEndPattern = /[:.] |\.$/
 
 /**
  * Returns the first clause of a finding's message, or its title if that clause is too long or a single word.
@@ -136,7 +150,10 @@ function shortenMessage({ rule, message, title, paths }: Finding): string {
   return hasSeveralWords && firstClause.length <= maxShortMessageLength ? firstClause : title
 }
 
-/** Names the damage that copying has done to the text, if there is any, and otherwise the parser's error. */
+/**
+ * Describes why a text cannot be parsed. Copying from a chat or a terminal may have damaged the text. If so,
+ * the problem names that damage. Otherwise, it has the parser's error.
+ */
 async function describeSyntaxProblem(invalidText: string): Promise<FileProblem | null> {
   const parseResult = readValues(invalidText)
   if (parseResult.ok) return null
@@ -144,13 +161,17 @@ async function describeSyntaxProblem(invalidText: string): Promise<FileProblem |
     .then(({ cleanPastedText }) => cleanPastedText(invalidText))
     // If that code cannot be loaded, the parser's error is used.
     .catch(() => null)
-  if (repairResult) {
-    const { unrepairableDamage, repairedDamage } = repairResult
-    // This is the repaired text without blank lines in place of the lines that the repair removed.
-    const repairedText = repairResult.textWithoutRemovedLines
-    if (unrepairableDamage) return { line: null, message: unrepairableDamage.message, isUnparsable: true }
-    const [firstDamage] = repairedDamage
-    if (firstDamage) return { line: null, message: firstDamage.message, isUnparsable: true, repairedText }
+  if (repairResult?.unrepairableDamage) {
+    return { line: null, message: repairResult.unrepairableDamage.message, isUnparsable: true }
+  }
+  const firstRepairedDamage = repairResult?.repairedDamage[0]
+  if (repairResult && firstRepairedDamage) {
+    return {
+      line: null,
+      message: firstRepairedDamage.message,
+      isUnparsable: true,
+      repairedText: repairResult.textWithoutRemovedLines,
+    }
   }
   return { line: parseResult.line, message: getYamlErrorReason(parseResult), isUnparsable: true }
 }

@@ -12,14 +12,13 @@ import { diagnosisClient } from './ask-diagnosis.ts'
 import { buildDiagnosisInput, type EnteredNames } from './diagnosis-input.ts'
 
 // The state and actions of the Troubleshoot page. The user pastes a text or chooses a symptom, and a worker
-// diagnoses it. The result has one of these kinds:
-// - `found`: the text has a recognised error message. Its possible causes are shown one by one.
-// - `healthy`: the text shows no fault.
-// - `unknown`: the result is inconclusive, because no message was recognised.
-//
-// To narrow down the causes, the user can add an "output": what a further command has printed.
+// diagnoses it. If the text has a recognised error message, the page shows its possible causes one by one. To
+// narrow down the causes, the user can add an "output": what a further command has printed.
 
-/** A recognised message. Its possible causes are in the inherited field `answers`. */
+/**
+ * A recognised message. The fields `answers`, `also` and `conflict` come from the published format of a
+ * diagnosis, and keep its names. `answers` lists the possible causes.
+ */
 export interface ExplainedMessage extends DiagnosedMessage {
   readonly kind: 'found'
   /** Further symptoms in the same text. */
@@ -38,7 +37,32 @@ interface InputError {
   readonly kind: 'too-long' | 'too-long-together' | 'no-text' | 'failed'
 }
 
+/**
+ * What the page can show for a text:
+ * - `found`: a recognised message.
+ * - `healthy`: the text shows no fault.
+ * - `unknown`: the result is inconclusive, because no message was recognised.
+ * - an input error.
+ */
 type DiagnosisResult = ExplainedMessage | HealthyDiagnosis | InconclusiveDiagnosis | InputError
+
+/**
+ * Converts the reply of the worker to a result for the page. The worker sorts its replies by whether it knows
+ * the cause. The page sorts them by whether there is a message to show.
+ */
+function toDiagnosisResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
+  // The worker knows the possible causes of a message.
+  if (diagnosis.kind === 'cause') {
+    const { recognizedMessage, also, conflict } = diagnosis
+    return { ...recognizedMessage, kind: 'found', also, conflict, next: null }
+  }
+  // The worker does not know the cause, but has a message that only follows from another fault.
+  if (diagnosis.kind === 'unknown' && diagnosis.recognizedMessage) {
+    const { recognizedMessage, also, conflict } = diagnosis
+    return { ...recognizedMessage, kind: 'found', also, conflict, next: diagnosis.next }
+  }
+  return diagnosis
+}
 
 /** The part of the state that is reset for each new result. */
 interface ResultState {
@@ -49,8 +73,8 @@ interface ResultState {
   /** The ID of the symptom that the user chose. */
   readonly chosenSymptomId: string | null
   readonly recognisedMessage: ExplainedMessage | null
-  /** The part of the text in which the message was recognised. */
-  readonly recognisedText: string
+  /** The text in which the message was recognised: the whole text, or only one added output. */
+  readonly textWithMessage: string
   /** The cause that is shown. It equals the number of causes once none is left. */
   readonly causeIndex: number
   readonly healthyResult: HealthyDiagnosis | null
@@ -61,10 +85,11 @@ interface ResultState {
 /** This state exists only in memory, and is never part of the configuration, a draft or a link. */
 interface DiagnosisState extends ResultState {
   /**
-   * - `ask`: nothing was diagnosed yet.
-   * - `answer`: a cause is shown.
-   * - `healthy`: the text shows no fault.
-   * - `more`: the page asks for another output.
+   * What the page shows:
+   * - `ask`: the field for the first text.
+   * - `answer`: one possible cause.
+   * - `healthy`: the news that the text shows no fault.
+   * - `more`: a request for another output.
    */
   readonly stage: 'ask' | 'answer' | 'healthy' | 'more'
   /** The first text, followed by all outputs that were added to it. */
@@ -90,7 +115,7 @@ const emptyResultState: ResultState = {
   inputError: null,
   chosenSymptomId: null,
   recognisedMessage: null,
-  recognisedText: '',
+  textWithMessage: '',
   causeIndex: 0,
   healthyResult: null,
   inconclusiveResult: null,
@@ -171,11 +196,11 @@ export function refreshDiagnosis(): void {
     recognisedMessage: message,
     inconclusiveResult,
     text,
-    recognisedText,
+    textWithMessage,
     chosenSymptomId: symptomId,
   } = getState()
   if (pendingTask) void runTask(pendingTask)
-  else if (message) void runTask(() => refreshMessage(message, recognisedText, symptomId))
+  else if (message) void runTask(() => refreshMessage(message, textWithMessage, symptomId))
   else if (inconclusiveResult) void runTask(() => refreshInconclusiveResult(text, symptomId))
 }
 
@@ -218,66 +243,6 @@ function cancelDiagnosis(): void {
   diagnosisClient.cancel()
 }
 
-/** Diagnoses the text together with an added output. */
-async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | null> {
-  const { text, recognisedMessage: oldMessage, chosenSymptomId: symptomId, causeIndex, stage } = getState()
-  const combinedText = text.trim() === '' ? output : `${text}\n${output}`
-  const result = await diagnose(combinedText, { symptomId })
-  if (!result) return null
-  const isTooLongTogether = result.kind === 'too-long' && text !== ''
-  if (isTooLongTogether) return { inputError: 'too-long-together' }
-
-  // 1. If the output has changed the result, show the new result.
-  const showResult: StateUpdate = { ...buildResultUpdate(result, combinedText), chosenSymptomId: symptomId }
-  const isSameMessage = oldMessage !== null && hasSameFirstCause(result, oldMessage)
-  if (!isSameMessage) return showResult
-
-  // 2. If a cause is on screen, the output may prove it. So that cause stays, possibly with more steps.
-  if (stage === 'answer')
-    return { ...showResult, causeIndex: findSameCauseIndex(result, oldMessage, causeIndex) }
-
-  // 3. A result has only one main message, so the old message may hide a new one. Try the output alone.
-  const resultOfOutputAlone = await diagnose(output, { symptomId })
-  if (!resultOfOutputAlone) return null
-  const hasNewMessage =
-    resultOfOutputAlone.kind === 'found' && !hasSameFirstCause(resultOfOutputAlone, oldMessage)
-  if (hasNewMessage) {
-    return {
-      ...buildResultUpdate(resultOfOutputAlone, combinedText),
-      recognisedText: output,
-      chosenSymptomId: symptomId,
-    }
-  }
-
-  // 4. The output has nothing new, so move on to the next cause of the old message.
-  return { ...buildCauseUpdate(causeIndex + 1), text: combinedText }
-}
-
-async function refreshMessage(
-  oldMessage: ExplainedMessage,
-  text: string,
-  symptomId: string | null,
-): Promise<StateUpdate | null> {
-  const result = await diagnose(text, { symptomId })
-  if (!result) return null
-  if (result.kind !== 'found') return keepShownResult
-  const { causeIndex } = getState()
-  const isCauseShown = causeIndex < oldMessage.answers.length
-  return {
-    recognisedMessage: result,
-    causeIndex: isCauseShown ? findSameCauseIndex(result, oldMessage, causeIndex) : causeIndex,
-  }
-}
-
-async function refreshInconclusiveResult(
-  text: string,
-  symptomId: string | null,
-): Promise<StateUpdate | null> {
-  const result = await diagnose(text, { symptomId })
-  if (!result) return null
-  return result.kind === 'unknown' ? { inconclusiveResult: result } : keepShownResult
-}
-
 /** Asks the worker for a diagnosis. Null if a newer text has replaced this one. */
 async function diagnose(
   text: string,
@@ -286,24 +251,6 @@ async function diagnose(
   const input = buildDiagnosisInput(text, { symptomId, enteredNames: getState().enteredNames })
   const diagnosis = await diagnosisClient.diagnose(input)
   return diagnosis && toDiagnosisResult(diagnosis)
-}
-
-/**
- * Converts a diagnosis of the worker that has a recognised message to the kind `found`. Any other diagnosis
- * stays as it is.
- */
-function toDiagnosisResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
-  // The worker has recognised a message, and knows its possible causes.
-  if (diagnosis.kind === 'cause') {
-    const { recognizedMessage, also, conflict } = diagnosis
-    return { ...recognizedMessage, kind: 'found', also, conflict, next: null }
-  }
-  // The worker is inconclusive, because the message that it has recognised only follows from another fault.
-  if (diagnosis.kind === 'unknown' && diagnosis.recognizedMessage) {
-    const { recognizedMessage, also, conflict } = diagnosis
-    return { ...recognizedMessage, kind: 'found', also, conflict, next: diagnosis.next }
-  }
-  return diagnosis
 }
 
 /** Returns the update that shows a result. If the text could not be diagnosed, only the error is set. */
@@ -315,7 +262,7 @@ function buildResultUpdate(result: DiagnosisResult, text: string): StateUpdate {
       ...resetState,
       stage: followsFromOtherFault ? 'more' : 'answer',
       recognisedMessage: result,
-      recognisedText: text,
+      textWithMessage: text,
     }
   }
   if (result.kind === 'healthy') return { ...resetState, stage: 'healthy', healthyResult: result }
@@ -341,6 +288,38 @@ function buildCauseUpdate(causeIndex: number): StateUpdate {
   }
 }
 
+/** Diagnoses the text together with an added output. */
+async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | null> {
+  const { text: earlierText, recognisedMessage: oldMessage, chosenSymptomId, causeIndex, stage } = getState()
+  const wholeText = earlierText.trim() === '' ? output : `${earlierText}\n${output}`
+  const result = await diagnose(wholeText, { symptomId: chosenSymptomId })
+  if (!result) return null
+  const isTooLongTogether = result.kind === 'too-long' && earlierText !== ''
+  if (isTooLongTogether) return { inputError: 'too-long-together' }
+
+  // 1. If the output has changed the result, show the new result.
+  const showResult: StateUpdate = { ...buildResultUpdate(result, wholeText), chosenSymptomId }
+  const isSameMessage = oldMessage !== null && hasSameFirstCause(result, oldMessage)
+  if (!isSameMessage) return showResult
+
+  // 2. If a cause is on screen, the output may prove it. So that cause stays, possibly with more steps.
+  if (stage === 'answer')
+    return { ...showResult, causeIndex: findSameCauseIndex(result, oldMessage, causeIndex) }
+
+  // 3. A result has only one main message, so the old message may hide a new one in the output. Diagnose the
+  //    output alone. The page still keeps the whole text, to which later outputs are added.
+  const resultOfOutputAlone = await diagnose(output, { symptomId: chosenSymptomId })
+  if (!resultOfOutputAlone) return null
+  const hasNewMessage =
+    resultOfOutputAlone.kind === 'found' && !hasSameFirstCause(resultOfOutputAlone, oldMessage)
+  if (hasNewMessage) {
+    return { ...buildResultUpdate(resultOfOutputAlone, wholeText), textWithMessage: output, chosenSymptomId }
+  }
+
+  // 4. The output has nothing new, so move on to the next cause of the old message.
+  return { ...buildCauseUpdate(causeIndex + 1), text: wholeText }
+}
+
 /** Two results with the same first cause count as the same message. */
 function hasSameFirstCause(result: DiagnosisResult, message: ExplainedMessage): boolean {
   return result.kind === 'found' && result.answers[0].id === message.answers[0].id
@@ -358,4 +337,29 @@ function findSameCauseIndex(
   const causeId = oldCauses[oldCauseIndex]?.id
   const newCauseIndex = newCauses.findIndex(({ id }) => id === causeId)
   return Math.max(newCauseIndex, 0)
+}
+
+async function refreshMessage(
+  oldMessage: ExplainedMessage,
+  text: string,
+  symptomId: string | null,
+): Promise<StateUpdate | null> {
+  const result = await diagnose(text, { symptomId })
+  if (!result) return null
+  if (result.kind !== 'found') return keepShownResult
+  const { causeIndex } = getState()
+  const isCauseShown = causeIndex < oldMessage.answers.length
+  return {
+    recognisedMessage: result,
+    causeIndex: isCauseShown ? findSameCauseIndex(result, oldMessage, causeIndex) : causeIndex,
+  }
+}
+
+async function refreshInconclusiveResult(
+  text: string,
+  symptomId: string | null,
+): Promise<StateUpdate | null> {
+  const result = await diagnose(text, { symptomId })
+  if (!result) return null
+  return result.kind === 'unknown' ? { inconclusiveResult: result } : keepShownResult
 }

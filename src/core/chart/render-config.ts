@@ -40,13 +40,11 @@ interface MergedValues {
   /** The overrides without those that equal a default. */
   readonly minimalOverrides: JsonObject
   readonly effectiveValues: JsonObject
-}
-
-interface MergedValuesWithMerger extends MergedValues {
+  /** Merges other overrides with the same defaults. */
   readonly mergeWithDefaults: (overrides: JsonObject) => JsonObject
 }
 
-export interface RenderedConfig extends MergedValues {
+export interface RenderedConfig extends Omit<MergedValues, 'mergeWithDefaults'> {
   /** The violations of the chart's schema. */
   readonly rejections: readonly HelmRejection[]
   /** Null if there are rejections, because nothing is rendered then. */
@@ -65,7 +63,8 @@ export function renderConfig(
   const { chart } = loadedChart
   const mergedValues = mergeConfigValues(config, loadedChart)
   const { catalog, minimalOverrides, effectiveValues } = mergedValues
-  // A chart that the user supplied is given no version, so that it uses the one in its own Chart.yaml.
+  // A built-in chart covers a whole minor, so it must be told the exact version, such as 0.36.0. A chart that
+  // the user supplied already has its version in Chart.yaml.
   const chartVersion = catalog.userChart ? undefined : catalog.chartVersion
   const { valuesToRender, rejections } = validateDespitePlaceholders(mergedValues, chart, chartVersion)
   const renderResult =
@@ -82,7 +81,7 @@ export function renderConfig(
 export function mergeConfigValues(
   config: Config,
   { catalog: minorCatalog, chart }: LoadedChart,
-): MergedValuesWithMerger {
+): MergedValues {
   const catalog = getCatalogToInstall(config, minorCatalog)
   const minimalOverrides = minimiseOverrides(catalog.defaults, config.overrides)
   const mergeWithDefaults = createValuesMerger({ catalog, chart })
@@ -96,8 +95,7 @@ export function mergeConfigValues(
 
 /**
  * Returns a function that merges overrides with the defaults of the catalog's exact version, such as 0.36.0.
- * Without the version, a built-in chart would use the defaults of the latest 0.36.x, which can differ. A
- * chart that the user supplied ignores the version here.
+ * The defaults of the latest 0.36.x can differ from those.
  */
 export function createValuesMerger({ catalog, chart }: LoadedChart): (overrides: JsonObject) => JsonObject {
   return (overrides) => chart.mergeWithDefaults(overrides, catalog.chartVersion)
@@ -128,7 +126,7 @@ export function buildRenderInput(
  * can still render.
  */
 function validateDespitePlaceholders(
-  mergedValues: MergedValuesWithMerger,
+  mergedValues: MergedValues,
   chart: Chart,
   chartVersion: string | undefined,
 ): { readonly valuesToRender: JsonObject; readonly rejections: readonly HelmRejection[] } {
@@ -148,8 +146,10 @@ function validateDespitePlaceholders(
 }
 
 /**
- * Finds the real schema violations that removing the placeholders would hide: an unknown key whose value is a
- * placeholder, or an invalid item in a list that was removed because another item has a placeholder.
+ * Finds the real schema violations among the values that were removed together with the placeholders. A
+ * second validation no longer sees them. There are two cases:
+ * - A list was removed because one item has a placeholder, and another item is invalid.
+ * - A key with a placeholder as its value is unknown, as in `replicsa: ${REPLICAS}`.
  */
 function findHiddenRejections(
   rejections: readonly HelmRejection[],
@@ -157,14 +157,19 @@ function findHiddenRejections(
   overridesWithoutPlaceholders: JsonObject,
 ): readonly HelmRejection[] {
   const placeholderPaths = new PathSet(findPlaceholderPaths(minimalOverrides))
-  const wasRemoved = (path: Path): boolean =>
-    getAtPath(minimalOverrides, path) !== undefined &&
-    getAtPath(overridesWithoutPlaceholders, path) === undefined
-  const isRealViolation = (path: Path): boolean => {
-    const involvesPlaceholder = placeholderPaths.hasPathAncestorOrDescendant(path)
-    return !involvesPlaceholder || isUnknownSetting(catalog, path)
-  }
-  return rejections.filter(({ path }) => path !== undefined && wasRemoved(path) && isRealViolation(path))
+  return rejections.filter(({ path }) => {
+    if (path === undefined) return false
+    const wasRemoved =
+      getAtPath(minimalOverrides, path) !== undefined &&
+      getAtPath(overridesWithoutPlaceholders, path) === undefined
+    if (!wasRemoved) return false
+
+    // The first case: there is no placeholder at this path, above it or below it.
+    const isUnrelatedToPlaceholders = !placeholderPaths.hasPathAncestorOrDescendant(path)
+    if (isUnrelatedToPlaceholders) return true
+    // The second case: the key is wrong, whatever value replaces the placeholder.
+    return isUnknownSetting(catalog, path)
+  })
 }
 
 function isUnknownSetting(catalog: Catalog, path: Path): boolean {

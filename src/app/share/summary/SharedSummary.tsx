@@ -77,8 +77,10 @@ interface OmissionNoticesProps {
 }
 
 /**
- * Shows the notice about what the link lacks, such as its secrets. If the user has a draft with secrets, also
- * says whether those secrets are kept.
+ * Shows up to two texts about what the link lacks:
+ * - If the user has a draft with secrets, whether those secrets are kept.
+ * - The notice that the page wrote when it opened the link. That notice can have three topics: missing
+ *   secrets, the chart version, and values that the address bar leaves out.
  */
 function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Element {
   const { notice, userDraftOfSameRelease: userDraft, isIncomplete } = link
@@ -100,16 +102,15 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
 }
 
 /**
- * Guesses whether the notice of a link only says that secrets are missing. A notice is just a text and a
- * tone, so the other possible topics are ruled out one by one.
+ * Checks that the notice has no topic besides missing secrets. A notice does not record its topics, so we
+ * check whether the link gives a reason for either of the other two.
  */
 function isNoticeOnlyAboutSecrets(link: ReceivedLink, linkConfig: Config): boolean {
-  // A notice about a chart that cannot be loaded has the tone `error`.
-  if (link.notice?.tone !== 'info') return false
-  // If the link and the draft have different charts, the notice may be about the chart version.
-  if (link.userDraftOfSameRelease?.chart !== linkConfig.chart) return false
-  // The notice of an incomplete link is also about the values that the address bar leaves out.
-  return !link.isIncomplete
+  // A chart that cannot be loaded gives the tone `error`, whereas missing secrets give the tone `info`.
+  const isMereInformation = link.notice?.tone === 'info'
+  const mayMentionChartVersion = link.userDraftOfSameRelease?.chart !== linkConfig.chart
+  const mentionsLeftOutValues = link.isIncomplete
+  return isMereInformation && !mayMentionChartVersion && !mentionsLeftOutValues
 }
 
 /**
@@ -127,20 +128,24 @@ function describeDraftSecrets(linkConfig: Config, userDraft: Config): string | n
   return messages.secretsDropped(lostPaths.map(formatPath).join(', '))
 }
 
+/**
+ * The groups of changes that do harm: those that the user should take back, and those that Helm or Kubernetes
+ * refuses.
+ */
+const harmfulChangeGroups: ReadonlySet<string> = new Set(['take-back', 'refused'])
+
 /** Names the worst effect that the configuration would have on the running cluster, if there is one. */
 function WorstEffect({ view: { runningChanges } }: { readonly view: DerivedView }): React.JSX.Element | null {
   if (!runningChanges) return null
   const { runningRelease, newRelease, effects, hasMissingValues } = runningChanges
-  const changesWorstFirst = buildChangeRows(runningRelease, newRelease, effects)
-  const [worstChange] = changesWorstFirst
-  if (!worstChange) return null
-  const mustBeReverted = worstChange.group === 'take-back'
-  const isRejectedByHelmOrKubernetes = worstChange.group === 'refused'
-  const isHarmful = mustBeReverted || isRejectedByHelmOrKubernetes
+  // Each row describes one change and its effect. The rows are sorted with the worst effect first.
+  const [worstRow] = buildChangeRows(runningRelease, newRelease, effects)
+  if (!worstRow) return null
+  const isHarmful = harmfulChangeGroups.has(worstRow.group)
   // If the link leaves values out, a mild effect may not be the worst one, and naming it would mislead.
   if (hasMissingValues && !isHarmful) return null
-  // `explanation` is empty for a change that only causes a restart. The title of the effect is shown then.
-  const text = worstChange.explanation || runningChanges.describeWorstEffect().title
+  // A row whose change only causes a restart has no explanation. The general title of the effect stands in.
+  const text = worstRow.explanation || runningChanges.describeWorstEffect().title
   return (
     <p>
       <StatusText tone={isHarmful ? 'error' : 'plain'}>{text}</StatusText>{' '}

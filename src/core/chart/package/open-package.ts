@@ -36,10 +36,7 @@ export { extractVclusterSection } from './vcluster-section.ts'
 // "Resolving" a chart prepares it as Helm does for given values: it drops the disabled subcharts, gives the
 // others their aliases, and merges the values with the defaults of all charts.
 
-/**
- * A chart from a package, with the same functions as the built-in versions. Its `catalog.minor` is an ID for
- * configs, drafts and links: vCluster's version and a digest of the contents.
- */
+/** A chart from a package, with the same functions as the built-in versions. */
 export interface OpenedChartPackage extends LoadedChart, UserChart {
   /** Returns the same chart with the given values outside the vCluster section. */
   withWrapperValues(wrapperValues: JsonObject): OpenedChartPackage
@@ -75,10 +72,11 @@ export async function openChartPackage(
 
   const { versionLabel, nearestMinor } = interpretPackageVersion(vclusterChart.version)
   const kubernetesVersionSupport = await loadKubernetesVersionSupport(nearestMinor)
+  // Configs, drafts and links refer to a chart by the `minor` of its catalog. A minor such as `0.36` would
+  // mean the built-in chart. So a package puts a unique ID there, such as `0.36.1@9f86d081884c7d65`.
   const packageId = `${versionLabel}@${hashFiles(files)}`
   const userChart: UserChart = { name: rootChart.name, version: rootChart.version, valuesPrefix: sectionPath }
   const catalog: Catalog = {
-    // For a package, `minor` is the ID under which configs, drafts and links refer to it.
     ...buildPackageCatalog(vclusterChart, { minor: packageId, kubernetesVersionSupport }),
     defaults: readValuesSection(defaultValues, sectionPath),
     userChart,
@@ -106,19 +104,24 @@ function findVcluster(chart: ParsedChart): VclusterLocation | null {
 /** Matches a version that begins with `0.`, such as `v0.38.1-rc.1`, and captures it without the `v`. */
 const vclusterVersionPattern = /^v?(?<bareVersion>0\.\d+\..*)$/
 
+/** The built-in minor that stands in for a version of vCluster that we do not know. */
+function getNewestStableMinor(): string {
+  return chartMinorsNewestStableFirst[0] ?? ''
+}
+
 /**
  * Returns a label for the package's version, and the nearest minor of vCluster. The label is the version
  * itself, such as `0.36.1`. A version that does not look like one of vCluster is appended to the newest
  * built-in minor instead: `0.38+1.2.3`.
  */
 function interpretPackageVersion(packageVersion: string): { versionLabel: string; nearestMinor: string } {
-  const [newestMinor = ''] = chartMinorsNewestStableFirst
   const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
   const bareVersion = vclusterVersionPattern.exec(packageVersion)?.groups?.['bareVersion']
   const isVclusterVersion = bareVersion !== undefined && isMinorAtLeast(bareVersion, oldestMinor)
-  if (!isVclusterVersion)
-    return { versionLabel: `${newestMinor}+${packageVersion}`, nearestMinor: newestMinor }
-  return { versionLabel: bareVersion, nearestMinor: `0.${parseMinorNumber(bareVersion)}` }
+  if (isVclusterVersion)
+    return { versionLabel: bareVersion, nearestMinor: `0.${parseMinorNumber(bareVersion)}` }
+  const newestMinor = getNewestStableMinor()
+  return { versionLabel: `${newestMinor}+${packageVersion}`, nearestMinor: newestMinor }
 }
 
 /**
@@ -126,8 +129,7 @@ function interpretPackageVersion(packageVersion: string): { versionLabel: string
  * list them. If that minor is not built in, the newest one is used.
  */
 async function loadKubernetesVersionSupport(chartMinor: string) {
-  const [newestMinor = ''] = chartMinorsNewestStableFirst
-  const catalog = (await loadCatalog(chartMinor)) ?? (await loadCatalog(newestMinor))
+  const catalog = (await loadCatalog(chartMinor)) ?? (await loadCatalog(getNewestStableMinor()))
   return catalog?.kubernetesVersionSupport ?? {}
 }
 
@@ -186,8 +188,9 @@ function createPackageChart(
         resolvedChartsBySection.set(mergedSection, resolvedChart)
         return mergedSection
       } catch (error) {
-        // A failure of the chart is reported later, by `validate`.
-        rethrowIfUnexpected(error)
+        // The conversion throws again if the error is a bug of ours. Otherwise the chart has failed. Merging
+        // has no way to report that, so `validate` will meet the same failure and report it.
+        convertToRenderFailure(error)
         return overrides
       }
     },
@@ -215,19 +218,14 @@ function createPackageChart(
         return convertToRenderFailure(error)
       }
     },
-    // A warm-up renders once, so that the JavaScript engine compiles the code. A package cannot be rendered
-    // in parts, so there is only one step.
+    // The page calls this generator to run the rendering code once, so that the JavaScript engine compiles
+    // it. At each `yield`, the page can respond to the user. A package cannot be rendered in parts, so there
+    // is only one step.
     *warmUpInSteps(input) {
       this.render(input)
       yield
     },
   }
-}
-
-/** Throws an error again unless it is a failure of the chart. */
-function rethrowIfUnexpected(error: unknown): void {
-  // `convertToRenderFailure` throws any error that it cannot convert. Its result is not needed here.
-  convertToRenderFailure(error)
 }
 
 /**

@@ -1,25 +1,12 @@
 import { t } from '../../../i18n/index.ts'
-import type { Finding } from '../../checks/engine/rule.ts'
-import { getChartMinorNumber, type RenderedRelease } from '../../cluster/changes/rendered-release.ts'
-import { listEnabledProFeatures } from '../../cluster/topology/pro-features.ts'
-import { installerSupportById } from '../../exchange/installers/tools.ts'
-import { buildPlatformConnection } from '../../exchange/installers/shared/connect-platform.ts'
-import { formatPath } from '../../text/values/tree.ts'
-import { buildLicenceBlocks } from '../runbook/install.ts'
-import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
+import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
+import type { RunbookBlock } from '../runbook/write.ts'
 import { buildUpgradeBackupBlocks, needsBackupBeforeUpgrade } from './backups.ts'
 import { buildChangeSteps, type ChangeStep, type UpgradeCommandBuilder } from './change-steps.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
-import { findFindingsOnlyInRelease } from './findings.ts'
-import {
-  listRequiredStepIds,
-  type PlanInput,
-  type PlannedUpgrade,
-  type PlanStep,
-  getReleaseForCommands,
-} from './input.ts'
+import { listRequiredStepIds, type PlanInput, type PlannedUpgrade, type PlanStep } from './input.ts'
+import { buildLicenceSteps, buildWarningSteps } from './licence-and-warning-steps.ts'
 import { buildMainStepIntroduction, chooseMainStepTitle, lastChartUpgradeId } from './main-step.ts'
-import { formatPlanEdit } from './upgrades.ts'
 
 // Turns the upgrades of a plan into steps. Each upgrade leads from one "state", a chart version with its
 // values, to the next. It gets these steps, as far as it needs them:
@@ -58,6 +45,11 @@ interface UpgradeDraft {
   readonly isFirst: boolean
   /** Null if the upgrade needs no backup. */
   readonly backupBlocks: readonly RunbookBlock[] | null
+  /**
+   * True if this is the first upgrade and its backup uses the CLI. Before a later backup, the previous
+   * upgrade has already switched the CLI.
+   */
+  readonly switchesCliBeforeBackup: boolean
   readonly changeSteps: readonly ChangeStep[]
 }
 
@@ -87,7 +79,9 @@ function draftUpgrade(
   const backupBlocks = needsBackupBeforeUpgrade(upgrade, { isFirst })
     ? buildUpgradeBackupBlocks(input, upgrade)
     : null
-  return { upgrade, earlierUpgrades, isFirst, backupBlocks, changeSteps: buildChangeSteps(input, upgrade) }
+  const switchesCliBeforeBackup = isFirst && dependsOnCliVersion(backupBlocks ?? [])
+  const changeSteps = buildChangeSteps(input, upgrade)
+  return { upgrade, earlierUpgrades, isFirst, backupBlocks, switchesCliBeforeBackup, changeSteps }
 }
 
 function usesCli({ backupBlocks, changeSteps }: UpgradeDraft): boolean {
@@ -107,7 +101,7 @@ function completeDraft(
     ...buildLicenceSteps(input, upgrade),
     ...buildWarningSteps(input, upgrade, earlierUpgrades),
   ]
-  const shouldSwitchCli = isCliUsedInPlan && !isCliAlreadyAtNewVersion(draft)
+  const shouldSwitchCli = isCliUsedInPlan && needsCliSwitchInMainStep(draft)
   return [
     ...preparationSteps.map((step) => makeStepIdUnique(step, upgrade)),
     ...buildBackupSteps(draft),
@@ -115,11 +109,42 @@ function completeDraft(
   ]
 }
 
+/** The main step must switch the CLI if no step has done so yet, or if the chart version changes. */
+function needsCliSwitchInMainStep({ upgrade, isFirst, switchesCliBeforeBackup }: UpgradeDraft): boolean {
+  const wouldBeFirstSwitch = isFirst && !switchesCliBeforeBackup
+  const changesChartVersion = upgrade.from.catalog.chartVersion !== upgrade.to.catalog.chartVersion
+  return wouldBeFirstSwitch || changesChartVersion
+}
+
+// The same step can occur in several upgrades, so its ID gets a suffix from the ID of its upgrade. There are
+// three kinds of upgrade IDs:
+// - `to-0.31` reaches an intermediate chart version.
+// - `lastChartUpgradeId` reaches the new chart. A plan has only one such upgrade.
+// - `kubernetes-1.34` changes the version of Kubernetes.
+
+/** Returns `0.31` for the upgrade `to-0.31`. An ID such as `kubernetes-1.34` stays as it is. */
+function getIdSuffix({ id }: PlannedUpgrade): string {
+  return id.replace(/^to-/, '')
+}
+
+/**
+ * Turns `warnings` into `warnings-0.31`, for example. The steps of the last chart upgrade keep their plain
+ * IDs.
+ */
+function makeStepIdUnique(step: PlanStep, upgrade: PlannedUpgrade): PlanStep {
+  if (upgrade.id === lastChartUpgradeId) return step
+  return { ...step, id: `${step.id}-${getIdSuffix(upgrade)}` }
+}
+
 /** Returns the backup of an upgrade, if it needs one, after a step that switches the CLI where necessary. */
-function buildBackupSteps(draft: UpgradeDraft): readonly MergeableStep[] {
-  const { upgrade, isFirst, backupBlocks } = draft
+function buildBackupSteps({
+  upgrade,
+  isFirst,
+  backupBlocks,
+  switchesCliBeforeBackup,
+}: UpgradeDraft): readonly MergeableStep[] {
   const steps: MergeableStep[] = []
-  if (switchesCliBeforeBackup(draft)) {
+  if (switchesCliBeforeBackup) {
     steps.push({
       id: 'cli',
       title: t`Use the vCluster CLI of the running version`,
@@ -133,19 +158,25 @@ function buildBackupSteps(draft: UpgradeDraft): readonly MergeableStep[] {
   return steps
 }
 
-/**
- * Checks whether the backup is the first of the plan and uses the CLI. Before a later backup, the previous
- * upgrade has already switched the CLI.
- */
-function switchesCliBeforeBackup({ isFirst, backupBlocks }: UpgradeDraft): boolean {
-  return isFirst && dependsOnCliVersion(backupBlocks ?? [])
+function getFirstBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
+  // An effect of the upgrade, such as lost data, may require a step with the ID `snapshot` or
+  // `snapshot-etcd`. This backup is that step, so it takes the required ID.
+  const requiredStepIds = listRequiredStepIds(upgrade)
+  const requiredId = (['snapshot', 'snapshot-etcd'] as const).find((id) => requiredStepIds.has(id))
+  // Otherwise, the ID describes the method. Without a host cluster, a backup is always a snapshot. With one,
+  // the method depends on the backing store, so the ID is the general `back-up`.
+  const runsWithoutHost = Boolean(upgrade.from.deploymentMode)
+  const defaultId = runsWithoutHost ? 'snapshot' : 'back-up'
+  return { id: requiredId ?? defaultId, title: t`Back up` }
 }
 
-/** Checks whether an earlier step has switched the CLI, and the upgrade keeps that chart version. */
-function isCliAlreadyAtNewVersion(draft: UpgradeDraft): boolean {
-  const { from, to } = draft.upgrade
-  const wasCliSwitched = !draft.isFirst || switchesCliBeforeBackup(draft)
-  return wasCliSwitched && from.catalog.chartVersion === to.catalog.chartVersion
+function getLaterBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
+  // A later backup always needs a suffix, because the first backup may have the plain ID `snapshot`. The last
+  // chart upgrade has no version in its ID, so its suffix is the minor of the new chart.
+  const idSuffix = upgrade.id === lastChartUpgradeId ? upgrade.to.catalog.minor : getIdSuffix(upgrade)
+  // `targetVersionLabel` is a text such as `0.31` or `Kubernetes 1.34`. It is empty if no version changes.
+  const upgradeLabel = upgrade.targetVersionLabel || t`this upgrade`
+  return { id: `snapshot-${idSuffix}`, title: t`Take a fresh backup before ${upgradeLabel}` }
 }
 
 /** Gives the change steps unique IDs, and adds the commands to the main step. */
@@ -162,43 +193,6 @@ function completeChangeSteps(
       : step.buildCommands
     return buildMainStep(input, { upgrade, buildCommands }, step.title)
   })
-}
-
-/**
- * Gives a step an ID that is unique in the plan, because the same step can occur in several upgrades. For
- * example, `warnings` becomes `warnings-0.31` in the upgrade `to-0.31`. The one upgrade that reaches the new
- * chart and values has the ID `lastChartUpgradeId`, and its steps get no suffix.
- */
-function makeStepIdUnique(step: PlanStep, upgrade: PlannedUpgrade): PlanStep {
-  if (upgrade.id === lastChartUpgradeId) return step
-  return { ...step, id: `${step.id}-${getIdSuffix(upgrade)}` }
-}
-
-/** Matches the start of the ID of an upgrade to an intermediate version, such as `to-0.31`. */
-const intermediateIdPrefixPattern = /^to-/
-
-/** Returns `0.31` for the upgrade `to-0.31`. An ID such as `kubernetes-1.34` stays as it is. */
-function getIdSuffix({ id }: PlannedUpgrade): string {
-  return id.replace(intermediateIdPrefixPattern, '')
-}
-
-function getFirstBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
-  // A risky change lists the IDs of the steps that it requires. If one of them is a snapshot, the backup
-  // serves as that step.
-  const requiredStepIds = listRequiredStepIds(upgrade)
-  const requiredId = (['snapshot', 'snapshot-etcd'] as const).find((id) => requiredStepIds.has(id))
-  const runsWithoutHost = Boolean(upgrade.from.deploymentMode)
-  // Without a host cluster, a backup is always a snapshot. With one, the method depends on the backing store.
-  const defaultId = runsWithoutHost ? 'snapshot' : 'back-up'
-  return { id: requiredId ?? defaultId, title: t`Back up` }
-}
-
-function getLaterBackupIdAndTitle(upgrade: PlannedUpgrade): Pick<PlanStep, 'id' | 'title'> {
-  // The ID of the last chart upgrade contains no version, so the version is taken from its chart.
-  const idSuffix = upgrade.id === lastChartUpgradeId ? upgrade.to.catalog.minor : getIdSuffix(upgrade)
-  // The label is empty if only values change.
-  const upgradeLabel = upgrade.targetVersionLabel || t`this upgrade`
-  return { id: `snapshot-${idSuffix}`, title: t`Take a fresh backup before ${upgradeLabel}` }
 }
 
 function prependCliSwitch(
@@ -225,74 +219,4 @@ function buildMainStep(
     blocks: [...buildMainStepIntroduction(input, upgrade), ...buildCommands(noVariables)],
     appliedUpgrade,
   }
-}
-
-/** Returns the step that provides a licence, if the upgrade adds features that need one. */
-function buildLicenceSteps(input: PlanInput, { from, to }: PlannedUpgrade): readonly PlanStep[] {
-  const oldFeatures = listLicensedFeatures(from)
-  const addsFeature = listLicensedFeatures(to).some((feature) => !oldFeatures.includes(feature))
-  if (!addsFeature) return []
-  const platformConnection = buildPlatformConnection(installerSupportById[input.installer.tool], {
-    values: to.effectiveValues,
-    chartMinor: getChartMinorNumber(to),
-    release: getReleaseForCommands(input),
-  })
-  if (!platformConnection) return []
-  const hasLicenceAlready = oldFeatures.length > 0
-  const blocks = hasLicenceAlready
-    ? [
-        runbookBlock.text(
-          `${platformConnection.reason}. ${t`Confirm that your licence includes all of these.`}`,
-        ),
-      ]
-    : buildLicenceBlocks(platformConnection)
-  return [{ id: 'licence', title: platformConnection.title, blocks }]
-}
-
-function listLicensedFeatures(state: RenderedRelease): readonly string[] {
-  const features = listEnabledProFeatures({
-    values: state.effectiveValues,
-    chartMinor: getChartMinorNumber(state),
-  })
-  return features.map(({ name }) => name)
-}
-
-/** Returns the step with the warnings that first appear in this upgrade, if there are any. */
-function buildWarningSteps(
-  input: PlanInput,
-  upgrade: PlannedUpgrade,
-  earlierUpgrades: readonly PlannedUpgrade[],
-): readonly PlanStep[] {
-  const changesOnlyValues = upgrade.targetVersionLabel === ''
-  if (changesOnlyValues) return []
-  const earlierStates = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
-  // Other steps of the plan correct the errors that a new chart brings. No step does that for a new version
-  // of Kubernetes, so such an upgrade lists findings of every severity.
-  const isKubernetesOnlyUpgrade = upgrade.kubernetesOnlyEdit !== undefined
-  const findings = findFindingsOnlyInRelease(input, upgrade.to, ...earlierStates).filter(
-    ({ severity }) => severity === 'warning' || isKubernetesOnlyUpgrade,
-  )
-  if (findings.length === 0) return []
-  const blocks = findings.flatMap((finding) => [
-    runbookBlock.warning(finding.message),
-    ...buildFixBlocks(input, finding),
-  ])
-  const title = findings.some(({ severity }) => severity === 'error')
-    ? t`Do not upgrade to ${upgrade.targetVersionLabel} until these errors are fixed`
-    : t`Before ${upgrade.targetVersionLabel}: resolve its warnings`
-  return [{ id: 'warnings', title, blocks }]
-}
-
-/** Lists the edits that fix a finding. If there are none, names its setting. */
-function buildFixBlocks(input: PlanInput, finding: Finding): readonly RunbookBlock[] {
-  const { fix } = finding
-  const edits = fix?.patch.edits ?? []
-  if (fix && edits.length > 0) {
-    return [
-      runbookBlock.introduction(t`${fix.title}, from this version on:`),
-      ...runbookBlock.list(edits.map((edit) => formatPlanEdit(input, edit))),
-    ]
-  }
-  const [mainPath] = finding.paths
-  return mainPath ? [runbookBlock.text(t`The setting is ${formatPath(mainPath)}.`)] : []
 }

@@ -35,16 +35,6 @@ import {
 /** Any node, any node that is not a spot node, or the nodes of one node pool. */
 export type NodesAnswer = 'any' | 'no-spot' | 'pool'
 
-interface AnswerForComponent {
-  readonly schedulingPath: string
-  readonly answer: NodesAnswer
-  /**
-   * The config from which the control plane's pool, taint and custom spot label are copied. It also supplies
-   * the platform and the release name.
-   */
-  readonly sourceConfig: Config
-}
-
 /** The dotted path under which each component has its `nodeSelector`, `tolerations` and `affinity`. */
 export const schedulingPathByComponent = {
   controlPlane: `${podComponentPaths.controlPlane}.scheduling`,
@@ -52,79 +42,7 @@ export const schedulingPathByComponent = {
   coredns: podComponentPaths.coredns,
 }
 
-/** The platforms with an "auto mode", in which the cloud manages the nodes and gives them other labels. */
-export const autoModeTitleByPlatform: Readonly<Partial<Record<Platform, string>>> = {
-  eks: 'Auto Mode',
-  gke: 'Autopilot',
-}
-
-/** Returns the current answer, or null if the components differ or have a custom node affinity. */
-export function readNodesAnswer(state: ConfigWithView): NodesAnswer | null {
-  const { overrides } = state.config
-  const answer = readComponentNodesAnswer(overrides, schedulingPathByComponent.controlPlane)
-  const poolJson = JSON.stringify(findComponentPool(overrides, schedulingPathByComponent.controlPlane))
-  const matchesControlPlane = (schedulingPath: string): boolean =>
-    readComponentNodesAnswer(overrides, schedulingPath) === answer &&
-    JSON.stringify(findComponentPool(overrides, schedulingPath)) === poolJson
-  return listSchedulingPaths(state).every(matchesControlPlane) ? answer : null
-}
-
-/** Returns the answer for one component, or null if it has a custom node affinity. */
-export function readComponentNodesAnswer(values: JsonObject, schedulingPath: string): NodesAnswer | null {
-  if (findComponentPool(values, schedulingPath)) return 'pool'
-  const affinity = getDottedValue(values, `${schedulingPath}.affinity`)
-  if (doesAffinityAvoidSpotNodes(affinity)) return 'no-spot'
-  return hasRequiredNodeAffinity(affinity) ? null : 'any'
-}
-
-/** Returns the overrides with `answer` written for all components to which it applies. */
-export function writeNodesAnswer(state: ConfigWithView, answer: NodesAnswer): JsonObject {
-  const { config } = state
-  // An answer can change the components to which it applies. For example, the answer `pool` on GKE Autopilot
-  // does not apply to CoreDNS. Such a component is reset to any node.
-  const pathsAfterChange = listSchedulingPathsAfterChange(state, answer)
-  const pathsBeforeChange = listSchedulingPaths(state)
-
-  let values = config.overrides
-  for (const schedulingPath of new Set([...pathsBeforeChange, ...pathsAfterChange])) {
-    values = writeComponentNodesAnswer(values, {
-      schedulingPath,
-      answer: pathsAfterChange.includes(schedulingPath) ? answer : 'any',
-      sourceConfig: config,
-    })
-  }
-  return values
-}
-
-/**
- * Lists the scheduling paths of the components to which `answer` will apply once the control plane has it.
- */
-function listSchedulingPathsAfterChange(
-  { config, view }: ConfigWithView,
-  answer: NodesAnswer,
-): readonly string[] {
-  const overrides = writeComponentNodesAnswer(config.overrides, {
-    schedulingPath: schedulingPathByComponent.controlPlane,
-    answer,
-    sourceConfig: config,
-  })
-  return listSchedulingPaths({ config: { ...config, overrides }, view })
-}
-
-/** Returns `values` with the node selector, tolerations and affinity of one component set for an answer. */
-export function writeComponentNodesAnswer(
-  values: JsonObject,
-  componentAnswer: AnswerForComponent,
-): JsonObject {
-  const { schedulingPath, answer, sourceConfig } = componentAnswer
-  const valuesWithPool =
-    answer === 'pool'
-      ? selectPool(values, schedulingPath, sourceConfig)
-      : deselectPool(values, schedulingPath)
-  return updateDottedValue(valuesWithPool, `${schedulingPath}.affinity`, (oldAffinity) =>
-    buildAffinity(oldAffinity, componentAnswer),
-  )
-}
+// Which components follow the answer.
 
 /** Lists the scheduling paths of the components to which the answer applies. */
 export function listSchedulingPaths({ config, view }: ConfigWithView): readonly string[] {
@@ -155,6 +73,37 @@ export function selectsGkeComputeClass({ overrides }: Config): boolean {
   return findComponentPool(overrides, schedulingPathByComponent.controlPlane)?.labelKey === computeClassLabel
 }
 
+function findComponentPool(values: JsonObject, schedulingPath: string): NodePool | undefined {
+  return findNodePool(getDottedValue(values, `${schedulingPath}.nodeSelector`))
+}
+
+// Reading the answer.
+
+/** Returns the current answer, or null if the components differ or have a custom node affinity. */
+export function readNodesAnswer(state: ConfigWithView): NodesAnswer | null {
+  const { overrides } = state.config
+  const answer = readComponentNodesAnswer(overrides, schedulingPathByComponent.controlPlane)
+  const poolJson = JSON.stringify(findComponentPool(overrides, schedulingPathByComponent.controlPlane))
+  const matchesControlPlane = (schedulingPath: string): boolean =>
+    readComponentNodesAnswer(overrides, schedulingPath) === answer &&
+    JSON.stringify(findComponentPool(overrides, schedulingPath)) === poolJson
+  return listSchedulingPaths(state).every(matchesControlPlane) ? answer : null
+}
+
+/** Returns the answer for one component, or null if it has a custom node affinity. */
+export function readComponentNodesAnswer(values: JsonObject, schedulingPath: string): NodesAnswer | null {
+  if (findComponentPool(values, schedulingPath)) return 'pool'
+  const affinity = getDottedValue(values, `${schedulingPath}.affinity`)
+  if (doesAffinityAvoidSpotNodes(affinity)) return 'no-spot'
+  return hasRequiredNodeAffinity(affinity) ? null : 'any'
+}
+
+/** The platforms with an "auto mode", in which the cloud manages the nodes and gives them other labels. */
+export const autoModeTitleByPlatform: Readonly<Partial<Record<Platform, string>>> = {
+  eks: 'Auto Mode',
+  gke: 'Autopilot',
+}
+
 /**
  * Checks whether the node labels in the values are those of EKS Auto Mode or GKE Autopilot. Without labels,
  * the host facts decide.
@@ -166,9 +115,64 @@ export function usesAutoModeNodes({ overrides, host, cluster: { platform } }: Co
   if (pool) return pool.labelKey === getPoolLabel(platform, { isAutoMode: true })
   const affinity = getDottedValue(overrides, `${schedulingPathByComponent.controlPlane}.affinity`)
   if (!doesAffinityAvoidSpotNodes(affinity)) return hasAutomaticNodeProvisioning(host)
-  // The affinity has the spot labels of the auto mode if writing those labels into it changes nothing.
+  // The spot labels differ between the auto mode and ordinary nodes. Build the affinity that the auto mode
+  // would need, and compare it with the current one.
   const autoModeAffinity = withSpotNodesExcluded(affinity, platform, { isAutoMode: true })
   return isSameJson(affinity, autoModeAffinity)
+}
+
+// Writing the answer. The functions below take `values`, the overrides that are being edited, and return them
+// with one more change. They take `sourceConfig` only to read from it.
+
+interface AnswerForComponent {
+  readonly schedulingPath: string
+  readonly answer: NodesAnswer
+  /**
+   * The config that has the control plane's pool, taint and custom spot label, which are copied to the
+   * component. It also supplies the platform and the release name.
+   */
+  readonly sourceConfig: Config
+}
+
+/** Returns the overrides with `answer` written for all components to which it applies. */
+export function writeNodesAnswer(state: ConfigWithView, answer: NodesAnswer): JsonObject {
+  const { config } = state
+  // Whether CoreDNS follows the answer depends on the control plane's pool, as with a compute class on GKE.
+  // So write the answer for the control plane on trial, and see which components follow it then.
+  const trialOverrides = writeComponentNodesAnswer(config.overrides, {
+    schedulingPath: schedulingPathByComponent.controlPlane,
+    answer,
+    sourceConfig: config,
+  })
+  const trialState = { config: { ...config, overrides: trialOverrides }, view: state.view }
+  const pathsAfterChange = listSchedulingPaths(trialState)
+  const pathsBeforeChange = listSchedulingPaths(state)
+
+  // A component that no longer follows the answer is reset to any node.
+  let values = config.overrides
+  for (const schedulingPath of new Set([...pathsBeforeChange, ...pathsAfterChange])) {
+    values = writeComponentNodesAnswer(values, {
+      schedulingPath,
+      answer: pathsAfterChange.includes(schedulingPath) ? answer : 'any',
+      sourceConfig: config,
+    })
+  }
+  return values
+}
+
+/** Returns `values` with the node selector, tolerations and affinity of one component set for an answer. */
+export function writeComponentNodesAnswer(
+  values: JsonObject,
+  componentAnswer: AnswerForComponent,
+): JsonObject {
+  const { schedulingPath, answer, sourceConfig } = componentAnswer
+  const valuesWithPool =
+    answer === 'pool'
+      ? selectPool(values, schedulingPath, sourceConfig)
+      : deselectPool(values, schedulingPath)
+  return updateDottedValue(valuesWithPool, `${schedulingPath}.affinity`, (oldAffinity) =>
+    buildAffinity(oldAffinity, componentAnswer),
+  )
 }
 
 /** Replaces the value at a dotted path. Returns the same `values` object if the value does not change. */
@@ -180,10 +184,6 @@ export function updateDottedValue(
   const oldValue = getDottedValue(values, path)
   const newValue = computeValue(oldValue)
   return isSameJson(newValue, oldValue) ? values : withDottedValue(values, path, newValue)
-}
-
-function findComponentPool(values: JsonObject, schedulingPath: string): NodePool | undefined {
-  return findNodePool(getDottedValue(values, `${schedulingPath}.nodeSelector`))
 }
 
 /**
