@@ -14,34 +14,44 @@ import type { Coverage } from './coverage.ts'
 import { type EvaluatedCluster, addDuplicateKeysAndSpellings } from './value-sources.ts'
 import type { NamedText } from '../command.ts'
 
-// Turns the files of a folder into the list of virtual clusters that `lint` checks. A gap is a part of the
-// folder that cannot be read or evaluated.
+// Turns the files of a folder into the list of virtual clusters that `lint` checks, and reports the parts of
+// the folder that `lint` cannot check.
 
-/** One virtual cluster to check. */
-export interface LintTarget {
+/** One virtual cluster to check. The optional fields come in the three groups below. */
+export interface LintTarget
+  extends Partial<FoundInFolder>, Partial<ReadFromSingleFile>, Partial<EvaluatedAcrossFiles> {
   /** The file that defines the virtual cluster. */
   readonly filePath: string
-  /** The content of that file, so that a file with many virtual clusters is read only once. */
-  readonly alreadyReadFile?: NamedText | undefined
-  /** All files of the folder in which the virtual cluster was found. */
-  readonly folderFiles?: readonly NamedFile[] | undefined
   /** Selects the virtual cluster, if the file installs several. */
   readonly releaseIdInFile?: string
-  readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
-  /**
-   * Set if the virtual cluster was evaluated across files, as Flux, Argo CD or Kustomize would build it.
-   * `traced` knows the file and line of each value. `files` is the same list as `folderFiles`.
-   */
-  readonly repository?: { readonly traced: EvaluatedCluster; readonly files: readonly NamedFile[] }
-  /** The files that contribute values. It is set together with `repository`. */
-  readonly repositoryValuesFiles?: readonly NamedFile[]
-  /** The release with the merged values of those files. It is set together with `repository`. */
-  readonly releaseFromRepository?: ImportedRelease
-  /**
-   * Set instead of `repository` if all values come from one file in the folder. The release name and chart
-   * version may come from another file, such as a script that runs `helm install` with the values file.
-   */
-  readonly releaseFromSingleFile?: ImportedRelease
+}
+
+/** What is known about every virtual cluster that was found in a folder. */
+interface FoundInFolder {
+  /** All files of the folder. */
+  readonly folderFiles: readonly NamedFile[] | undefined
+  /** The content of the defining file, so that a file with many virtual clusters is read only once. */
+  readonly alreadyReadFile: NamedText | undefined
+  /** The label of the virtual cluster, and whether anything in the folder installs it. */
+  readonly cluster: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
+}
+
+/** For a virtual cluster whose values all come from one file. */
+interface ReadFromSingleFile {
+  /** The release name and chart version may come from another file, such as a script with `helm install`. */
+  readonly releaseFromSingleFile: ImportedRelease
+}
+
+/**
+ * For a virtual cluster that was put together from several files, as Flux, Argo CD or Kustomize would do it.
+ */
+interface EvaluatedAcrossFiles {
+  /** The files that contribute values. */
+  readonly repositoryValuesFiles: readonly NamedFile[]
+  /** The release with the merged values of those files. */
+  readonly releaseFromRepository: ImportedRelease
+  /** For finding a value in the folder's `files`: `traced` has the file and line of each value. */
+  readonly repository: { readonly traced: EvaluatedCluster; readonly files: readonly NamedFile[] }
 }
 
 export interface LintTargets {
@@ -62,7 +72,7 @@ interface FolderTargets extends LintTargets {
  */
 export async function findFolderTargets(files: readonly NamedFile[]): Promise<FolderTargets> {
   const targets: LintTarget[] = []
-  const gaps: ImportProblem[] = []
+  const problems: ImportProblem[] = []
   const fileOutcomes: FileOutcome[] = []
   // Gaps that have nothing to do with vCluster are only counted.
   let unrelatedGapCount = 0
@@ -70,18 +80,19 @@ export async function findFolderTargets(files: readonly NamedFile[]): Promise<Fo
     for (const cluster of batch.clusters) targets.push(toLintTarget(cluster, files))
     for (const outcome of batch.fileOutcomes) fileOutcomes.push(outcome)
     for (const problem of batch.importProblems) {
-      // A broken file becomes a target instead of a gap, so that `lint` reports the error in it.
+      // A broken file becomes a target, so that `lint` reports the error in it.
       if (await isBrokenByItself(problem)) targets.push({ filePath: problem.file.name })
-      else gaps.push(problem)
+      else problems.push(problem)
     }
     unrelatedGapCount += batch.unrelatedGapCount
   }
 
-  const allGaps = [...gaps, ...listUnreportedGaps(fileOutcomes, targets, gaps)]
+  const allProblems = [...problems, ...listUnreportedFileProblems(fileOutcomes, targets, problems)]
   return {
     targets: sortInFileOrder(targets, files),
     valuesSources: listValuesSources(files),
-    coverage: { fileOutcomes, gaps: allGaps, unrelatedGapCount },
+    // The coverage lists every problem as a gap, whatever its cause.
+    coverage: { fileOutcomes, gaps: allProblems, unrelatedGapCount },
   }
 }
 
@@ -115,8 +126,8 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
 
 /** Whether the file of a problem also fails when it is imported without the rest of its folder. */
 async function isBrokenByItself({ file, isGap }: ImportProblem): Promise<boolean> {
-  // `isGap` marks a part that we do not evaluate, such as a remote Kustomize base. That is no fault of the
-  // file. Any other problem is a failed import, whose cause may also lie in another file.
+  // A gap, such as a remote Kustomize base, is no fault of the file. Any other problem is a failed import,
+  // whose cause may also lie in another file.
   if (isGap || file.unreadReason) return false
   // Import it as if the user had named it on the command line.
   const importResult = await importIfAboutVcluster(file, { isNamedByUser: true })
@@ -125,22 +136,22 @@ async function isBrokenByItself({ file, isGap }: ImportProblem): Promise<boolean
   return !hasSeveralReleases
 }
 
-/** Returns a gap for each unchecked file that neither a target nor another gap mentions. */
-function listUnreportedGaps(
+/** Returns a problem for each unchecked file that neither a target nor a known problem mentions. */
+function listUnreportedFileProblems(
   fileOutcomes: readonly FileOutcome[],
   targets: readonly LintTarget[],
-  knownGaps: readonly ImportProblem[],
+  knownProblems: readonly ImportProblem[],
 ): readonly ImportProblem[] {
   const reportedFilePaths = new Set([
     ...targets.map((target) => target.filePath),
-    ...knownGaps.map((gap) => gap.file.name),
+    ...knownProblems.map((problem) => problem.file.name),
   ])
-  const gaps: ImportProblem[] = []
+  const problems: ImportProblem[] = []
   for (const outcome of fileOutcomes) {
     if (outcome.state !== 'unchecked' || reportedFilePaths.has(outcome.file.name)) continue
-    gaps.push({ file: outcome.file, line: 1, column: 1, message: outcome.reason })
+    problems.push({ file: outcome.file, line: 1, column: 1, message: outcome.reason })
   }
-  return gaps
+  return problems
 }
 
 function sortInFileOrder(targets: readonly LintTarget[], files: readonly NamedFile[]): readonly LintTarget[] {

@@ -1,24 +1,12 @@
-import { migrateValues } from '../../core/chart/catalog/migrate.ts'
-import { loadChartOfMinor } from '../../core/chart/load-version.ts'
-import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
-import {
-  getCatalogOfExactVersion,
-  diffValues,
-  isLaterPatchOfSameMinor,
-  type JsonObject,
-} from '../../core/index.ts'
-import {
-  type PlanInput,
-  buildPlan,
-  type PlanStep,
-  renderReleaseWithGivenPatchVersion,
-} from '../../core/operate/plan/plan.ts'
+import { diffValues } from '../../core/index.ts'
+import { type PlanInput, buildPlan, type PlanStep } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { deriveInstallerDetailsFromFiles } from '../upgrades/installer-details.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { type ClusterUpgradePlan, computeValuesToWrite } from './desired-states.ts'
 import type { ClusterSource } from './find-source.ts'
 import { type ClusterSteps, mergeSteps } from './merge-steps.ts'
+import { buildRelativeInput } from './relative-plan-input.ts'
 import { applyChangesToRelative, type ClusterWithRelease, listClusterAndRelatives } from './relatives.ts'
 import { listClustersInFiles } from './write-back.ts'
 import { writeUpgrades, type WrittenUpgrades } from './write-upgrades.ts'
@@ -39,7 +27,7 @@ export { findRunningClusterInFiles, findFilesToEdit } from './find-source.ts'
 export interface FileChangeRequest extends ClusterSource {
   /** Whether to apply the change to the relatives as well. */
   readonly includesRelatives: boolean
-  /** The state of this virtual cluster before (`from`) and after (`to`) the change. */
+  /** The virtual cluster as it runs now (`runningRelease`) and after the change (`newRelease`). */
   readonly planInput: PlanInput
   /**
    * Awaited before each plan is computed, so that the page can respond. It can reject to cancel work that is
@@ -66,58 +54,26 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   const clusters = await listClustersInFiles(request.files)
   const cluster = clusters.find(({ uniqueLabel }) => uniqueLabel === request.label)
   if (!cluster) throw new Error(`the files have no virtual cluster ${request.label}`)
-  const clusterAndRelatives = listClusterAndRelatives(clusters, cluster)
-  const relatives = clusterAndRelatives.slice(1)
+  const relatives = listClusterAndRelatives(clusters, cluster).slice(1)
   const reasonAgainstChangingAll = findReasonAgainstChangingAll(relatives, request.planInput)
-  const canChangeRelatives = reasonAgainstChangingAll === null
-  const clustersToChange = request.includesRelatives && canChangeRelatives ? clusterAndRelatives : [cluster]
+  const canChangeRelatives = relatives.length > 0 && reasonAgainstChangingAll === null
+  const relativesToChange = request.includesRelatives && canChangeRelatives ? relatives : []
 
-  const draftPlans = await planEachCluster(request, clustersToChange)
-  // If the user has not included the relatives but could, the instructions may suggest that.
-  const areRelativesLeftOut = clustersToChange.length < clusterAndRelatives.length
+  const draftPlans = await planEachCluster(request, cluster, relativesToChange)
   const writtenUpgrades = await writeUpgrades(request, draftPlans, {
-    canIncludeRelatives: canChangeRelatives && areRelativesLeftOut,
+    // If the user has not included the relatives but could, the instructions may suggest that.
+    canIncludeRelatives: canChangeRelatives && !request.includesRelatives,
   })
-  const { patches, manualInstructions, files } = writtenUpgrades
-  // For each upgrade, this map has the patch, or the instructions for editing the files by hand.
-  const patchesByUpgradeId = writtenUpgrades.editByUpgradeId
-
-  const clusterPlans: ClusterUpgradePlan[] = []
-  for (const draftPlan of draftPlans) {
-    await request.yieldToPage?.()
-    clusterPlans.push({
-      ...draftPlan,
-      plan: buildPlan({ ...draftPlan.planInput, patchesByUpgradeId }),
-    })
-  }
-  const steps = mergeSteps(clusterPlans.map(getClusterSteps))
+  const clusterPlans = await planAgainWithPatches(request, draftPlans, writtenUpgrades)
   return {
-    patches,
-    manualInstructions,
-    files,
+    patches: writtenUpgrades.patches,
+    manualInstructions: writtenUpgrades.manualInstructions,
+    files: writtenUpgrades.files,
     isPasted: request.isPasted === true,
     clusterPlans,
-    steps,
+    steps: mergeSteps(clusterPlans.map(getClusterSteps)),
     reasonAgainstChangingAll,
     otherClusterLabels: relatives.map(({ uniqueLabel }) => uniqueLabel),
-  }
-}
-
-/** Returns the steps of one plan in the form that `mergeSteps` needs. */
-function getClusterSteps({ cluster, planInput, plan }: ClusterUpgradePlan): ClusterSteps {
-  const { name, namespace } = planInput.config.release
-  // `mergeSteps` joins commands that differ only in their names into one script for several virtual clusters.
-  // `app` is the name of the Argo CD Application or Flux HelmRelease.
-  const names = { name, namespace, app: planInput.installer.name }
-  // A name or namespace that we have only assumed must not get into that script.
-  const isReleaseFullyKnown = (planInput.assumedReleaseFields ?? []).length === 0
-  const isOnHostCluster = !planInput.runningRelease.deploymentMode
-  const canShareScript = isOnHostCluster && isReleaseFullyKnown
-  return {
-    label: cluster.uniqueLabel,
-    names: canShareScript ? names : null,
-    argoDestination: cluster.tracedCluster?.hostCluster,
-    steps: plan.steps,
   }
 }
 
@@ -135,32 +91,27 @@ function findReasonAgainstChangingAll(
   return null
 }
 
-/**
- * Plans the change for each of `clusters`. The first is the one that the user has edited, and the rest are
- * its relatives.
- */
+/** Plans the change for the virtual cluster that the user has edited, and then for each of `relatives`. */
 async function planEachCluster(
   { planInput: editedClusterInput, yieldToPage, files, isPasted }: FileChangeRequest,
-  clusters: readonly ImportedCluster[],
+  editedCluster: ImportedCluster,
+  relatives: readonly ImportedCluster[],
 ): Promise<readonly ClusterUpgradePlan[]> {
-  const namedClusters = clusters.map((cluster) => addReleaseName(cluster, editedClusterInput))
-  const [editedCluster] = clusters
-  const oldValues = editedCluster?.importedRelease.values ?? {}
-  const newValues = computeValuesToWrite(oldValues, editedClusterInput, editedClusterInput.newRelease)
-  const changes = diffValues(oldValues, newValues)
   // The commands of a plan name the user's own files. A pasted text is no such file.
   const filesOnDisk = isPasted ? [] : files
-  if (!editedCluster) return []
-
   await yieldToPage?.()
   const clusterPlans = [planCluster(editedCluster, editedClusterInput, filesOnDisk)]
-  for (const relative of namedClusters.slice(1)) {
+
+  // Each relative gets the changes that the user has made to the values of the edited cluster.
+  const oldValues = editedCluster.importedRelease.values
+  const newValues = computeValuesToWrite(oldValues, editedClusterInput, editedClusterInput.newRelease)
+  const changes = diffValues(oldValues, newValues)
+  const editedClusterAndRelatives = [editedCluster, ...relatives].map((cluster) =>
+    addReleaseName(cluster, editedClusterInput),
+  )
+  for (const relative of editedClusterAndRelatives.slice(1)) {
     await yieldToPage?.()
-    const relativeValues = applyChangesToRelative({
-      changes,
-      relative,
-      editedClusterAndRelatives: namedClusters,
-    })
+    const relativeValues = applyChangesToRelative({ changes, relative, editedClusterAndRelatives })
     const relativeInput = await buildRelativeInput(relative, relativeValues, editedClusterInput)
     clusterPlans.push(planCluster(relative.cluster, relativeInput, filesOnDisk))
   }
@@ -185,54 +136,34 @@ function planCluster(
   return { cluster, planInput, plan: buildPlan(planInput) }
 }
 
-/**
- * Builds the input for the plan of a relative: what the relative runs now, and what it runs after the change.
- */
-async function buildRelativeInput(
-  { cluster: { importedRelease }, release }: ClusterWithRelease,
-  newValues: JsonObject,
-  editedClusterInput: PlanInput,
-): Promise<PlanInput> {
-  // The relative runs the chart version that its files declare.
-  const minor = importedRelease.declaredChart?.minor ?? editedClusterInput.runningRelease.catalog.minor
-  const chartOfMinor = (await loadChartOfMinor(minor)) ?? editedClusterInput.chart
-  const runningCatalog = getCatalogOfExactVersion(
-    chartOfMinor.catalog,
-    importedRelease.exactChartVersion ?? undefined,
-  )
-  const runningChart = { ...chartOfMinor, catalog: runningCatalog }
-
-  // If the user has changed the version in the form, the relative gets the new version too. The exception is
-  // a downgrade, such as from 0.36.2 to 0.36.1.
-  const targetCatalog = editedClusterInput.newRelease.catalog
-  const keepsVersion =
-    editedClusterInput.runningRelease.catalog.chartVersion === targetCatalog.chartVersion ||
-    isLaterPatchOfSameMinor(runningCatalog.chartVersion, targetCatalog.chartVersion)
-  const newChart = keepsVersion ? runningChart : { ...editedClusterInput.chart, catalog: targetCatalog }
-  const overrides = keepsVersion ? newValues : migrateValues(newValues, targetCatalog).values
-
-  const previous = buildPreviousRelease(importedRelease, minor, release)
-  const config = {
-    ...editedClusterInput.config,
-    release,
-    overrides,
-    // The text of the values file belongs to the edited cluster, so the relative gets none.
-    text: '',
-    cluster: { ...editedClusterInput.config.cluster, previous },
+/** Builds each plan again, so that the step for an upgrade can name its patch or say what to edit by hand. */
+async function planAgainWithPatches(
+  { yieldToPage }: FileChangeRequest,
+  draftPlans: readonly ClusterUpgradePlan[],
+  { editByUpgradeId: patchesByUpgradeId }: WrittenUpgrades,
+): Promise<readonly ClusterUpgradePlan[]> {
+  const clusterPlans: ClusterUpgradePlan[] = []
+  for (const draftPlan of draftPlans) {
+    await yieldToPage?.()
+    clusterPlans.push({ ...draftPlan, plan: buildPlan({ ...draftPlan.planInput, patchesByUpgradeId }) })
   }
-  const runningRelease = renderReleaseWithGivenPatchVersion(config, runningChart, importedRelease.values)
-  const newRelease = renderReleaseWithGivenPatchVersion(config, newChart, overrides)
-  // A name or namespace that the relative's files lack was taken from the form. It is marked as assumed, so
-  // that commands show a placeholder instead.
-  const assumedReleaseFields = (['name', 'namespace'] as const).filter(
-    (field) => !importedRelease.release[field],
-  )
+  return clusterPlans
+}
+
+/** Returns the steps of one plan in the form that `mergeSteps` needs. */
+function getClusterSteps({ cluster, planInput, plan }: ClusterUpgradePlan): ClusterSteps {
+  const { name, namespace } = planInput.config.release
+  // `mergeSteps` joins commands that differ only in their names into one script for several virtual clusters.
+  // `app` is the name of the Argo CD Application or Flux HelmRelease.
+  const names = { name, namespace, app: planInput.installer.name }
+  // A name or namespace that we have only assumed must not get into that script.
+  const isReleaseFullyKnown = (planInput.assumedReleaseFields ?? []).length === 0
+  const isOnHostCluster = !planInput.runningRelease.deploymentMode
+  const canShareScript = isOnHostCluster && isReleaseFullyKnown
   return {
-    config,
-    chart: newChart,
-    runningRelease,
-    newRelease,
-    installer: previous.installer,
-    assumedReleaseFields,
+    label: cluster.uniqueLabel,
+    names: canShareScript ? names : null,
+    argoDestination: cluster.tracedCluster?.hostCluster,
+    steps: plan.steps,
   }
 }

@@ -19,33 +19,26 @@ const noMember = ''
 /** The name of the member that the user selected. It is not part of the config. */
 const useSelectedName = create<string>()(() => noMember)
 
-/**
- * The member state that was built last, and the config that it was built from. The state is reused while the
- * config stays the same. When the config changes, the view of this state becomes `viewBeforeEdit` of the next
- * one.
- */
-let cache: { readonly fleetConfig: Config; readonly memberState: WizardState } | undefined
-
 export const showFleetMember = (memberName: string): void => useSelectedName.setState(memberName, true)
 
 /** Like `useWizard`, but selects from the state of the member that is shown. */
 export function useShownMemberState<Selected>(
-  defaultView: DefaultFleetView,
+  defaultSelection: DefaultFleetView,
   select: (state: WizardState) => Selected,
 ): Selected {
-  const memberName = useShownMemberName(defaultView)
+  const memberName = useShownMemberName(defaultSelection)
   return useWizard((state) => select(buildMemberState(state, memberName)))
 }
 
 /** The name of the member that is shown; empty if the page shows the config itself. */
-export function useShownMemberName(defaultView: DefaultFleetView): string {
+export function useShownMemberName(defaultSelection: DefaultFleetView): string {
   const selectedName = useSelectedName()
-  return useWizard((state) => resolveShownName(state, selectedName, defaultView))
+  return useWizard((state) => resolveShownName(state, selectedName, defaultSelection))
 }
 
-export function getShownMemberState(defaultView: DefaultFleetView): WizardState {
+export function getShownMemberState(defaultSelection: DefaultFleetView): WizardState {
   const state = getWizardState()
-  const memberName = resolveShownName(state, useSelectedName.getState(), defaultView)
+  const memberName = resolveShownName(state, useSelectedName.getState(), defaultSelection)
   return buildMemberState(state, memberName)
 }
 
@@ -59,41 +52,46 @@ export function listFleetNames(config: Config): readonly string[] {
   return fleet?.names ?? []
 }
 
+/** The member state that was derived last, and the config of the fleet at that time. */
+let lastDerived: { readonly fleetConfig: Config; readonly memberState: WizardState } | undefined
+
 /**
- * Builds the state of one member, with the values that the generated files give it. An empty name means no
- * member, and returns `state` itself.
+ * Returns the state of one member, or `state` itself for `noMember`. The result is cached, because a React
+ * selector must return the same object until the config changes.
  */
 export function buildMemberState(state: WizardState, memberName: string): WizardState {
   if (memberName === noMember) return state
-  const lastStateOfMember = cache?.memberState.config.release.name === memberName ? cache.memberState : null
-  const isFleetConfigUnchanged = cache?.fleetConfig === state.config
-  if (lastStateOfMember && isFleetConfigUnchanged) return lastStateOfMember
+  const lastOfMember = lastDerived?.memberState.config.release.name === memberName ? lastDerived : undefined
+  if (lastOfMember?.fleetConfig === state.config) return lastOfMember.memberState
 
-  // The config keeps its `fleet`, because commands need the object names that the fleet's files use. The view
-  // is derived without it, because rules check a single virtual cluster.
-  const config = buildMemberConfig(state.config, memberName)
-  const view = deriveConfigView(removeFleet(config))
-  // Changed lines are marked against the previous view of the same member.
-  const viewBeforeEdit = lastStateOfMember?.view ?? null
-  const memberState: WizardState = { ...state, config, view, viewBeforeEdit }
-  cache = { fleetConfig: state.config, memberState }
+  // If this member was derived before, the user has edited the config since. The page compares the old view
+  // with the new one to mark the changed lines.
+  const viewBeforeEdit = lastOfMember?.memberState.view ?? null
+  const memberState = { ...deriveMemberState(state, memberName), viewBeforeEdit }
+  lastDerived = { fleetConfig: state.config, memberState }
   return memberState
 }
 
+function deriveMemberState(state: WizardState, memberName: string): WizardState {
+  // The config keeps its `fleet`, because commands need the object names that the fleet's files use. The view
+  // is derived without it, because rules check a single virtual cluster.
+  const config = buildMemberConfig(state.config, memberName)
+  return { ...state, config, view: deriveConfigView(removeFleet(config)) }
+}
+
+/** Builds the config of one member, with the values that the generated files give that member. */
 function buildMemberConfig(fleetConfig: Config, memberName: string): Config {
-  // Some values depend on the name of the release. Renaming the release to a placeholder puts that
-  // placeholder into these values, and `buildFleetMemberValues` then replaces it with the member's name.
-  const placeholderConfig = computeConfigAfterAction(
+  // Some values contain the name of the release, such as a label selector. They get the member's name in two
+  // steps. First, rename the release to a made-up name, as if the user had done that in the form. The form
+  // then updates everything that depends on the name.
+  const renamedConfig = computeConfigAfterAction(
     { type: 'edit', patch: { release: madeUpRelease } },
     fleetConfig,
   )
-  return {
-    ...fleetConfig,
-    cluster: placeholderConfig.cluster,
-    release: { ...placeholderConfig.release, name: memberName, namespace: addVclusterPrefix(memberName) },
-    invalidText: null,
-    overrides: buildFleetMemberValues(placeholderConfig.overrides, memberName),
-  }
+  // Second, replace the made-up name with the member's name.
+  const overrides = buildFleetMemberValues(renamedConfig.overrides, memberName)
+  const release = { ...renamedConfig.release, name: memberName, namespace: addVclusterPrefix(memberName) }
+  return { ...fleetConfig, cluster: renamedConfig.cluster, release, invalidText: null, overrides }
 }
 
 function removeFleet(config: Config): Config {
@@ -104,10 +102,10 @@ function removeFleet(config: Config): Config {
 function resolveShownName(
   { config, areOutputsReady }: WizardState,
   selectedName: string,
-  defaultView: DefaultFleetView,
+  defaultSelection: DefaultFleetView,
 ): string {
   const memberNames = areOutputsReady ? listFleetNames(config) : []
   if (memberNames.includes(selectedName)) return selectedName
-  if (defaultView === 'first-member') return memberNames[0] ?? noMember
+  if (defaultSelection === 'first-member') return memberNames[0] ?? noMember
   return noMember
 }

@@ -27,49 +27,47 @@ import { FleetMemberSelect } from '../../base/components/ClusterChoice.tsx'
 import { type ExplanationState, useExplanation } from './use-explanation.ts'
 import { findPositionLines, useManifestPosition } from './use-manifest-position.ts'
 
-// The output tab "Manifests". It shows the Kubernetes objects that Helm would create, with an "explanation":
-// the settings that their lines come from. It opens at the control plane, and scrolls along as the user works
-// in the form. The `objects` are the rendered manifests, prepared for display.
-//
-// The `position` is the place that the tab points at: a change, the lines of a setting, or a single line.
+// The output tab "Manifests". It shows the Kubernetes objects that Helm would create, in a read-only editor.
+// The tab opens at the control plane, and scrolls along as the user works in the form.
+// - The `objects` are the rendered manifests, prepared for display.
+// - The "explanation" says from which setting each line comes. It is computed in the background after each
+//   edit.
+// - The `position` is the place that the tab points at: a change, a setting, a line to scroll to, or the line
+//   that the user has clicked. `positionLines` has the line numbers of that place.
 
-/** The tab shows a list of the objects, all their lines, or only the lines from the user's values. */
+/** The tab shows an outline of the objects, all their lines, or only the lines from the user's values. */
 type ViewMode = 'objects' | 'all' | 'yours'
-
-/** Matches a Kubernetes version without a patch number, such as `1.35`. */
-const versionWithoutPatchPattern = /^v?\d+\.\d+$/
 
 export default function ManifestsPane(): React.JSX.Element {
   // If the config describes several virtual clusters, the first one is shown until the user selects another.
   const view = useShownMemberState('first-member', (state) => state.view)
   const { objects, objectsBeforeEdit, changes } = useObjectsAndChanges(view)
   const explanationState = useExplanation(objects)
-  // The explanation is computed after each edit, and is null until it describes the current objects.
-  const currentExplanation = explanationState.currentExplanation
   const findings = useFindingsAtLines(view, explanationState)
   const [position, setPosition] = useManifestPosition(objects, changes)
   const positionLines = useMemo(
-    () => findPositionLines(position, changes, currentExplanation),
-    [position, changes, currentExplanation],
+    () => findPositionLines(position, changes, explanationState.currentExplanation),
+    [position, changes, explanationState.currentExplanation],
   )
   const [viewMode, setViewMode] = useState<ViewMode>('all')
   useCopyableManifests(view)
   if (view.helmRejections.length > 0) return <RejectionNotice helmRejections={view.helmRejections} />
 
+  const showsOutline = viewMode === 'objects'
+
   function goToLine(lineNumber: number): void {
-    if (viewMode === 'objects') runKeepingFocus(() => setViewMode('all'))
+    if (showsOutline) runKeepingFocus(() => setViewMode('all'))
     setPosition({ kind: 'line', lineNumber })
   }
 
   function changeViewMode(newMode: ViewMode): void {
     setViewMode(newMode)
-    // If the user has put the cursor on a line, the editor does not scroll there by itself. The kind `line`
-    // makes the new view scroll to that line.
-    if (position.kind === 'cursor') setPosition({ kind: 'line', lineNumber: position.lineNumber })
+    // In the new mode, the line that the user has clicked may be off the screen, so scroll to that line.
+    const isAtClickedLine = position.kind === 'cursor'
+    if (isAtClickedLine) setPosition({ kind: 'line', lineNumber: position.lineNumber })
   }
 
-  const currentObject =
-    viewMode === 'objects' ? undefined : findObjectAtLine(objects, positionLines.currentLine)
+  const currentObject = showsOutline ? undefined : findObjectAtLine(objects, positionLines.currentLine)
   return (
     <>
       <div className={styles['bar']}>
@@ -83,11 +81,11 @@ export default function ManifestsPane(): React.JSX.Element {
         <ViewModeControl viewMode={viewMode} onChange={changeViewMode} />
         <UnverifiedChartNote />
       </div>
-      {viewMode === 'objects' ? (
+      {showsOutline ? (
         <ObjectOutline
           objects={objects}
           objectsBeforeEdit={objectsBeforeEdit}
-          explanation={currentExplanation}
+          explanation={explanationState.currentExplanation}
           findings={findings}
           onGoToLine={goToLine}
         />
@@ -204,6 +202,9 @@ function KubeVersionNote(): React.JSX.Element | null {
     </p>
   )
 }
+
+/** Matches a Kubernetes version without a patch number, such as `1.35`. */
+const versionWithoutPatchPattern = /^v?\d+\.\d+$/
 
 /**
  * Charts 0.21 to 0.24 derive image tags from the Kubernetes version of the host. Helm 3 turns `1.35` into

@@ -8,18 +8,14 @@ import { listSiblingFiles } from './references.ts'
 /**
  * The variables and locals that have a fixed value, by the name with which expressions refer to them:
  * `var.chart`, `local.version`.
- *
- * JSON cannot tell a set from a list. So a variable that is declared as a set, such as `var.teams`, gets a
- * second entry as a marker: `set.var.teams`, with the value true.
  */
 export type TerraformValuesByName = ReadonlyMap<string, Json>
 
+/** An imported file in the shape of a Kubernetes object of the kind `File`, which has its name and text. */
+type FileObject = JsonObject
+
 /** Matches `variable "name" {` or `locals {`. */
 const declarationHeaderPattern = /^[ \t]*(?:variable[ \t]+"(?<variableName>[^"\n]+)"|locals)[ \t]*\{/gm
-/** Matches each reference such as `${var.chart}` or `${local.version}` in a text. */
-const referencePattern = /\$\{(?<name>(?:var|local)\.[\w-]+)\}/g
-/** Matches a text that is only one reference, such as `${var.values}`. */
-const soleReferencePattern = /^\$\{(?<name>(?:var|local)\.[\w-]+)\}$/
 
 /** Reads the default values of variables, and the locals of a Terraform file. */
 function readVariablesAndLocals(text: string): TerraformValuesByName {
@@ -36,6 +32,8 @@ function readVariablesAndLocals(text: string): TerraformValuesByName {
     }
     // The parser returns an expression such as `set(string)` as a text in `${…}`.
     const hasSetType = attributes['type'] === '${set(string)}'
+    // JSON cannot tell a set from a list. So a set such as `var.teams` gets the extra entry `set.var.teams`,
+    // from which `terraform-scope.ts` learns its type.
     if (hasSetType) valuesByName.set(`set.var.${variableName}`, true)
   }
   return valuesByName
@@ -57,13 +55,12 @@ function toVariableValues(attributes: JsonObject): TerraformValuesByName {
  * Returns the variables and locals that a Terraform file can use. They come from the file itself and from the
  * files in the same folder. Source of the priorities:
  * developer.hashicorp.com/terraform/language/values/variables.
- * @param otherFiles the other imported files; each is an object that has the name and text of the file
  * @param inputs the arguments with which the module is called
  */
 export function collectVariablesAndLocals(
   text: string,
   filePath: string | undefined,
-  otherFiles: readonly JsonObject[],
+  otherFiles: readonly FileObject[],
   inputs: JsonObject = {},
 ): TerraformValuesByName {
   const siblings = filePath === undefined ? [] : listSiblingFiles(otherFiles, filePath)
@@ -77,15 +74,19 @@ export function collectVariablesAndLocals(
   return new Map(sourcesByRisingPriority.flatMap((source) => [...source]))
 }
 
-/**
- * Caches the values of each file, because every other file in its folder needs them. The key is the file's
- * object from `otherFiles`.
- */
-const valuesByFileObject = new WeakMap<JsonObject, TerraformValuesByName>()
+/** Caches what was read from each file, because every other file in its folder needs that too. */
+const cacheByFileObject = new WeakMap<FileObject, TerraformValuesByName>()
+
+interface SiblingFile {
+  readonly name: string
+  readonly text: string
+  /** The object from which the name and text were taken. */
+  readonly object: FileObject
+}
 
 /** Reads the values of each file whose name matches, in the order of the names. */
 function readMatchingFiles(
-  files: ReturnType<typeof listSiblingFiles>,
+  files: readonly SiblingFile[],
   namePattern: RegExp,
   readValues: (fileText: string) => TerraformValuesByName,
 ): readonly TerraformValuesByName[] {
@@ -93,8 +94,8 @@ function readMatchingFiles(
     .filter((file) => namePattern.test(file.name))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map((file) => {
-      const fileValues = valuesByFileObject.get(file.object) ?? readValues(file.text)
-      valuesByFileObject.set(file.object, fileValues)
+      const fileValues = cacheByFileObject.get(file.object) ?? readValues(file.text)
+      cacheByFileObject.set(file.object, fileValues)
       return fileValues
     })
 }
@@ -105,46 +106,56 @@ function readMatchingFiles(
  */
 export function readSoleTfvarsFile(
   filePath: string,
-  otherFiles: readonly JsonObject[],
+  otherFiles: readonly FileObject[],
 ): TerraformValuesByName {
   const tfvarsFiles = listSiblingFiles(otherFiles, filePath).filter(({ name }) => name.endsWith('.tfvars'))
   const soleFile = tfvarsFiles.length === 1 ? tfvarsFiles[0] : undefined
   return soleFile ? readTfvars(soleFile.text) : new Map()
 }
 
+/** Matches a text that is only one reference, such as `${var.config}`. */
+const soleReferencePattern = /^\$\{(?<name>(?:var|local)\.[\w-]+)\}$/
+
 /**
- * Fills in an expression that gives the Helm values, if it is one reference or a list of references:
- * `values = var.values` or `values = [local.base]`. References deeper inside stay placeholders, so that
- * writing the values back to the file keeps them.
- * @param usedNames receives the names of the variables that were filled in
+ * Replaces the references at the top of an expression that supplies the configuration of a chart. The
+ * expression may be one reference, such as `var.config`, or a list of references, such as
+ * `[local.base, var.extra]`.
+ *
+ * A reference deeper inside, as in `{ replicas = var.count }`, stays. That reference then survives when the
+ * configuration is written back to the file.
+ * @param replacedNames a set to which this function adds the name of each reference that it replaces
  */
 export function resolveWholeValueReferences(
   expression: Json,
-  getKnownValues: () => TerraformValuesByName,
-  usedNames = new Set<string>(),
+  getVariablesAndLocals: () => TerraformValuesByName,
+  replacedNames = new Set<string>(),
 ): Json {
-  const resolve = (value: Json): Json => {
-    const name = typeof value === 'string' ? soleReferencePattern.exec(value)?.groups?.['name'] : undefined
-    if (name === undefined) return value
-    const knownValue = getKnownValues().get(name) ?? null
-    if (!canHoldHelmValues(knownValue)) return value
-    usedNames.add(name)
-    return knownValue
+  function replaceIfReference(item: Json): Json {
+    const name = typeof item === 'string' ? soleReferencePattern.exec(item)?.groups?.['name'] : undefined
+    if (name === undefined) return item
+    const content = getVariablesAndLocals().get(name) ?? null
+    if (!canHoldChartConfiguration(content)) return item
+    replacedNames.add(name)
+    return content
   }
-  const resolvedValue = resolve(expression)
+
+  const result = replaceIfReference(expression)
   // If the result is a list, each of its items may be a reference too.
-  return Array.isArray(resolvedValue) ? (resolvedValue as readonly Json[]).map(resolve) : resolvedValue
+  return Array.isArray(result) ? (result as readonly Json[]).map(replaceIfReference) : result
 }
 
 /**
- * Only a text, a list or a map can hold Helm values. An empty one, such as the default `""`, merely makes a
- * variable optional.
+ * Accepts a text, a list or a map, unless it is empty. An empty default such as `""` merely makes a variable
+ * optional.
  */
-function canHoldHelmValues(value: Json): boolean {
-  if (typeof value === 'string') return value !== ''
-  const isListOrMap = typeof value === 'object' && value !== null
-  return isListOrMap && Object.keys(value).length > 0
+function canHoldChartConfiguration(content: Json): boolean {
+  if (typeof content === 'string') return content !== ''
+  const isListOrMap = typeof content === 'object' && content !== null
+  return isListOrMap && Object.keys(content).length > 0
 }
+
+/** Matches each reference such as `${var.chart}` or `${local.version}` in a text. */
+const referencePattern = /\$\{(?<name>(?:var|local)\.[\w-]+)\}/g
 
 /** A local may refer to a variable or to another local. Longer chains than this stay unresolved. */
 const maxSubstitutionRounds = 3

@@ -83,22 +83,22 @@ function countEtcdMembers(toleratedFailures: number): number {
   return 2 * toleratedFailures + 1
 }
 
-/**
- * Returns the number of control-plane pods:
- * - With embedded etcd, each pod is a member of etcd, so a majority must remain.
- * - Otherwise, one pod more than may fail is enough.
- *
- * There is one exception. For one failure, 2 pods are enough, but we prefer the preset's 3. On their own, 3
- * pods would survive two failures, which is more than the user chose. So we use 3 only if etcd or CoreDNS
- * also has pods on the host cluster, because those survive only one failure.
- */
-function countControlPlaneReplicas({ config, view }: FormState, toleratedFailures: number): number {
-  if (readStoreId(view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
+function countControlPlaneReplicas(state: FormState, toleratedFailures: number): number {
+  // With embedded etcd, each pod of the control plane is a member of etcd.
+  if (readStoreId(state.view.effectiveValues) === 'embedded-etcd') return countEtcdMembers(toleratedFailures)
+  const minReplicas = toleratedFailures + 1
+  if (toleratedFailures !== 1) return minReplicas
+
+  // For one failure, we prefer the preset's 3 pods to the minimum of 2. But if the control plane is the only
+  // component, 3 pods would turn the user's answer "one failure" into "two failures".
+  return isControlPlaneOnlyComponentOnHost(state) ? minReplicas : presetControlPlaneReplicas
+}
+
+function isControlPlaneOnlyComponentOnHost({ config, view }: FormState): boolean {
   // With private nodes, CoreDNS runs on those nodes, and not on the host cluster.
   const usesPrivateNodes = getDottedValue(view.effectiveValues, 'privateNodes.enabled') === true
   const hasDnsPodsOnHost = hasDnsPods(config, view) && !usesPrivateNodes
-  const hasOtherPodsOnHost = hasEtcdPods(config, view) || hasDnsPodsOnHost
-  return toleratedFailures > 0 && hasOtherPodsOnHost ? presetControlPlaneReplicas : toleratedFailures + 1
+  return !hasEtcdPods(config, view) && !hasDnsPodsOnHost
 }
 
 function scaleToOnePod(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
@@ -151,14 +151,21 @@ function mergeOverridesWithPreset(
   const prefersDifferentNodes = spreadAnswer === preferredSpreadAnswer
   const { overrides } = prefersDifferentNodes ? requireDifferentNodes(config, component, environment) : config
 
-  // The overrides may contain container limits that the wizard has added because of a LimitRange. The preset
-  // may replace those limits, but not the values that the user has set.
-  const userValues = withoutSettings(overrides, computeAddedContainerLimits(state))
-  return mergeValuesInOrder([
-    overrides, // These come first, so that the existing keys keep their order.
-    buildPresetValues(component, config),
-    userValues, // These come last, so that they win over the preset.
-  ])
+  return mergePresetBelowUserValues(overrides, buildPresetValues(component, config), state)
+}
+
+/** Merges the preset's values into the overrides, without replacing anything that the user has set. */
+function mergePresetBelowUserValues(
+  overrides: JsonObject,
+  presetValues: JsonObject,
+  state: FormState,
+): JsonObject {
+  // Not all overrides come from the user. If there is a LimitRange, the wizard adds container limits itself.
+  const limitsAddedByWizard = computeAddedContainerLimits(state)
+  const userValues = withoutSettings(overrides, limitsAddedByWizard)
+  // Lay the preset over the overrides, and then put the user's values back. Starting from the overrides keeps
+  // the order of their keys.
+  return mergeValuesInOrder([overrides, presetValues, userValues])
 }
 
 /** Removes from `values` every setting that `settingsToRemove` has. */
