@@ -7,11 +7,8 @@ import {
   type UnreadReason,
 } from '../../repositories/index.ts'
 
-// Lists the files of a folder on disk, for the commands that take a folder. The field `readerOrUnreadReason`
-// of an entry is one of two things:
-// - A function that reads the file, or returns why it cannot. It is called only for files whose name is of
-//   interest.
-// - The reason why the entry is not read. The user is told this reason, whatever the name of the entry is.
+// Lists the files of a folder on disk, for the commands that take a folder. No file is read yet. Instead, the
+// entry of a file has a reader: a function that the caller runs only if the file name is of interest.
 
 /** A file, folder or link. */
 interface DiskItem {
@@ -28,9 +25,6 @@ interface FolderWalk {
   /** The symbolic links, which are followed after everything else is listed. */
   readonly pendingLinks: DiskItem[]
 }
-
-/** The reason for not reading a pipe, a device or a link to a parent folder. */
-const notOrdinaryFileReason: UnreadReason = 'other-kind'
 
 /**
  * Lists all files in a folder and its subfolders, sorted, without folders such as `.git`. Returns null if the
@@ -49,6 +43,11 @@ export function walkFolder(folder: string): readonly FolderEntry[] | null {
 }
 
 function addFolder(walk: FolderWalk, folder: DiskItem): void {
+  const listedPath = walk.displayPathsByDiskPath.get(folder.diskPath)
+  if (listedPath !== undefined) {
+    addReferenceToListedPath(walk, folder, listedPath)
+    return
+  }
   walk.displayPathsByDiskPath.set(folder.diskPath, folder.displayPath)
   const children: readonly Dirent[] | null = tryOrNull(() =>
     readdirSync(folder.diskPath, { withFileTypes: true }),
@@ -65,36 +64,57 @@ function addFolder(walk: FolderWalk, folder: DiskItem): void {
       diskPath: join(folder.diskPath, child.name),
     }
     if (child.isSymbolicLink()) walk.pendingLinks.push(item)
-    else addFileOrFolder(walk, item, { isFolder: child.isDirectory() })
+    else if (child.isDirectory()) addFolder(walk, item)
+    else addFile(walk, item)
   }
 }
 
-/** Lists an item. If the same file or folder is already listed, the new entry only refers to it. */
-function addFileOrFolder(
-  walk: FolderWalk,
-  item: DiskItem,
-  { isFolder }: { readonly isFolder: boolean },
-): void {
-  const listedPath = walk.displayPathsByDiskPath.get(item.diskPath)
-  if (listedPath !== undefined) {
-    // If only the link has a supported extension, the file would never be read under its listed name.
-    const needsOwnEntry = !isFolder && isRelevantFileName(item.displayPath) && !isRelevantFileName(listedPath)
-    if (!needsOwnEntry) {
-      walk.entries.push({ name: item.displayPath, readerOrUnreadReason: 'link', symlinkTarget: listedPath })
-      return
-    }
+function addFile(walk: FolderWalk, file: DiskItem): void {
+  const { displayPath, diskPath } = file
+  const listedPath = walk.displayPathsByDiskPath.get(diskPath)
+  if (listedPath !== undefined && isReferenceEnough(displayPath, listedPath)) {
+    addReferenceToListedPath(walk, file, listedPath)
+    return
   }
-  if (isFolder) addFolder(walk, item)
-  else addFile(walk, item)
-}
-
-function addFile(walk: FolderWalk, { displayPath, diskPath }: DiskItem): void {
   walk.displayPathsByDiskPath.set(diskPath, displayPath)
   walk.entries.push({
     name: displayPath,
     readerOrUnreadReason: async (maxBytes) => readContent(diskPath, maxBytes),
   })
 }
+
+/**
+ * Checks whether a second path to a file may just refer to the path that is already listed. For example, that
+ * is not enough if `values.yaml` links to `settings.txt`: only the name `values.yaml` is of interest, so the
+ * file would never be read.
+ */
+function isReferenceEnough(secondPath: string, listedPath: string): boolean {
+  const needsToBeRead = isRelevantFileName(secondPath)
+  return !needsToBeRead || isRelevantFileName(listedPath)
+}
+
+function addReferenceToListedPath(walk: FolderWalk, { displayPath }: DiskItem, listedPath: string): void {
+  walk.entries.push({ name: displayPath, readerOrUnreadReason: 'link', symlinkTarget: listedPath })
+}
+
+/**
+ * Adds an entry that has a reason in place of a reader. The user is always told such a reason. That suits a
+ * folder, which may hide files of interest whatever its name is.
+ */
+function addUnreadFolder(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
+  walk.entries.push({ name: displayPath, readerOrUnreadReason: reason })
+}
+
+/**
+ * Adds an entry whose reader fails. The user is thus told the reason only if the file name is of interest.
+ */
+function addUnreadFile(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
+  const failToRead = async (): Promise<UnreadReason> => reason
+  walk.entries.push({ name: displayPath, readerOrUnreadReason: failToRead })
+}
+
+/** The general reason for things that we never read by design. */
+const neverReadReason: UnreadReason = 'other-kind'
 
 function addLink(walk: FolderWalk, link: DiskItem, repositoryRoot: string): void {
   const targetPath = tryOrNull(() => realpathSync(link.diskPath))
@@ -108,12 +128,17 @@ function addLink(walk: FolderWalk, link: DiskItem, repositoryRoot: string): void
     else addUnreadFile(walk, link, 'outside')
     return
   }
+  const target = { displayPath: link.displayPath, diskPath: targetPath }
+  if (!isFolder) {
+    addFile(walk, target)
+    return
+  }
   // Following a link to a parent folder, such as `../..`, could list the whole repository. A parent that is
   // already listed is harmless, because the link then only refers to it.
-  const leadsToParent = isFolder && containsPath(targetPath, link.diskPath)
-  const leadsToUnlistedParent = leadsToParent && !walk.displayPathsByDiskPath.has(targetPath)
-  if (leadsToUnlistedParent) addUnreadFolder(walk, link, notOrdinaryFileReason)
-  else addFileOrFolder(walk, { displayPath: link.displayPath, diskPath: targetPath }, { isFolder })
+  const leadsToParent = containsPath(targetPath, link.diskPath)
+  const isTargetListed = walk.displayPathsByDiskPath.has(targetPath)
+  if (leadsToParent && !isTargetListed) addUnreadFolder(walk, link, neverReadReason)
+  else addFolder(walk, target)
 }
 
 /** A link into an ignored folder, such as `.git`, is followed only if its target is already listed. */
@@ -123,24 +148,11 @@ function canFollowLink(walk: FolderWalk, targetPath: string, repositoryRoot: str
   return !isInIgnoredFolder(relative(repositoryRoot, targetPath))
 }
 
-/** An unread folder may hide files of interest, so its entry has the reason itself, and no function. */
-function addUnreadFolder(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
-  walk.entries.push({ name: displayPath, readerOrUnreadReason: reason })
-}
-
-/**
- * An unread file matters only if its name is of interest, so its entry has a function that returns the
- * reason.
- */
-function addUnreadFile(walk: FolderWalk, { displayPath }: DiskItem, reason: UnreadReason): void {
-  walk.entries.push({ name: displayPath, readerOrUnreadReason: async () => reason })
-}
-
 function readContent(filePath: string, maxBytes: number): Uint8Array | UnreadReason {
   try {
     const stats = statSync(filePath)
     // Reading a pipe or a device may never end.
-    if (!stats.isFile()) return notOrdinaryFileReason
+    if (!stats.isFile()) return neverReadReason
     return stats.size > maxBytes ? 'too-large' : readFileSync(filePath)
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException

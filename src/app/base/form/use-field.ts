@@ -16,6 +16,10 @@ import {
 
 // Hooks that connect a control, such as a text input, to the form of the page and to its value in the config.
 
+//
+// The "input" of a field is what the user has typed. The form holds the input, and valid input is also
+// written to the config. Invalid input stays in the form even after the control has left the screen.
+
 /**
  * What a control needs to show and edit a field. `Content` is what it holds, such as a text or rows of cells.
  */
@@ -47,14 +51,14 @@ export function useField<Content, Value extends Json | undefined>(
   })
   const configValue = useDeepEqualSelector(read)
   const configContent = useMemo(() => toContent(configValue), [toContent, configValue])
-  // A setting can switch between controls, such as a YAML box (a string) and a table (an array). What was
-  // typed in one does not fit the other.
-  const expectedTypeName = typeof configContent
-  const hasUserInput = controller.value !== null && typeof controller.value === expectedTypeName
+  // One field can have two controls, such as a YAML box and a table. The box holds a string, and the table
+  // holds an array. Input from the box does not fit the table, and we recognise that by its `typeof`.
+  const contentTypeName = typeof configContent
+  const hasUserInput = controller.value !== null && typeof controller.value === contentTypeName
   useEffect(() => {
-    handleMount(name, expectedTypeName)
+    handleMount(name, contentTypeName)
     return () => handleUnmount(name)
-  }, [name, expectedTypeName])
+  }, [name, contentTypeName])
 
   const { isTouched: wasLeft, error } = fieldState
   const shouldShowError = hasUserInput && wasLeft
@@ -78,26 +82,28 @@ export function useField<Content, Value extends Json | undefined>(
 export function useTextField<Value extends Json>(field: FormField<string, Value>): FieldControl<string> {
   const control = useField(field, toText)
   const onBlur = (): void => {
-    // While actions are pending, the config may still have the old value.
-    const isTextInConfig = !hasPendingActions() && field.schema.safeParse(control.content).success
-    if (isTextInConfig) discardInput(field.name)
+    const isInputValid = field.schema.safeParse(control.content).success
+    // Changes to the config wait in a queue of actions. Valid input has arrived once that queue is empty.
+    const isInputInConfig = isInputValid && !hasPendingActions()
+    if (isInputInConfig) discardInput(field.name)
     else control.onBlur()
   }
   return { ...control, onBlur }
 }
 
-/**
- * Drops earlier input in two cases. Either the input does not fit this control, or it was rejected and has
- * become valid since. Rejected input never reached the config. If it were shown without an error, the user
- * would think that it was saved.
- */
-function handleMount(name: string, expectedTypeName: string): void {
+/** Registers a control that appears on screen, and checks the input that is left from its last appearance. */
+function handleMount(name: string, contentTypeName: string): void {
   mountedFieldNames.add(name)
-  const doesInputFitControl = typeof pageForm.getValues(name) === expectedTypeName
+  const doesInputFitControl = typeof pageForm.getValues(name) === contentTypeName
   if (!doesInputFitControl) discardInput(name)
   else if (pageForm.getFieldState(name).invalid) void discardInputIfNowValid(name)
 }
 
+/**
+ * Validates rejected input again, and discards the input if it passes now. That can happen because the
+ * validation of a field can depend on other settings, which may have changed. The field would then show the
+ * input without an error, although the input never reached the config.
+ */
 async function discardInputIfNowValid(name: string): Promise<void> {
   const isValid = await pageForm.trigger(name)
   if (isValid) discardInput(name)
@@ -105,9 +111,9 @@ async function discardInputIfNowValid(name: string): Promise<void> {
 
 function handleUnmount(name: string): void {
   mountedFieldNames.delete(name)
-  // Valid input is in the config, so the form can forget it.
+  // Valid input counts as outdated once its control is off screen, because the config has the value.
   discardOutdatedInputs()
-  // Invalid input stays. Revealing its error lists it among the values to correct.
+  // The page shows a list of all revealed errors. That list reminds the user of invalid input off screen.
   revealInputError(name)
 }
 

@@ -9,6 +9,18 @@
 // The scripts go into values, so they contain no `${`, `%{` or `$$`: Flux's postBuild and Terraform's
 // templatefile replace those. Both leave `$NAME` and `$(command)` as they are.
 
+// The last 32 bytes of a snapshot are the SHA-256 checksum of the bytes before them.
+const readStoredChecksum = 'tail -c 32 snapshot'
+const convertToHexDigits = 'od -An -v -tx1 | tr -dc 0-9a-f'
+const computeActualChecksum = 'head -c $((size - 32)) snapshot | sha256sum'
+
+/** Fails if the snapshot does not match its checksum. A restore checks this too. */
+const verifyChecksumScript = joinLines(
+  `sum=$(${readStoredChecksum} | ${convertToHexDigits}); size=$(stat -c %s snapshot)`,
+  // `sha256sum` prints the checksum, two spaces and the file name. For piped input, that name is `-`.
+  `test "$(${computeActualChecksum})" = "$sum  -" || { echo "The snapshot is damaged." >&2; exit 1; }`,
+)
+
 export const snapshotScript = joinLines(
   // The image of etcd only has to provide etcdctl. An earlier container put BusyBox into `/scratch/bin`.
   'PATH=/scratch/bin:$PATH',
@@ -21,13 +33,12 @@ export const snapshotScript = joinLines(
   'done',
   'cd /scratch',
   'test -e snapshot || { echo "No member of etcd is healthy." >&2; exit 1; }',
-  // The last 32 bytes of a snapshot are the SHA-256 of the bytes before them. A restore checks this too.
-  'sum=$(tail -c 32 snapshot | od -An -v -tx1 | tr -dc 0-9a-f); size=$(stat -c %s snapshot)',
-  'test "$(head -c $((size - 32)) snapshot | sha256sum)" = "$sum  -" || { echo "The snapshot is damaged." >&2; exit 1; }',
+  verifyChecksumScript,
 )
 
 /**
- * Sets `$folder` to the rclone path of the backups: `s3://backups/etcd/` gives `:s3:backups/etcd/NAMESPACE`.
+ * Sets `$folder` to the path of the backups, in the notation of rclone, the program that uploads them. For
+ * example, `s3://backups/etcd/` gives `:s3:backups/etcd/NAMESPACE`.
  */
 export const s3FolderScript = joinLines(
   'test -n "$BUCKET" || { echo "BUCKET is not set." >&2; exit 1; }',
@@ -52,28 +63,44 @@ const saveOnVolumeScript = joinLines(
   buildPruneScript({ listCommand: 'ls', removeCommand: 'rm "$old"' }),
 )
 
-/** With KMS encryption, an ETag is not a checksum. S3 itself still checks the Content-MD5 of the upload. */
+// The next three constants are flags for the upload with rclone. They make the upload work with a bucket that
+// is encrypted with KMS, and with credentials that may only write and list. Sources: rclone/rclone
+// backend/s3/s3.go, issue 1824.
+
+/**
+ * By default, rclone compares its checksum with the ETag that S3 returns. With KMS encryption, that ETag is
+ * not a checksum. S3 itself still checks the Content-MD5 of the upload.
+ */
 const ignoreEtagFlags = '--ignore-checksum --s3-use-multipart-etag=false'
-/** A role that may only write and list cannot send HEAD requests. */
+/** A HEAD request would need the right to read. */
 const noHeadRequestFlags = '--no-check-dest --s3-no-head'
-/** Such a role also cannot decrypt the parts of a multipart upload. */
+/** An upload in several parts would need the right to decrypt the parts. */
 const singlePartFlags = '--s3-upload-cutoff=5Gi --multi-thread-streams=0'
 
-/** Sources: rclone/rclone backend/s3/s3.go, issue 1824. */
+/** Without the right to read, `rclone cat` succeeds but prints nothing. So an empty copy is a failure too. */
+const tryDownloadAndTestFailure = '! rclone cat "$folder/$new" > copy || test ! -s copy'
+/** Prints a line such as `team-a-20261231-030000.db;4096` for each backup. */
+const listNamesAndSizes = 'rclone lsf "$folder/" --format=ps'
+const expectedNameAndSize = '$new;$(stat -c %s snapshot)'
+const exitWithoutDeletingOldBackups = 'warn "could not be read back"; echo "Backup: $new"; exit'
+
+/** Downloads the new backup, and compares that copy with the snapshot. */
+const verifyUploadScript = joinLines(
+  `if ${tryDownloadAndTestFailure}; then`,
+  // Without a copy, we can only compare the size. If the size is right, the job succeeds with a warning.
+  `  ${listNamesAndSizes} | grep -qx "${expectedNameAndSize}" || { ${reportMismatch}; exit 1; }`,
+  `  ${exitWithoutDeletingOldBackups}`,
+  'fi',
+  `cmp snapshot copy || { ${reportMismatch}; rclone deletefile "$folder/$new"; exit 1; }`,
+)
+
 const saveInS3Script = joinLines(
   commonDefinitions,
   s3FolderScript,
   'cd /scratch',
   `rclone copyto snapshot "$folder/$new" ${ignoreEtagFlags} \\`,
   `  ${noHeadRequestFlags} ${singlePartFlags}`,
-  // Download the backup again to verify it. Without the right to read, `rclone cat` prints nothing but
-  // succeeds.
-  'if ! rclone cat "$folder/$new" > copy || test ! -s copy; then',
-  // Without a copy, only the listed size can be compared, and the script ends without deleting old backups.
-  `  rclone lsf "$folder/" --format=ps | grep -qx "$new;$(stat -c %s snapshot)" || { ${reportMismatch}; exit 1; }`,
-  '  warn "could not be read back"; echo "Backup: $new"; exit',
-  'fi',
-  `cmp snapshot copy || { ${reportMismatch}; rclone deletefile "$folder/$new"; exit 1; }`,
+  verifyUploadScript,
   buildPruneScript({
     listCommand: 'rclone lsf "$folder/"',
     removeCommand: 'rclone deletefile "$folder/$old"',

@@ -1,5 +1,6 @@
 import {
   applyPatch,
+  buildReleaseRenamePatch,
   defaultConfig,
   type FileHeader,
   isStartingPointHeading,
@@ -22,10 +23,15 @@ import { platformHeadingSuffixes } from './write.ts'
 // the name and the starting point.
 
 /**
- * Clears two lists that can contain passwords: the values saved for earlier answers (`aside`), and the texts
- * that the user has marked as not secret.
+ * Clears two lists of the config that can contain passwords from the previous file. Those passwords must not
+ * outlive their file.
  */
-const forgetPasswordsPatch = { aside: [], notSecret: [] } as const
+const forgetPasswordsPatch = {
+  // The values that the form restores if the user switches a question back to an earlier answer.
+  aside: [],
+  // The texts that the user has marked "Not a secret".
+  notSecret: [],
+} as const
 
 /**
  * The facts about a virtual cluster that the comments of a download record. An unknown name or namespace is
@@ -53,27 +59,20 @@ interface TextChange {
 export function buildEditorChangePatch(config: Config, newText: string, lastValidText: string): ConfigPatch {
   const oldText = config.invalidText ?? lastValidText
   const { isPasted, isMostlyNew, hasNewFirstLines } = classifyTextChange(oldText, newText)
-  if (!isPasted) return buildTypedTextPatch(config, newText, lastValidText)
+  const isDownload = isPasted && parseDownloadComments(newText) !== null
+  const isAnotherFile = isPasted && (isMostlyNew || (isDownload && hasNewFirstLines))
+  // The user can still edit the form while the editor holds invalid YAML. If `invalidText` is set,
+  // `buildTypedTextPatch` carries those edits over into the new text. Another file must not inherit them.
+  const baseConfig = isAnotherFile ? { ...config, invalidText: null } : config
+  const textPatch = buildTypedTextPatch(baseConfig, newText, lastValidText)
+  if (!isPasted) return textPatch
+  // We cannot be sure that a small paste belongs to the same file, so we forget the passwords to be safe.
+  if (!isAnotherFile) return { ...textPatch, ...forgetPasswordsPatch }
 
-  const isDownload = parseDownloadComments(newText) !== null
-  const isAnotherFile = isMostlyNew || (isDownload && hasNewFirstLines)
-  if (isAnotherFile) return buildPastedFilePatch(config, newText, lastValidText)
-
-  // A smaller paste is treated like typing. It may still come from another file, so the passwords are
-  // forgotten.
-  return { ...buildTypedTextPatch(config, newText, lastValidText), ...forgetPasswordsPatch }
-}
-
-/** Returns the patch for pasted text that counts as another file. */
-function buildPastedFilePatch(config: Config, pastedText: string, lastValidText: string): ConfigPatch {
-  // Text that replaces invalid text is normally merged with the current values. Another file must not be
-  // merged.
-  const configWithoutInvalidText = { ...config, invalidText: null }
-  const filePatch = buildTypedTextPatch(configWithoutInvalidText, pastedText, lastValidText)
   // An installed virtual cluster keeps its chart version and name, whatever the comments of the file say.
   const isInstalled = Boolean(config.cluster.previous)
-  if (isInstalled) return completeOpenFilePatch(config, filePatch)
-  return completeOpenFilePatch(config, { ...filePatch, ...buildVersionAndNamePatch(pastedText) })
+  if (isInstalled) return completeOpenFilePatch(config, textPatch)
+  return completeOpenFilePatch(config, { ...textPatch, ...buildVersionAndNamePatch(newText) })
 }
 
 /**
@@ -153,8 +152,7 @@ function buildVersionAndNamePatch(text: string): ConfigPatch {
   const versionPatch = chartMinor ? { chart: chartMinor } : {}
   if (namespace !== '') return { ...versionPatch, release: { name, namespace } }
   if (name === '') return versionPatch
-  // Only a download of wizard 1.2.0 has a name but no namespace. The default release is renamed to the name
-  // in the label selectors, which also gives it the usual namespace, `vcluster-NAME`.
-  const release = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), defaultConfig.release)
-  return { ...versionPatch, release }
+  // A download of wizard 1.2.0 has no namespace. Renaming a default release gives the usual `vcluster-NAME`.
+  const renamedFields = buildReleaseRenamePatch(defaultConfig.release, name)
+  return { ...versionPatch, release: { ...defaultConfig.release, ...renamedFields } }
 }

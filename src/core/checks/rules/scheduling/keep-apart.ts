@@ -32,8 +32,8 @@ const etcdAppLabel = 'vcluster-etcd'
 const firstMinorWithOneClusterPerNamespace = 25
 
 /**
- * Builds the fix that keeps a workload's pods on different nodes. The result is cached, because each affinity
- * term may ask for it, and building it reads all terms.
+ * Builds the fix that keeps a workload's pods on different nodes. The result is cached, because a rule can
+ * report every affinity term of a workload, and offers this same fix each time.
  */
 export const buildKeepApartFix = cachePerWorkload((context, workload): Fix => {
   const edits = buildKeepApartEdits(context, workload)
@@ -44,11 +44,14 @@ export const buildKeepApartFix = cachePerWorkload((context, workload): Fix => {
   // There are fewer nodes than replicas. Either some pods share a node, or the user has to add nodes.
   if (isEvenSpreadEnough(context, workload))
     return fix.toConfirm(t`Require an even spread`, buildEvenSpreadEdit(context, workload))
-  // Besides the values, this fix raises the number of nodes that the user has stated.
-  const { replicas } = workload
-  const statedFacts = { nodes: replicas }
-  return { kind: 'confirm', title: t`Plan for ${replicas} nodes`, patch: { edits, cluster: statedFacts } }
+  return buildMoreNodesFix(workload, edits)
 })
+
+/** Builds a fix that applies the edits, and also changes the user's answer to how many nodes there are. */
+function buildMoreNodesFix({ replicas }: WorkloadWithPaths, edits: readonly Edit[]): Fix {
+  const fixWithEdits = fix.toConfirm(t`Plan for ${replicas} nodes`, ...edits)
+  return { ...fixWithEdits, patch: { ...fixWithEdits.patch, cluster: { nodes: replicas } } }
+}
 
 /**
  * Returns the edits that give a workload more replicas, keep them apart, and add a disruption budget for
@@ -84,8 +87,11 @@ export function buildEtcdDisruptionBudgetEdits({ values, release }: RuleContext)
 }
 
 /**
- * Returns the labels with which a fix selects a workload's pods. If the release name is unknown, `release` is
- * left out from 0.25 on: a namespace can then hold only one virtual cluster, so the other labels are enough.
+ * Returns the labels with which a fix selects a workload's pods.
+ *
+ * The label `release` holds the release name. If the user has given no name, we only have a default name,
+ * which may be wrong. From 0.25 on, the label is then left out: a namespace can hold only one virtual
+ * cluster, so the other labels are enough.
  */
 export function choosePodSelectorLabels(context: RuleContext, { chartPodLabels }: WorkloadWithPaths): Labels {
   const { release: _, ...labelsWithoutRelease } = chartPodLabels
@@ -124,9 +130,9 @@ function isEvenSpreadEnough(context: RuleContext, workload: WorkloadWithPaths): 
     weight: 1,
   }
   const zoneRules = readPlacementRules(workload).filter(({ domainKind }) => domainKind === 'zone')
-  const worstPlacement = findWorstPlacement(context, workload, [...zoneRules, evenSpread])
-  const hasTooManyPodsOnOneNode = worstPlacement.crowdedPodOrdinals.length > 0
-  return !hasTooManyPodsOnOneNode
+  const { crowdedPodOrdinals } = findWorstPlacement(context, workload, [...zoneRules, evenSpread])
+  // Pods are "crowded" if they share a node, and too few pods would be left if that node failed.
+  return crowdedPodOrdinals.length === 0
 }
 
 /**

@@ -26,17 +26,6 @@ import { buildTakeSnapshotBlocks, buildSnapshotExistsCheck, type SnapshotCli } f
 // The runbook's commands to back up and restore with `vcluster snapshot` and `vcluster restore`. They apply
 // to SQLite and embedded etcd, whose data is in the pods of the control plane.
 
-/**
- * Commands for the annotation `loft.sh/paused`, without which an older CLI cannot find a stopped control
- * plane.
- */
-interface PausedAnnotationCommands {
-  readonly add: readonly PrintedCommand[]
-  /** Adds the annotation only if the control plane has 0 replicas. */
-  readonly addIfStopped: readonly PrintedCommand[]
-  readonly remove: readonly PrintedCommand[]
-}
-
 /** Minor versions of the chart: 30 stands for vCluster 0.30. */
 const firstMinorWithSnapshotStatus = 30
 const firstMinorWithDriverOption = 34
@@ -63,9 +52,7 @@ export const snapshotProcedures: BackupProcedures = {
 }
 
 function getSnapshotCli(context: RunbookContext): SnapshotCli {
-  const { config, minor } = context
-  // The field `context` is the name of a kubectl context.
-  const kubeContext = context.context
+  const { config, minor, context: kubectlContextName } = context
   const { name, namespace } = config.release
   return {
     releaseName: name,
@@ -80,7 +67,7 @@ function getSnapshotCli(context: RunbookContext): SnapshotCli {
       // does not have this option. Source: loft-sh/vcluster cmd/vclusterctl/cmd.
       const needsDriver = minor >= firstMinorWithDriverOption && verb !== 'snapshot get'
       if (needsDriver) allOptions.push(helmDriverOption)
-      if (kubeContext !== undefined) allOptions.push(['--context', kubeContext])
+      if (kubectlContextName !== undefined) allOptions.push(['--context', kubectlContextName])
       return buildShellCommand(`vcluster ${verb}`, name, url, ...allOptions)
     },
   }
@@ -96,56 +83,18 @@ function hasSyncerMappingsInSnapshot(context: RunbookContext): boolean {
 }
 
 /**
- * Builds the script that verifies a snapshot, and restores it. The script stops the control plane before it
- * calls the CLI: after an interrupted restore, the CLI believes that the control plane is paused, and would
- * replace the data while the pod still runs. Measured with 0.36.1.
+ * Commands for the annotation `loft.sh/paused`. Before 0.34, the CLI finds a stopped StatefulSet only if the
+ * StatefulSet has this annotation. A restore leaves the annotation behind, so we must also remove it.
+ *
+ * Sources: loft-sh/vcluster pkg/cli/find/find.go, pkg/lifecycle/lifecycle.go@v0.24.0,v0.33.0.
  */
-function buildRestoreScript(context: RunbookContext): PrintedCommand {
-  return buildFailFastSubshell(
-    ...buildSnapshotChecks(context),
-    ...buildLabelFirstClaimCommands(context),
-    ...buildStopControlPlaneForRestore(context),
-    buildWaitForEarlierRestoreCommand(context),
-    ...buildCliRestoreCommands(context),
-    ...buildStartControlPlaneAfterRestore(context),
-  )
+interface PausedAnnotationCommands {
+  readonly add: readonly PrintedCommand[]
+  /** Adds the annotation only if the control plane has 0 replicas. */
+  readonly addIfStopped: readonly PrintedCommand[]
+  readonly remove: readonly PrintedCommand[]
 }
 
-/** Builds commands that check the downloaded copy and, if the CLI can, the snapshot at its address. */
-function buildSnapshotChecks(context: RunbookContext): readonly PrintedCommand[] {
-  const archiveChecks = buildArchiveCheckCommands({
-    expectsSyncerMappings: hasSyncerMappingsInSnapshot(context),
-  })
-  const cli = getSnapshotCli(context)
-  if (!cli.canQuerySnapshotStatus) return archiveChecks
-  // An earlier attempt may have stopped the control plane, and the CLI must still find it.
-  const { addIfStopped } = buildPausedAnnotationCommands(context)
-  return [...archiveChecks, ...addIfStopped, buildSnapshotExistsCheck(cli)]
-}
-
-/**
- * Builds the call of `vcluster restore`. The CLI starts the control plane even after an error, perhaps with
- * an empty store (measured with 0.36.1). An exit trap therefore stops it again, unless the restore succeeds.
- */
-function buildCliRestoreCommands(context: RunbookContext): readonly PrintedCommand[] {
-  const pausedAnnotation = buildPausedAnnotationCommands(context)
-  const stopCommand = buildScaleWorkloadCommand(context, context.controlPlane, 0)
-  const setFailureTrap = buildExitTrap(stopCommand, ...pausedAnnotation.remove)
-  const clearFailureTrap = shellCode`trap - EXIT`
-  return [
-    setFailureTrap,
-    ...pausedAnnotation.add,
-    getSnapshotCli(context).buildCommand('restore', backupToRestoreVariable),
-    ...pausedAnnotation.remove,
-    clearFailureTrap,
-  ]
-}
-
-/**
- * Before 0.34, the CLI finds a stopped StatefulSet only if it has the annotation `loft.sh/paused`, and a
- * restore leaves the annotation behind. Later versions get no commands. Sources: loft-sh/vcluster
- * pkg/cli/find/find.go, pkg/lifecycle/lifecycle.go@v0.24.0,v0.33.0.
- */
 function buildPausedAnnotationCommands(context: RunbookContext): PausedAnnotationCommands {
   if (context.minor >= firstMinorWithoutPausedAnnotation) return { add: [], addIfStopped: [], remove: [] }
   const { kindAndName } = context.controlPlane
@@ -161,9 +110,35 @@ function buildPausedAnnotationCommands(context: RunbookContext): PausedAnnotatio
   }
 }
 
+/** Builds the script that verifies a snapshot, and restores it. */
+function buildRestoreScript(context: RunbookContext): PrintedCommand {
+  return buildFailFastSubshell(
+    // The archive is the copy of the snapshot that the user has downloaded.
+    ...buildArchiveCheckCommands({ expectsSyncerMappings: hasSyncerMappingsInSnapshot(context) }),
+    ...buildAddressCheckCommands(context),
+    ...buildLabelFirstClaimCommands(context),
+    // We cannot rely on the CLI to stop the control plane. After an interrupted restore, the CLI skips that
+    // step, and replaces the data while the pod still runs (measured with 0.36.1).
+    ...buildStopControlPlaneForRestore(context),
+    buildWaitForEarlierRestoreCommand(context),
+    ...buildCliRestoreCommands(context),
+    ...buildStartControlPlaneAfterRestore(context),
+  )
+}
+
+/** Builds commands that ask the CLI whether the snapshot exists at its address. An old CLI cannot tell. */
+function buildAddressCheckCommands(context: RunbookContext): readonly PrintedCommand[] {
+  const cli = getSnapshotCli(context)
+  if (!cli.canQuerySnapshotStatus) return []
+  // To answer, the CLI must find the control plane, even if an earlier run of the script has stopped it.
+  const pausedAnnotation = buildPausedAnnotationCommands(context)
+  return [...pausedAnnotation.addIfStopped, buildSnapshotExistsCheck(cli)]
+}
+
 /**
- * Builds commands that label the first volume claim, if it exists. The CLI recreates a lost claim without the
- * labels that it later searches by, so each further restore would fail with "already exists".
+ * Builds commands that label the first volume claim, if it exists. The CLI recreates a lost claim without
+ * labels, but later searches for the claim by its labels. Each further restore would then fail with "already
+ * exists".
  */
 function buildLabelFirstClaimCommands(context: RunbookContext): readonly PrintedCommand[] {
   const { claimNamesPerPod, matchLabels } = context.controlPlane
@@ -176,7 +151,7 @@ function buildLabelFirstClaimCommands(context: RunbookContext): readonly Printed
   return [assignShellVariable('claim', findCommand), shellCode`test -z "$claim" || ${labelCommand}`]
 }
 
-/** The pod of an interrupted `vcluster restore` may still write to the volume. */
+/** Waits for the pod of an interrupted `vcluster restore`, which may still write to the volume. */
 function buildWaitForEarlierRestoreCommand(context: RunbookContext): PrintedCommand {
   return kubectl(
     context,
@@ -187,6 +162,26 @@ function buildWaitForEarlierRestoreCommand(context: RunbookContext): PrintedComm
     ['--field-selector', 'status.phase!=Succeeded,status.phase!=Failed'],
     ['--timeout', '5m'],
   )
+}
+
+/**
+ * Builds the commands that run `vcluster restore`, and stop the control plane if the restore fails.
+ * Otherwise, the control plane might run with an empty store, because the CLI starts it even after an error
+ * (measured with 0.36.1).
+ */
+function buildCliRestoreCommands(context: RunbookContext): readonly PrintedCommand[] {
+  const pausedAnnotation = buildPausedAnnotationCommands(context)
+  const stopCommand = buildScaleWorkloadCommand(context, context.controlPlane, 0)
+  // A failing command exits the script, and the shell then runs the commands of this trap.
+  const setFailureTrap = buildExitTrap(stopCommand, ...pausedAnnotation.remove)
+  const clearFailureTrap = shellCode`trap - EXIT`
+  return [
+    setFailureTrap,
+    ...pausedAnnotation.add,
+    getSnapshotCli(context).buildCommand('restore', backupToRestoreVariable),
+    ...pausedAnnotation.remove,
+    clearFailureTrap,
+  ]
 }
 
 function describeRestore({ topology, controlPlane }: RunbookContext): string {
