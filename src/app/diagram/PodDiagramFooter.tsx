@@ -18,19 +18,20 @@ import { abbreviateZoneName } from './NodeGrid.tsx'
 
 const FootprintDialog = createLazyComponent(() => import('./FootprintDialog.tsx'), { fallback: null })
 
-/**
- * The pods, packed onto nodes as tightly as their scheduling rules allow, and the failures that they then
- * survive.
- */
+/** The result of packing the pods onto as few nodes as their scheduling rules allow. */
 export interface WorstPlacement {
+  /** The pods and nodes, with the pods packed in that way. */
   readonly installation: InstallationModel
+  /** Says which failures the packed pods survive. */
   readonly verdict: WorstCaseVerdict
 }
 
 interface PodDiagramFooterProps {
+  /** The pods and nodes before any packing. It is null if the current values give no pods. */
   readonly installation: InstallationModel | null
   readonly worstPlacement: WorstPlacement | null
   readonly footprint: Footprint
+  /** Whether the user can simulate the failure of a node or zone. */
   readonly canSimulate: boolean
   readonly onZoneFailure: (failure: Failure) => void
 }
@@ -53,15 +54,21 @@ export function PodDiagramFooter({
   )
 }
 
-/** Returns a caption if the pods survive fewer failures than their number of replicas suggests. */
+/**
+ * Returns a caption if the placement is risky, and otherwise null. For example, 3 replicas are intended to
+ * survive the failure of one node, but do not if they all run on the same node.
+ */
 function describePlacementRisk({ installation, verdict }: WorstPlacement): string | null {
-  const isDownWithoutFailure = verdict.tone === 'error'
-  // This is the number of node failures that the pods are meant to survive, or null if they do survive them.
-  const missedFailureTolerance = isDownWithoutFailure ? null : findMissedFailureTolerance(installation)
-  if (missedFailureTolerance !== null)
-    return messages.missedGoalCaption(describeMissedFailureTolerance(missedFailureTolerance))
-  const doPodsShareNode = verdict.crowdedPodNames.length > 0
-  return doPodsShareNode ? messages.worstPlacementCaption() : null
+  const crowdingCaption = verdict.crowdedPodNames.length > 0 ? messages.worstPlacementCaption() : null
+  // The verdict is an error if the API or DNS is down although no node has failed. Counting the failures that
+  // the pods survive is then pointless.
+  if (verdict.tone === 'error') return crowdingCaption
+
+  // A "failure tolerance" is a number of nodes that may fail.
+  const missedTolerance = findMissedFailureTolerance(installation)
+  const survivesAsIntended = missedTolerance === null
+  if (survivesAsIntended) return crowdingCaption
+  return messages.missedGoalCaption(describeMissedFailureTolerance(missedTolerance))
 }
 
 interface FailureHintProps {

@@ -11,18 +11,19 @@ import { isSchemaFinding, omitProblemsCoveredByFindings } from './merge-problems
 import { type TextCheckResult, useLatestTextCheck } from './text-problems.ts'
 import { createValuesLanguageService } from './values-language-service.ts'
 
-// The code editor for the values file, with completion, help and quick fixes. It shows two sets of markers
-// (underlines):
-// - Findings, which the rules find in the values. They are the editor's `markers`.
-// - Problems, such as syntax and schema errors, which a web worker finds in the text. They are the editor's
-//   `draftMarkers`, which it moves along with the text while the user types.
+// The code editor for the values file, with completion, help and quick fixes. It shows markers (underlines)
+// from two sources:
+// - The rules report "findings" about the values.
+// - A web worker reports "problems" in the text, such as syntax errors and violations of the chart's schema.
+//
+// Both sources can report the same mistake. Only the better report gets a marker:
+// - For a syntax error or a schema violation, the problem is better, because it has the exact position.
+// - If another rule has an error or warning for the same setting, that finding is better, because it explains
+//   more.
 //
 // A `textCheck` is the worker's latest result. It is null until the worker has answered.
 
 type ValuesEditorProps = Omit<CodePaneProps, 'markers' | 'draftMarkers' | 'languageService'>
-
-/** This column is past the end of a line. The editor limits it to the line's length. */
-const endOfLineColumn = 1000
 
 const FixDialog = createLazyComponent(
   async () => ({ default: (await import('../base/components/FixDialog.tsx')).FixDialog }),
@@ -35,6 +36,7 @@ export default function ValuesEditor(props: ValuesEditorProps): React.JSX.Elemen
   const textCheck = useLatestTextCheck()
   const findingMarkers = useFindingMarkers(props.text, textCheck)
   const problemMarkers = useMemo(() => buildProblemMarkers(textCheck), [textCheck])
+  // The editor has one prop for each source. The "draft" in `draftMarkers` is the text that is being typed.
   return (
     <>
       <CodePane
@@ -58,14 +60,15 @@ export default function ValuesEditor(props: ValuesEditorProps): React.JSX.Elemen
 }
 
 /**
- * Returns the markers for the findings. Until the worker has answered, these markers also show syntax and
- * schema errors. Afterwards, those errors are left to the problem markers.
+ * Returns the markers for the findings. Until the worker has answered, there are no problems to show, so this
+ * hook also marks syntax errors and schema violations.
  */
 function useFindingMarkers(currentText: string, textCheck: TextCheckResult | null): readonly EditorMarker[] {
   // The inputs are deferred, because locating findings in a long text takes time and the user may still be
   // typing.
   const text = useDeferredValue(currentText)
   const findings = useDeferredValue(useWizard((state) => state.view.findings))
+  // This is the text of the values file if it has a syntax error, and otherwise null.
   const unparsableText = useDeferredValue(useWizard((state) => state.config.invalidText))
   const hasWorkerAnswered = textCheck !== null
   const markers = useMemo(() => {
@@ -84,19 +87,8 @@ function buildFindingMarkers(text: string, findings: readonly Finding[]): readon
   return locateFindingsInText(stripBomAndCrlf(text), errorsAndWarnings).map(({ marker }) => marker)
 }
 
-/**
- * Returns the markers for the worker's problems, without the problems that a finding already reports.
- *
- * This reads the findings without subscribing to them. The user may have typed since the worker's check, so
- * rebuilding the markers for new findings would move them back to outdated positions.
- */
-function buildProblemMarkers(textCheck: TextCheckResult | null): readonly EditorMarker[] {
-  if (!textCheck) return []
-  const { config, view } = getWizardState()
-  const isTextParsable = config.invalidText === null
-  const problems = omitProblemsCoveredByFindings(textCheck.problems, isTextParsable ? view.findings : [])
-  return problems.map(({ severity, message, range }) => ({ severity, message, ...range }))
-}
+/** This column is past the end of a line. The editor limits it to the line's length. */
+const endOfLineColumn = 1000
 
 function buildSyntaxErrorMarkers(unparsableText: string): readonly EditorMarker[] {
   const parseResult = readValues(stripBomAndCrlf(unparsableText))
@@ -112,4 +104,19 @@ function buildSyntaxErrorMarkers(unparsableText: string): readonly EditorMarker[
       endColumn: endOfLineColumn,
     },
   ]
+}
+
+/**
+ * Returns the markers for the worker's problems, except where a finding is the better report.
+ *
+ * This function reads the findings without subscribing to them. While the user types, the editor moves the
+ * markers along with the text. Rebuilding the markers for each new finding would move them back to where the
+ * worker last saw the problems.
+ */
+function buildProblemMarkers(textCheck: TextCheckResult | null): readonly EditorMarker[] {
+  if (!textCheck) return []
+  const { config, view } = getWizardState()
+  const isTextParsable = config.invalidText === null
+  const problems = omitProblemsCoveredByFindings(textCheck.problems, isTextParsable ? view.findings : [])
+  return problems.map(({ severity, message, range }) => ({ severity, message, ...range }))
 }

@@ -5,6 +5,11 @@ import { adaptConditionPaths, type ValuesFileFacts, listSettingsOfCause } from '
 
 // Uses the user's values file to rule out possible causes of an error. For example, a defect cannot be the
 // cause if the chart version has its fix.
+//
+// The "faulty component" is the part of the virtual cluster that the error is about, such as the control
+// plane, etcd or a workload. Causes usually name settings of the control plane. If etcd is faulty, the
+// equivalent settings of etcd are checked instead. For example, the resources of etcd replace the resources
+// of the control plane.
 
 export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
   return (
@@ -17,22 +22,22 @@ export function isRefuted(cause: Cause, fileFacts: ValuesFileFacts): boolean {
 }
 
 /**
- * Checks whether all settings of a cause are irrelevant to the faulty component, which is the part of the
- * virtual cluster that the error is about. For example, settings of the control plane do not explain an error
- * of a workload.
+ * Returns true if the cause names settings, but none of them has an equivalent in the faulty component. For
+ * example, settings of the control plane do not explain an error of a workload.
  */
 function isIrrelevantToFaultyComponent(cause: Cause, fileFacts: ValuesFileFacts): boolean {
   // A cause that lists its components explicitly is not judged by its settings. Neither is a defect of
   // vCluster, which can affect any component.
   if (cause.appliesToComponents || cause.requiredChartDefect) return false
   const paths = listSettingsOfCause(cause)
-  const existsInFaultyComponent = (path: string): boolean => fileFacts.adaptPathToComponent(path) !== null
-  return paths.length > 0 && !paths.some(existsInFaultyComponent)
+  const hasEquivalentSetting = (path: string): boolean => fileFacts.adaptPathToComponent(path) !== null
+  return paths.length > 0 && !paths.some(hasEquivalentSetting)
 }
 
 function isRefutedByValues({ requiredConditions = [] }: Cause, fileFacts: ValuesFileFacts): boolean {
   const overrides = fileFacts.values
   if (overrides === null) return false
+  // Each condition gets the path of the equivalent setting. A condition without an equivalent is dropped.
   const conditions = adaptConditionPaths(requiredConditions, fileFacts.adaptPathToComponent)
   return conditions.some((condition) => contradictsValues(condition, overrides, fileFacts.effectiveValues))
 }
@@ -41,6 +46,9 @@ function isRefutedByChartVersion(cause: Cause, chartVersion: string | null): boo
   if (chartVersion === null) return false
   const { requiredChartDefect, excludingChartDefect } = cause
   if (requiredChartDefect !== undefined && !hasDefect(chartVersion, requiredChartDefect)) return true
+  // A defect can also make a cause impossible. For example, one defect is that vCluster does not store the
+  // address range for Services. In versions with that defect, "the stored range is outdated" cannot be the
+  // cause.
   if (excludingChartDefect !== undefined && hasDefect(chartVersion, excludingChartDefect)) return true
   return isOutsideAffectedVersions(cause, chartVersion)
 }
@@ -60,26 +68,26 @@ function isOutsideAffectedVersions(
 }
 
 /**
- * Checks a cause of a "forbidden" error against the RBAC roles that the chart renders. Such a cause assumes
- * that the denied permission is either `rendered` in those roles or `missing` from them.
+ * Returns true if the RBAC roles that the chart renders contradict the cause. This concerns errors about a
+ * denied permission, such as `cannot list resource "nodes"`. Some causes assume that the roles lack the
+ * permission. Other causes assume that the roles grant it.
  */
 function isRefutedByPermissions(cause: Cause, { isDeniedPermissionRendered }: ValuesFileFacts): boolean {
-  const assumedState = cause.requiredPermissionInChartRbac
-  if (assumedState === undefined || isDeniedPermissionRendered === null) return false
-  const actualState = isDeniedPermissionRendered ? 'rendered' : 'missing'
-  return actualState !== assumedState
+  const areRolesUnknown = isDeniedPermissionRendered === null
+  if (areRolesUnknown || cause.requiredPermissionInChartRbac === undefined) return false
+  const assumesPermissionIsGranted = cause.requiredPermissionInChartRbac === 'rendered'
+  return isDeniedPermissionRendered !== assumesPermissionIsGranted
 }
 
 /**
- * Checks whether lint findings confirm another cause of the error, but not this cause. A cause can name the
- * lint rule that detects it. A missing finding alone proves nothing, because many rules need more than the
- * values.
+ * Returns true if lint findings confirm another cause of the error, but not this cause.
+ *
+ * A cause can name the lint rule that detects it. That rule confirms the cause if it reports the same setting
+ * as the error message. A missing finding alone proves nothing, because many rules need more than the values.
  */
 function isRefutedByLintRules({ lintRuleId }: Cause, fileFacts: ValuesFileFacts): boolean {
   if (lintRuleId === undefined) return false
-  // These are the rules that detect a cause of the error and have a finding on the setting in the error.
-  const { violatedRuleIds } = fileFacts
-  const isAnyCauseConfirmed = violatedRuleIds.length > 0
-  const isThisCauseConfirmed = violatedRuleIds.includes(lintRuleId)
+  const isAnyCauseConfirmed = fileFacts.violatedRuleIds.length > 0
+  const isThisCauseConfirmed = fileFacts.violatedRuleIds.includes(lintRuleId)
   return isAnyCauseConfirmed && !isThisCauseConfirmed
 }

@@ -11,11 +11,13 @@ import { formatPath, getAtPath, isPathPrefix, read } from '../../text/values/tre
 import type { TeamRule } from './team.ts'
 import { explainSchemaErrors } from '../../chart/catalog/explain-schema-errors.ts'
 
-// A team writes its own rules as JSON Schemas for the values or for the rendered objects. This file converts
-// them to the same form as the built-in rules.
+// Converts the rules of a team to the same form as the built-in rules. A team's rule contains a JSON Schema
+// under one of two keys:
+// - `values`: a schema that the effective values must meet
+// - `objects`: a schema that the rendered Kubernetes objects must meet
 //
-// The paths in a team's rule were validated when the team's file was read. So `parseValuesPath` succeeds, and
-// `?? []` only satisfies the compiler.
+// A team's rule also contains paths as text. A path can have wildcards: `*` stands for all keys of a map, and
+// `[]` for all items of a list.
 
 /**
  * Limits the work of all rules of a team together. Schemas have no references, so a validation takes at most
@@ -34,8 +36,11 @@ const maxQuotedValueLength = 80
 
 type RuleCheck = (context: RuleContext) => readonly RawFinding[]
 
-/** Lists the paths in a value that violate a schema. Returns null if that takes too much work. */
-type ViolationFinder = (value: Json) => readonly Path[] | null
+/**
+ * Validates the value at a path against a schema. Returns the full paths of all violations, or null if the
+ * validation takes too much work.
+ */
+type ViolationFinder = (target: PathValue) => readonly Path[] | null
 
 /** Converts a team's rule to a `Rule`, which is then run like any built-in rule. */
 export function convertTeamRule(teamRule: TeamRule, teamName: string, budget: TeamRuleBudget): Rule {
@@ -65,21 +70,28 @@ export function convertTeamRule(teamRule: TeamRule, teamName: string, budget: Te
 function convertFix({ fix }: TeamRule): Fix | null {
   if (!fix) return null
   const edits = Object.entries(fix.set).map(([pathText, value]): Edit => {
-    const path = parseValuesPath(pathText) ?? []
+    const path = parseValidatedPath(pathText)
     return value === null ? { op: 'unset', path } : { op: 'set', path, value }
   })
   return { kind: 'safe', title: fix.title, patch: { edits } }
 }
 
 /**
- * Creates the check of a rule about the values. It applies the schema to each setting that matches the rule's
- * `setting`, or else to the values as a whole.
+ * Parses a path of a team's rule. This cannot fail, because the path was validated when the file was read.
+ */
+function parseValidatedPath(pathText: string): Path {
+  return parseValuesPath(pathText) ?? []
+}
+
+/**
+ * Creates the check of a rule about the values. The schema applies to each setting that matches the path in
+ * `setting`. If the rule has no `setting`, the schema applies to the values as a whole.
  */
 function createValuesCheck(teamRule: TeamRule, budget: TeamRuleBudget): RuleCheck {
-  const { reason, setting } = teamRule
-  const settingPath = setting === undefined ? [] : (parseValuesPath(setting) ?? [])
-  const pathBeforeWildcard = cutAtWildcard(settingPath)
-  const findViolations = createViolationFinder(teamRule.values, budget)
+  const { values: schema, reason, setting } = teamRule
+  const settingPath = setting === undefined ? [] : parseValidatedPath(setting)
+  const pathBeforeWildcard = cutAtKeyWildcard(settingPath)
+  const findViolations = createViolationFinder(schema, budget)
   return ({ values, catalog }) => {
     if (!supportsSetting(catalog, pathBeforeWildcard)) {
       return [
@@ -89,41 +101,45 @@ function createValuesCheck(teamRule: TeamRule, budget: TeamRuleBudget): RuleChec
         },
       ]
     }
-    return expandPath(values, settingPath).flatMap((match) => {
-      const relativePaths = findViolations(match.value)
-      if (!relativePaths) return [buildTooLargeFinding(reason, [match.path])]
-      return relativePaths.map((relativePath) => {
-        const path = [...match.path, ...relativePath]
-        return { paths: [path], message: describeViolation(reason, getAtPath(values, path)) }
-      })
+    return listValuesAtPath(values, settingPath).flatMap((target) => {
+      const violationPaths = findViolations(target)
+      if (!violationPaths) return [buildTooLargeFinding(reason, [target.path])]
+      return violationPaths.map((path) => ({
+        paths: [path],
+        message: describeViolation(reason, getAtPath(values, path)),
+      }))
     })
   }
 }
 
-function cutAtWildcard(path: Path): Path {
+function cutAtKeyWildcard(path: Path): Path {
   return path.includes('*') ? path.slice(0, path.indexOf('*')) : path
 }
 
 /**
- * Creates the check of a rule about rendered objects. It applies the schema to the rule's `field` in each
- * object of the rule's `kind`. An object gets at most one finding, because its containers often have the same
+ * Creates the check of a rule about rendered objects. The schema applies to the rule's `field` in each object
+ * of the rule's `kind`. An object gets at most one finding, because its containers often have the same
  * violation.
+ *
+ * A rendered object has no place in the values file. So the rule can name a setting at which its findings are
+ * shown.
  */
 function createObjectsCheck(teamRule: TeamRule, budget: TeamRuleBudget): RuleCheck {
-  const { reason, setting, kind, field = '' } = teamRule
-  // Here, `setting` is not checked. It only says at which setting the findings are shown.
-  const findingPaths = setting === undefined ? [] : [parseValuesPath(setting) ?? []]
-  const fieldPath = parseValuesPath(field) ?? []
-  const findViolations = createViolationFinder(teamRule.objects, budget)
+  const { objects: schema, setting: settingForFindings, reason, kind, field = '' } = teamRule
+  const findingPaths = settingForFindings === undefined ? [] : [parseValidatedPath(settingForFindings)]
+  const fieldPath = parseValidatedPath(field)
+  const findViolations = createViolationFinder(schema, budget)
   return ({ renderedChart }) => {
     const findings: RawFinding[] = []
     for (const object of renderedChart?.objects ?? []) {
       if (kind !== undefined && object['kind'] !== kind) continue
-      const violationPaths = findViolationsInObject(object, fieldPath, findViolations)
-      if (!violationPaths) {
+      const violationsPerField = listValuesAtPath(object, fieldPath).map(findViolations)
+      const isTooLarge = violationsPerField.includes(null)
+      if (isTooLarge) {
         findings.push(buildTooLargeFinding(reason, findingPaths))
         continue
       }
+      const violationPaths = violationsPerField.flatMap((paths) => paths ?? [])
       const path = findPathWithoutPlaceholder(object, violationPaths)
       if (path) findings.push({ paths: findingPaths, message: describeObjectViolation(reason, object, path) })
     }
@@ -132,30 +148,8 @@ function createObjectsCheck(teamRule: TeamRule, budget: TeamRuleBudget): RuleChe
 }
 
 /**
- * Lists the violations in all fields that match `fieldPath`. Returns null if one of them takes too much work.
- */
-function findViolationsInObject(
-  object: JsonObject,
-  fieldPath: Path,
-  findViolations: ViolationFinder,
-): readonly Path[] | null {
-  const violationPaths: Path[] = []
-  let isComplete = true
-  for (const match of expandPath(object, fieldPath)) {
-    const relativePaths = findViolations(match.value)
-    if (!relativePaths) {
-      // The remaining fields are still validated, and use up their share of the budget.
-      isComplete = false
-      continue
-    }
-    for (const relativePath of relativePaths) violationPaths.push([...match.path, ...relativePath])
-  }
-  return isComplete ? violationPaths : null
-}
-
-/**
- * Returns the first path whose value contains no placeholder. Another tool fills those in later, so we cannot
- * judge them.
+ * Returns the first path whose value contains no placeholder. Another tool fills in placeholders later, so we
+ * cannot judge such a value.
  */
 function findPathWithoutPlaceholder(object: JsonObject, paths: readonly Path[]): Path | undefined {
   const placeholderPaths = findPlaceholderPaths(object)
@@ -165,20 +159,29 @@ function findPathWithoutPlaceholder(object: JsonObject, paths: readonly Path[]):
 }
 
 /**
- * Lists the values at a path, in which `[]` stands for all items and `*` for all keys. If only the last key
- * is missing from its map, the value is null, so that a schema can require it.
+ * Lists the values that match a path with wildcards. For example, in `{ a: [5, 6] }`, the path `a[]` matches
+ * 5 and 6.
+ *
+ * If only the last key of the path is missing from its map, the value is null, so that a schema can require
+ * it.
  */
-function expandPath(value: Json, [key, ...remainingKeys]: Path, parentPath: Path = []): readonly PathValue[] {
-  if (key === undefined) return [{ path: parentPath, value }]
-  const selectsAllChildren = (key === '*' && isObject(value)) || (key === '[]' && Array.isArray(value))
-  const childKeys = selectsAllChildren ? Object.keys(value as JsonObject) : [key]
-  return childKeys.flatMap((childKey) => {
-    const path = [...parentPath, childKey]
-    const child = getAtPath(value, [childKey])
-    if (child !== undefined) return expandPath(child, remainingKeys, path)
-    const isLastKeyOfMap = remainingKeys.length === 0 && isObject(value)
-    return isLastKeyOfMap ? [{ path, value: null }] : []
+function listValuesAtPath(value: Json, remainingPath: Path, walkedPath: Path = []): readonly PathValue[] {
+  const [keyOrWildcard] = remainingPath
+  if (keyOrWildcard === undefined) return [{ path: walkedPath, value }]
+  const isLastKey = remainingPath.length === 1
+  return listMatchingKeys(value, keyOrWildcard).flatMap((key) => {
+    const childPath = [...walkedPath, key]
+    const child = getAtPath(value, [key])
+    if (child !== undefined) return listValuesAtPath(child, remainingPath.slice(1), childPath)
+    return isLastKey && isObject(value) ? [{ path: childPath, value: null }] : []
   })
+}
+
+/** Returns the keys or list indexes for which a wildcard stands. An ordinary key stands for itself. */
+function listMatchingKeys(value: Json, keyOrWildcard: string): readonly string[] {
+  if (keyOrWildcard === '*' && isObject(value)) return Object.keys(value)
+  if (keyOrWildcard === '[]' && Array.isArray(value)) return Object.keys(value)
+  return [keyOrWildcard]
 }
 
 /** Returns the rule's reason. For a scalar, it adds a sentence such as `"standard" is not allowed.` */
@@ -201,21 +204,25 @@ function buildTooLargeFinding(reason: string, paths: readonly Path[]): RawFindin
   return { paths, message: t`${reason} This could not be checked, because the values are too large.` }
 }
 
-/** In JSON Schema, `true` is the schema that accepts everything, and `false` the one that accepts nothing. */
+/** Creates a finder that charges each validation to the budget. */
 function createViolationFinder(
   schema: JsonObject | boolean | undefined,
   budget: TeamRuleBudget,
 ): ViolationFinder {
+  // A schema can also be `true`, which accepts everything, or `false`, which accepts nothing. The validator
+  // needs an object, so such a schema is wrapped.
   const rootSchema = isObject(schema) ? schema : { allOf: [schema ?? true] }
   const schemaSize = countNodes(rootSchema)
   let validator: SchemaValidator | null = null
-  return (value) => {
+  return ({ path, value }) => {
     const stepCount = schemaSize * countNodes(value)
     if (stepCount > budget.remainingSteps) return null
     budget.remainingSteps -= stepCount
     validator ??= new SchemaValidator(rootSchema, { stopsAtFirstError: false })
     // The validator accepts any JSON value, although its parameter is declared as an object.
-    return listViolationPaths(validator, rootSchema, value as JsonObject)
+    const relativePaths = listViolationPaths(validator, rootSchema, value as JsonObject)
+    if (!relativePaths) return null
+    return relativePaths.map((relativePath) => [...path, ...relativePath])
   }
 }
 

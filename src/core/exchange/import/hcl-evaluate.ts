@@ -11,8 +11,11 @@ import {
 import { mapHclAttributes } from './hcl-positions.ts'
 import { HclTokenStream } from './hcl-tokens.ts'
 
-// Evaluates the `${...}` expressions of Terraform's language (HCL) as far as possible without Terraform. Each
-// expression is parsed by recursive descent into a function that computes its value. Source: HCL native
+// Evaluates the `${...}` expressions of Terraform's language (HCL) as far as possible without Terraform. A
+// value that only Terraform can compute is called "unknown", and is represented by undefined.
+//
+// The first part of this file finds the expressions in strings and replaces them. The second part parses one
+// expression by recursive descent into an `Evaluator`, a function that computes the value. Source: HCL native
 // syntax specification.
 
 export interface HclScope {
@@ -29,32 +32,16 @@ interface EvaluationBudget {
   remainingCharacters: number
 }
 
-/** Computes the value of a parsed expression. The result is undefined if only Terraform can know it. */
 type Evaluator = (scope: HclScope) => HclValueOrUnknown
-/** Computes an item of a list or map, which is never undefined. */
-type ItemEvaluator = (scope: HclScope) => Json
 
-/** The parts of `for key, value in collection`, and of the optional `if condition`. */
-interface ForLoop {
-  readonly keyName: string | null
-  readonly valueName: string
-  readonly evaluateCollection: Evaluator
-  readonly evaluateCondition: Evaluator
-}
-
-const expressionStartPattern = /\$\{/g
 const anyExpressionPattern = /./
-/** Matches a string token, but not the single `"` of a string that is never closed. */
-const stringTokenPattern = /^"./
-const numberTokenPattern = /^\d/
-const nameTokenPattern = /^\w/
-const keywordValues = new Map(Object.entries({ true: true, false: false, null: null }))
-const evaluateAsUnknown: Evaluator = () => undefined
 
 /**
  * Replaces the known expressions in all strings of a value that the HCL parser returned. Unknown ones stay as
  * they are.
- * @param expressionFilter matches the source of the expressions to evaluate; by default, all
+ * @param expressionFilter selects the expressions to evaluate. For example, the caller that expands a
+ *   `for_each` evaluates only the expressions that mention `each.`. A selected expression is evaluated
+ *   completely, including all expressions nested in it.
  */
 export function evaluateHcl(value: Json, scope: HclScope, expressionFilter = anyExpressionPattern): Json {
   const evaluateChild = (child: Json): Json => evaluateHcl(child, scope, expressionFilter)
@@ -71,6 +58,9 @@ export function extendHclScope(scope: HclScope, valuesByName: Readonly<Record<st
   }
 }
 
+/** The text between `${` and `}` is the source of an expression. */
+const expressionStartPattern = /\$\{/g
+
 /**
  * Turns `a-${1 + 1}` into `a-2`. A string that is only one expression takes its type, so `${1 + 1}` is the
  * number 2.
@@ -78,25 +68,27 @@ export function extendHclScope(scope: HclScope, valuesByName: Readonly<Record<st
 function interpolateString(template: string, scope: HclScope, expressionFilter: RegExp): Json {
   let output = ''
   let lastReplacementEnd = 0
-  for (const { index: expressionOffset } of template.matchAll(expressionStartPattern)) {
-    // Expressions can be nested, as in `${upper("${a}")}`. The inner one is gone once the outer one is
-    // replaced.
-    const isInReplacedExpression = expressionOffset < lastReplacementEnd
-    if (isInReplacedExpression || scope.budget.remainingCharacters < 0) continue
-    const expressionSource = readUpToClosingBrace(template, expressionOffset + '${'.length)
-    scope.budget.remainingCharacters -= expressionSource.length
-    if (!expressionFilter.test(expressionSource)) continue
-    const evaluate = parseExpressionSource(expressionSource)
-    const result = evaluate(scope)
-    if (result === undefined) continue
-    const expressionLength = expressionSource.length + '${}'.length
-    if (expressionLength === template.length) return result
-    // A list, a map or null cannot be part of a string.
-    if (typeof result === 'object') continue
-    output += template.slice(lastReplacementEnd, expressionOffset) + String(result)
-    lastReplacementEnd = expressionOffset + expressionLength
+  for (const { index: start } of template.matchAll(expressionStartPattern)) {
+    if (isBudgetUsedUp(scope)) break
+    // Expressions can be nested, as in `${upper("${a}")}`. Replacing the outer expression removes the inner
+    // one.
+    if (start < lastReplacementEnd) continue
+
+    const source = readUpToClosingBrace(template, start + '${'.length)
+    const lengthWithBraces = source.length + '${}'.length
+    const result = evaluateSource(source, scope, expressionFilter)
+    const isWholeString = lengthWithBraces === template.length
+    if (isWholeString && result !== undefined) return result
+    if (canBePartOfString(result)) {
+      output += template.slice(lastReplacementEnd, start) + String(result)
+      lastReplacementEnd = start + lengthWithBraces
+    }
   }
   return output + template.slice(lastReplacementEnd)
+}
+
+function isBudgetUsedUp({ budget }: HclScope): boolean {
+  return budget.remainingCharacters < 0
 }
 
 /** Returns the text up to the brace that closes the one before `startOffset`, or else up to the end. */
@@ -110,17 +102,33 @@ function readUpToClosingBrace(text: string, startOffset: number): string {
   return text.slice(startOffset)
 }
 
-/** Parses the text between `${` and `}`. Unsupported syntax makes the whole expression unknown. */
-function parseExpressionSource(expressionSource: string): Evaluator {
-  const tokens = new HclTokenStream(expressionSource)
+/** Returns the value of one expression. The value is unknown if the filter does not select the expression. */
+function evaluateSource(source: string, scope: HclScope, expressionFilter: RegExp): HclValueOrUnknown {
+  scope.budget.remainingCharacters -= source.length
+  if (!expressionFilter.test(source)) return undefined
+  const evaluate = parseSource(source)
+  return evaluate(scope)
+}
+
+function canBePartOfString(value: HclValueOrUnknown): value is string | number | boolean {
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+}
+
+const evaluateAsUnknown: Evaluator = () => undefined
+
+/** Parses one whole expression. Unsupported syntax makes the whole expression unknown. */
+function parseSource(source: string): Evaluator {
+  const tokens = new HclTokenStream(source)
   if (tokens.isTooComplex()) return evaluateAsUnknown
   const evaluate = parseExpression(tokens)
   return tokens.isFullyRead() ? evaluate : evaluateAsUnknown
 }
 
+const lowestPrecedenceLevel = 0
+
 /** Parses an operation, which may be the condition of `condition ? a : b`. */
 function parseExpression(tokens: HclTokenStream): Evaluator {
-  const evaluateOperation = withBudgetLimit(parseOperation(tokens, 0))
+  const evaluateOperation = withBudgetLimit(parseOperation(tokens, lowestPrecedenceLevel))
   if (!tokens.skipOptional('?')) return evaluateOperation
   const evaluateIfTrue = parseTerminatedExpression(tokens, ':')
   const evaluateIfFalse = parseExpression(tokens)
@@ -140,13 +148,13 @@ function parseTerminatedExpression(tokens: HclTokenStream, closingToken: string)
 /** Charges each result to the budget. Once that is used up, all results are unknown. */
 function withBudgetLimit(evaluate: Evaluator): Evaluator {
   return (scope) => {
-    const value = scope.budget.remainingCharacters < 0 ? undefined : evaluate(scope)
+    const value = isBudgetUsedUp(scope) ? undefined : evaluate(scope)
     scope.budget.remainingCharacters -= JSON.stringify(value ?? null).length
     return value
   }
 }
 
-/** Parses the binary operators of one precedence level and all higher ones. Level 0 is the lowest. */
+/** Parses the binary operators of one precedence level and all higher ones. */
 function parseOperation(tokens: HclTokenStream, precedenceLevel: number): Evaluator {
   const operators = hclOperatorsByPrecedence[precedenceLevel]
   // Above the highest level, there are only operands.
@@ -185,6 +193,12 @@ function parseBareKey(tokens: HclTokenStream): Evaluator {
 function isKnownKey(key: HclValueOrUnknown): key is string | number {
   return isKnownHclString(key) || typeof key === 'number'
 }
+
+/** Matches a string token, but not the single `"` of a string that is never closed. */
+const stringTokenPattern = /^"./
+const numberTokenPattern = /^\d/
+const nameTokenPattern = /^\w/
+const keywordValues = new Map(Object.entries({ true: true, false: false, null: null }))
 
 function parseOperand(tokens: HclTokenStream): Evaluator {
   const token = tokens.take()
@@ -237,21 +251,30 @@ function parseCommaSeparated<Part>(
   return parts
 }
 
+/** Computes an item of a list or map. The result is never undefined. */
+type ItemEvaluator = (scope: HclScope) => Json
+
 /**
  * Parses an item of a list or map. An unknown item becomes a placeholder, so that the other items stay
- * usable. For example, `[1, var.a]` gives the items `1` and `${unknown([1, var.a])}`.
- *
- * The placeholder quotes the whole expression, to show what the item may depend on. Braces in the expression
- * become spaces, because a `}` would end the placeholder too early.
+ * usable.
  */
 function parseItem(tokens: HclTokenStream): ItemEvaluator {
   const evaluate = parseExpression(tokens)
   return (scope) => {
     const value = evaluate(scope)
-    if (value !== undefined) return value
-    const sourceWithoutBraces = tokens.source.replaceAll(/[{}]/g, ' ')
-    return `\${unknown(${sourceWithoutBraces})}`
+    return value === undefined ? buildPlaceholder(tokens.source) : value
   }
+}
+
+/**
+ * Returns a placeholder that quotes the whole expression around an unknown item. The quote shows on which
+ * variables the item may depend. For example, the second item of `[1, var.a]` becomes
+ * `${unknown([1, var.a])}`.
+ */
+function buildPlaceholder(wholeExpressionSource: string): string {
+  // A `}` would end the placeholder too early.
+  const sourceWithoutBraces = wholeExpressionSource.replaceAll(/[{}]/g, ' ')
+  return `\${unknown(${sourceWithoutBraces})}`
 }
 
 function parseList(tokens: HclTokenStream): Evaluator {
@@ -282,6 +305,14 @@ function parseMapEntry(tokens: HclTokenStream): { evaluateKey: Evaluator; evalua
 function buildMap(entries: readonly { key: HclValueOrUnknown; item: Json }[]): HclValueOrUnknown {
   if (!entries.every(({ key }) => isKnownKey(key))) return undefined
   return Object.fromEntries(entries.map(({ key, item }) => [key as string, item]))
+}
+
+/** The parts of `for key, value in collection`, and of the optional `if condition`. */
+interface ForLoop {
+  readonly keyName: string | null
+  readonly valueName: string
+  readonly evaluateCollection: Evaluator
+  readonly evaluateCondition: Evaluator
 }
 
 /**

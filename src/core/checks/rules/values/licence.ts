@@ -13,17 +13,22 @@ import { buildSqliteFix } from '../host-cluster/without-host.ts'
 
 // Some features of vCluster, called pro features, need the pro image and a licence from vCluster Platform.
 // These rules report such features if either is missing.
+//
+// The open-source image, vcluster-oss, has no pro features. If a pro feature under `integrations` is enabled,
+// that image ignores it. If any other pro feature is enabled, that image exits at startup.
 
 const repositoryPath = [...valuePaths.controlPlaneStatefulSet, 'image', 'repository']
 const platformKeyPaths = ['platform', 'external.platform'].map((path) =>
   splitDottedPath(`${path}.apiKey.secretName`),
 )
-const firstMinorWithGatewayApi = 35
-const highlyAvailableEtcdReplicas = 3
 
 // Data for the examples of the rules.
 const embeddedEtcd = { backingStore: { etcd: { embedded: { enabled: true } } } }
 const ossImage = { image: { repository: 'loft-sh/vcluster-oss' } }
+
+function embeddedDnsExample(exampleFields: RuleExample = {}): RuleExample {
+  return { ...ruleExample.controlPlane({ coredns: { embedded: true } }), ...exampleFields }
+}
 
 export const licenceRules: readonly Rule[] = [
   {
@@ -179,8 +184,9 @@ function reportUnlicensedFeature(
   const willCertainlyFail = statedLicence === 'none' && feature.needsProImage
   if (willCertainlyFail) finding = { ...finding, severity: 'error' }
 
-  // The free alternative is another architecture, so it is offered only for a new virtual cluster. A user who
-  // has chosen the certified FIPS build is not offered it either.
+  // The fix replaces the feature by one that needs no licence, such as embedded etcd by deployed etcd. That
+  // changes the architecture, so the fix is offered only for a new virtual cluster. A user who has chosen the
+  // certified FIPS build is not offered the fix either.
   const canChangeArchitecture = !context.runningCluster && !usesFips(context.values)
   if (!canChangeArchitecture) return [finding]
   const freeAlternativeFix = buildFreeAlternativeFix(context, feature)
@@ -194,14 +200,11 @@ function describeLicenceNeed(context: RuleContext, feature: FeatureInUse): strin
   return hasFreeAlternative ? `${requirement} ${advice}` : requirement
 }
 
-/**
- * For these features, the free alternative is a command that stops or removes the control plane. Features are
- * identified by their English names.
- */
-const featuresReplacedByCommand = new Set(['Sleep', 'Scheduled deletion'])
+const firstMinorWithGatewayApi = 35
 
 /** Names an alternative that needs no licence and works for this installation; empty if there is none. */
 function describeFreeAlternative(context: RuleContext, feature: FeatureInUse): string {
+  // Gateway API routes are custom resources too. Newer charts can sync them with a separate, free setting.
   const isCustomResourceSync = feature.path.join('.') === 'sync.toHost.customResources'
   if (isCustomResourceSync && context.chartMinor >= firstMinorWithGatewayApi)
     return t`Gateway API routes synced with sync.toHost.gatewayApi need none.`
@@ -209,15 +212,15 @@ function describeFreeAlternative(context: RuleContext, feature: FeatureInUse): s
   if (isWithoutHostCluster(context) && isBackingStore(feature))
     return t`SQLite needs none, but allows only one control-plane machine.`
   const advice = translate(feature.freeAlternative ?? '')
-  return featuresReplacedByCommand.has(feature.name) ? adaptCommandAdvice(context, advice) : advice
+  const advisesPauseOrDelete = feature.name === 'Sleep' || feature.name === 'Scheduled deletion'
+  return advisesPauseOrDelete ? adaptPauseOrDeleteAdvice(context, advice) : advice
 }
 
 /**
- * Adapts an advice to the installer. The advice names a command that stops or removes the control plane.
- * Returns an empty text if this installation has no such command.
+ * Takes the advice to run "vcluster pause" or "vcluster delete", and adds a warning if a GitOps installer may
+ * undo that command. Returns an empty text for Standalone, where neither command works.
  */
-function adaptCommandAdvice({ cluster, deploymentMode }: RuleContext, advice: string): string {
-  // The vCluster CLI neither pauses nor deletes a Standalone machine.
+function adaptPauseOrDeleteAdvice({ cluster, deploymentMode }: RuleContext, advice: string): string {
   if (deploymentMode === 'standalone') return ''
   const runningInstallerId = cluster.previous?.installer?.tool
   const installerId = runningInstallerId ?? cluster.tool
@@ -226,6 +229,8 @@ function adaptCommandAdvice({ cluster, deploymentMode }: RuleContext, advice: st
   if (!installer.isGitOps) return advice
   return `${advice} ${t`Stop ${installer.title} from syncing this release first, or it may undo that.`}`
 }
+
+const highlyAvailableEtcdReplicas = 3
 
 /** Builds a fix that replaces the feature by one that needs no licence, if there is one. */
 function buildFreeAlternativeFix(context: RuleContext, feature: FeatureInUse): Fix | undefined {
@@ -253,8 +258,4 @@ function isBackingStore({ path }: FeatureInUse): boolean {
 /** Standalone and the Docker driver are the deployment modes. Neither has a host cluster. */
 function isWithoutHostCluster({ deploymentMode }: RuleContext): boolean {
   return Boolean(deploymentMode)
-}
-
-function embeddedDnsExample(exampleFields: RuleExample = {}): RuleExample {
-  return { ...ruleExample.controlPlane({ coredns: { embedded: true } }), ...exampleFields }
 }
