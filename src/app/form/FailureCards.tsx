@@ -40,20 +40,21 @@ const messages = {
 
 export function FailureCards(): React.JSX.Element {
   const radioGroupName = useId()
+  // The applied answer is the one that the config has now.
   const appliedAnswer = useWizard(selectAppliedFailuresAnswer)
-  // An answer that was clicked but is not applied yet is already shown as selected.
+  // A clicked answer waits in a queue until it is applied. Its card is selected at once.
   const selectedAnswer = useQueuedAnswer('failures') ?? appliedAnswer
   const previews = useDeferredSelector(selectFailureAnswerPreviews)
   const areOutputsReady = useWizard((state) => state.areOutputsReady)
-  const isAppliedNotGuaranteed = useWizard(toleratesFewerFailuresThanPromised)
+  const isToleranceMissed = useWizard(selectIsToleranceMissed)
 
   function findPreview(answer: Answer): FailureAnswerPreview | undefined {
     if (!areOutputsReady) return undefined
     const preview = previews.find((candidate) => candidate.answer === answer)
     if (!preview || answer !== appliedAnswer) return preview
-    // A preview ignores the known nodes of the host cluster. For the applied answer, we have a check that
-    // uses them.
-    return { ...preview, isNotGuaranteed: isAppliedNotGuaranteed }
+    // A preview assumes that the host cluster has enough nodes. `isToleranceMissed` is more exact, because it
+    // uses the known nodes.
+    return { ...preview, isNotGuaranteed: isToleranceMissed }
   }
 
   return (
@@ -66,7 +67,7 @@ export function FailureCards(): React.JSX.Element {
             radioGroupName={radioGroupName}
             preview={findPreview(answer)}
             isSelected={answer === selectedAnswer}
-            shouldReapplyOnClick={answer === selectedAnswer && isAppliedNotGuaranteed}
+            shouldReapplyOnClick={answer === selectedAnswer && isToleranceMissed}
           />
         ))}
       </div>
@@ -75,8 +76,8 @@ export function FailureCards(): React.JSX.Element {
   )
 }
 
-/** Checks whether fewer nodes can fail than the applied answer promises. */
-function toleratesFewerFailuresThanPromised({ config, view }: WizardState): boolean {
+/** Checks whether the config tolerates fewer node failures than the applied answer promises. */
+function selectIsToleranceMissed({ config, view }: WizardState): boolean {
   const installation = buildInstallationModel(config, view)
   return installation !== null && findMissedFailureTolerance(installation) !== null
 }
@@ -88,8 +89,9 @@ interface AnswerCardProps {
   readonly preview: FailureAnswerPreview | undefined
   readonly isSelected: boolean
   /**
-   * A radio button that is already selected reports no change, so only its click can apply the settings of
-   * the answer again.
+   * Lets a click on the selected card apply the settings of its answer again. This can restore the tolerance,
+   * for example after the user has relaxed the anti-affinity. A selected radio button reports no change, so
+   * the click itself must be handled.
    */
   readonly shouldReapplyOnClick: boolean
 }

@@ -14,28 +14,14 @@ import { getWizardState, subscribe } from '../base/state/store.ts'
 import { initialConfig } from '../base/state/initial-config.ts'
 
 // Keeps the current configuration encoded in the URL fragment, so that a bookmark restores it. The fragment
-// then cannot name the route (the current step or view, such as `install`). The route is stored in the
-// browser's history entry instead, so that Back and Forward still move between steps.
+// then cannot name the route (the current step or view, such as `install`). The route and the selected output
+// tab are saved in the browser's history entry instead, so that Back and Forward still move between steps.
 
 /** The URL is written this long after the last change. */
 const debounceMs = 300
 
 /** Browsers limit how often the URL may change. */
 const minWriteIntervalMs = 1000
-
-/**
- * Matches the routes of the views that are not about the page's own configuration: troubleshooting (`broken`)
- * and `clusters`.
- */
-const routeWithoutConfigPattern = /^(broken|clusters)/i
-
-/**
- * The encoder has large dictionaries, so it is loaded only after an edit. The result is cached, so that a
- * failure is reported only once.
- */
-const loadLinkEncoder = memoizeRecent(() =>
-  import('../../core/exchange/share/index.ts').catch(reportLoadFailure),
-)
 
 /**
  * Updates the URL after each change, until the signal aborts. The fragment is built while the page is idle,
@@ -65,8 +51,9 @@ export function startUpdatingAddress(signal: AbortSignal): void {
     timer = setTimeout(() => runWhenIdle(() => void updateUrl()), waitMs)
   }
 
-  // A reload opens the URL that was current when it began. If we wrote a newer one after that, the reloaded
-  // page would not recognise its URL, and would take it for somebody else's link.
+  // The page recognises its own URL by the history entry that it saved with that URL. A reload opens the URL
+  // from the moment when the reload began. A later write would save the entry for a different URL, and the
+  // reloaded page would treat its own URL as a received link.
   function stopWritingDuringUnload(): void {
     isPageUnloading = true
   }
@@ -90,6 +77,14 @@ function runWhenIdle(callback: () => void): void {
 }
 
 /**
+ * Loads the encoder on the first call. The encoder has large dictionaries, so it is loaded only after an
+ * edit. Later calls return the same promise, so that a failure is reported only once.
+ */
+const loadLinkEncoder = memoizeRecent(() =>
+  import('../../core/exchange/share/index.ts').catch(reportLoadFailure),
+)
+
+/**
  * Encodes the configuration, without the values and comments that could contain a password. Returns null if
  * it is too large, or if it is the configuration with which the page starts anyway.
  */
@@ -104,26 +99,43 @@ async function buildConfigFragment(config: Config): Promise<string | null> {
   return encoder?.encodeAddressBarFragment(config, defaultConfig) ?? null
 }
 
+/**
+ * Matches the routes that are not about the page's own configuration: troubleshooting (`broken`) and
+ * `clusters`.
+ */
+const routeWithoutConfigPattern = /^(broken|clusters)/i
+
 /** Puts the configuration into the URL or, without one, the route. Returns whether anything was written. */
 function writeUrlIfNeeded(configFragment: string | null): boolean {
   const route = readCurrentRoute()
-  const currentFragment = location.hash.slice(1)
-  // The entry (the stored route and output tab) exists only if this page has written the URL itself.
-  const currentEntry = readSavedHistoryEntry()
-  // If the user has just pasted a link into the address bar, it must not be overwritten before it is opened.
-  const isPastedLinkPending = !currentEntry && isLinkFragment(currentFragment)
-  if (isPastedLinkPending || routeWithoutConfigPattern.test(route)) return false
+  if (routeWithoutConfigPattern.test(route) || isPastedLinkPending()) return false
 
-  const newFragment = configFragment ?? route
-  const newEntry = { view: route, tab: getOutputTab() }
-  const isSameEntry = currentEntry?.view === newEntry.view && currentEntry.tab === newEntry.tab
-  // If the user enters the same URL again, the browser clears `history.state`. `currentEntry` still exists
-  // then, because session storage has a copy. In that case, we must write `history.state` again.
-  const hasHistoryState = history.state !== null
-  const isUpToDate = currentFragment === newFragment && isSameEntry && hasHistoryState
-  if (isUpToDate) return false
-  replaceUrlFragment(newFragment, newEntry)
+  const fragment = configFragment ?? route
+  const tab = getOutputTab()
+  if (isAlreadyWritten({ fragment, route, tab })) return false
+  // A history entry stores the route under the name `view`.
+  replaceUrlFragment(fragment, { view: route, tab })
   return true
+}
+
+/**
+ * Checks whether the user has just pasted a link into the address bar. It must not be overwritten before it
+ * is opened.
+ */
+function isPastedLinkPending(): boolean {
+  const hasPageWrittenUrl = readSavedHistoryEntry() !== null
+  return !hasPageWrittenUrl && isLinkFragment(location.hash.slice(1))
+}
+
+function isAlreadyWritten({
+  fragment,
+  route,
+  tab,
+}: Readonly<Record<'fragment' | 'route' | 'tab', string>>): boolean {
+  // If the user enters the same URL again, the browser clears the state of the history entry.
+  if (history.state === null) return false
+  const savedEntry = readSavedHistoryEntry()
+  return location.hash.slice(1) === fragment && savedEntry?.view === route && savedEntry.tab === tab
 }
 
 /**

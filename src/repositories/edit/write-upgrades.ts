@@ -6,13 +6,19 @@ import {
   describeOtherChangedReleases,
   restoreByteOrderMark,
   listManualInstructions,
-  formatGitPatch,
 } from './describe-edits.ts'
 import { type ClusterUpgradePlan, listDesiredStates } from './desired-states.ts'
 import { suggestFilesForSettings } from './draft-edits.ts'
+import {
+  createGitPatch,
+  createPastedFileReplacement,
+  describeManualEdit,
+  type DownloadablePatch,
+  formatPatchNameSuffix,
+  type PatchWithUsage,
+} from './downloadable-patch.ts'
 import { analyseFileSharing } from './file-sharing.ts'
 import type { ClusterSource } from './find-source.ts'
-import { listChartsWithOutdatedLock } from './locked-charts.ts'
 import { mergeOrderedLists } from './merge-steps.ts'
 import { isUnsafeFileName } from './values-places.ts'
 import {
@@ -28,8 +34,7 @@ import {
 //
 // This module works out how each upgrade changes the user's files:
 // 1. It makes a draft: it writes the upgrade into a copy of the files.
-// 2. If the draft succeeds, the user gets a patch to download. For a pasted file, the "patch" is the whole
-//    new text.
+// 2. If the draft succeeds, the user gets a patch to download.
 // 3. Otherwise, the user gets instructions to edit the files by hand.
 
 export interface WrittenUpgrades {
@@ -42,18 +47,8 @@ export interface WrittenUpgrades {
   readonly files: readonly ChangedFile[]
   /** The changes to make by hand, because no edit could be verified to give the desired result. */
   readonly manualInstructions: readonly string[]
-  /**
-   * Tells the plan how the user applies each upgrade. Despite its name, a `FilePatch` is only that
-   * description: it names a Git patch, or it has instructions.
-   */
+  /** Tells the plan how the user applies each upgrade: with `git apply`, or by following instructions. */
   readonly editByUpgradeId: ReadonlyMap<string, FilePatch>
-}
-
-interface DownloadablePatch {
-  readonly name: string
-  /** A Git patch or, for a pasted file, the whole new file. */
-  readonly text: string
-  readonly files: readonly ChangedFile[]
 }
 
 type Upgrade = Plan['upgrades'][number]
@@ -163,11 +158,14 @@ async function addManualInstructions(
 ): Promise<void> {
   const instructions = await listUpgradeInstructions(draft)
   if (context.canIncludeRelatives && draft.blockedTasks.some(isBlockedBySharedFile)) {
+    // "The others" are the relatives. "Apply" is a step of the wizard, and its choice "All" includes the
+    // relatives.
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }
   progress.howToApplyByUpgradeId.set(draft.upgrade.id, describeManualEdit(instructions))
-  // The new instructions replace those of earlier upgrades, because they include them: after the first manual
-  // upgrade, no patch is applied, so every draft starts from the same files.
+  // Only the instructions of the last required upgrade are kept. For example, the files are at 0.34, and the
+  // upgrades to 0.35 and 0.36 are both manual. Nothing has patched the files in between, so the instructions
+  // for 0.36 lead all the way from 0.34.
   if (!draft.upgrade.isOptional) progress.manualInstructions = instructions
 }
 
@@ -199,18 +197,6 @@ function isBlockedBySharedFile({ obstacles }: BlockedEditTask): boolean {
   return obstacles.some(({ reason }) => reason === 'shared')
 }
 
-/** Tells the plan that the user follows instructions instead of running `git apply`. */
-function describeManualEdit(instructions: readonly string[]): FilePatch {
-  return { name: null, files: [], instructions }
-}
-
-/** A file for the user to download. */
-interface Download {
-  readonly name: string
-  readonly text: string
-  readonly howToApply: FilePatch
-}
-
 async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
   const { upgrade, changedFiles, otherChangedReleases } = draft
   if (changedFiles.length === 0) return
@@ -222,15 +208,11 @@ async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: W
   const isLastRequiredUpgrade = upgrade === context.upgrades.findLast(({ isOptional }) => !isOptional)
   if (isCommentOnly && !isLastRequiredUpgrade) return
 
-  const patchNumber = progress.patches.length + 1
-  const nameSuffix = context.upgrades.length > 1 ? formatNameSuffix(patchNumber, upgrade) : ''
-  const download = context.request.isPasted
-    ? createReplacementDownload(changedFiles, nameSuffix)
-    : createPatchDownload(changedFiles, nameSuffix, context)
+  const { patch, howToApply } = createPatch(draft, progress.patches.length + 1, context)
   const warning =
     otherChangedReleases.length > 0 ? describeOtherChangedReleases(otherChangedReleases) : undefined
-  progress.howToApplyByUpgradeId.set(upgrade.id, { ...download.howToApply, warning, isCommentOnly })
-  progress.patches.push({ name: download.name, text: download.text, files: changedFiles })
+  progress.howToApplyByUpgradeId.set(upgrade.id, { ...howToApply, warning, isCommentOnly })
+  progress.patches.push(patch)
   if (!upgrade.isOptional) accumulateChanges(progress.requiredChangeByFileName, changedFiles)
   progress.patchedFiles = draft.allFilesAfter
 }
@@ -260,40 +242,15 @@ function removeCommentLines(text: string): string {
   return text.replaceAll(commentLinePattern, '')
 }
 
-/** Returns a suffix that tells the downloads apart: `-2-0.35.1` for patch 2, which upgrades to 0.35.1. */
-function formatNameSuffix(patchNumber: number, upgrade: Upgrade): string {
-  // The label may be empty, or have a space, as in `Kubernetes 1.34`.
-  const numberAndLabel = `-${patchNumber} ${upgrade.targetVersionLabel}`.trim()
-  return numberAndLabel.replaceAll(' ', '-')
-}
-
-function createPatchDownload(
-  changedFiles: readonly ChangedFile[],
-  nameSuffix: string,
-  { request, clusterPlans }: WriteContext,
-): Download {
+function createPatch(
+  { upgrade, changedFiles }: UpgradeDraft,
+  patchNumber: number,
+  { request, clusterPlans, upgrades }: WriteContext,
+): PatchWithUsage {
+  const nameSuffix = upgrades.length > 1 ? formatPatchNameSuffix(patchNumber, upgrade.targetVersionLabel) : ''
+  if (request.isPasted) return createPastedFileReplacement(changedFiles, nameSuffix)
   const namePrefix = clusterPlans.length > 1 ? 'vclusters' : request.planInput.config.release.name
-  const name = `${namePrefix}${nameSuffix}.patch`
-  const changedFileNames = changedFiles.map((file) => file.name)
-  const lockedCharts = listChartsWithOutdatedLock(changedFileNames, request.files)
-  return {
-    name,
-    text: formatGitPatch(changedFiles),
-    howToApply: { name, files: changedFileNames, instructions: [], lockedCharts },
-  }
-}
-
-/** Matches the position before an extension such as `.yaml`. */
-const beforeExtensionPattern = /(?=\.\w+$)/
-
-/**
- * Offers the whole new text of a pasted file, because no Git patch would fit. The user replaces the text by
- * hand.
- */
-function createReplacementDownload([pastedFile]: readonly ChangedFile[], nameSuffix: string): Download {
-  const name = pastedFile?.name.replace(beforeExtensionPattern, nameSuffix) ?? ''
-  const instructions = [t`Replace the text that you pasted with ${name} from the download.`]
-  return { name, text: pastedFile?.after ?? '', howToApply: describeManualEdit(instructions) }
+  return createGitPatch(changedFiles, `${namePrefix}${nameSuffix}`, request.files)
 }
 
 /** Records the newest text of each changed file, and keeps the text that it had before its first change. */

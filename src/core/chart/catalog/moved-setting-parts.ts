@@ -3,8 +3,9 @@ import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/
 import type { Catalog } from './catalog.ts'
 import { convertApiServerTag, convertSecondsToDuration } from './convert-old-values.ts'
 
-// Some sections of older charts did not move as a whole, but key by key. The functions here list the parts of
-// such a section, each with its new path. A key that no part mentions cannot be migrated.
+// Some settings of older charts did not move as a whole, but key by key. Each `list…Parts` function gets the
+// value of one old setting, and says what happens to each part of that value. A key that no part mentions
+// cannot be migrated.
 
 /** Converts a value to its new format. It returns undefined if the value has no equivalent. */
 export type OldValueConverter = (value: Json, catalog: Catalog) => Json | undefined
@@ -24,10 +25,10 @@ export type MovedSettingPart =
   /** The newer chart does not need this part, so removing it loses nothing. */
   | { readonly action: 'discard'; readonly subpath: Path }
 
-const k8sPath = 'controlPlane.distro.k8s'
+/** No part is mentioned, so nothing of the old setting can be migrated. */
+const cannotBeMigrated: readonly MovedSettingPart[] = []
 
-/** Matches the registry and the repositories of Kubernetes itself: `registry.k8s.io`, `kube-apiserver`. */
-const officialImagePattern = /^(?:registry\.k8s\.io|kube-[a-z-]+)$/
+const k8sPath = 'controlPlane.distro.k8s'
 
 /**
  * In 0.24, `experimental.sleepMode` became `sleepMode`, and the wake-up schedule moved out of `autoSleep`.
@@ -50,13 +51,15 @@ export function listExperimentalSleepModeParts(): readonly MovedSettingPart[] {
 export function listSleepModeParts(sleepMode: Json): readonly MovedSettingPart[] {
   const isEnabled = read.isTrue(sleepMode, ['enabled'])
   const hasKeysBesidesEnabled = Object.keys(asMap(sleepMode)).length > 1
-  if (!isEnabled || !hasKeysBesidesEnabled) return []
+  if (!isEnabled || !hasKeysBesidesEnabled) return cannotBeMigrated
   return [
     discardKey('enabled'),
     moveKey('autoSleep.afterInactivity', 'sleep.auto.afterInactivity'),
     moveKey('autoSleep.schedule', 'sleep.auto.schedule'),
     moveKey('timeZone', 'sleep.auto.timezone'),
     moveKey('autoSleep.exclude', 'sleep.auto.exclude'),
+    // The wake-up schedule has two old places. The first is that in `experimental.sleepMode`, which this
+    // function also migrates. The second is that in `sleepMode`.
     moveKey('autoSleep.wakeup', 'sleep.auto.wakeup'),
     moveKey('autoWakeup', 'sleep.auto.wakeup'),
   ]
@@ -80,28 +83,35 @@ export function listExternalPlatformParts(platform: Json): readonly MovedSetting
   return [...parts, discardKey('autoSnapshot.enabled'), ...snapshotParts]
 }
 
-/** In 0.25, the image of the API server became the one image for all components of Kubernetes. */
+/** In 0.25, `apiServer.image` became the one image for all components of Kubernetes. */
 export function listApiServerImageParts(image: Json): readonly MovedSettingPart[] {
   return [...discardOfficialImageKeys(image), moveKey('tag', `${k8sPath}.image.tag`, convertApiServerTag)]
 }
 
-/** The image of the controller manager or scheduler can be discarded if it has the tag of the API server. */
+/**
+ * In 0.25, `controllerManager.image` and `scheduler.image` were removed. Such an image can be discarded if it
+ * has the tag of the API server.
+ */
 export function listComponentImageParts(image: Json, overrides: JsonObject): readonly MovedSettingPart[] {
   const apiServerTag = getAtPath(overrides, splitDottedPath(`${k8sPath}.apiServer.image.tag`))
-  if (!isSameJson(getAtPath(image, ['tag']), apiServerTag)) return []
+  if (!isSameJson(getAtPath(image, ['tag']), apiServerTag)) return cannotBeMigrated
   return [...discardOfficialImageKeys(image), discardKey('tag')]
 }
 
-/** The pull policy of the controller manager or scheduler can be discarded if the API server has the same. */
+/**
+ * In 0.25, `controllerManager.imagePullPolicy` and `scheduler.imagePullPolicy` were removed. Such a policy
+ * can be discarded if the API server has the same one.
+ */
 export function listComponentPullPolicyParts(
   pullPolicy: Json,
   overrides: JsonObject,
 ): readonly MovedSettingPart[] {
   const apiServerPolicy = getAtPath(overrides, splitDottedPath(`${k8sPath}.apiServer.imagePullPolicy`))
-  return isSameJson(pullPolicy, apiServerPolicy) ? [{ action: 'discard', subpath: [] }] : []
+  const discardWholeSetting: MovedSettingPart = { action: 'discard', subpath: [] }
+  return isSameJson(pullPolicy, apiServerPolicy) ? [discardWholeSetting] : cannotBeMigrated
 }
 
-/** In 0.29, the cluster stores of External Secrets moved below `fromHost`, and got a standard selector. */
+/** In 0.29, `clusterStores` of External Secrets moved below `fromHost`, and got a standard selector. */
 export function listClusterStoreParts(): readonly MovedSettingPart[] {
   const newSectionPath = 'integrations.externalSecrets.sync.fromHost.clusterStores'
   return [
@@ -114,8 +124,11 @@ export function listClusterStoreParts(): readonly MovedSettingPart[] {
  * In 0.36, `rbac.enableVolumeSnapshotRules` was removed. Only `enabled: auto` can be discarded without loss.
  */
 export function listSnapshotRulesParts(snapshotRules: Json): readonly MovedSettingPart[] {
-  return getAtPath(snapshotRules, ['enabled']) === 'auto' ? [discardKey('enabled')] : []
+  return getAtPath(snapshotRules, ['enabled']) === 'auto' ? [discardKey('enabled')] : cannotBeMigrated
 }
+
+/** Matches the registry and the repositories of Kubernetes itself: `registry.k8s.io`, `kube-apiserver`. */
+const officialImagePattern = /^(?:registry\.k8s\.io|kube-[a-z-]+)$/
 
 /**
  * Discards the `registry` and the `repository` of an image, each only if it is the official one of

@@ -21,6 +21,7 @@ import { describeOutageLength } from './outage-duration.ts'
  */
 export function summariseResilience(installation: InstallationModel): string {
   const verdict = describeSurvival(installation)
+  // If a node affinity is too large to compare with the nodes, the simulation ignores that affinity.
   return installation.hasOversizedNodeAffinity
     ? t`${verdict} (node affinity not checked: it is too large)`
     : verdict
@@ -32,7 +33,7 @@ function describeSurvival(installation: InstallationModel): string {
   const nodeSurvival = judgeApiSurvival('node', installation)
   if (nodeSurvival === 'always') return describeCertainSurvival(installation)
   if (nodeSurvival === 'as placed') return describeLikelySurvival(installation)
-  return describeFirstOutage(installation)
+  return describeFirstOutage(installation) ?? t`Survives the failure of any node`
 }
 
 /** The API is certain to survive the failure of a node, so the sentence adds what happens if a zone fails. */
@@ -98,8 +99,11 @@ function describeUnscheduledPods(installation: InstallationModel): string | null
   return pendingPodCount === 1 ? t`1 pod cannot be scheduled` : t`${pendingPodCount} pods cannot be scheduled`
 }
 
-/** Names the first node whose failure takes the API down, and says for how long. */
-function describeFirstOutage(installation: InstallationModel): string {
+/**
+ * Names the first node whose failure takes the API down, and says for how long. Returns null if the
+ * simulation finds no such node.
+ */
+function describeFirstOutage(installation: InstallationModel): string | null {
   const { nodes, workloads } = installation
   const pods = placePods(nodes, workloads)
   for (const { name: nodeName } of nodes) {
@@ -109,6 +113,7 @@ function describeFirstOutage(installation: InstallationModel): string {
     if (api.state !== 'down') continue
 
     const failedNodeCount = 1
+    // `until` says what ends the outage. `hand` means that somebody must repair something by hand.
     const isManualStepNeeded = api.until === 'hand'
     const duration = isManualStepNeeded ? t`until you act` : describeOutageLength(api, failedNodeCount)
     const apiWorkloads = workloads.filter(({ component }) => component !== 'coredns')
@@ -117,5 +122,5 @@ function describeFirstOutage(installation: InstallationModel): string {
       ? t`If its node fails, the API is unavailable ${duration}`
       : t`If node ${nodeName} fails, the API is unavailable ${duration}`
   }
-  return t`Survives the failure of any node`
+  return null
 }

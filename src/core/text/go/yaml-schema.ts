@@ -16,18 +16,6 @@ import { type ResolvedScalar, resolveScalarLikeGo } from './resolve-scalar.ts'
 // converts it to JSON. A schema consists of "tags", each of which builds one type of value. In a tag, a
 // callback that adds a value returns an error message, or an empty string if all is well.
 
-/**
- * A map while js-yaml adds its entries. For an ordinary key, js-yaml calls only `addPair`. For a key from a
- * merge (`<<`), it first calls `has`, where we note the key, so that `addPair` can recognise it.
- */
-interface MapBuilder {
-  readonly map: Record<string, unknown>
-  /** The keys that the current `<<` has added. It is null outside of a merge. */
-  mergedKeys: Set<string> | null
-  /** The key of the last call of `has`, until `addPair` has added it. */
-  announcedMergeKey: string | null
-}
-
 const standardTagPrefix = 'tag:yaml.org,2002:'
 const noError = ''
 
@@ -64,48 +52,55 @@ export function explainNonJsonValue(value: unknown): string {
   return isInfiniteOrNan ? 'infinity and not-a-number have no JSON form' : noError
 }
 
+/** A map while js-yaml adds its entries. */
+interface MapBuilder {
+  readonly map: Record<string, unknown>
+  /** The keys that the current merge (`<<`) has added so far. It is null outside of a merge. */
+  keysOfCurrentMerge: Set<string> | null
+  /** The key that the current merge is about to add. */
+  upcomingMergedKey: string | null
+}
+
 /**
  * Returns js-yaml's options for maps that behave as in go-yaml 2.4 with its conversion to JSON. Keys become
- * strings, and null, lists and maps are not valid keys. A `<<` overrides the keys before it but not those
- * after it. Of several merged maps, the first wins. The two arguments supply the error messages.
+ * strings, and null, lists and maps are not valid keys. The two arguments supply the error messages.
+ *
+ * Each entry overwrites an earlier entry with the same key, even if it comes from a merge:
+ * `{a: 1, <<: {a: 2}}` gives `{a: 2}`. The only exception is within one merge, where the first map wins:
+ * `{<<: [{a: 1}, {a: 2}]}` gives `{a: 1}`.
  */
 export function createJsonMapOptions(
   explainInvalidKey: (key: unknown) => string,
   explainInvalidValue: (value: unknown) => string,
 ): MappingTagOptions<MapBuilder, Record<string, unknown>> {
   return {
-    create: () => ({ map: {}, mergedKeys: null, announcedMergeKey: null }),
+    create: () => ({ map: {}, keysOfCurrentMerge: null, upcomingMergedKey: null }),
+    // js-yaml calls `has` before each merged key, and never before an ordinary key. It skips the key if the
+    // answer is true. This call is the only sign that the next `addPair` belongs to a merge, so we note the
+    // key.
+    has: (builder, rawKey) => {
+      const key = stringifyKey(rawKey)
+      builder.upcomingMergedKey = key
+      builder.keysOfCurrentMerge ??= new Set()
+      return key !== null && builder.keysOfCurrentMerge.has(key)
+    },
     addPair: (builder, rawKey, value) => {
       const key = stringifyKey(rawKey)
       if (key === null) return explainInvalidKey(rawKey)
-      addMapEntry(builder, key, value)
+      setOwnProperty(builder.map, key, value)
+
+      const isMergedKey = key === builder.upcomingMergedKey
+      builder.upcomingMergedKey = null
+      // A merged key continues the current merge. An ordinary key ends it.
+      if (isMergedKey) builder.keysOfCurrentMerge?.add(key)
+      else builder.keysOfCurrentMerge = null
       return explainInvalidValue(value)
-    },
-    // js-yaml calls `has` only before it adds a merged key, so we note the key for `addPair`. If the answer
-    // is true, js-yaml skips the key. That is right only if an earlier map of the same `<<` has added it.
-    has: (builder, rawKey) => {
-      const key = stringifyKey(rawKey)
-      builder.announcedMergeKey = key
-      builder.mergedKeys ??= new Set()
-      return key !== null && builder.mergedKeys.has(key)
     },
     keys: (map) => Object.keys(map),
     get: (map, rawKey) => map[stringifyKey(rawKey) ?? ''],
     finalize: (builder) => builder.map,
     identify: identifyNothing,
   }
-}
-
-function addMapEntry(builder: MapBuilder, key: string, value: unknown): void {
-  const isMergedKey = builder.announcedMergeKey === key
-  if (isMergedKey) {
-    builder.mergedKeys?.add(key)
-  } else {
-    // An ordinary key ends the current merge.
-    builder.mergedKeys = null
-  }
-  builder.announcedMergeKey = null
-  setOwnProperty(builder.map, key, value)
 }
 
 /** Returns null for a key that JSON cannot have. */

@@ -1,0 +1,68 @@
+import type { FilePatch } from '../../core/operate/plan/plan.ts'
+import { t } from '../../i18n/index.ts'
+import type { NamedFile } from '../upgrades/identify.ts'
+import type { ChangedFile } from '../upgrades/markdown.ts'
+import { formatGitPatch } from './describe-edits.ts'
+import { listChartsWithOutdatedLock } from './locked-charts.ts'
+
+// Turns the files that one upgrade changes into a patch that the user can download.
+
+export interface DownloadablePatch {
+  readonly name: string
+  /** A Git patch or, for a pasted file, the whole new file. */
+  readonly text: string
+  readonly files: readonly ChangedFile[]
+}
+
+export interface PatchWithUsage {
+  readonly patch: DownloadablePatch
+  /** What the plan tells the user to do with the patch. */
+  readonly howToApply: FilePatch
+}
+
+/** Returns a suffix that tells the patches apart: `-2-0.35.1` for patch 2, which upgrades to 0.35.1. */
+export function formatPatchNameSuffix(patchNumber: number, targetVersionLabel: string): string {
+  // The label may be empty, or have a space, as in `Kubernetes 1.34`.
+  const numberAndLabel = `-${patchNumber} ${targetVersionLabel}`.trim()
+  return numberAndLabel.replaceAll(' ', '-')
+}
+
+/** Creates a patch for `git apply`. `allFiles` are searched for lock files that the patch makes outdated. */
+export function createGitPatch(
+  changedFiles: readonly ChangedFile[],
+  nameWithoutExtension: string,
+  allFiles: readonly NamedFile[],
+): PatchWithUsage {
+  const name = `${nameWithoutExtension}.patch`
+  const changedFileNames = changedFiles.map((file) => file.name)
+  const lockedCharts = listChartsWithOutdatedLock(changedFileNames, allFiles)
+  return {
+    patch: { name, text: formatGitPatch(changedFiles), files: changedFiles },
+    howToApply: { name, files: changedFileNames, instructions: [], lockedCharts },
+  }
+}
+
+/** Matches the position before an extension such as `.yaml`. */
+const beforeExtensionPattern = /(?=\.\w+$)/
+
+/**
+ * Offers the whole new text of a pasted file, because no Git patch would fit. The user replaces the text by
+ * hand. The pasted file is the only one in `changedFiles`.
+ */
+export function createPastedFileReplacement(
+  changedFiles: readonly ChangedFile[],
+  nameSuffix: string,
+): PatchWithUsage {
+  const [pastedFile] = changedFiles
+  const name = pastedFile?.name.replace(beforeExtensionPattern, nameSuffix) ?? ''
+  const instructions = [t`Replace the text that you pasted with ${name} from the download.`]
+  return {
+    patch: { name, text: pastedFile?.after ?? '', files: changedFiles },
+    howToApply: describeManualEdit(instructions),
+  }
+}
+
+/** Tells the plan that the user follows instructions instead of running `git apply`. */
+export function describeManualEdit(instructions: readonly string[]): FilePatch {
+  return { name: null, files: [], instructions }
+}
