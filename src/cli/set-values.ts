@@ -37,15 +37,15 @@ interface PassedOption {
   readonly text: string
 }
 
-/** The values of a chart, divided into those of vCluster and those of a wrapper chart around it. */
-interface DividedValues {
+/** A release of vCluster, and the values of a wrapper chart that has vCluster as a dependency. */
+interface WrappedRelease {
   /** The release with the values of vCluster. */
   readonly imported: ImportedRelease
   /** The other values of the wrapper chart; empty without a wrapper. */
   readonly wrapperValues: JsonObject
 }
 
-interface DividedValuesWithPath extends DividedValues {
+interface WrappedReleaseWithPath extends WrappedRelease {
   /** Where the wrapper chart has the values of vCluster, such as `['vcluster']`; empty without a wrapper. */
   readonly vclusterPath: Path
 }
@@ -75,13 +75,13 @@ const commandLineSpan = { file: '--set', startLine: 1, startColumn: 1, endLine: 
 export async function applyHelmSetOptions(
   io: ReadingIo,
   options: HelmSetOptionValues,
-  valuesFromFiles: DividedValuesWithPath,
-): Promise<DividedValues> {
-  const { imported: release, vclusterPath, wrapperValues } = valuesFromFiles
+  releaseFromFiles: WrappedReleaseWithPath,
+): Promise<WrappedRelease> {
+  const { imported, vclusterPath, wrapperValues } = releaseFromFiles
   // The options name paths in the wrapper chart, so put the values of vCluster into it first.
-  const chartValues = setAtPath(wrapperValues, vclusterPath, release.values)
+  const chartValues = setAtPath(wrapperValues, vclusterPath, imported.values)
   const { values: newChartValues, assignedPaths } = await applyAssignments(io, chartValues, options)
-  if (assignedPaths.length === 0) return valuesFromFiles
+  if (assignedPaths.length === 0) return releaseFromFiles
   // The options may contain secrets, which must be hidden in the output like those of the files.
   io.secrets?.addInput(newChartValues)
 
@@ -91,33 +91,33 @@ export async function applyHelmSetOptions(
     assignedPaths.some((assignedPath) => isPathPrefix(assignedPath, [...vclusterPath, ...path]))
   return {
     wrapperValues: setAtPath(newChartValues, vclusterPath, {}),
-    imported: await replaceValues(release, vclusterValues, isFromCommandLine),
+    imported: await replaceValues(imported, vclusterValues, isFromCommandLine),
   }
 }
 
 /** Gives a release new values, and updates everything that the import derived from the old ones. */
 async function replaceValues(
-  release: ImportedRelease,
+  imported: ImportedRelease,
   values: JsonObject,
   isFromCommandLine: (path: Path) => boolean,
 ): Promise<ImportedRelease> {
   // The values decide which chart versions fit the release.
   const chartVersionFields = await findTargetAndCompatibleMinors(values)
   return {
-    ...release,
+    ...imported,
     values,
     ...chartVersionFields,
     // The values no longer match the text of any file.
     valuesFileText: null,
     valuesOrigin: null,
-    // `foundKeyCount` says how many keys of the path were located. An option sets the value itself, so all of
-    // them were.
+    // If a file has only `a` of the path `a.b.c`, its location has a `foundKeyCount` of 1. An option always
+    // has the whole path.
     locateValue: (path) =>
       isFromCommandLine(path)
         ? { ...commandLineSpan, foundKeyCount: path.length }
-        : release.locateValue(path),
+        : imported.locateValue(path),
     // Only a value in a file has an original spelling, such as `0.30` for the number 0.3.
-    findSpelling: (path, value) => (isFromCommandLine(path) ? null : release.findSpelling(path, value)),
+    findSpelling: (path, value) => (isFromCommandLine(path) ? null : imported.findSpelling(path, value)),
   }
 }
 

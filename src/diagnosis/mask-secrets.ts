@@ -38,28 +38,34 @@ export function maskSecrets(text: string): string {
     .replaceAll(longBase64Pattern, secretMask)
 }
 
+// Masking YAML inside a log line. A program may log a whole values file as one quoted string, with `\n` for
+// each line break:
+//
+//     level=error msg="bad values a: 1\npassword: x" retry=2
+//
+// We split the line at its quotes. The YAML starts somewhere in one of the pieces, here after "bad values",
+// and runs to the end of that piece.
+
 /** A log line with quoted YAML is cut to this length. Excerpts and messages are much shorter. */
 const maxLogLineLength = 100_000
-const unescapedQuotePattern = /(?<!\\)"/
-/**
- * Matches the start of a YAML value whose quote is not escaped, as in `password: "`, but not JSON's
- * `"key": "`.
- */
-const unescapedQuotedValuePattern = /[^"]: "/
+/** Matches a quote without a backslash before it, which starts or ends a string of the log. */
+const stringDelimiterPattern = /(?<!\\)"/
 
-/**
- * Masks the secrets in a log line that quotes YAML with escaped line breaks, such as
- * `values="a: 1\npassword: x"`.
- */
+/** Masks the secrets in a log line that quotes YAML with escaped line breaks. */
 export function maskEscapedYaml(logLine: string): string {
   const firstBreakIndex = logLine.indexOf('\\n')
   if (firstBreakIndex < 0) return logLine
-  const stringsBetweenQuotes = logLine.slice(0, maxLogLineLength).split(unescapedQuotePattern)
-  const maskedLine = stringsBetweenQuotes.map(maskYamlAtEndOfText).join('"')
-  // Some logs do not escape the quotes within the YAML. Splitting at quotes then separates keys from their
-  // values, so the line is masked once more as a whole.
-  const hasUnescapedQuotesInYaml = unescapedQuotedValuePattern.test(logLine.slice(firstBreakIndex))
-  return hasUnescapedQuotesInYaml ? maskYamlAtEndOfText(maskedLine) : maskedLine
+  const pieces = logLine.slice(0, maxLogLineLength).split(stringDelimiterPattern)
+  const maskedLine = pieces.map(maskYamlInPiece).join('"')
+  // Some logs do not escape the quotes within the YAML, as in `a: 1\npassword: "x"`. The split has then
+  // separated `password:` from `x`, so the secret was missed. In that case, treat the whole line as one
+  // piece.
+  return hasUnescapedQuotedValue(logLine.slice(firstBreakIndex)) ? maskYamlInPiece(maskedLine) : maskedLine
+}
+
+/** Checks for the start of a YAML value such as `password: "`. JSON's `"key": "` does not count. */
+function hasUnescapedQuotedValue(text: string): boolean {
+  return /[^"]: "/.test(text)
 }
 
 /** Matches `\n` or `\r\n` with up to 4 backslashes, because a log may have escaped its text several times. */
@@ -67,8 +73,8 @@ const repeatedlyEscapedLineBreakPattern = /(?:\\{1,4}r)?\\{1,4}n/g
 /** Matches `\"`, `\\\"` and so on: three rounds of escaping give 7 backslashes. */
 const repeatedlyEscapedQuotePattern = /\\{1,7}"/g
 
-/** Unescapes the YAML with which a text ends, masks its secrets, and escapes it again. */
-function maskYamlAtEndOfText(text: string): string {
+/** Unescapes the YAML in one piece of a log line, masks its secrets, and escapes it again. */
+function maskYamlInPiece(text: string): string {
   const yamlStart = findYamlStart(text)
   if (yamlStart === null) return text
   const yaml = text

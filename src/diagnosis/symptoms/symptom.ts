@@ -31,8 +31,8 @@ export type LogSource =
   | 'unknown'
 
 /**
- * The role of an object in a virtual cluster. It is `other` if the object does not belong to vCluster, and
- * `unknown` if nothing proves its role.
+ * The component of vCluster to which an object belongs, called its role. The role is `other` if the object
+ * does not belong to vCluster, and `unknown` if nothing proves its role.
  */
 export type VclusterRole = 'control-plane' | 'etcd' | 'coredns' | 'workload' | 'other' | 'unknown'
 
@@ -43,6 +43,8 @@ export type VclusterRole = 'control-plane' | 'etcd' | 'coredns' | 'workload' | '
  */
 export interface Symptom {
   readonly id: string
+  /** A line that matches any of these patterns shows the symptom. */
+  readonly patterns: readonly RegExp[]
   /** If a log shows several symptoms, the one whose group ranks first is taken as the cause of the others. */
   readonly rankedAs: PrecedenceGroup
   /**
@@ -63,17 +65,17 @@ export interface Symptom {
    * Set if many faults produce this message, so that its cause is unknown until other evidence points to one.
    */
   readonly needsEvidenceToPickCause?: true
-  /** A line that matches any of these patterns shows the symptom. */
-  readonly patterns: readonly RegExp[]
-  /** Set if the symptom counts only when the user's values fit one of its causes. */
+  /**
+   * Set if the symptom counts only when the user's values have the settings that one of its causes requires.
+   */
   readonly countsOnlyIfValuesFit?: true
   /**
    * For a message that other programs write too. The symptom counts only if some line matches this pattern.
    */
   readonly requiredContextPattern?: RegExp
   /**
-   * For a message which proves that the program kept running. Earlier lines of the same output that match
-   * this pattern did not stop the program, so they are ignored.
+   * Errors that this symptom makes harmless if they come before it in the same output. For example, the
+   * message that a backup was stored makes the earlier errors of rclone harmless.
    */
   readonly earlierErrorsToIgnorePattern?: RegExp
   /** The symptom occurs only with Standalone, or only with the Docker driver. */
@@ -107,11 +109,8 @@ export interface SettingCondition {
 export interface Cause {
   readonly title: string
   /**
-   * The roles of the objects to which the cause applies. The default is every role except `other`.
-   *
-   * If the role of the faulty object is unknown, every cause stays possible. A cause that lists only `other`
-   * then ranks low. The exception is a message that any Kubernetes cluster can write, in output where nothing
-   * points to vCluster: the cause then ranks high.
+   * The cause is ruled out if the faulty object is known to belong to another component than these. By
+   * default, the cause applies to all components of vCluster, but not to `other` objects.
    */
   readonly appliesToComponents?: readonly VclusterRole[]
   /** The cause is possible only in these deployment modes. */

@@ -22,7 +22,10 @@ export interface UnevaluatedInputs {
   readonly filePath: string
   /** Undefined if the name is computed. */
   readonly releaseName: string | undefined
-  /** A loop with unknown items can stand for any number of virtual clusters. */
+  /**
+   * True if the installation is in a loop whose items we tried to work out, and could not. It can then stand
+   * for any number of virtual clusters.
+   */
   readonly isInUnknownLoop: boolean
   /**
    * The lines of the script around the command, or Terraform definitions as JSON. It is empty if everything
@@ -36,14 +39,15 @@ export interface UnevaluatedInputs {
 type TextsByFilePath = ReadonlyMap<string, string>
 
 /**
- * Matches the Terraform resources that can create a virtual cluster without Helm. We never expand their
- * loops.
+ * Matches the Terraform resources that can create a virtual cluster without Helm. They are not among the
+ * installations, so their loops get a fingerprint of their own.
  */
 const manifestResourcePattern = /"(?:kubernetes_manifest|loft_virtual_cluster)/
 
 /** Lists the unevaluated inputs of all scripts and modules. */
 export function listUnevaluatedInputs(textsByFilePath: TextsByFilePath): readonly UnevaluatedInputs[] {
-  // A self-contained file takes no values from other files. It can still have unevaluated parts.
+  // By default, the search skips files that take no values from other files. We need those files too, because
+  // they can also have unevaluated parts.
   const shouldIncludeSelfContained = true
   const installations = findRepositoryInstallations(textsByFilePath, shouldIncludeSelfContained)
   const manifestResourceFiles = [...textsByFilePath].filter(
@@ -63,8 +67,9 @@ function getInstallationInputs(
   terraform: TerraformIndex,
   textsByFilePath: TextsByFilePath,
 ): UnevaluatedInputs {
-  const { release } = installation.parsedInstallation
-  const { tool, loopState } = installation.parsedInstallation.unmergedInputs
+  // `unmergedInputs` describes the command or block as it is written: its tool, and any loop around it.
+  const { release, unmergedInputs } = installation.parsedInstallation
+  const { tool, loopState } = unmergedInputs
   // An installation inside a Terraform module belongs to the file that calls the module.
   const filePath = installation.moduleCallSpan?.filePath ?? installation.span.filePath
   const fingerprint =
@@ -105,7 +110,7 @@ function getManifestLoopInputs(
   return {
     filePath,
     releaseName: undefined,
-    // A change to these loops already shows in the fingerprint, so they need not count as unknown.
+    // We do not try to work out the items of these loops. Any change to them shows in the fingerprint.
     isInUnknownLoop: false,
     fingerprint,
     mentionedFiles: listMentionedFiles(fingerprint, filePath, textsByFilePath),
@@ -157,16 +162,30 @@ function hasUnknownParts(
   return hasComputedName || hasComputedNamespace || hasComputedVersion || hasComputedValues
 }
 
+/** Matches code that uses a whole folder. */
+const folderUsePattern = new RegExp(
+  [
+    // Terraform's `fileset(…`, the shell's `ls …` and `find …`, or the `source` of a Terraform module as
+    // JSON.
+    /\b(?:fileset\(|ls |find |source":)[^)\n]{1,100}/.source,
+    // A folder before a wildcard or variable, as in `teams/$NAME`.
+    /[\w.-]{1,100}"?\/[*$]/.source,
+  ].join('|'),
+  'g',
+)
+
+/** Matches what precedes the wildcard in `for file in *.yaml`. */
+const beforeShellWildcard = / in /.source
 /**
- * Matches code that uses a whole folder: `fileset(…`, `ls …`, `find …`, the `"source":…` of a Terraform
- * module, and a folder before a wildcard or variable, as in `teams/$NAME`.
+ * Matches what precedes the wildcard in `fileset(path.module, \"*.yaml\")`. A fingerprint of Terraform is
+ * JSON, so the quote is escaped.
  */
-const folderUsePattern = /\b(?:fileset\(|ls |find |source":)[^)\n]{1,100}|[\w.-]{1,100}"?\/[*$]/g
-/**
- * Matches a wildcard without a folder: `for file in *.yaml`, or `fileset(path.module, \"*.yaml\")`. The
- * quotes are escaped there, because a fingerprint of Terraform is JSON.
- */
-const wildcardPattern = /(?:path\.\w+, ?\\"| in )\*(?<ending>[\w.-]+)/g
+const beforeTerraformWildcard = /path\.\w+, ?\\"/.source
+/** Matches a wildcard without a folder, and captures an ending such as `.yaml`. */
+const wildcardPattern = new RegExp(
+  String.raw`(?:${beforeTerraformWildcard}|${beforeShellWildcard})\*(?<ending>[\w.-]+)`,
+  'g',
+)
 
 /**
  * Lists the files that a fingerprint mentions: by name, by a wildcard, or by their folder. The installer's

@@ -18,8 +18,10 @@ import { getBuiltInChartMinor } from './other-versions.ts'
 // - "ineffective": it cannot be migrated, but removing it changes nothing.
 // - "dropped": it cannot be migrated, and the user loses it.
 //
-// A migration has two results. Its `values` are ready for the newer chart, so they lack the dropped parts.
-// Its `moves` are edits that lose nothing, so they leave the dropped parts in place.
+// A migration has two results, for two purposes:
+// - `values` are overrides that the newer chart accepts. The dropped parts are removed from them.
+// - `moves` are edits for the user's own file. They must not lose anything, so they leave the dropped parts
+//   in the file.
 
 /**
  * The edits that rewrite one setting of an older chart for a newer one. They leave its dropped parts alone.
@@ -45,8 +47,8 @@ export interface Migration {
 interface OutdatedSetting {
   readonly entry: MovedSetting
   readonly oldValue: Json
-  /** The parts for which the table has a new place, or which the newer chart does not need. */
-  readonly partsInTable: readonly MovedSettingPart[]
+  /** For each known part of the setting, the table says whether to move it to a new path or to discard it. */
+  readonly partInstructions: readonly MovedSettingPart[]
 }
 
 /** What can be carried over from an outdated setting. */
@@ -76,8 +78,8 @@ export function migrateValues(originalOverrides: JsonObject, catalog: Catalog): 
   for (const entry of movedSettings) {
     const oldValue = getAtPath(migration.values, entry.oldPath)
     if (oldValue === undefined || !shouldApplyEntry(entry, oldValue, catalog)) continue
-    const partsInTable = listPartsInTable(entry, oldValue, originalOverrides)
-    migration = migrateSetting({ entry, oldValue, partsInTable }, migration, catalog)
+    const partInstructions = listPartInstructions(entry, oldValue, originalOverrides)
+    migration = migrateSetting({ entry, oldValue, partInstructions }, migration, catalog)
   }
   return migration
 }
@@ -119,7 +121,7 @@ function chooseEntryForChart(oldPath: Path, catalog: Catalog): MovedSetting | un
   return entryWithSuccessor ?? entries[0]
 }
 
-function listPartsInTable(
+function listPartInstructions(
   entry: MovedSetting,
   oldValue: Json,
   originalOverrides: JsonObject,
@@ -139,16 +141,18 @@ function migrateSetting(setting: OutdatedSetting, migration: Migration, catalog:
   const { droppedPaths, ineffectivePaths } = findUnmigratedParts(setting, migratedParts, migration)
   const allDroppedPaths = [...migration.droppedPaths, ...droppedPaths]
 
-  // 2. Build the new values: remove the whole old setting, and set each new leaf that is not there already.
+  // 2. Build the new values: remove the whole old setting, and then set the new leaves.
   const leavesToSet = migratedParts.newLeaves.filter(({ path }) => {
-    const isRemovedWithOldSetting = isPathPrefix(oldPath, path)
-    return isRemovedWithOldSetting || getAtPath(migration.values, path) === undefined
+    // A setting that only changes its type keeps its path, so its leaves must be set again after the removal.
+    const staysAtOldPath = isPathPrefix(oldPath, path)
+    const isSetAlready = getAtPath(migration.values, path) !== undefined
+    return staysAtOldPath || !isSetAlready
   })
   let values = unsetAtPath(migration.values, oldPath)
   for (const { path, value } of leavesToSet) values = setAtPath(values, path, value)
 
-  // 3. Build the move. It does the same, but it must not remove a part that this or an earlier entry has
-  //    dropped. If the setting contains such a part, the move unsets only the other parts.
+  // 3. Build the move. It normally unsets the whole old setting too. But that would remove any dropped part
+  //    inside the setting. In that case, the move unsets the migrated and the ineffective parts one by one.
   const containsDroppedPart = allDroppedPaths.some((path) => isPathPrefix(oldPath, path))
   const pathsToUnset = containsDroppedPart ? [...migratedParts.oldPaths, ...ineffectivePaths] : [oldPath]
   const areAllPartsDropped = pathsToUnset.length === 0
@@ -174,12 +178,12 @@ function listUsedSuccessors(
 
 /** Finds the new path and value of each part that the user has set. */
 function migrateParts(
-  { entry, partsInTable }: OutdatedSetting,
+  { entry, partInstructions }: OutdatedSetting,
   overrides: JsonObject,
   catalog: Catalog,
 ): MigratedParts {
   const migratedParts: MigratedParts = { oldPaths: [], newLeaves: [] }
-  for (const part of partsInTable) {
+  for (const part of partInstructions) {
     const partPath = [...entry.oldPath, ...part.subpath]
     const partValue = getAtPath(overrides, partPath)
     if (partValue === undefined || partValue === null) continue
@@ -222,13 +226,15 @@ function isPathTakenByOtherValue(overrides: JsonObject, newLeaf: PathValue, oldP
   return existingValue !== undefined && !isSameJson(existingValue, newLeaf.value)
 }
 
+/** Sorts what is left of a setting into dropped and ineffective parts. */
 function findUnmigratedParts(
   { entry, oldValue }: OutdatedSetting,
   migratedParts: MigratedParts,
   migration: Migration,
 ): UnmigratedParts {
-  // An earlier entry of the table may have moved or dropped a key of this section. Then only the other keys
-  // of the section are unmigrated, and not the section as a whole.
+  // A key of this section may have its own entry, earlier in the table. For example, that entry has moved
+  // `a.x`, and this entry is about `a`. We then judge the remaining keys of `a` one by one, instead of
+  // reporting all of `a` as dropped.
   const pathsOfEarlierEntries = [...migration.moves.map((move) => move.oldPath), ...migration.droppedPaths]
   const handledPaths = [...migratedParts.oldPaths, ...pathsOfEarlierEntries]
   const unmigratedParts: UnmigratedParts = { droppedPaths: [], ineffectivePaths: [] }

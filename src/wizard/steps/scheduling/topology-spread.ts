@@ -33,8 +33,8 @@ interface SpreadOptions {
   readonly constraintsPath: string
   readonly spreadAcross: 'nodes' | 'zones'
   /**
-   * If this is set, the answer "Required" builds the constraint from these fields, and not from the old
-   * constraint.
+   * Fixed fields for the answer "Required", such as `{ maxSkew: 1, minDomains: 3 }`. They replace the fields
+   * of the old constraint, which may be too lenient to guarantee a spread.
    */
   readonly fieldsWhenRequired?: JsonObject
   readonly help: string
@@ -81,9 +81,14 @@ function updateConstraints(
 
   const oldConstraint = constraints.find(isManaged)
   const newConstraint = buildConstraint(oldConstraint, answer, options, config)
-  // An existing constraint keeps its position. A new one goes first for nodes and last for zones, so that the
-  // order does not depend on which question the user answers first.
-  if (oldConstraint) return otherConstraints.toSpliced(constraints.indexOf(oldConstraint), 0, newConstraint)
+  if (oldConstraint) {
+    // The new constraint takes the place of the old one. Nothing before that place was removed, so the index
+    // is the same in both lists.
+    const oldIndex = constraints.indexOf(oldConstraint)
+    return otherConstraints.toSpliced(oldIndex, 0, newConstraint)
+  }
+  // A new constraint goes first for nodes and last for zones, so that the order does not depend on which
+  // question the user answers first.
   return options.spreadAcross === 'nodes'
     ? [newConstraint, ...otherConstraints]
     : [...otherConstraints, newConstraint]
@@ -97,14 +102,15 @@ function buildConstraint(
   config: Config,
 ): JsonObject {
   const isRequired = answer === spreadRequired
-  const baseFields =
-    isRequired && options.fieldsWhenRequired ? options.fieldsWhenRequired : asMap(oldConstraint)
-  const { minDomains = getDefaultMinDomains(options, config), ...otherFields } = baseFields
-  const fields: Record<string, Json> = { maxSkew: 1, ...otherFields }
-  // Kubernetes accepts `minDomains` only with DoNotSchedule, so any other answer drops it.
-  if (isRequired && minDomains !== undefined) fields['minDomains'] = minDomains
+  const replacementFields = isRequired ? options.fieldsWhenRequired : undefined
+  // `minDomains` is the minimum number of nodes or zones. Kubernetes accepts it only with DoNotSchedule. So
+  // it is separated here, and is added back only for the answer "Required".
+  const { minDomains: givenMinDomains, ...keptFields } = replacementFields ?? asMap(oldConstraint)
+  const minDomains = givenMinDomains === undefined ? getDefaultMinDomains(options, config) : givenMinDomains
   return {
-    ...fields,
+    maxSkew: 1,
+    ...keptFields,
+    ...(isRequired && minDomains !== undefined ? { minDomains } : {}),
     topologyKey: topologyKeys[options.spreadAcross],
     whenUnsatisfiable: isRequired ? 'DoNotSchedule' : 'ScheduleAnyway',
     labelSelector: { matchLabels: getPodLabels(options.appLabel, config) },
