@@ -20,12 +20,7 @@ import { formatTotalFootprint } from './totals.ts'
 // Displays the summary of a configuration: rows in plain words, each with a link to the control that changes
 // it.
 
-/** A row has this step ID if no step has its setting, so that only the view "All settings" shows it. */
-const allSettingsViewId = 'settings'
-
-/**
- * Opens what changes a row: its field or question in a step, its setting, the host dialog, or else its step.
- */
+/** Takes the user to the place where the value of a row can be changed. */
 export function openSummaryRowControl({ id: rowId, stepId, path }: SummaryRow): void {
   // A row for a field or question has the same ID as the element of that field or question in the form.
   const fieldSetWithControl = allFieldSets.find(({ entries }) =>
@@ -33,11 +28,15 @@ export function openSummaryRowControl({ id: rowId, stepId, path }: SummaryRow): 
   )
   if (fieldSetWithControl) goToStepRow(stepId, rowId, fieldSetWithControl.id)
   else if (path) goToSettingField(path)
+  // Host facts are entered in a dialog instead of a step.
   else if (stepId === 'host') openDialog({ name: 'host' })
   else navigate(stepId)
 }
 
-/** A collapsible section that starts closed and keeps its own state. */
+/**
+ * A section that starts collapsed and keeps its own state. Its `summary` prop is a short preview of its
+ * content, shown next to the title.
+ */
 export function InitiallyCollapsedSection(
   props: Omit<React.ComponentProps<typeof Fold>, 'open' | 'onToggle'>,
 ): React.JSX.Element {
@@ -103,6 +102,7 @@ export const CopySummaryButton = (props: {
 /** Shows the summary of the current configuration in groups, followed by remarks and a Copy button. */
 export function CurrentSummary(): React.JSX.Element {
   const { config, view } = useDeferredSelector((state) => state)
+  // Summarising needs the catalog and the manifests. The second argument takes them from the loaded charts.
   const summary = useMemo(() => summariseConfig(config, loadedChartAccess), [config])
   const { clusterCount } = summary
   const footprintTexts = formatTotalFootprint(view, clusterCount)
@@ -122,7 +122,16 @@ export function CurrentSummary(): React.JSX.Element {
   )
 }
 
-/** Shows a group of rows. Settings that no step has are collapsed, and summarised by their top-level keys. */
+/**
+ * Checks whether a row is about a setting that no step offers. Such a setting is edited under "All settings".
+ */
+function isOutsideSteps({ stepId }: SummaryRow): boolean {
+  return stepId === 'settings'
+}
+
+/**
+ * Shows a group of rows. The rows outside the steps are collapsed, with their top-level keys as the preview.
+ */
 function SummaryGroup({
   title,
   rows,
@@ -130,8 +139,8 @@ function SummaryGroup({
   readonly title: string
   readonly rows: readonly SummaryRow[]
 }): React.JSX.Element {
-  const rowsInSteps = rows.filter(({ stepId }) => stepId !== allSettingsViewId)
-  const rowsOutsideSteps = rows.filter(({ stepId }) => stepId === allSettingsViewId)
+  const rowsInSteps = rows.filter((row) => !isOutsideSteps(row))
+  const rowsOutsideSteps = rows.filter(isOutsideSteps)
   const topLevelKeys = new Set(rowsOutsideSteps.map(({ path }) => path?.[0]))
   return (
     <Group title={title}>
@@ -150,13 +159,16 @@ function SummaryGroup({
   )
 }
 
-/** The summary as a collapsible section of the Install step. It is computed only while it is open. */
+/** The preview of the whole summary names only the basic choices, which are made on these two steps. */
+const previewedStepIds = ['start', 'backing-store']
+
+/** Shows the summary as a collapsible section. The rows are computed only while the section is open. */
 export function SummaryFold(): React.JSX.Element {
-  const collapsedSummary = useWizard(({ config, view }) =>
-    ['start', 'backing-store'].map((step) => summariseStep(step, view, config)).join(' · '),
+  const preview = useWizard(({ config, view }) =>
+    previewedStepIds.map((stepId) => summariseStep(stepId, view, config)).join(' · '),
   )
   return (
-    <InitiallyCollapsedSection title={messages.summary()} summary={collapsedSummary}>
+    <InitiallyCollapsedSection title={messages.summary()} summary={preview}>
       <div className={styles['inset']}>
         <CurrentSummary />
       </div>
