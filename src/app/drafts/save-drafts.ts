@@ -21,6 +21,10 @@ import { renewTabId } from './tab-identity.ts'
 // Saves the user's work automatically as a draft in local storage. Each browser tab has its own draft, whose
 // ID is that of the tab.
 //
+// The page keeps the config in two more places, which must stay in step with the draft:
+// - the "tab state" in session storage, which a reload prefers to the draft;
+// - the fragment of the page's URL.
+//
 // A config that the user has received as a link is not the user's work. It is saved only after the first
 // edit.
 
@@ -42,6 +46,7 @@ interface DraftSavingOptions {
 
 interface SavingState {
   readonly signal: AbortSignal
+  draftId: string
   /** The config that is known to be in the draft. Null if that is unknown, until the first save. */
   savedConfig: Config | null
   /** The config of the last received link, as it was before any edit. It is never saved. */
@@ -52,69 +57,70 @@ interface SavingState {
   writeDraft: ((draftId: string, config: Config) => DraftResult) | null
 }
 
-// A page saves one draft at a time. `startSavingDrafts` sets these two variables when the page starts.
-let draftId = ''
+/** The state of this page, kept for the callers of `saveDraftAndStartNew`. Null until saving has started. */
 let activeSaving: SavingState | null = null
 
 /** Saves the draft of this tab after each edit, until the signal aborts. */
 export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavingOptions): void {
   const saving: SavingState = {
     signal,
+    draftId: tabId,
     savedConfig: isNewerThanDraft ? null : getWizardState().config,
     uneditedLinkConfig: null,
     lastResult: 'saved',
     writeDraft: null,
   }
-  draftId = tabId
   activeSaving = saving
   loadWriterAndSave(saving)
-  saveAfterEdits(saveDraftIfChanged, signal)
-  // The page also keeps the config in the fragment of its URL, and replaces that fragment after an edit.
+  saveAfterEdits(() => saveDraftIfChanged(saving), signal)
   const unsubscribe = subscribeToReplacedFragment((urlFragment) => {
     // The new fragment is only recorded for a draft that is up to date, so the draft is saved first.
-    saveDraftIfChanged()
-    recordDraftUrlFragment(urlFragment, saving.savedConfig)
+    saveDraftIfChanged(saving)
+    recordDraftUrlFragment(saving, urlFragment)
   })
   signal.addEventListener('abort', unsubscribe)
 }
 
 /** Saves the current draft for the last time. The next edit is saved as a new draft. */
 export function saveDraftAndStartNew(): void {
-  saveDraftIfChanged()
+  if (activeSaving) saveDraftIfChanged(activeSaving)
   // The start page of the wizard should no longer say that earlier work was restored.
   setRestoredConfigInfo(null)
-  draftId = renewTabId()
+  const newTabId = renewTabId()
+  if (activeSaving) activeSaving.draftId = newTabId
+}
+
+function isInDraft(saving: SavingState, config: Config): boolean {
+  return config === saving.savedConfig
 }
 
 /**
- * Loads the code that writes drafts, and then saves. It waits until the outputs of the page are ready, so
- * that it does not delay the start. It stops waiting if there is unsaved work, because the user may leave
- * right after a change.
+ * Loads the code that writes drafts, and then saves. To keep the start fast, the loading waits until the
+ * outputs of the page are ready. Unsaved work ends the wait early, because the user may leave right after a
+ * change.
  */
 function loadWriterAndSave(saving: SavingState): void {
-  void waitForState(({ areOutputsReady, config }) => areOutputsReady || config !== saving.savedConfig)
+  void waitForState(({ areOutputsReady, config }) => areOutputsReady || !isInDraft(saving, config))
     .then(yieldToEventLoop)
     .then(() => import('../base/state/drafts.ts'))
     .then(({ saveDraft }) => {
       saving.writeDraft = saveDraft
-      saveDraftIfChanged()
+      saveDraftIfChanged(saving)
     })
 }
 
-function saveDraftIfChanged(): void {
-  const saving = activeSaving
-  if (!saving) return
+function saveDraftIfChanged(saving: SavingState): void {
   const { config } = getWizardState()
-  // `findUneditedLink` knows only the newest link. While a second link is opening, the page still shows the
-  // config of the first, so that config is remembered here.
+  // We remember the config of a link, because `findUneditedLink` forgets it as soon as the user opens another
+  // link. Until that other link has loaded, the page still shows the old config, which must not be saved.
   if (findUneditedLink(config)) saving.uneditedLinkConfig = config
-  const hasUnsavedWork = config !== saving.savedConfig && config !== saving.uneditedLinkConfig
-  if (saving.signal.aborted || !saving.writeDraft || !hasUnsavedWork) return
+  const isUneditedLink = config === saving.uneditedLinkConfig
+  if (isUneditedLink || isInDraft(saving, config)) return
+  if (saving.signal.aborted || !saving.writeDraft) return
 
-  // The tab keeps another copy of the work in session storage, and a reload prefers that copy to the draft.
-  // The copy is saved first, so that it is never older than the draft.
+  // The tab state is saved first, so that a reload never restores something older than the draft.
   trySaveTabState()
-  const result = saving.writeDraft(draftId, config)
+  const result = saving.writeDraft(saving.draftId, config)
   const hasResultChanged = result !== saving.lastResult
   if (result === 'saved') saving.savedConfig = config
   else if (hasResultChanged) notify({ tone: 'error', text: saveErrorTexts[result]() })
@@ -124,13 +130,12 @@ function saveDraftIfChanged(): void {
 /**
  * Stores the URL fragment that describes the draft, so that another tab that opens this URL finds the draft.
  */
-function recordDraftUrlFragment(urlFragment: string, savedConfig: Config | null): void {
+function recordDraftUrlFragment(saving: SavingState, urlFragment: string): void {
   const { config } = getWizardState()
   const fragmentContainsConfig = isLinkFragment(urlFragment)
-  const isDraftUpToDate = savedConfig === config
-  if (!fragmentContainsConfig || !isDraftUpToDate) return
+  if (!fragmentContainsConfig || !isInDraft(saving, config)) return
   // The fragment of a received link describes the work of the sender, and not the draft.
   if (findUneditedLink(config)) return
-  const doesDraftExist = readLocalStorage(buildDraftStorageKey(draftId)) !== null
-  if (doesDraftExist) writeLocalStorage(buildDraftUrlStorageKey(draftId), urlFragment)
+  const doesDraftExist = readLocalStorage(buildDraftStorageKey(saving.draftId)) !== null
+  if (doesDraftExist) writeLocalStorage(buildDraftUrlStorageKey(saving.draftId), urlFragment)
 }

@@ -6,7 +6,15 @@ import type { Cause, Symptom } from './symptom.ts'
 // control plane, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
 // namespace of the virtual cluster.
 //
-// `rankedAs` decides which symptom is shown first if several match.
+// If a log shows several symptoms, only the first in a fixed ranking is taken as the cause of the others.
+// `rankedAs` is the place in that ranking. The places are named after typical faults, so a name need not
+// describe the symptom. From first to last, this file uses `rejected-flag`, `startup-failure` and
+// `client-request-failure`.
+//
+// Other fields that need an explanation:
+// - `onlyFromSources` lists the programs in whose output the symptom counts.
+// - `needsEvidenceToPickCause` marks a message that many faults produce.
+// - `supportingPatterns` make a cause more likely if the pasted text matches one of them.
 
 /**
  * Match the line with which a component exits, in plain text and as vCluster passes it on. An exceeded
@@ -38,7 +46,9 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3287.
   {
     id: 'controller-manager-flag',
-    rankedAs: 'rejected-flag', // The more general symptom `component-flag` matches the same line.
+    // The more general symptom `component-flag` matches the same line. This symptom ranks before it, and
+    // wins.
+    rankedAs: 'rejected-flag',
     patterns: [/unknown flag: --kubelet-preferred-address-types/],
     meaning: 'vCluster starts kube-controller-manager with a flag that it does not have.',
     causes: [
@@ -181,7 +191,8 @@ export const componentSymptoms: readonly Symptom[] = [
       /failed with ?: context deadline exceeded/,
       /the server was unable to return a response in the time allotted/,
     ],
-    harmlessBelowShareOfLines: 1 / 100, // In a long log, a few such lines are normal.
+    // In a long log, a few such lines are normal. The symptom is harmless if under 1% of the lines show it.
+    harmlessBelowShareOfLines: 1 / 100,
     meaning: 'Requests to the API server of the virtual cluster take too long.',
     causes: [
       {

@@ -11,18 +11,17 @@ import type { RepairStep, Symptom } from './symptom.ts'
 // metrics or `kubectl exec`, each with its possible causes and their repair. `$VC` and `$NS` are replaced by
 // the name and namespace of the virtual cluster. The user fills in other words in capitals, such as ADDRESS.
 //
-// Some fields need an explanation:
-// - `rankedAs` gives a symptom the rank of a typical fault, which need not describe the symptom. If a log
-//   shows several symptoms, the one that ranks first is taken as the cause of the others.
+// If a log shows several symptoms, only the first in a fixed ranking is taken as the cause of the others.
+// `rankedAs` is the place in that ranking. The places are named after typical faults, so a name need not
+// describe the symptom. For example, a node that cannot join ranks as high as a container that cannot start.
+//
+// Other fields that need an explanation:
 // - `onlyFromSources` lists the programs in whose output the symptom counts.
 // - `needsEvidenceToPickCause` marks a message that many faults produce.
-// - `appliesToComponents` is unset for a cause that applies to every object of a virtual cluster, but to none
-//   outside it.
+// - `appliesToComponents: [componentOutsideVcluster]` marks a cause for the case that the message has nothing
+//   to do with vCluster. All other causes assume that the message is about a virtual cluster.
 // - `proofPatternForRepairCommands` is a pattern. Commands that change something stay hidden until the user
 //   pastes output that matches it.
-
-const maxCharactersBeforeReason = 300
-const maxCharactersAfterToken = 40
 
 const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
 
@@ -30,6 +29,8 @@ const connectWithoutNodePortStep: RepairStep = {
   text: 'Connect without the NodePort.',
   commands: [connectCommand],
 }
+
+const maxCharactersBeforeReason = 300
 
 /**
  * Matches `unable to get metrics for resource cpu`, unless the line goes on with another reason than a
@@ -41,6 +42,8 @@ const autoscalerLacksMetricsPattern = new RegExp(
 
 /** Matches the reasons for which `kubectl get apiservice` shows an API as not available. */
 const unavailableApiServicePattern = /ServiceNotFound|MissingEndpoints|FailedDiscoveryCheck/
+
+const maxCharactersAfterToken = 40
 
 /** Matches the signs of a rejected token, such as `Unauthorized` or `token has expired`. */
 const rejectedTokenPattern = new RegExp(

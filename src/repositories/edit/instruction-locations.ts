@@ -7,18 +7,23 @@ import { findPlaceOfSetting, listValuesFiles } from './values-places.ts'
 // When we cannot write a change ourselves, the user gets an instruction such as "values.yaml:12: Set x to 1".
 // This module finds the location in such an instruction: `FILE:LINE`, only `FILE`, or null if we know none.
 //
-// In a "traced" cluster, each value knows the line that sets it. If that line could not be determined, the
-// value points to the first line of the installer instead. So we check the text of a line before we send the
-// user there.
+// In a "traced" cluster, each value has a `FileLine`: the path of a file, and the number of the line that
+// sets the value. If that line could not be determined, the value points to the first line of the installer
+// instead. So we check the text of a line before we send the user there.
 
-/** Matches the name in `$NAME`, `${NAME}`, `.Values.name` and `var.name`. */
-const variableNamePattern = /(?<=\$\{?|\w\.)\w+/g
+/** Returns the name and text of the file that contains a line. */
+function getFileOfLine(cluster: TracedClusterWithFiles, { file: filePath }: FileLine): NamedFile {
+  return cluster.getFile(filePath)
+}
 
-/**
- * Matches an assignment of a version outside a comment: `chartVersion: 0.35.1`, `CHART="v0.35.1"`, or in a
- * Makefile `CHART := 0.35.1` and `CHART ?= 0.35.1`.
- */
-const versionAssignmentPattern = /^[^#]*?(?<variableName>\w+)["']?\s*[:?]?[:=]\s*["']?v?\d+\.\d+/
+function readLineText(cluster: TracedClusterWithFiles, fileLine: FileLine): string {
+  const lineTexts = getFileOfLine(cluster, fileLine).text.split('\n')
+  return lineTexts[fileLine.line - 1] ?? ''
+}
+
+function formatLocation(cluster: TracedClusterWithFiles, fileLine: FileLine): string {
+  return `${getFileOfLine(cluster, fileLine).name}:${fileLine.line}`
+}
 
 /** Finds the location at which to change the chart version. */
 export function findVersionLocation({
@@ -34,89 +39,69 @@ export function findVersionLocation({
   return versionLine ? formatLocation(tracedCluster, versionLine) : null
 }
 
-/**
- * Finds the location at which to add, change or remove one setting.
- * @param chosenFile the file into which we would have written the change, if we could choose one
- */
-export function findSettingLocation(
-  { tracedCluster, file }: ImportedCluster,
-  change: PathChange,
-  chosenFile: NamedFile | undefined,
-): string | null {
-  if (!tracedCluster) return file.name
-  if (chosenFile) return locateInChosenFile(tracedCluster, change, chosenFile)
-  const isNewSetting = change.before === undefined
-  if (isNewSetting) return suggestLocationForNewSetting(tracedCluster, change.path)
-  const settingLine = findConfirmedLine(tracedCluster, change.path)
-  return settingLine ? formatLocation(tracedCluster, settingLine) : null
-}
-
 function findVersionLine(cluster: TracedClusterWithFiles): FileLine | null {
   const version = cluster.version ?? cluster.versionRange
-  // The version is written out, as in `--version 0.35.1`.
+  // 1. The traced line spells the version out, as in `--version 0.35.1`.
   if (version && readLineText(cluster, version.location).includes(version.value)) return version.location
 
-  // It comes from a variable, as in `--version "$CHART"`.
-  const variableUse = cluster.computedVersionLocation
-  if (variableUse) return findVersionAssignment(cluster, variableUse) ?? variableUse
+  // 2. If the version is an expression, as in `--version "$CHART"`, the cluster also records that line.
+  const expressionLine = cluster.computedVersionLocation
+  if (expressionLine) return findVersionAssignment(cluster, expressionLine) ?? expressionLine
 
-  // As a last resort, a line that has the word "version" will do.
+  // 3. As a last resort, the traced line will do if it has the word "version".
   if (version && /version/i.test(readLineText(cluster, version.location))) return version.location
   return null
 }
 
+/** Matches the name in `$NAME`, `${NAME}`, `.Values.name` and `var.name`. */
+const variableNamePattern = /(?<=\$\{?|\w\.)\w+/g
+
+/**
+ * Matches an assignment of a version outside a comment: `chartVersion: 0.35.1`, `CHART="v0.35.1"`, or in a
+ * Makefile `CHART := 0.35.1` and `CHART ?= 0.35.1`.
+ */
+const versionAssignmentPattern = /^[^#]*?(?<variableName>\w+)["']?\s*[:?]?[:=]\s*["']?v?\d+\.\d+/
+
 /**
  * Finds `CHART=0.35.1` for the line `--version "$CHART"`, if the same file has exactly one such assignment.
  */
-function findVersionAssignment(cluster: TracedClusterWithFiles, variableUse: FileLine): FileLine | null {
-  const usedNames = new Set(readLineText(cluster, variableUse).match(variableNamePattern))
-  const lineTexts = cluster.getFile(variableUse.file).text.split('\n')
+function findVersionAssignment(cluster: TracedClusterWithFiles, expressionLine: FileLine): FileLine | null {
+  const usedNames = new Set(readLineText(cluster, expressionLine).match(variableNamePattern))
+  const lineTexts = getFileOfLine(cluster, expressionLine).text.split('\n')
   const assignments: FileLine[] = []
   for (const [index, lineText] of lineTexts.entries()) {
     const assignedName = versionAssignmentPattern.exec(lineText)?.groups?.['variableName']
     if (assignedName !== undefined && usedNames.has(assignedName)) {
-      assignments.push({ ...variableUse, line: index + 1 })
+      assignments.push({ ...expressionLine, line: index + 1 })
     }
   }
   return assignments.length === 1 ? (assignments[0] ?? null) : null
 }
 
 /**
- * Returns a location in `chosenFile`. It has a line number only if that file has the setting, or the nearest
- * parent of a new setting. The setting may instead be in another file, such as a shared base that must stay
- * as it is.
+ * Finds the location at which to add, change or remove one setting.
+ * @param chosenFile the file into which we would have written the change, if we could choose one
  */
-function locateInChosenFile(
-  cluster: TracedClusterWithFiles,
+export function findSettingLocation(
+  { tracedCluster, file }: ImportedCluster,
   { path, before }: PathChange,
-  chosenFile: NamedFile,
-): string {
+  chosenFile: NamedFile | undefined,
+): string | null {
+  if (!tracedCluster) return file.name
   const isNewSetting = before === undefined
-  const fileLine = isNewSetting ? findParentLine(cluster, path) : findConfirmedLine(cluster, path)
-  const isInChosenFile = fileLine !== null && cluster.getFile(fileLine.file) === chosenFile
-  return isInChosenFile ? formatLocation(cluster, fileLine) : chosenFile.name
+  if (chosenFile) {
+    const fileLine = isNewSetting ? findParentLine(tracedCluster, path) : findSettingLine(tracedCluster, path)
+    // The line may be in another file, such as a shared base that must stay as it is.
+    const isInChosenFile = fileLine !== null && getFileOfLine(tracedCluster, fileLine) === chosenFile
+    return isInChosenFile ? formatLocation(tracedCluster, fileLine) : chosenFile.name
+  }
+  if (isNewSetting) return findLocationForNewSetting(tracedCluster, path)
+  const settingLine = findSettingLine(tracedCluster, path)
+  return settingLine ? formatLocation(tracedCluster, settingLine) : null
 }
 
-/**
- * Finds the location at which to add a setting. The last values file is best, even if a parent of the setting
- * is elsewhere, because it overrides the other files.
- */
-function suggestLocationForNewSetting(cluster: TracedClusterWithFiles, path: Path): string {
-  const lastValuesFile = listValuesFiles(cluster).at(-1)
-  if (lastValuesFile) return lastValuesFile.name
-  const parentLine = findParentLine(cluster, path)
-  if (parentLine) return formatLocation(cluster, parentLine)
-  // A wrapper chart has vCluster as a dependency. Its values.yaml need not exist yet.
-  if (cluster.wrapperChart) return getRootFolderPrefix(cluster) + cluster.wrapperChart.valuesFile
-  // The values are written in the installer's own file, or there are none yet.
-  return cluster.getFile(cluster.values.location.file).name
-}
-
-/**
- * Returns the traced line of an existing setting, if the file really has its key or its value there.
- * Otherwise returns null.
- */
-function findConfirmedLine(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
+/** Returns the traced line of an existing setting, if the file really has its key or its value there. */
+function findSettingLine(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
   const lastKey = path.at(-1)
   const setting = getTracedValue(cluster.values, path)
   if (lastKey === undefined || !setting) return null
@@ -134,10 +119,23 @@ function findConfirmedLine(cluster: TracedClusterWithFiles, path: Path): FileLin
  */
 function findParentLine(cluster: TracedClusterWithFiles, path: Path): FileLine | null {
   for (let parentLength = path.length - 1; parentLength > 0; parentLength--) {
-    const fileLine = findConfirmedLine(cluster, path.slice(0, parentLength))
+    const fileLine = findSettingLine(cluster, path.slice(0, parentLength))
     if (fileLine) return fileLine
   }
   return null
+}
+
+function findLocationForNewSetting(cluster: TracedClusterWithFiles, path: Path): string {
+  // The last values file is best, even if a parent of the setting is elsewhere, because it overrides the
+  // other files.
+  const lastValuesFile = listValuesFiles(cluster).at(-1)
+  if (lastValuesFile) return lastValuesFile.name
+  const parentLine = findParentLine(cluster, path)
+  if (parentLine) return formatLocation(cluster, parentLine)
+  // A wrapper chart has vCluster as a dependency. Its values.yaml need not exist yet.
+  if (cluster.wrapperChart) return getRootFolderPrefix(cluster) + cluster.wrapperChart.valuesFile
+  // The values are written in the installer's own file, or there are none yet.
+  return getFileOfLine(cluster, cluster.values.location).name
 }
 
 /**
@@ -147,13 +145,4 @@ function findParentLine(cluster: TracedClusterWithFiles, path: Path): FileLine |
 function getRootFolderPrefix({ getFile, file: filePathInRepository }: TracedClusterWithFiles): string {
   const openedName = getFile(filePathInRepository).name
   return openedName.slice(0, -filePathInRepository.length)
-}
-
-function readLineText(cluster: TracedClusterWithFiles, fileLine: FileLine): string {
-  const lineTexts = cluster.getFile(fileLine.file).text.split('\n')
-  return lineTexts[fileLine.line - 1] ?? ''
-}
-
-function formatLocation(cluster: TracedClusterWithFiles, fileLine: FileLine): string {
-  return `${cluster.getFile(fileLine.file).name}:${fileLine.line}`
 }

@@ -22,19 +22,28 @@ interface EffectTitle {
 /** The headlines for the case that only one change causes damage, the worst first. */
 const damageTitles: readonly EffectTitle[] = [
   { effectIds: ['namespace-pruned'], title: () => t`The namespace would be deleted, with all data` },
-  { effectIds: ['tenant-emptied', 'service-removed'], title: () => t`One change would delete all workloads` },
   {
     effectIds: [
-      'etcd-second-cluster',
+      'tenant-emptied', // The backing store starts empty.
+      'service-removed', // The control plane stops, and synced objects are deleted.
+    ],
+    title: () => t`One change would delete all workloads`,
+  },
+  {
+    effectIds: [
+      'etcd-second-cluster', // New members form a second, empty cluster.
       'etcd-members-never-join',
       'etcd-quorum-lost',
-      'etcd-dead-voters',
-      'etcd-back',
-      'etcd-skips',
+      'etcd-dead-voters', // Removed members still count towards the quorum.
+      'etcd-back', // etcd is downgraded.
+      'etcd-skips', // etcd skips a minor version.
     ],
     title: () => t`One change would break etcd`,
   },
-  { effectIds: ['kubernetes-back'], title: () => t`One change would break Kubernetes` },
+  {
+    effectIds: ['kubernetes-back'], // Kubernetes is downgraded.
+    title: () => t`One change would break Kubernetes`,
+  },
   { effectIds: ['workers-deleted'], title: () => t`Workers are deleted, with their volumes` },
   { effectIds: ['nodes-deleted'], title: () => t`Pods on nodes without these labels are deleted` },
   { effectIds: ['charts-uninstalled'], title: () => t`Charts are uninstalled from the virtual cluster` },
@@ -60,15 +69,37 @@ const seriousConsequenceTitles: readonly EffectTitle[] = [
   },
 ]
 
+function hasEffect(effects: readonly ChangeEffect[], id: EffectId): boolean {
+  return effects.some(({ name }) => name === id)
+}
+
+/** Returns the first title that applies to one of the effects, or null. */
+function findWorstTitle(titles: readonly EffectTitle[], effects: readonly ChangeEffect[]): string | null {
+  const worstEntry = titles.find(({ effectIds }) => effectIds.some((id) => hasEffect(effects, id)))
+  return worstEntry ? worstEntry.title() : null
+}
+
 /**
- * Side effects of a restart. They do not tell whether the API stays available, so none counts as the restart
- * itself.
+ * Checks whether an effect follows from the change as a whole, and not from one setting. Such an effect says
+ * either that the upgrade fails, or what restarts.
  */
-const effectsAccompanyingRestart: ReadonlySet<EffectId> = new Set([
-  'two-syncers',
-  'etcd-perhaps-away',
-  'etcd-perhaps-rolling',
-])
+function concernsWholeChange({ name }: ChangeEffect): boolean {
+  return effectsOfNoSingleSetting.has(name)
+}
+
+/**
+ * Checks whether every rejected setting can still be changed with manual steps.
+ *
+ * Each effect lists the steps that remedy it. Some remedies prepare the virtual cluster by hand, and then run
+ * the step `upgrade`, which applies the new value. Other remedies have no such step, for example keeping the
+ * old value.
+ */
+function canApplyManually(effects: readonly ChangeEffect[]): boolean {
+  const rejectedSettingEffects = effects.filter(
+    (effect) => getEffectGroup(effect.name) === rejectedGroup && !concernsWholeChange(effect),
+  )
+  return rejectedSettingEffects.every(({ remedySteps }) => remedySteps.includes('upgrade'))
+}
 
 /**
  * Summarises a change by the worst that it does: damage, a rejection, another serious consequence, or a
@@ -162,23 +193,21 @@ function describeRejections(rejectedCount: number, effects: readonly ChangeEffec
   return rejectedCount === 1 ? t`One change is rejected` : t`${rejectedCount} changes are rejected`
 }
 
-/**
- * Checks whether every rejected setting can still be changed with manual steps. Each effect lists the steps
- * that remedy it. If `upgrade` is among them, those steps end with the setting applied.
- */
-function canApplyManually(effects: readonly ChangeEffect[]): boolean {
-  const rejectedSettingEffects = effects.filter(
-    (effect) => getEffectGroup(effect.name) === rejectedGroup && !concernsWholeChange(effect),
-  )
-  return rejectedSettingEffects.every(({ remedySteps }) => remedySteps.includes('upgrade'))
+/** Side effects of a restart. They do not tell how the restart itself goes. */
+const effectsAccompanyingRestart: ReadonlySet<EffectId> = new Set([
+  'two-syncers', // An old and a new pod run side by side for a moment.
+  'etcd-perhaps-away', // etcd may be unavailable for a short time.
+  'etcd-perhaps-rolling', // The etcd members may restart one at a time.
+])
+
+function isRestartEffect(effect: ChangeEffect): boolean {
+  return concernsWholeChange(effect) && !effectsAccompanyingRestart.has(effect.name)
 }
 
+/** Says what restarts. The change must be one that causes no damage and is not rejected. */
 function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number): string {
   if (hasEffect(effects, 'resumed')) return t`The control plane starts again`
-  // When nothing is damaged or rejected, an effect of the whole change can only describe the restart.
-  const restartEffect = effects.find(
-    (effect) => concernsWholeChange(effect) && !effectsAccompanyingRestart.has(effect.name),
-  )
+  const restartEffect = effects.find(isRestartEffect)
   if (!restartEffect || restartEffect.name === 'no-restart') return t`Nothing restarts`
   // Without a host cluster, vCluster runs as a service on each machine.
   if (restartEffect.name === 'services-restart') return t`The machines restart one at a time`
@@ -200,19 +229,4 @@ function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number
   return hasSeveralUpgrades
     ? t`${upgradeCount} upgrades, the API stays available`
     : t`One restart, the API stays available`
-}
-
-/** Returns the first title that applies to one of the effects, or null. */
-function findWorstTitle(titles: readonly EffectTitle[], effects: readonly ChangeEffect[]): string | null {
-  const worstEntry = titles.find(({ effectIds }) => effectIds.some((id) => hasEffect(effects, id)))
-  return worstEntry ? worstEntry.title() : null
-}
-
-function hasEffect(effects: readonly ChangeEffect[], id: EffectId): boolean {
-  return effects.some(({ name }) => name === id)
-}
-
-/** Some effects, such as a restart, follow from the change as a whole and not from one setting. */
-function concernsWholeChange({ name }: ChangeEffect): boolean {
-  return effectsOfNoSingleSetting.has(name)
 }

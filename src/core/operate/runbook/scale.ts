@@ -81,10 +81,12 @@ function buildVolumeExpansionBlocks(
  * Builds the commands that set the size of each claim to the shell variable `SIZE`, which the user fills in.
  */
 function buildResizeClaimsBlock(context: RunbookContext, claimRefs: readonly string[]): RunbookBlock {
-  const sizePatch = toJsonWordWithVariables(
-    { spec: { resources: { requests: { storage: jsonVariableSlot } } } },
-    wordWithShellVariables('$SIZE'),
-  )
+  // This builds one shell argument with the JSON
+  // `{"spec":{"resources":{"requests":{"storage":"$SIZE"}}}}`. The slot marks the place of `$SIZE`, which
+  // must be quoted differently from the rest, so that the shell expands it.
+  const patchWithSlot = { spec: { resources: { requests: { storage: jsonVariableSlot } } } }
+  const sizeVariable = wordWithShellVariables('$SIZE')
+  const sizePatch = toJsonWordWithVariables(patchWithSlot, sizeVariable)
   return runbookBlock.command(
     [
       declarePlaceholderVariable('SIZE', '20Gi'),
@@ -105,14 +107,16 @@ function buildReplaceStatefulSetBlocks(
     kubectl(context, 'delete', workload.kindAndName, ['--cascade', 'orphan']),
     t`The pods keep running. Without --cascade=orphan, Kubernetes would delete them.`,
   )
-  // Applying the change also resumes a paused GitOps tool.
-  return [
-    ...addGitOpsPauseWithoutResume([deleteBlock], installer),
-    ...buildApplyAndVerifyBlocks({
-      contextAfterChange: context,
-      installer,
-      isInstallerPaused: isGitOps(installer),
-      shouldCheckPodAge: true,
-    }),
-  ]
+  // A GitOps tool, such as Flux, would undo the deletion, so it is paused first. It needs no step of its own
+  // to resume, because applying the new values resumes it.
+  const pauseAndDeleteBlocks = addGitOpsPauseWithoutResume([deleteBlock], installer)
+  const applyBlocks = buildApplyAndVerifyBlocks({
+    // A new volume size changes neither names nor versions, so the current context stays valid.
+    contextAfterChange: context,
+    installer,
+    isInstallerPaused: isGitOps(installer),
+    // Since the versions stay the same, only the age of the pods shows that the upgrade has replaced them.
+    shouldCheckPodAge: true,
+  })
+  return [...pauseAndDeleteBlocks, ...applyBlocks]
 }
