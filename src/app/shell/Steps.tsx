@@ -16,9 +16,16 @@ import { importScreen } from './lazy-views.ts'
 // The navigation on the left: the list of steps with their status, and links to the other views. On narrow
 // screens, a button opens it.
 
+// The navigation is part of the first download, which must be small. Two of its components are loaded later.
+
+/**
+ * Summarises the host facts. Its code is loaded when it is first shown, so only if the user has such facts.
+ */
 const HostCheckStatus = createLazyComponent(() => importScreen('hostFactsSummary'), {
   fallback: null,
 })
+
+/** Shows the status of a step. It needs the code of the rules, so it waits until that code has loaded. */
 const StepStatus = createComponentLoadedAfterPaint(() => import('./StepStatus.tsx'), {
   waitBeforeImport: waitForRuleChunks,
 })
@@ -103,6 +110,7 @@ function NavItem({ entry, isStep, isCurrent }: NavItemProps): React.JSX.Element 
     <li>
       <a href={`#${entry.id}`} aria-current={isCurrent ? ariaCurrentValue : undefined}>
         <span className={styles['title']}>{entry.title}</span>{' '}
+        {/* `LazyPart` catches a failed download. A link has no room for that error, so a notice reports it. */}
         <LazyPart shouldHideInlineError>
           <LiveOrPrecomputedStatus stepId={entry.id} isCurrent={isCurrent} />
         </LazyPart>
@@ -123,6 +131,8 @@ function LiveOrPrecomputedStatus({
   if (!precomputedSummaries) return <StepStatus stepId={stepId} isCurrent={isCurrent} />
   const summary = precomputedSummaries[stepId]
   if (!summary) return null
+  // A script of the page hides all elements with `data-first-verdict` if the precomputed results do not apply
+  // to this visitor.
   return (
     <small className={styles['summary']} data-first-verdict>
       {summary}

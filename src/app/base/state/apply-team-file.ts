@@ -20,8 +20,11 @@ import { getWizardState, setTeam } from './store.ts'
 import { type LoadedTeamFile, formatTeamTitle, useTeamFile } from './team.ts'
 import { initialConfig, setInitialConfig } from './initial-config.ts'
 
-// Reads and activates a team file, which contains a team's own rules and defaults for facts about its
+// Reads and activates a team file. Such a file contains a team's own rules, and defaults for facts about its
 // clusters, such as the purpose or the installer.
+//
+// The page checks the values with a "team policy". The policy runs the team's rules. It also honours the
+// comments in the values file that accept a finding. The page starts without a policy.
 
 /** The parser rejects larger files, so only their start needs to be read. */
 const maxTeamFileBytes = 4 * 1024 * 1024
@@ -60,22 +63,19 @@ export function removeTeamFile(): void {
   activateTeamFile(null)
 }
 
-/**
- * Makes the page honour comments in the values file that accept a finding.
- *
- * These comments are evaluated by the team policy, and the page has no policy until a team file is activated.
- * Activating sets a policy even if no team file is loaded. That policy has no rules, but still evaluates the
- * comments.
- */
+/** Makes the page honour comments that accept a finding. That needs a policy, even without a team file. */
 export function startCheckingAcceptanceComments(): void {
-  const loadedTeamFile = useTeamFile.getState()
-  activateTeamFile(loadedTeamFile)
+  setTeamPolicy(useTeamFile.getState())
 }
 
-/** Stores the file, and sets the team policy with its rules. A missing or invalid file has no rules. */
 function activateTeamFile(teamFile: LoadedTeamFile | null): void {
   const shouldReplaceState = true
   useTeamFile.setState(teamFile, shouldReplaceState)
+  setTeamPolicy(teamFile)
+}
+
+/** Gives the page the policy of a team file. A missing or invalid file gives a policy without rules. */
+function setTeamPolicy(teamFile: LoadedTeamFile | null): void {
   const parseResult = teamFile?.parseResult
   const team = parseResult?.ok ? parseResult.team : null
   setTeam(buildTeamPolicy(team))
@@ -86,6 +86,7 @@ function activateTeamFile(teamFile: LoadedTeamFile | null): void {
  * over" returns to.
  */
 async function applyTeamFacts({ cluster: teamFacts = {} }: TeamConfig): Promise<void> {
+  // `computeConfigAfterAction` changes nothing until the code of the actions has loaded.
   await loadActionsModule()
   const hasUserEdits = !isSameConfig(getWizardState().config, initialConfig)
   const patch = buildFactsPatch(initialConfig, teamFacts)
@@ -101,18 +102,22 @@ async function applyTeamFacts({ cluster: teamFacts = {} }: TeamConfig): Promise<
 
 /** Returns a patch with those of the team's facts that the user has not stated. */
 function buildFactsPatch(config: Config, { purpose, installer, ...hostFacts }: TeamCluster): ConfigPatch {
-  const isUnset = (factName: string): boolean => config.cluster[factName as keyof Config['cluster']] === null
-  const isUnconfirmed = (factId: AssumedFactId): boolean =>
-    config.cluster.confirmed?.includes(factId) !== true
-  const unsetHostFacts = Object.entries(hostFacts).filter(([factName]) => isUnset(factName))
-  let cluster: NonNullable<ConfigPatch['cluster']> = Object.fromEntries(unsetHostFacts)
+  // A host fact, such as the number of nodes, is null until the user states it.
+  const unknownHostFacts = Object.entries(hostFacts).filter(
+    ([factName]) => config.cluster[factName as keyof Config['cluster']] === null,
+  )
+  let cluster: NonNullable<ConfigPatch['cluster']> = Object.fromEntries(unknownHostFacts)
+
+  // For the purpose and the installer, the wizard assumes a value until the user confirms one. The team's
+  // value replaces an assumed value, and then counts as confirmed.
+  const isOnlyAssumed = (factId: AssumedFactId): boolean => !config.cluster.confirmed?.includes(factId)
   const factsToConfirm: AssumedFactId[] = []
   // The config stores the purpose as `intent`, and the installer as `tool`.
-  if (purpose !== undefined && isUnconfirmed('purpose')) {
+  if (purpose !== undefined && isOnlyAssumed('purpose')) {
     cluster = { ...cluster, intent: purpose }
     factsToConfirm.push('purpose')
   }
-  if (installer !== undefined && isUnconfirmed('installer')) {
+  if (installer !== undefined && isOnlyAssumed('installer')) {
     cluster = { ...cluster, tool: installer }
     factsToConfirm.push('installer')
   }

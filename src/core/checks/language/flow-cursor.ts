@@ -30,15 +30,6 @@ interface OpenBracket {
   readonly keys: { readonly text: string; readonly start: number }[]
 }
 
-/** The state of the scan at the moment when it reached the cursor. */
-interface CursorSnapshot {
-  /** The map or list around the cursor. Its `keys` also get the keys that follow the cursor. */
-  readonly innermostBracket: OpenBracket
-  readonly relativePath: Path
-  readonly isOnKey: boolean
-  readonly wordStart: number
-}
-
 /**
  * A colon ends a key only before white space, a comma, a bracket or the end of the text (an empty string).
  */
@@ -56,48 +47,36 @@ export function findFlowCursor(
   valueRange: OffsetRange,
   cursorOffset: number,
 ): FlowCursor | null {
-  const snapshot = scanFlowValue(text, valueRange, cursorOffset)
-  if (!snapshot) return null
-  const start = Math.min(skipWhitespace(text, snapshot.wordStart), cursorOffset)
-  // The key that begins at `start` is the one under the cursor.
-  const siblings = snapshot.innermostBracket.keys.filter((key) => key.start !== start)
-  return {
-    isOnKey: snapshot.isOnKey,
-    relativePath: snapshot.relativePath,
-    start,
-    end: findWordEnd(text, cursorOffset, valueRange.end),
-    siblingKeys: siblings.map((key) => key.text),
-  }
-}
-
-/**
- * Scans up to the cursor, and then on to the end of the map or list around it, to collect the remaining keys.
- */
-function scanFlowValue(text: string, valueRange: OffsetRange, cursorOffset: number): CursorSnapshot | null {
   const openBrackets: OpenBracket[] = []
   let offset = valueRange.start
   while (offset < cursorOffset && offset < valueRange.end) {
     offset = consumeToken(openBrackets, text, offset, valueRange.end)
   }
+  // The scan moves by one character, but jumps over a whole comment or quoted string. Only such a jump can
+  // pass the cursor.
   const isInCommentOrQuotes = offset > cursorOffset
   const innermostBracket = openBrackets.at(-1)
   if (isInCommentOrQuotes || !innermostBracket) return null
-  const snapshot = {
-    innermostBracket,
-    relativePath: buildRelativePath(openBrackets),
-    isOnKey: innermostBracket.isMap && innermostBracket.currentKey === null,
-    wordStart: innermostBracket.wordStart,
-  }
+
+  const isOnKey = innermostBracket.isMap && innermostBracket.currentKey === null
+  const relativePath = buildRelativePath(openBrackets)
+  const start = Math.min(skipWhitespace(text, innermostBracket.wordStart), cursorOffset)
+  const end = findWordEnd(text, cursorOffset, valueRange.end)
+
+  // More keys may follow the cursor. Scan on until the innermost bracket closes, so that its `keys` are
+  // complete.
   const cursorDepth = openBrackets.length
   while (offset < valueRange.end && openBrackets.length >= cursorDepth) {
     offset = consumeToken(openBrackets, text, offset, valueRange.end)
   }
-  return snapshot
+  // The key that begins at `start` is the one under the cursor.
+  const siblingKeys = innermostBracket.keys.filter((key) => key.start !== start).map((key) => key.text)
+  return { isOnKey, relativePath, start, end, siblingKeys }
 }
 
 /**
- * Reads one comment, quoted string or other character, and returns the offset after it. That is infinite for
- * a comment or string that never ends.
+ * Reads one comment, quoted string or other character, and records its effect in `openBrackets`. Returns the
+ * offset after the token, or Infinity for a comment or string that never ends.
  */
 function consumeToken(openBrackets: OpenBracket[], text: string, offset: number, valueEnd: number): number {
   const character = text[offset]

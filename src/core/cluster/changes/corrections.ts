@@ -15,8 +15,10 @@ import { getReleaseDistro } from './distro-effects.ts'
 import { readKubernetesTag, readEtcdTagWithDigest } from './release-versions.ts'
 
 // Some changes would damage a running virtual cluster, for example a smaller volume. Each such effect lists
-// its remedy steps. Some of these steps are corrections: edits of the new values that avoid the effect,
-// usually by keeping the running value. This file builds and applies the corrections.
+// the IDs of its "remedy steps", which say what the user must do about it. This file derives two things from
+// those steps:
+// - A correction is an edit of the new values that avoids the effect, usually by keeping the running value.
+// - A workaround is a way to get the change anyway, such as creating a new virtual cluster.
 
 /** A change to the new values that removes an effect. */
 export interface ValueCorrection {
@@ -42,11 +44,11 @@ export interface CorrectedRelease {
 
 /** The remedy steps that correct the new values before anything changes in the cluster. */
 const correctingSteps: ReadonlySet<RemedyStepId> = new Set([
-  'one-replica',
-  'keep-value',
-  'keep-kubernetes',
-  'keep-etcd',
-  'set-fsgroup',
+  'one-replica', // Reduce the control plane to one replica.
+  'keep-value', // Go back to the running value of a setting.
+  'keep-kubernetes', // Go back to the running version of Kubernetes.
+  'keep-etcd', // Go back to the running version of etcd.
+  'set-fsgroup', // Let a new user ID access the existing files.
 ])
 
 /**
@@ -106,20 +108,21 @@ export function needsValueCorrection({ remedySteps }: ChangeEffect): boolean {
 }
 
 /**
- * Returns the correction that avoids an effect, or null if no value can avoid it. An effect lists its
- * correcting step first, so the first remedy step decides the kind of correction.
+ * Returns the correction that avoids an effect, or null if no value can avoid it. It also accepts an effect
+ * that has no correcting step.
  */
 export function findValueCorrection(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
   effect: ChangeEffect,
 ): ValueCorrection | null {
+  // If an effect has a correcting step, that step is always the first.
   const [firstStep] = effect.remedySteps
   if (firstStep === 'one-replica') return buildSingleReplicaCorrection()
   if (firstStep === 'keep-kubernetes') return buildKubernetesCorrection(runningRelease, newRelease)
   if (firstStep === 'keep-etcd') return buildEtcdCorrection(runningRelease)
   if (firstStep === 'set-fsgroup') return buildFsGroupCorrection(newRelease)
-  // For `keep-value` and any other step, go back to the running values.
+  // The step is `keep-value`, or the effect has no correcting step. In both cases, we undo the change.
   return buildRestoringCorrection(runningRelease, newRelease, effect)
 }
 
@@ -140,21 +143,23 @@ function buildKubernetesCorrection(
   const runningTag = isSameDistro
     ? getKubernetesTagToCarryOver(runningRelease, newRelease)
     : readKubernetesTag(runningRelease).replace(/[-+].*$/, '')
-  // The setting for the version differs between charts and distributions, so its path is taken from this
-  // edit.
-  const { path: kubernetesVersionPath } = buildKubernetesVersionEdit(newRelease, runningTag)
-  return buildTagCorrection(kubernetesVersionPath, runningTag)
+  return {
+    title: formatKeepTagTitle(runningTag),
+    edits: [buildKubernetesVersionEdit(newRelease, runningTag)],
+  }
 }
 
+/** Keeps the etcd version that runs now. */
 function buildEtcdCorrection(runningRelease: RenderedRelease): ValueCorrection {
   const path = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
-  return buildTagCorrection(path, readEtcdTagWithDigest(runningRelease))
+  const runningTag = readEtcdTagWithDigest(runningRelease)
+  return { title: formatKeepTagTitle(runningTag), edits: [{ op: 'set', path, value: runningTag }] }
 }
 
-function buildTagCorrection(path: Path, imageTag: string): ValueCorrection {
+function formatKeepTagTitle(imageTag: string): string {
   // The digest of an image is too long for a button.
   const tagWithoutDigest = imageTag.replace(/@.*$/, '')
-  return { title: t`Keep ${tagWithoutDigest}`, edits: [{ op: 'set', path, value: imageTag }] }
+  return t`Keep ${tagWithoutDigest}`
 }
 
 /** Sets fsGroup to the ID of the new user, who can then use the existing files. */
@@ -188,7 +193,7 @@ function buildRestoringCorrection(
   const isCausedByNewStore = isSameJson(mainCausePath, newStoreEnabledPath)
   if (isCausedByNewStore)
     return { title: t`Keep ${storeDisplayNames[getReleaseStore(runningRelease)]}`, edits }
-  return { title: formatKeepTitle(getAtPath(runningRelease.effectiveValues, firstEdit.path)), edits }
+  return { title: formatKeepValueTitle(getAtPath(runningRelease.effectiveValues, firstEdit.path)), edits }
 }
 
 /**
@@ -220,7 +225,7 @@ const plainLinePattern = /^[^\n{]+$/
  * Names the value only if it is a number or a one-line text. A section, a boolean or a manifest would mean
  * nothing on a button.
  */
-function formatKeepTitle(value: Json | undefined): string {
+function formatKeepValueTitle(value: Json | undefined): string {
   const isPlainLine = typeof value === 'string' && plainLinePattern.test(value)
   return typeof value === 'number' || isPlainLine ? t`Keep ${String(value)}` : t`Keep the current setting`
 }
@@ -252,18 +257,18 @@ export function buildEtcdMigration(
 export type UpgradeWorkaround = 'steps' | 'new-cluster'
 
 /**
- * These remedy steps undo the user's change, because the running virtual cluster cannot take it. Only a new
- * virtual cluster can.
+ * These remedy steps mean that only a new virtual cluster can have the change. `keep-kubernetes` is not among
+ * them: it is also the remedy for skipping a Kubernetes version, which needs no new virtual cluster.
  */
-const stepsThatUndoChange: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
+const stepsThatNeedNewCluster: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
 
 /** These remedy steps make the change possible. The user carries them out by hand. */
 const manualSteps: ReadonlySet<RemedyStepId> = new Set([
-  'orphan-statefulset',
-  'orphan-service',
+  'orphan-statefulset', // Delete the StatefulSet, but not its pods.
+  'orphan-service', // Delete the Service, but not what it owns.
   'move-data-first',
   'try-on-a-copy',
-  'newest-etcd-35-first',
+  'newest-etcd-35-first', // Install the latest etcd 3.5 before 3.6.
 ])
 
 /**
@@ -271,7 +276,7 @@ const manualSteps: ReadonlySet<RemedyStepId> = new Set([
  * none.
  */
 export function findUpgradeWorkaround({ remedySteps }: ChangeEffect): UpgradeWorkaround | undefined {
-  if (remedySteps.some((step) => stepsThatUndoChange.has(step))) return 'new-cluster'
+  if (remedySteps.some((step) => stepsThatNeedNewCluster.has(step))) return 'new-cluster'
   if (remedySteps.some((step) => manualSteps.has(step))) return 'steps'
   return undefined
 }

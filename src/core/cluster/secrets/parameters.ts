@@ -9,7 +9,7 @@ import { doesNameSuggestPassword, doesNameSuggestSecret } from './names.ts'
 import { createUrlPasswordSpan, type SecretSpan } from './spans.ts'
 
 // Finds the positions of secrets among the parameters of a URL (`?token=abc`) or of a connection string
-// (`Server=db;Pwd=abc`), so that they can be redacted.
+// (`Server=db;Pwd=abc`), so that they can be redacted. Both kinds of text count as an "address".
 
 /** The format decides how parameters are separated, and how readily they count as secrets. */
 type ParameterFormat =
@@ -59,33 +59,6 @@ const parameterPatternsByFormat: Readonly<Record<ParameterFormat, RegExp>> = {
   ),
 }
 
-const webSchemePattern = /^(?:http|ws)s?:\/\//i
-
-/** Matches `name=` or `scheme://` at the start of a text. */
-const connectionStringStartPattern = /^[\w .-]{1,60}=|^[\w:]{1,60}:\/\//
-
-/** Matches a semicolon in the first word (`Server=db;`) or after the first value (`Data Source=my db;`). */
-const earlySemicolonPattern = /^\S*;|^[\w .-]+=[^=]*;/
-
-/** Allows a space or an underscore between the letters of a name, as in `Data Source` and `user_id`. */
-const connectionNameRegexSource = connectionParameterNames
-  .map((name) => name.split('').join('[ _]?'))
-  .join('|')
-
-/** Matches a text that is typical of a connection string with semicolons. */
-const semicolonFormatPattern = new RegExp(
-  [
-    `(?:^|;) ?(?:${connectionNameRegexSource}) ?=`, // Server=
-    String.raw`^[\w:]+://[^\s;]*;\w`, // jdbc:sqlserver://db;encrypt
-    String.raw`\w; ?pwd ?=`, // app;Pwd=
-  ].join('|'),
-  'i',
-)
-
-/** Matches a well-known parameter of libpq, the client library of PostgreSQL, such as `host=`. */
-const libpqParameterPattern = /(?:^|\s)(?:host|hostaddr|dbname|user|port|sslmode) ?=/
-const parameterAfterSpacePattern = /\s\w+ ?=/
-
 /**
  * Finds the parameter values that may be secrets. A password may contain the separator, so an unquoted one
  * extends to the next harmless parameter: in `Pwd=a;b=c;Server=db`, the secret is `a;b=c`.
@@ -93,10 +66,10 @@ const parameterAfterSpacePattern = /\s\w+ ?=/
 export function findParameterSecrets(text: string, format: ParameterFormat): SecretSpan[] {
   const parameters = parseParameters(text, format)
   const spans: SecretSpan[] = []
-  let lastIndexOfPreviousSecret = -1
+  // What looks like a parameter, such as `b=c` above, can turn out to be the rest of a password.
+  const parametersInsideSecrets = new Set<Parameter>()
   for (const [index, parameter] of parameters.entries()) {
-    const isPartOfPreviousSecret = index <= lastIndexOfPreviousSecret
-    if (isPartOfPreviousSecret || !isSecretParameter(text, parameter, format)) continue
+    if (parametersInsideSecrets.has(parameter) || !isSecretParameter(text, parameter, format)) continue
     if (isValueFullyQuoted(parameter)) {
       // The quotes are not part of the secret.
       spans.push(createUrlPasswordSpan(parameter.valueStart + 1, parameter.valueEnd - 1))
@@ -104,25 +77,11 @@ export function findParameterSecrets(text: string, format: ParameterFormat): Sec
     }
     // In a web URL, `&` really ends a token, as in `?token=abc&page=2`. Only a password may contain it there.
     const mayContainSeparator = format !== 'web-query' || doesNameSuggestPassword(parameter.name)
-    const continuingParameters = mayContainSeparator ? takeUntilHarmlessName(parameters, index + 1) : []
-    lastIndexOfPreviousSecret = index + continuingParameters.length
-    spans.push(createUnquotedSecretSpan(text, parameter, continuingParameters))
+    const restOfSecret = mayContainSeparator ? takeUntilHarmlessName(parameters, index + 1) : []
+    for (const part of restOfSecret) parametersInsideSecrets.add(part)
+    spans.push(createUnquotedSecretSpan(text, parameter, restOfSecret))
   }
   return spans
-}
-
-/** Finds the secrets of `Server=db;Pwd=abc` and `host=db password=abc`. Any other text has none. */
-export function findConnectionStringSecrets(text: string): SecretSpan[] {
-  if (!connectionStringStartPattern.test(text) || isWebAddress(text)) return []
-  const isSemicolonSeparated = earlySemicolonPattern.test(text) && semicolonFormatPattern.test(text)
-  const isSpaceSeparated = libpqParameterPattern.test(text) && parameterAfterSpacePattern.test(text)
-  const semicolonSpans = isSemicolonSeparated ? findParameterSecrets(text, 'semicolon-separated') : []
-  const spaceSpans = isSpaceSeparated ? findParameterSecrets(text, 'space-separated') : []
-  return [...semicolonSpans, ...spaceSpans]
-}
-
-export function isWebAddress(text: string): boolean {
-  return webSchemePattern.test(text)
 }
 
 function parseParameters(text: string, format: ParameterFormat): readonly Parameter[] {
@@ -162,9 +121,9 @@ function isSecretParameter(text: string, parameter: Parameter, format: Parameter
  * they are redacted with the secret.
  */
 function isValueFullyQuoted({ valueStart, valueEnd, quotedValue }: Parameter): boolean {
-  const isInBraces = quotedValue.startsWith('{')
+  const startsWithQuote = quotedValue.startsWith('"') || quotedValue.startsWith("'")
   const endsWithClosingQuote = valueStart + quotedValue.length === valueEnd
-  return endsWithClosingQuote && !isInBraces
+  return startsWithQuote && endsWithClosingQuote
 }
 
 function takeUntilHarmlessName(parameters: readonly Parameter[], firstIndex: number): readonly Parameter[] {
@@ -178,20 +137,74 @@ function takeUntilHarmlessName(parameters: readonly Parameter[], firstIndex: num
 }
 
 /**
- * Creates one span for a value and the parameters that continue it. It is only a guess unless one of the
- * names means a credential.
+ * Creates one span for a secret that starts with the value of `first`. The span is only a guess unless one of
+ * the parameter names means a credential.
  */
 function createUnquotedSecretSpan(
   text: string,
   first: Parameter,
-  continuingParameters: readonly Parameter[],
+  restOfSecret: readonly Parameter[],
 ): SecretSpan {
-  const last = continuingParameters.at(-1) ?? first
+  const last = restOfSecret.at(-1) ?? first
   const span = createUrlPasswordSpan(first.valueStart, last.valueEnd)
-  const isCertain = [first, ...continuingParameters].some(({ name }) => isCredentialParameterName(name))
+  const isCertain = [first, ...restOfSecret].some(({ name }) => isCredentialParameterName(name))
   if (isCertain) return span
   // For a guessed secret such as `abc` in `&magic=abc`, other occurrences of `abc` are redacted only if they
   // also follow `&magic=`.
   const separatorAndName = text.slice(first.start, first.valueStart)
   return { ...span, prefixOfGuessedSecret: separatorAndName }
+}
+
+const webSchemePattern = /^(?:http|ws)s?:\/\//i
+
+export function isWebAddress(text: string): boolean {
+  return webSchemePattern.test(text)
+}
+
+/** Matches `name=` or `scheme://` at the start of a text. */
+const connectionStringStartPattern = /^[\w .-]{1,60}=|^[\w:]{1,60}:\/\//
+
+/** Finds the secrets of `Server=db;Pwd=abc` and `host=db password=abc`. Any other text has none. */
+export function findConnectionStringSecrets(text: string): SecretSpan[] {
+  if (!connectionStringStartPattern.test(text) || isWebAddress(text)) return []
+  const semicolonSpans = isSemicolonSeparated(text) ? findParameterSecrets(text, 'semicolon-separated') : []
+  const spaceSpans = isSpaceSeparated(text) ? findParameterSecrets(text, 'space-separated') : []
+  return [...semicolonSpans, ...spaceSpans]
+}
+
+/** Matches a semicolon in the first word (`Server=db;`) or after the first value (`Data Source=my db;`). */
+const earlySemicolonPattern = /^\S*;|^[\w .-]+=[^=]*;/
+
+/**
+ * Matches a well-known name, such as `server`. The list spells names as one word (`datasource`), but a text
+ * may split them (`Data Source`, `data_source`). So a space or underscore may follow any letter but the last.
+ */
+const connectionNameRegexSource = connectionParameterNames
+  .map((name) => name.split('').join('[ _]?'))
+  .join('|')
+
+/** Matches any of three signs that a text with semicolons is about a connection. */
+const connectionSignPattern = new RegExp(
+  [
+    `(?:^|;) ?(?:${connectionNameRegexSource}) ?=`, // Server=
+    String.raw`^[\w:]+://[^\s;]*;\w`, // jdbc:sqlserver://db;encrypt
+    String.raw`\w; ?pwd ?=`, // app;Pwd=
+  ].join('|'),
+  'i',
+)
+
+/**
+ * Checks for a text such as `Server=db;Pwd=abc`. Other texts have semicolons too, so it also needs a sign.
+ */
+function isSemicolonSeparated(text: string): boolean {
+  return earlySemicolonPattern.test(text) && connectionSignPattern.test(text)
+}
+
+/** Matches a well-known parameter of libpq, the client library of PostgreSQL, such as `host=`. */
+const libpqParameterPattern = /(?:^|\s)(?:host|hostaddr|dbname|user|port|sslmode) ?=/
+const parameterAfterSpacePattern = /\s\w+ ?=/
+
+/** Checks for a text such as `host=db password=abc`. */
+function isSpaceSeparated(text: string): boolean {
+  return libpqParameterPattern.test(text) && parameterAfterSpacePattern.test(text)
 }

@@ -1,31 +1,18 @@
 import { setOwnProperty, type JsonObject, isObject, type Json, type Path } from '../json.ts'
-import { patchValue } from './patch-value.ts'
 import { patchDocuments } from './patch-documents.ts'
 import { patchAndMoveComments } from './move-comments.ts'
 import { type ValuesDocument, parseValuesDocumentCached, type YamlStyle } from './read-document.ts'
 import { getAtPath, isSameJson } from './tree.ts'
-import {
-  applyTextReplacements,
-  type PatchState,
-  rewriteWholeDocument,
-  type ValuePlace,
-} from './edit-children.ts'
+import { rewriteWholeDocument } from './edit-children.ts'
 import { splitDocuments } from './documents.ts'
-import { formatBlockValue } from './format-value.ts'
-import type { YamlNode } from './nodes.ts'
-import { assembleFileText } from './splice-document.ts'
+import { editAndVerify } from './patch-attempt.ts'
 
 // Edits the text of a values file so that it has new values, and keeps the user's comments and formatting. An
-// edit can go wrong in unusual YAML, so each attempt is verified by parsing its result. If an attempt fails,
-// the next one keeps less of the formatting. The last resort is to rewrite the whole document.
-
-type PatchOptions = Partial<Pick<PatchState, 'wholeRewriteDepth' | 'shouldAlignComments'>>
-
-/**
- * Bisecting parses the text again for each half of the changes. With more changes than this, all changed
- * top-level keys are rewritten at once instead.
- */
-const maxChangesToBisect = 100
+// edit can go wrong in unusual YAML, so there are four stages. Each one runs only if the previous one fails:
+// 1. Apply all changes at once.
+// 2. Apply the changes in two halves, and halve again where that fails. This isolates the failing change.
+// 3. Rewrite the text around the failing change, which loses the formatting there.
+// 4. Rewrite the whole document.
 
 /**
  * Edits a values text to have the new values with minimal changes: comments, order, quotes, blank lines and
@@ -55,33 +42,45 @@ function collapseIntoFirstDocument(document: ValuesDocument, newValues: JsonObje
  * it.
  */
 function patchSingleDocument(oldText: string, oldDocument: ValuesDocument, newValues: JsonObject): string {
-  const changeValuesInText = (text: string): string => {
-    const patchedText = tryPartialEdits(text, newValues)
-    return patchedText ?? rewriteWholeDocument(parseValuesDocumentCached(text) ?? oldDocument, newValues)
-  }
-  // This cuts the comments that move out of `oldText`, passes the remaining text to `changeValuesInText`, and
-  // inserts the comments at their new keys.
-  return patchAndMoveComments({ oldText, oldDocument, newValues, patchText: changeValuesInText })
+  // `patchAndMoveComments` cuts the moving comments out of `oldText`, and calls `patchText` with the
+  // remaining text. It then inserts the comments at their new keys.
+  return patchAndMoveComments({
+    oldText,
+    oldDocument,
+    newValues,
+    patchText: (remainingText) => {
+      const patchedText = tryPartialEdits(remainingText, newValues)
+      if (patchedText !== null) return patchedText
+      // Stage 4.
+      return rewriteWholeDocument(parseValuesDocumentCached(remainingText) ?? oldDocument, newValues)
+    },
+  })
 }
 
-/** Gives a text the new values by editing only parts of it. Returns null if no attempt works. */
+/** Stage 2 parses the text again for each half, so it is skipped if there are more changes than this. */
+const maxChangesToHalve = 100
+
+/** Runs the stages 1 to 3, which edit only parts of the text. Returns null if they all fail. */
 function tryPartialEdits(text: string, newValues: JsonObject): string | null {
   const document = parseValuesDocumentCached(text)
   if (!document) return null
   if (isSameJson(document.values, newValues)) return text
+
+  // Stage 1.
   const patchedText = tryAllChangesAtOnce(document, newValues)
   if (patchedText !== null) return patchedText
 
-  // Some change has failed. Bisecting narrows that change down, so that only the text around it is rewritten.
+  // Stage 2. Each half starts again at stage 1.
   const changedPaths = findChangedPaths(document.values, newValues)
   const changeCount = changedPaths.length
-  const shouldBisect = changeCount > 1 && changeCount <= maxChangesToBisect
-  if (!shouldBisect) return tryRewriteAroundChanges(document, newValues, changedPaths)
+  if (changeCount > 1 && changeCount <= maxChangesToHalve) {
+    const halfChangedValues = applyFirstChanges(document.values, newValues, Math.floor(changeCount / 2))
+    const halfPatchedText = tryPartialEdits(text, halfChangedValues)
+    return halfPatchedText === null ? null : tryPartialEdits(halfPatchedText, newValues)
+  }
 
-  // Apply the first half of the changes, and then the rest.
-  const halfChangedValues = applyFirstChanges(document.values, newValues, Math.floor(changeCount / 2))
-  const halfPatchedText = tryPartialEdits(text, halfChangedValues)
-  return halfPatchedText === null ? null : tryPartialEdits(halfPatchedText, newValues)
+  // Stage 3.
+  return tryRewriteAroundChanges(document, newValues, changedPaths)
 }
 
 /**
@@ -110,6 +109,7 @@ function tryRewriteAroundChanges(
   const singlePath = changedPaths.length === 1 ? changedPaths[0] : undefined
   const startDepth = singlePath ? singlePath.length : topLevelDepth
   for (let depth = startDepth; depth >= topLevelDepth; depth--) {
+    // This attempt writes each changed value at `depth` anew as a whole, instead of editing its parts.
     const patchedText = editAndVerify(document, newValues, {
       wholeRewriteDepth: depth,
       shouldAlignComments: true,
@@ -117,68 +117,6 @@ function tryRewriteAroundChanges(
     if (patchedText !== null) return patchedText
   }
   return null
-}
-
-/**
- * Makes one attempt to give a document the new values, and reads the result to verify it. Returns null if
- * that fails.
- */
-function editAndVerify(
-  document: ValuesDocument,
-  newValues: JsonObject,
-  options: PatchOptions = {},
-): string | null {
-  const state: PatchState = {
-    document,
-    replacements: [],
-    wholeRewriteDepth: options.wholeRewriteDepth ?? Infinity,
-    shouldAlignComments: options.shouldAlignComments ?? false,
-    valuesByAnchor: new Map(),
-    hasChangedAnchors: false,
-  }
-  collectReplacements(state, newValues)
-  const patchedSource = applyTextReplacements(document.source, state.replacements)
-  if (patchedSource === null) return null
-  const patchedText = assembleFileText(document, patchedSource)
-  const patchedDocument = parseValuesDocumentCached(patchedText)
-  return patchedDocument && isSameJson(patchedDocument.values, newValues) ? patchedText : null
-}
-
-/** Adds the text replacements that give the document the new values to `state.replacements`. */
-function collectReplacements(state: PatchState, newValues: JsonObject): void {
-  const { document, replacements } = state
-  const { root, source, eol } = document
-  const appendText = (text: string): void => {
-    replacements.push({ start: source.length, end: source.length, text })
-  }
-  if (root) {
-    patchValue(state, createRootPlace(root), document.values, newValues)
-  } else {
-    // The document is empty or has only comments, so all values are appended as new lines.
-    const { linesBelow: newLines } = formatBlockValue(newValues, document.style, 'own-lines')
-    appendText(newLines.map((line) => line + eol).join(''))
-  }
-  // An empty first document needs `{}` if other documents follow, or the second document would become the
-  // first. A root in braces ("flow style") keeps its braces anyway.
-  const hasNoValuesLeft = Object.keys(newValues).length === 0
-  const hasTextAfterDocument = document.textAfterFirstDocument !== ''
-  if (hasNoValuesLeft && hasTextAfterDocument && !root?.isFlow) appendText(`{}${eol}`)
-}
-
-/**
- * Describes where the root stands. It follows no key or dash, so its place begins with the root itself.
- * `hasColon` is true, so that no colon is inserted.
- */
-function createRootPlace(root: YamlNode): ValuePlace {
-  return {
-    node: root,
-    offsetAfterColonOrDash: root.start,
-    column: 0,
-    hasColon: true,
-    isItem: false,
-    isInFlow: false,
-    depth: 0,
-  }
 }
 
 /** Returns the paths at which two trees differ, as deep as both have maps. */
