@@ -12,7 +12,7 @@ import { unknownNameWords } from './template-words.ts'
 
 // Works out which virtual cluster an error in pasted output belongs to, and compares it with the release that
 // the user asks about. In this file, `cluster` always means a virtual cluster. The "subject" is the object
-// that the error is about.
+// that the line with the error is about, such as a pod.
 
 /** What is known about the virtual cluster that an error belongs to. */
 export interface DiagnosedCluster {
@@ -22,13 +22,12 @@ export interface DiagnosedCluster {
   readonly namespace: string | undefined
   /** The subject is proven not to belong to any virtual cluster. */
   readonly isObjectOutsideVcluster: boolean
-  /** The pasted output is about another cluster than the user's values file or command-line options. */
-  readonly isDifferentFromRequested: boolean
   /**
-   * Whether printed commands cannot hit a wrong cluster. That is so in two cases:
-   * - The cluster is known, so the commands have its name.
-   * - No name at all is known, so the commands have only placeholders, such as NAME, for the user to replace.
+   * The pasted output is, or may be, about another cluster than the user's values file or command-line
+   * options.
    */
+  readonly isDifferentFromRequested: boolean
+  /** Whether we can print commands without the risk that they act on the wrong cluster. */
   readonly canBeUsedInCommands: boolean
   readonly hasEmbeddedEtcd: boolean
   /** The kubectl context of the command whose output shows the error, if the pasted text has one. */
@@ -47,7 +46,7 @@ export function identifyDiagnosedCluster(
   outputWithClusters: OutputWithClusters,
   input: DiagnosisInput,
 ): DiagnosedCluster {
-  const { evidence: parsedOutput } = outputWithClusters
+  const parsedOutput = outputWithClusters.evidence
   const { subject } = problem
   const requestedRelease = input.release ?? {}
   // The role `other` is proof that the subject is not part of vCluster. Without proof, the role is `unknown`.
@@ -55,20 +54,24 @@ export function identifyDiagnosedCluster(
   const cluster = isObjectOutsideVcluster ? null : findClusterOfSubject(subject, outputWithClusters)
   const namespace =
     findNamespaceInOutput(problem, cluster, parsedOutput) ?? findRequestedNamespace(cluster, requestedRelease)
+  // A command for a known cluster has the right name. A command that has only placeholders, such as NAME,
+  // cannot run until the user fills them in. Only a guessed name is risky.
+  const areCommandsSafe =
+    cluster !== null || wouldCommandsHaveOnlyPlaceholders(subject, requestedRelease, parsedOutput)
   return {
     cluster,
     namespace,
     isObjectOutsideVcluster,
     isDifferentFromRequested:
-      !isObjectOutsideVcluster && differsFromRequestedRelease(cluster, subject, requestedRelease),
-    canBeUsedInCommands:
-      cluster !== null || wouldCommandsHaveOnlyPlaceholders(subject, requestedRelease, parsedOutput),
+      !isObjectOutsideVcluster && mayDifferFromRequestedRelease(cluster, subject, requestedRelease),
+    canBeUsedInCommands: areCommandsSafe,
     hasEmbeddedEtcd: usesEmbeddedEtcd(problem, input.values),
     kubeContext: parsedOutput.findSection(problem.lineIndex).command?.kubeContext,
     installer: identifyInstaller({
       statedInstaller: input.installer,
       pastedObjects: parsedOutput.objects,
       textAroundError: nearbyText,
+      // The placeholders NAME and NAMESPACE stand in for what is unknown.
       release: {
         name: cluster?.name ?? unknownNameWords.name,
         namespace: namespace ?? unknownNameWords.namespace,
@@ -116,7 +119,7 @@ function findNamespaceInOutput(
   // A message from inside a virtual cluster names a namespace of the virtual cluster, which the host cluster
   // does not have.
   if (subject.isInsideVirtualCluster) return cluster?.namespace
-  // The list has an entry for every pasted line. A line that cannot show a fault is an empty string there.
+  // The candidates for faults are indexed like the pasted lines, and the line with the error is one of them.
   const errorLine = parsedOutput.faultCandidateLines[lineIndex] ?? ''
   return (
     subject.namespace ?? rejectedObjectPattern.exec(errorLine)?.groups?.['namespace'] ?? cluster?.namespace
@@ -135,17 +138,16 @@ function findRequestedNamespace(
   return isForThisCluster ? requestedRelease.namespace : undefined
 }
 
-function differsFromRequestedRelease(
+function mayDifferFromRequestedRelease(
   cluster: VirtualCluster | null,
   subject: ObjectOfLine,
   requestedRelease: RequestedRelease,
 ): boolean {
   if (requestedRelease.name === undefined) return false
   if (cluster === null) {
-    // Nothing links an object such as the pod `web-0` to the requested release, so we must not assume that
-    // the object belongs to that release.
-    const isNamedObjectOfUnknownOrigin = subject.name !== undefined && subject.role === 'unknown'
-    return isNamedObjectOfUnknownOrigin
+    // An object such as the pod `web-0` may belong to any application, so it may not be part of the requested
+    // release.
+    return subject.name !== undefined && subject.role === 'unknown'
   }
   if (cluster.name !== requestedRelease.name) return true
   const areBothNamespacesKnown = cluster.namespace !== undefined && requestedRelease.namespace !== undefined

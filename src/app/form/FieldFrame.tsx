@@ -21,8 +21,9 @@ import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
 // control's error, its findings and its requirements for the host cluster.
 //
 // A field either has a row of the form to itself (`RowLayout`), or is a cell in a row that it shares with
-// other fields (`CellLayout`). Such a cell is either in a table, or "inline": side by side with other fields,
-// without a table.
+// other fields (`CellLayout`). There are two kinds of cell:
+// - A cell under column headings shows only its control.
+// - An "inline" cell has no heading above it, so it also shows its label and help.
 
 /** A valid text that is offered in place of an invalid one, such as `50Gi` for `50 GB`. */
 export interface SuggestedFix {
@@ -50,7 +51,7 @@ export interface FieldFrameProps {
   /** With several inputs, the label has no `htmlFor`. Each input refers to the label's ID instead. */
   readonly hasSeveralInputs?: boolean | undefined
   readonly isFullWidth?: boolean | undefined
-  /** A text area has no room in a table cell, so it goes below the table row. */
+  /** A text area has no room under a column heading, so it goes below the row. */
   readonly isTextArea?: boolean | undefined
   /** Up to two icon buttons, shown while the field has the focus. */
   readonly actionButtons?: React.ReactNode
@@ -77,10 +78,10 @@ export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
   const findings = useFieldFindings(field.anchors)
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(field.path, catalog.minor)?.tier)
   const [isFocusInside, setFocusInside] = useState(false)
-  // The page records the field that was focused last by the field's first anchor.
-  const isLastFocusedField = useLastFocusedField(({ rowAnchor }) => rowAnchor === field.anchors[0])
+  const [ownAnchor] = field.anchors
+  const isLastFocusedField = useLastFocusedField((lastField) => lastField.rowAnchor === ownAnchor)
   // A button that is removed while it has the focus causes no blur event, so `isFocusInside` can stay true.
-  // `isLastFocusedField` corrects that as soon as another field gets the focus.
+  // The second test corrects that as soon as another field gets the focus.
   const hasFocus = isFocusInside && isLastFocusedField
   const containerProps = buildContainerProps(field, findings, setFocusInside)
   const layoutProps: LayoutProps = { field, containerProps, findings, licenceTier, hasFocus }
@@ -180,56 +181,75 @@ interface CellLayoutProps extends LayoutProps {
   readonly cell: FieldCell
 }
 
-/**
- * Lays out a field that shares its row. A cell has little room, so portals move some parts elsewhere:
- * - The feedback goes into a full-width element below the row.
- * - In a table, the help of the focused field goes into an element below the table.
- * - In a table, a whole text area goes into the element below the row. Its cell only says "see below".
- */
+/** Lays out a field that shares its row. A cell is too narrow for feedback, so that goes below the row. */
 function CellLayout(props: CellLayoutProps): React.JSX.Element {
-  const { findingsContainer, isInline } = props.cell
-  const isTextAreaInTable = Boolean(props.field.isTextArea) && !isInline
-  if (!isTextAreaInTable) return <CellContent {...props} isBelowRow={false} />
+  const { field, findings, cell } = props
+  const feedback = <FieldFeedback field={field} findings={findings} />
+  const fitsInCell = cell.isInline || !field.isTextArea
+  if (fitsInCell) {
+    return (
+      <CellContent
+        {...props}
+        isLabelVisible={Boolean(cell.isInline)}
+        feedback={renderBelowRow(cell, feedback)}
+      />
+    )
+  }
+
+  // The whole field goes below the row, where it needs a label of its own.
+  const wholeField = (
+    <CellContent {...props} isLabelVisible feedback={<div className={styles['messages']}>{feedback}</div>} />
+  )
   return (
     <>
       <small>{t`see below`}</small>
-      {findingsContainer && createPortal(<CellContent {...props} isBelowRow />, findingsContainer)}
+      {renderBelowRow(cell, wholeField)}
     </>
   )
+}
+
+/** Renders content into the full-width element below the row of a cell, which usually holds findings. */
+function renderBelowRow({ findingsContainer }: FieldCell, content: React.ReactNode): React.ReactNode {
+  return findingsContainer && createPortal(content, findingsContainer)
 }
 
 interface CellContentProps extends CellLayoutProps {
-  /** True if the whole field is shown below the row. Its feedback then needs no portal. */
-  readonly isBelowRow: boolean
+  readonly isLabelVisible: boolean
+  readonly feedback: React.ReactNode
 }
 
 function CellContent(props: CellContentProps): React.JSX.Element {
-  const { field, containerProps, findings, licenceTier, hasFocus, cell, isBelowRow } = props
-  const { findingsContainer, helpElement, isInline } = cell
+  const { field, containerProps, licenceTier, hasFocus, cell, isLabelVisible, feedback } = props
   const ids = buildFieldIds(field.id)
-  const feedback = <FieldFeedback field={field} findings={findings} />
-  const helpWithButtons = (
-    <>
-      {field.help}
-      <ActionButtons>{field.actionButtons}</ActionButtons>
-    </>
-  )
-  // Only an inline field shows its help in the cell. In a table, the hidden help still describes the control
-  // to screen readers.
-  const isHelpHidden = !isInline || field.help === ''
+  // Hidden help still describes the control to screen readers.
+  const isHelpHidden = !cell.isInline || field.help === ''
   return (
     <div {...containerProps} className={styles['cell']}>
-      <CellLabel field={field} rowTitle={cell.rowTitle} isVisible={isInline || isBelowRow} />
+      <CellLabel field={field} rowTitle={cell.rowTitle} isVisible={isLabelVisible} />
       {field.children}
       {licenceTier && <FieldLicenceTag id={ids.licence} tier={licenceTier} />}
       {field.runningValue && <small>{t`was ${field.runningValue}`}</small>}
       <span id={ids.help} hidden={isHelpHidden} className={styles['label']}>
         {field.help}
       </span>
-      {hasFocus && helpElement && createPortal(helpWithButtons, helpElement)}
-      {isBelowRow && <div className={styles['messages']}>{feedback}</div>}
-      {!isBelowRow && findingsContainer && createPortal(feedback, findingsContainer)}
+      {hasFocus && renderHelpBelowTable(cell, field)}
+      {feedback}
     </div>
+  )
+}
+
+/**
+ * Renders the help and buttons of a field into the element below its table. An inline cell has no such
+ * element.
+ */
+function renderHelpBelowTable({ helpElement }: FieldCell, field: FieldFrameProps): React.ReactNode {
+  if (!helpElement) return null
+  return createPortal(
+    <>
+      {field.help}
+      <ActionButtons>{field.actionButtons}</ActionButtons>
+    </>,
+    helpElement,
   )
 }
 

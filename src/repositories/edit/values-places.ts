@@ -24,26 +24,19 @@ import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 /** A place in a file that holds Helm values, or could hold them. */
 export interface ValuesPlace {
   readonly file: NamedFile
-  /** A YAML document of the file, or the YAML in a literal string (`|`) inside one. */
+  /**
+   * The text and position of a YAML document in the file, or of the YAML in a literal string (`|`) inside
+   * one.
+   */
   readonly block: UnparsedYamlBlock
   /** The keys in the block under which the values are, such as `spec.values` in a HelmRelease. */
   readonly keysAboveValues: Path
 }
 
-/** A place that already has values, so that its block has been parsed. */
+/** A place that already has values. Its block also has the syntax tree in which those values were found. */
 export interface PlaceWithValues extends ValuesPlace {
   readonly block: YamlBlock
 }
-
-/** Matches the key under which SOPS keeps its checksum. */
-const sopsMetadataPattern = /^sops:/m
-
-/** Matches a name that begins like an option (`-`), an absolute path (`/`) or a special path of Git (`:`). */
-const unsafeStartPattern = /^[-/:]/
-/** Matches a folder `..` or `.git` in a path. */
-const parentOrGitFolderPattern = /(?:^|\/)\.(?:\.|git)\//iu
-/** Matches a backslash or a control character, such as a line break. */
-const unsafeCharacterPattern = /[\p{Cc}\\]/u
 
 /**
  * Lists the places to which a virtual cluster's values can be written. Places that already have values come
@@ -65,7 +58,7 @@ export const listWritablePlaces = memoizePerObject(
   },
 )
 
-/** Parses a block, once. Returns null if it is not a map. */
+/** Converts the text of a block to plain JSON, and caches the result. Returns null if it is not a map. */
 export const parseBlockContent = memoizePerObject(({ text }: UnparsedYamlBlock): JsonObject | null => {
   const content = readValues(text)
   return content.ok ? content.values : null
@@ -99,6 +92,9 @@ export function formatPlaceKey(place: ValuesPlace): string {
   return JSON.stringify([place.file.name, place.block.start, place.keysAboveValues])
 }
 
+/** Matches the key under which SOPS keeps its checksum. */
+const sopsMetadataPattern = /^sops:/m
+
 /**
  * Checks whether we can edit a file. SOPS files and Helm's lock files have a checksum, and an encoding other
  * than UTF-8 would be lost.
@@ -106,6 +102,13 @@ export function formatPlaceKey(place: ValuesPlace): string {
 export function isWritableFile({ name, encoding = 'utf-8', text }: NamedFile): boolean {
   return encoding === 'utf-8' && !name.endsWith('.lock') && !sopsMetadataPattern.test(text)
 }
+
+/** Matches a name that begins like an option (`-`), an absolute path (`/`) or a special path of Git (`:`). */
+const unsafeStartPattern = /^[-/:]/
+/** Matches a folder `..` or `.git` in a path. */
+const parentOrGitFolderPattern = /(?:^|\/)\.(?:\.|git)\//iu
+/** Matches a backslash or a control character, such as a line break. */
+const unsafeCharacterPattern = /[\p{Cc}\\]/u
 
 /** Checks whether a file name is unsafe in a patch or command. Names from a zip file can contain anything. */
 export function isUnsafeFileName(fileName: string): boolean {
@@ -115,18 +118,25 @@ export function isUnsafeFileName(fileName: string): boolean {
 }
 
 /**
- * Checks whether all settings that could be written at the place reach vCluster. A wrapper chart, which has
- * vCluster as a dependency, passes on only what is below that dependency's key, and `global`. Without a
- * wrapper chart, every place passes on everything.
+ * Checks whether all settings that could be written at the place reach vCluster. That is always so, unless
+ * vCluster is a dependency of a "wrapper chart".
+ *
+ * A wrapper chart has the settings of vCluster below a key such as `vcluster`. So the place
+ * `spec.values.vcluster` passes on all settings. The place `spec.values` does not: from there, Helm passes on
+ * only `global`.
  */
-export function passesAllSettingsToVcluster(
-  { wrapperChart }: TracedClusterWithFiles,
-  place: ValuesPlace,
-): boolean {
-  if (!wrapperChart) return true
-  const { key: dependencyPath } = wrapperChart
-  const dependencyKey = dependencyPath.at(-1)
-  return place.keysAboveValues.at(-1) === dependencyKey
+export function passesAllSettingsToVcluster(cluster: TracedClusterWithFiles, place: ValuesPlace): boolean {
+  if (!cluster.wrapperChart) return true
+  // The last of the wrapper's keys is the one for vCluster itself.
+  const vclusterKey = getWrapperKeys(cluster).at(-1)
+  return place.keysAboveValues.at(-1) === vclusterKey
+}
+
+/**
+ * Returns the keys under which a wrapper chart expects the values of vCluster, or none without such a chart.
+ */
+function getWrapperKeys({ wrapperChart }: TracedClusterWithFiles): Path {
+  return wrapperChart?.key ?? []
 }
 
 /** Lists the values files that the installer of a virtual cluster names, including those without values. */
@@ -167,13 +177,6 @@ function listPlacesInUnusedValuesFiles(
     if (lastDocument) places.push({ file, block: lastDocument, keysAboveValues: getWrapperKeys(cluster) })
   }
   return places
-}
-
-/**
- * Returns the keys under which a wrapper chart expects the values of vCluster, or none without such a chart.
- */
-function getWrapperKeys({ wrapperChart }: TracedClusterWithFiles): Path {
-  return wrapperChart?.key ?? []
 }
 
 /** Guesses places in the blocks that have the version, name or namespace of a cluster. */

@@ -3,16 +3,12 @@ import { groupItems } from '../../core/text/values/group-by.ts'
 import { textDefinesVcluster } from './about-vcluster.ts'
 import { findVclusterCopyVersion } from './argo/repository-chart.ts'
 import { listClustersOfWrapperChart } from './argo/wrapper-charts.ts'
+import { createContributingLocationCheck } from './contributing-locations.ts'
 import { createCoverageCheck, platformClusterApiOrK3sPattern } from './covered-files.ts'
 import { findRepositoryClusters } from './find-clusters.ts'
 import { listClusterFilePaths, type TracedCluster, type RepositoryGap } from './traced-cluster.ts'
 import { findRelevantGaps } from './gaps.ts'
-import {
-  isChartYamlFilePath,
-  isKustomizationFile,
-  listReferencedPaths,
-  findReachablePaths,
-} from './referenced-paths.ts'
+import { isChartYamlFilePath } from './referenced-paths.ts'
 import { isTemplateFile, openRepository, type Repository } from './repository.ts'
 import type { TracedMap } from './traced.ts'
 import type { SkippedPathOrLink } from './unread-files.ts'
@@ -46,17 +42,19 @@ export { type UnparsedYamlBlock, listRepeatedBlockKeys, type YamlBlock } from '.
 export interface EvaluatedRepository {
   readonly clusters: readonly TracedCluster[]
   /**
-   * Virtual clusters that are defined but not installed: commented out, excluded or applied in another way.
+   * Virtual clusters that are defined, but that nothing in the repository installs. For example, the line
+   * that would include one is commented out.
    */
   readonly unreferencedClusters: readonly TracedCluster[]
   /** The gaps that can hide or change a virtual cluster. */
   readonly relevantGaps: readonly RepositoryGap[]
   readonly irrelevantGapCount: number
+  /** Whether a relevant gap uses a file, so that we cannot tell what effect the file has. */
   readonly isFileInRelevantGap: (path: string) => boolean
   /**
-   * Whether a file lies where contributing files usually lie. If a values file lies there and does not
-   * contribute, the caller concludes that the file is unused. For example, `teams/a/values.yaml` contributes,
-   * but `teams/b/values.yaml` does not.
+   * Whether a file lies in the same kind of place as the contributing files. For example,
+   * `teams/b/values.yaml` does if `teams/a/values.yaml` contributes. This helps to recognise unused values
+   * files.
    */
   readonly isLocatedLikeContributingFile: (path: string) => boolean
   /** Whether a file is the Chart.yaml of a copy of vCluster's chart. */
@@ -67,11 +65,13 @@ export interface EvaluatedRepository {
    */
   readonly listWrapperClusters: (folder: string, values: TracedMap) => readonly TracedCluster[]
   /**
-   * Whether Flux, Argo CD, Kustomize or a wrapper chart says what is installed. False for a set of unrelated
-   * files.
+   * True if the repository uses Flux, Argo CD, Kustomize or a wrapper chart to select the files that get
+   * installed. False for a loose collection of files, any of which may be in use.
    */
   readonly definesWhatIsInstalled: boolean
-  /** Whether this evaluation covers everything in a file, so that it need not be read again on its own. */
+  /**
+   * Whether the evaluation has dealt with a file. Any other file must still be searched for virtual clusters.
+   */
   readonly isFileCoveredByEvaluation: (path: string) => boolean
 }
 
@@ -85,75 +85,31 @@ export function evaluateRepository(
   skippedFiles?: ReadonlyMap<string, SkippedPathOrLink>,
 ): EvaluatedRepository {
   const repository = openRepository(files, skippedFiles)
-  // `appliedFiles` are the files whose HelmReleases and Applications were evaluated.
   const { clusters, unreferencedClusters, appliedFiles, definesWhatIsInstalled } =
     findRepositoryClusters(repository)
   // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
   reportTemplateGaps(repository)
   const contributingFiles = new Set([...clusters, ...unreferencedClusters].flatMap(listClusterFilePaths))
   const relevantGaps = findRelevantGaps(repository, contributingFiles)
-  const unevaluatedFiles = new Set(relevantGaps.flatMap((gap) => gap.usedFiles ?? []))
+  const filesUsedByGaps = new Set(relevantGaps.flatMap((gap) => gap.usedFiles ?? []))
   return {
     isLocatedLikeContributingFile: createContributingLocationCheck(repository, contributingFiles),
     clusters: assignDistinctFiles(clusters),
     unreferencedClusters: assignDistinctFiles(unreferencedClusters),
     relevantGaps,
     irrelevantGapCount: repository.gaps.length - relevantGaps.length,
-    isFileInRelevantGap: (path) => unevaluatedFiles.has(path),
+    isFileInRelevantGap: (path) => filesUsedByGaps.has(path),
     isChartYamlOfVcluster: (path) =>
       isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
     listWrapperClusters: (folder, values) => listClustersOfWrapperChart(repository, folder, values),
     definesWhatIsInstalled,
     isFileCoveredByEvaluation: createCoverageCheck(repository, {
       contributingFiles,
+      // The files with a HelmRelease or Application that was evaluated.
       appliedFiles,
-      unevaluatedFiles,
+      unevaluatedFiles: filesUsedByGaps,
     }),
   }
-}
-
-/** Creates a function that checks whether a file lies where contributing files usually lie. */
-function createContributingLocationCheck(
-  repository: Repository,
-  contributingFiles: ReadonlySet<string>,
-): (path: string) => boolean {
-  const siblingPatterns = collectSiblingPatterns(contributingFiles)
-  const baseFolders = collectKustomizeBaseFolders(repository, contributingFiles)
-  return (path) =>
-    siblingPatterns.has(replaceFolderWithWildcard(path)) || baseFolders.has(getFolderPath(path))
-}
-
-/** Returns a pattern for each contributing file that also matches the same file in a sibling folder. */
-function collectSiblingPatterns(contributingFiles: ReadonlySet<string>): ReadonlySet<string> {
-  // The pattern for a short path such as `a/values.yaml` would match `values.yaml` in every top-level folder.
-  const filesTwoFoldersDeep = [...contributingFiles].filter((path) => path.split('/').length > 2)
-  return new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
-}
-
-/**
- * Returns the folders of the Kustomize bases. Here, a base is a kustomization.yaml that does not contribute,
- * but that a contributing kustomization.yaml includes, directly or indirectly.
- */
-function collectKustomizeBaseFolders(
-  repository: Repository,
-  contributingFiles: ReadonlySet<string>,
-): ReadonlySet<string> {
-  const contributingKustomizations = [...contributingFiles].filter(isKustomizationFile)
-  const reachablePaths = findReachablePaths(contributingKustomizations, (path) =>
-    listReferencedPaths(repository, path),
-  )
-  const bases = [...reachablePaths].filter(
-    (path) => isKustomizationFile(path) && !contributingFiles.has(path),
-  )
-  return new Set(bases.map(getFolderPath))
-}
-
-/**
- * Replaces the folder that contains the file with `*`, so that `teams/a/values.yaml` and
- * `teams/b/values.yaml` give the same pattern.
- */
-function replaceFolderWithWildcard(path: string): string {
-  return path.split('/').toSpliced(-2, 1, '*').join('/')
 }
 
 /**

@@ -10,6 +10,8 @@ import packageWorkerUrl from './package.worker.ts?worker&url'
 // Finds and opens charts that are not built in. Each comes from a package, which is the archive of a chart.
 // The user can supply a package, and the site has packages for vCluster releases that are newer than this
 // build.
+//
+// The ID of a package consists of its version and a hash of its content, such as `0.38.0@9f86d081884c7d65`.
 
 /** An entry of `charts/index.json`, the list of the packages that are deployed with the site. */
 export interface SiteChart {
@@ -18,18 +20,14 @@ export interface SiteChart {
   readonly file: string
 }
 
-/** Matches the name of a package without a folder, such as `vcluster-0.38.0.tgz`. */
-const packageFileNamePattern = /^[\w.+-]+\.tgz$/
-
 const connectWorker = createWorkerConnector({
+  // The name of the Trusted Types policy with which the browser allows the worker's script.
   policyName: 'wizard-package',
   scriptUrl: packageWorkerUrl,
   workerName: 'package',
 })
 
 const openedChartsById = new Map<string, LoadedChart>()
-
-let siteChartsPromise: Promise<readonly SiteChart[]> | null = null
 
 /**
  * Finds a packaged chart: already open, stored in this browser, or deployed with the site. Returns null if
@@ -49,7 +47,7 @@ export async function loadPackagedChart(packageId: string): Promise<LoadedChart 
  * @throws Error with a message for the user
  */
 export async function openPackageSource(source: PackageSource): Promise<LoadedChart> {
-  const loadedChart = await openPackageInWorker(source, connectWorker, callPackageRenderedHandler)
+  const loadedChart = await openChart(source)
   const packageId = getPackageId(loadedChart.catalog)
   openedChartsById.set(packageId, loadedChart)
   addToVersionList({
@@ -61,7 +59,16 @@ export async function openPackageSource(source: PackageSource): Promise<LoadedCh
 }
 
 /**
- * A built-in chart is identified by its minor version, so the field `minor` also holds the ID of a package.
+ * Opens a package in a worker. The worker renders manifests in the background, and notifies the page whenever
+ * new manifests are ready.
+ */
+function openChart(source: PackageSource): Promise<LoadedChart> {
+  return openPackageInWorker(source, connectWorker, callPackageRenderedHandler)
+}
+
+/**
+ * Returns the ID of the package that a catalog comes from. Such a catalog has the ID in its field `minor`,
+ * because configs and links refer to every chart by that field.
  */
 export function getPackageId(catalog: Catalog): string {
   return catalog.minor
@@ -70,10 +77,13 @@ export function getPackageId(catalog: Catalog): string {
 /** Returns a title such as `0.38.0`, or the name and version of a chart that has vCluster as a subchart. */
 export function formatPackageTitle(catalog: Catalog): string {
   const { userChart } = catalog
+  // The values of a subchart are nested below a prefix, such as `['vcluster']`.
   const hasVClusterAsSubchart = userChart && userChart.valuesPrefix.length > 0
   if (hasVClusterAsSubchart) return `${userChart.name} ${userChart.version}`
   return formatChartTitle(getPackageId(catalog))
 }
+
+let siteChartsPromise: Promise<readonly SiteChart[]> | null = null
 
 /**
  * Lists the packages of this site, latest first. The first call fetches them and adds them to the version
@@ -87,10 +97,10 @@ export function listSiteCharts(): Promise<readonly SiteChart[]> {
 async function loadSiteChart(packageId: string): Promise<LoadedChart | null> {
   const source = await downloadSitePackage(packageId)
   if (!source) return null
-  const openedChart = await openPackageInWorker(source, connectWorker, callPackageRenderedHandler)
+  const openedChart = await openChart(source)
   // The worker marks every package as supplied by the user, with `userChart`. A package of the site is not.
   const { userChart: _, ...catalog } = openedChart.catalog
-  // The ID has a hash of the content, so it differs if the file is not the one that the index lists.
+  // The hash in the ID differs if the downloaded file is not the one that the index lists.
   if (getPackageId(catalog) !== packageId) return null
   openedChartsById.set(packageId, { ...openedChart, catalog })
   return { ...openedChart, catalog }
@@ -116,6 +126,9 @@ async function fetchSiteCharts(): Promise<readonly SiteChart[]> {
     return []
   }
 }
+
+/** Matches the name of a package without a folder, such as `vcluster-0.38.0.tgz`. */
+const packageFileNamePattern = /^[\w.+-]+\.tgz$/
 
 function isSiteChart(entry: unknown): entry is SiteChart {
   if (typeof entry !== 'object' || entry === null) return false

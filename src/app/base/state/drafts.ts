@@ -25,6 +25,9 @@ import {
 import { initialConfig } from './initial-config.ts'
 
 // Reads and writes drafts: copies of the user's work in local storage, one for each browser tab.
+//
+// A tab also keeps its full config in session storage, to survive a reload. The last function reads that
+// copy.
 
 /** The saved work of one tab. Secrets are replaced by placeholders before it is saved. */
 export interface Draft {
@@ -53,23 +56,6 @@ function parseDraft(id: string, text: string): Draft | null {
   }
 }
 
-/**
- * Validates the configuration that a tab saved in session storage for a reload. Unlike a draft, it is not
- * subject to the size limits for external input.
- */
-export function readTabConfig(stored: Json): Config | null {
-  if (!isObject(stored)) return null
-  // `unread` is the stored name of `invalidText`.
-  const { overrides, text, unread: invalidText, ...otherFields } = stored
-  // The values and texts are kept out of this validation, which would limit their size.
-  const config = readConfig({ ...otherFields, overrides: {} })
-  const hasValidTextFields =
-    typeof text === 'string' && (typeof invalidText === 'string' || invalidText === null)
-  if (!config || !hasValidTextFields || !isObject(overrides)) return null
-  // A stored "Not a secret" mark may lack the text that it applies to, which is looked up in the overrides.
-  return completeNotSecretMarks({ ...config, overrides, text, invalidText })
-}
-
 /** The draft of a tab; null if there is none that this version can read. */
 export const loadDraft = (id: string): Draft | null =>
   parseDraft(id, readLocalStorage(buildDraftStorageKey(id)) ?? '')
@@ -92,11 +78,9 @@ export function removeDraft(id: string): void {
   removeFromLocalStorage(buildDraftUrlStorageKey(id))
 }
 
-/**
- * `saved` if the draft was saved, `full` or `blocked` if storage failed, and `unreadable` if the work exceeds
- * the limits of a draft.
- */
-export type DraftResult = WriteResult | 'unreadable'
+export type DraftResult =
+  | WriteResult // `saved`, or the reason why the storage failed: `full` or `blocked`.
+  | 'unreadable' // The draft could not be read back later, because it exceeds a limit such as the size.
 
 /**
  * Saves the work of a tab without its secrets. If that fails, all drafts stay as they are. The initial config
@@ -122,4 +106,22 @@ function removeOldestDrafts(savedDraftId: string): void {
   const otherDrafts = listRecentDrafts().filter((draft) => draft.id !== savedDraftId)
   const maxOtherDrafts = maxDrafts - 1
   for (const oldDraft of otherDrafts.slice(maxOtherDrafts)) removeDraft(oldDraft.id)
+}
+
+/**
+ * Validates the config that a tab has kept in session storage for a reload. Returns null if it is not valid.
+ */
+export function readTabConfig(stored: Json): Config | null {
+  if (!isObject(stored)) return null
+  // `readConfig` limits the size of its input, but the tab's own work must come back however large it is. So
+  // the three large fields are checked here instead. The field `invalidText` is stored as `unread`.
+  const { overrides, text, unread: invalidText, ...smallFields } = stored
+  if (!isObject(overrides) || typeof text !== 'string') return null
+  if (typeof invalidText !== 'string' && invalidText !== null) return null
+  const config = readConfig({ ...smallFields, overrides: {} })
+  if (!config) return null
+
+  // The user can mark a part of a value as "Not a secret". Older versions of the wizard did not store which
+  // part was marked, so that is worked out from the overrides now.
+  return completeNotSecretMarks({ ...config, overrides, text, invalidText })
 }

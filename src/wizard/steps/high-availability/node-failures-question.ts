@@ -37,12 +37,14 @@ import { scaleToSurviveFailures } from './scale-replicas.ts'
 
 // The question "How many nodes may fail?", and the texts that describe its current state. An answer sets the
 // backing store, the replicas, their anti-affinity and the disruption budgets.
+//
+// There are four answers:
+// - `sqlite`: no node may fail, and the store is SQLite.
+// - `none`: no node may fail, and the store is not SQLite.
+// - `one` and `two`: that many nodes may fail. This is impossible with SQLite.
+//
+// `sqlite` is an answer of its own so that a user who goes from SQLite to `one` and back gets SQLite again.
 
-/**
- * There are four answers: `sqlite`, `none`, `one` and `two`. With `sqlite` and `none`, no node may fail, and
- * the form shows the same card for both. They are separate answers so that a user who goes from SQLite to
- * `one` and back gets SQLite again.
- */
 const noneWithSqliteAnswer = 'sqlite'
 
 export const nodeFailuresQuestion: Question = {
@@ -72,20 +74,56 @@ export const nodeFailuresQuestion: Question = {
 }
 
 /**
- * Converts the clicked card to an answer. The card `none` means SQLite if that is in use, or if this question
- * has replaced SQLite with deployed etcd.
+ * Returns the store for an answer. If the answer rules out SQLite, deployed etcd takes the place of SQLite.
+ */
+function chooseStore(currentStore: string, answer: string): string {
+  if (answer === noneWithSqliteAnswer) return 'sqlite'
+  const rulesOutSqlite = answer === 'none' || answer === 'one' || answer === 'two'
+  return rulesOutSqlite && currentStore === 'sqlite' ? 'deployed-etcd' : currentStore
+}
+
+/** Returns 1 for `one`, 2 for `two`, and 0 for `none` and `sqlite`. */
+function toFailureCount(answer: string): number {
+  // The answers are ordered so that the index of each is its number of failures.
+  const answerIndex = toleratedFailuresAnswers.findIndex((candidate) => candidate === answer)
+  return answerIndex === -1 ? 0 : answerIndex
+}
+
+/**
+ * Gives each pod its own volume claim. Several replicas cannot share one existing volume, and members of
+ * embedded etcd need a volume.
+ */
+function withClaimPerPod(values: JsonObject): JsonObject {
+  const existingVolumePath = `${podComponentPaths.controlPlane}.persistence.dataVolume`
+  const valuesWithoutExistingVolume = withDottedValue(values, existingVolumePath, undefined)
+  return withDataClaimAllowed(valuesWithoutExistingVolume)
+}
+
+function turnOnBudgets(config: Config, environment: ActionEnvironment): Config {
+  const state = buildFormState(config, environment)
+  const budgetEdits = disruptionBudgetsSwitch.applyAnswer(state, 'on')
+  return applyEditsToConfig(state, budgetEdits)
+}
+
+/**
+ * Returns the answer for a click in the form. The form has only three cards to click: `none`, `one` and
+ * `two`. So the card `none` also stands for the answer `sqlite`.
  */
 export function convertCardToFailuresAnswer(config: Config, card: string): string {
   if (card !== 'none') return card
-  const store = readStoreId(config.overrides)
-  if (store === 'sqlite') return noneWithSqliteAnswer
-  // The config remembers earlier answers. They tell which store was in use when no node was allowed to fail.
-  const answersNewestFirst = listSavedAnswers(config, nodeFailuresQuestion.id).map(({ answer }) => answer)
-  const lastNoneAnswer = answersNewestFirst.find(
+  const wantsSqlite = readStoreId(config.overrides) === 'sqlite' || hasQuestionReplacedSqlite(config)
+  return wantsSqlite ? noneWithSqliteAnswer : 'none'
+}
+
+/** Checks whether the store is deployed etcd only because the user has left the answer `sqlite`. */
+function hasQuestionReplacedSqlite(config: Config): boolean {
+  if (readStoreId(config.overrides) !== 'deployed-etcd') return false
+  // The config remembers each answer that the user has left, the newest first.
+  const earlierAnswers = listSavedAnswers(config, nodeFailuresQuestion.id).map(({ answer }) => answer)
+  const lastAnswerWithoutFailures = earlierAnswers.find(
     (answer) => answer === 'none' || answer === noneWithSqliteAnswer,
   )
-  const wasSqliteReplaced = store === 'deployed-etcd' && lastNoneAnswer === noneWithSqliteAnswer
-  return wasSqliteReplaced ? noneWithSqliteAnswer : 'none'
+  return lastAnswerWithoutFailures === noneWithSqliteAnswer
 }
 
 /** Returns a text such as `3 replicas, etcd × 3`. */
@@ -105,49 +143,23 @@ export function describeAvailability({ config, view }: ConfigWithView): string {
   const installation = buildInstallationModel(config, view)
   // The pods cannot be modelled while the chart is not rendered.
   if (!installation) return describeReplicas(view, config)
-  const { tone, toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
-  const isDownWithoutAnyFailure = tone === 'error'
-  if (isDownWithoutAnyFailure) return describeOutage(installation)
+  const verdict = judgeWorstCaseSurvival(installation)
+  if (isDownWithoutAnyFailure(verdict)) return describeOutage(installation)
   const missedTolerance = findMissedFailureTolerance(installation)
   if (missedTolerance !== null) return describeMissedFailureTolerance(missedTolerance)
+  const { toleratedNodeFailures } = verdict
   const titlesByFailureCount = [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`]
   return titlesByFailureCount[toleratedNodeFailures] ?? t`${toleratedNodeFailures} nodes may fail`
+}
+
+/** A verdict counts as an error only if the API or DNS is down although all nodes are running. */
+function isDownWithoutAnyFailure(verdict: { readonly tone: string }): boolean {
+  return verdict.tone === 'error'
 }
 
 /** Says whether the API or only DNS is down. If the installation works without CoreDNS, it is only DNS. */
 function describeOutage(installation: InstallationModel): string {
   const workloads = installation.workloads.filter(({ component }) => component !== 'coredns')
-  const isApiDown = judgeWorstCaseSurvival({ ...installation, workloads }).tone === 'error'
-  return isApiDown ? t`The API is down` : t`DNS is down`
-}
-
-/** Returns 1 for `one`, 2 for `two`, and 0 for `none` and `sqlite`. */
-function toFailureCount(answer: string): number {
-  // The answers are ordered so that the index of each is its number of failures.
-  const answerIndex = toleratedFailuresAnswers.findIndex((candidate) => candidate === answer)
-  return answerIndex === -1 ? 0 : answerIndex
-}
-
-/** The answers `none`, `one` and `two` replace SQLite with deployed etcd, and keep any other store. */
-function chooseStore(currentStore: string, answer: string): string {
-  if (answer === noneWithSqliteAnswer) return 'sqlite'
-  if (currentStore !== 'sqlite') return currentStore
-  const isKnownAnswer = toleratedFailuresAnswers.some((candidate) => candidate === answer)
-  return isKnownAnswer ? 'deployed-etcd' : currentStore
-}
-
-/**
- * Gives each pod its own volume claim. Several replicas cannot share one existing volume, and members of
- * embedded etcd need a volume.
- */
-function withClaimPerPod(values: JsonObject): JsonObject {
-  const existingVolumePath = `${podComponentPaths.controlPlane}.persistence.dataVolume`
-  const valuesWithoutExistingVolume = withDottedValue(values, existingVolumePath, undefined)
-  return withDataClaimAllowed(valuesWithoutExistingVolume)
-}
-
-function turnOnBudgets(config: Config, environment: ActionEnvironment): Config {
-  const state = buildFormState(config, environment)
-  const budgetEdits = disruptionBudgetsSwitch.applyAnswer(state, 'on')
-  return applyEditsToConfig(state, budgetEdits)
+  const verdictWithoutDns = judgeWorstCaseSurvival({ ...installation, workloads })
+  return isDownWithoutAnyFailure(verdictWithoutDns) ? t`The API is down` : t`DNS is down`
 }
