@@ -1,40 +1,30 @@
-import { buildPreviousRelease, type RenderedRelease } from '../../core/cluster/changes/index.ts'
+import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
 import type { TeamConfig } from '../../core/checks/team/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
-  defaultConfig,
-  resolveDeploymentMode,
   formatPath,
-  resolveInstaller,
-  type JsonObject,
   type LoadedChart,
   listPathsLeftInSecretsFile,
   type SupportStatus,
   supportFactsDate,
   getSupportStatus,
-  type InstallerDetails,
-  type Config,
 } from '../../core/index.ts'
-import { renderReleaseWithGivenPatchVersion } from '../../core/operate/plan/plan.ts'
-import { type ReadingIo, nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
-import { loadHostFactsAndPrintSummary } from '../host-files.ts'
-import { chooseInstaller } from '../load-release.ts'
+import { type ReadingIo, createCliDeriveOptions } from '../command.ts'
 import { applyHelmSetOptions } from '../set-values.ts'
 import { loadTeamFile } from '../team-file.ts'
 import { type PlanChangeOptions, normaliseChartOptions } from './options.ts'
+import { loadReleaseEnvironment, type ReleaseEnvironment } from './release-environment.ts'
 import {
   type AssumedReleaseFact,
   listAssumedFacts,
   loadSideCharts,
   oldestNonLegacyMinor,
   getSupportedVersion,
-  resolveRelease,
   type PlanSide,
   readRunningSide,
   readSide,
 } from './sides.ts'
 import { getInputName } from '../read-input.ts'
-import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 import { addTeamDefaults } from '../team-options.ts'
 import {
   dropOverruledHeaderComments,
@@ -56,25 +46,20 @@ interface ChangeCharts {
 }
 
 /** Both sides of a change, with their charts and host cluster. */
-export interface LoadedChange {
+export interface LoadedChange extends ReleaseEnvironment {
   /** The options of the command line, completed by the defaults in the team's file. */
   readonly options: PlanChangeOptions
   readonly team: TeamConfig | null
   readonly runningSide: PlanSide
   /** The running values have the format before 0.20. */
   readonly hasLegacyRunningValues: boolean
-  /** The new side exactly as its files have it. `sources` has the names and texts of those files. */
+  /** The new side exactly as its files have it, with the names and texts of those files. */
   readonly newSideAsWritten: PlanSide
-  /** The new side with `--set` applied to its values. It has no `sources`. */
+  /** The new side after the `--set` options. This is what will be installed. */
   readonly newSideWithSetFlags: ImportedRelease
   readonly charts: ChangeCharts
-  /** The release name and the host cluster, in the form that the core takes. */
-  readonly config: Config
-  readonly installer: InstallerDetails
   /** The running side, rendered. */
   readonly runningRelease: RenderedRelease
-  /** Renders values for this release and host cluster. */
-  readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Notes about values that a file refers to but does not contain, such as those in a ConfigMap. */
   readonly unreadableValuesNotes: readonly string[]
   /** Support of the target version; null if its dates are unknown. */
@@ -95,30 +80,45 @@ type ChangeSides = Pick<
   | 'versionsFromComments'
 >
 
-/** What the files and options say about where and how the release runs. */
-type ReleaseEnvironment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
-
 /**
  * Reads the inputs of a plan. If they cannot be compared, prints the reason and returns null.
  * @throws UsageError
  */
 export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promise<LoadedChange | null> {
-  const { options, team, explicitChart } = await completeOptions(io, input)
+  const userOptions = await normaliseChartOptions(io, input)
+  const firstNewFilePath = userOptions.to?.[0]
+  const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
+  const team = teamFile?.team ?? null
+  const options = addTeamDefaults(userOptions, 'plan', teamFile)
+
   const sides = await readSides(io, options)
   if (!sides) return null
+  const { runningSide, newSideWithSetFlags } = sides
 
-  const chartVersions = decideChartVersions(sides, { explicitChart, defaultChart: options.chart })
+  // The user's own `--chart` wins. Next comes a version in the new files, and last the team's default.
+  const newChartVersion = userOptions.chart ?? getSupportedVersion(newSideWithSetFlags) ?? options.chart
+  const optionsWithVersions: PlanChangeOptions = {
+    ...options,
+    chart: newChartVersion,
+    // Legacy values are converted for the oldest chart with the current format.
+    ...(sides.hasLegacyRunningValues && { fromChart: oldestNonLegacyMinor }),
+  }
   const { runningChart, newChart } = await loadSideCharts(
-    { ...options, ...chartVersions },
-    sides.runningSide,
-    sides.newSideWithSetFlags,
+    optionsWithVersions,
+    runningSide,
+    newSideWithSetFlags,
   )
-  const charts: ChangeCharts = { runningChart, newChart }
 
-  const environment = await loadReleaseEnvironment(io, options, { sides, charts, team })
+  const environment = await loadReleaseEnvironment(io, options, {
+    runningSide,
+    runningChart,
+    newSide: newSideWithSetFlags,
+    newChart,
+    team,
+  })
 
   const runningRelease = {
-    ...environment.render(runningChart, sides.runningSide.values),
+    ...environment.render(runningChart, runningSide.values),
     // `--created` is the chart version with which the release was first installed.
     firstInstalledMinor: options.created ?? null,
   }
@@ -132,27 +132,12 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
     options,
     team,
     ...sides,
-    charts,
+    charts: { runningChart, newChart },
     ...environment,
     runningRelease,
-    unreadableValuesNotes: listMissingValuesNotes(sides),
-    newChartSupport: getChartSupport(newChart, sides.newSideWithSetFlags),
-    assumed: listAssumedFacts({ ...options, ...chartVersions }, sides.runningSide, sides.newSideWithSetFlags),
-  }
-}
-
-/**
- * Adds the defaults in the team's file to the options. `explicitChart` is the user's own `--chart`, without
- * such a default.
- */
-async function completeOptions(io: ReadingIo, input: PlanChangeOptions) {
-  const userOptions = await normaliseChartOptions(io, input)
-  const firstNewFilePath = userOptions.to?.[0]
-  const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
-  return {
-    options: addTeamDefaults(userOptions, 'plan', teamFile),
-    team: teamFile?.team ?? null,
-    explicitChart: userOptions.chart,
+    unreadableValuesNotes: listUnreadableValuesNotes(sides),
+    newChartSupport: getChartSupport(newChart, newSideWithSetFlags),
+    assumed: listAssumedFacts(optionsWithVersions, runningSide, newSideWithSetFlags),
   }
 }
 
@@ -169,11 +154,12 @@ async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<Cha
     runningInput.runningSide,
     importedNewSide,
   )
-  // In a plan, `--set` always names paths in the values of vCluster, never in a chart that wraps vCluster.
+  // If another chart wraps vCluster, `--set` could name paths in that wrapper. In a plan, it always names
+  // paths in the values of vCluster.
+  const withoutWrapperChart = { vclusterPath: [], wrapperValues: {} }
   const { imported: newSideWithSetFlags } = await applyHelmSetOptions(io, options, {
     imported: newSide,
-    vclusterPath: [],
-    wrapperValues: {},
+    ...withoutWrapperChart,
   })
   return {
     runningSide,
@@ -184,71 +170,6 @@ async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<Cha
   }
 }
 
-/**
- * Returns the chart version of the new side (`chart`) and, for legacy values, that of the running side
- * (`fromChart`). The keys are those of the options that they replace.
- */
-function decideChartVersions(
-  sides: ChangeSides,
-  { explicitChart, defaultChart }: Readonly<Record<'explicitChart' | 'defaultChart', string | undefined>>,
-): Pick<PlanChangeOptions, 'chart' | 'fromChart'> {
-  // A version in the new files is more specific than the team's default.
-  const chart = explicitChart ?? getSupportedVersion(sides.newSideWithSetFlags) ?? defaultChart
-  // Legacy values have the format before 0.20. They are converted for the oldest chart with the current
-  // format.
-  if (sides.hasLegacyRunningValues) return { fromChart: oldestNonLegacyMinor, chart }
-  return { chart }
-}
-
-/** Decides the release name, the host cluster and the installer, which both sides share. */
-async function loadReleaseEnvironment(
-  io: ReadingIo,
-  options: PlanChangeOptions,
-  {
-    sides,
-    charts,
-    team,
-  }: { readonly sides: ChangeSides; readonly charts: ChangeCharts; readonly team: TeamConfig | null },
-): Promise<ReleaseEnvironment> {
-  const { runningSide, newSideWithSetFlags: newSide } = sides
-  const release = resolveRelease(options, runningSide, newSide)
-  const valuesFiles = [...(options.from ?? []), ...(options.to ?? [])]
-  const hostFacts = await loadHostFactsAndPrintSummary(io, options.cluster, valuesFiles)
-  // `cluster` is what the user states about the host cluster, and `host` is what kubectl has reported.
-  const { cluster, host = null } = buildConfigWithoutValues(
-    { ...options, upgrade: true },
-    { chart: charts.newChart, release },
-    hostFacts,
-  )
-
-  const runningWithInstaller = {
-    ...runningSide,
-    // A wrapper chart has vCluster as a dependency. Values that were read from the cluster may not reveal the
-    // wrapper, while the new files do.
-    wrapperKey: runningSide.wrapperKey ?? newSide.wrapperKey,
-    installer: chooseInstaller(options.installer, runningSide.installer),
-  }
-  const previous = buildPreviousRelease(
-    runningWithInstaller,
-    charts.runningChart.catalog.minor,
-    release,
-    team?.cluster?.installer,
-  )
-
-  // The installer and the deployment mode (Standalone or Docker) hold for both sides, even if only one side
-  // shows them. So they are decided from the running release (`previous`) and the new values together.
-  const factsOfBothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
-  const deploymentMode = resolveDeploymentMode(factsOfBothSides) ?? undefined
-
-  // This config has no values and no `previous` release, so that it can render either side.
-  const config = { ...defaultConfig, cluster, host, release }
-  const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
-    ...renderReleaseWithGivenPatchVersion(config, chart, overrides, nodeJsEncodings),
-    deploymentMode,
-  })
-  return { config, installer: resolveInstaller(factsOfBothSides), render }
-}
-
 function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportStatus | null {
   return getSupportStatus(chart.catalog.minor, {
     today: createCliDeriveOptions().today ?? supportFactsDate,
@@ -256,11 +177,13 @@ function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportS
   })
 }
 
-function listMissingValuesNotes(sides: ChangeSides): readonly string[] {
-  const newSide = { ...sides.newSideWithSetFlags, sources: sides.newSideAsWritten.sources }
+function listUnreadableValuesNotes(sides: ChangeSides): readonly string[] {
+  // A `--set` option may supply a value that the files leave out. So the files are compared with the final
+  // values.
+  const newFilesWithFinalValues = { ...sides.newSideWithSetFlags, sources: sides.newSideAsWritten.sources }
   return [
-    ...listMissingValuesNotesOfSide('--from', sides.runningSide),
-    ...listMissingValuesNotesOfSide('--to', newSide),
+    ...listUnreadableValuesOfSide('--from', sides.runningSide),
+    ...listUnreadableValuesOfSide('--to', newFilesWithFinalValues),
   ]
 }
 
@@ -268,10 +191,7 @@ function listMissingValuesNotes(sides: ChangeSides): readonly string[] {
  * Returns a note for each set of values that a side only refers to. The change may then have more effects
  * than the plan finds.
  */
-function listMissingValuesNotesOfSide(
-  option: string,
-  { notes, sources, values }: PlanSide,
-): readonly string[] {
+function listUnreadableValuesOfSide(option: string, { notes, sources, values }: PlanSide): readonly string[] {
   // These notes say that whole sets of values are missing, such as a referenced ConfigMap.
   const missingValuesNotes = notes.filter(({ mayHideAnySetting }) => mayHideAnySetting)
   const messages = missingValuesNotes.map(({ message }) => message)

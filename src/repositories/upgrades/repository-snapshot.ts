@@ -116,12 +116,7 @@ export async function createRepositorySnapshot({
   for await (const batch of importClustersInBatches(files)) batches.push(batch)
   const clusters = batches.flatMap((batch) => batch.clusters)
   const importProblems = batches.flatMap((batch) => batch.importProblems)
-  const relevantProblems = importProblems.filter((problem) => {
-    // Nothing installs a template or a copy of the chart, so a problem there makes us miss no virtual
-    // cluster.
-    const isInTemplateOrChartCopy = problem.hidesNoCluster
-    return !isInTemplateOrChartCopy
-  })
+  const relevantProblems = importProblems.filter(mayHideCluster)
 
   const textsByFilePath = new Map(files.map((file) => [getRelativePath(file), file.text]))
   const context: RepositoryContext = {
@@ -136,6 +131,14 @@ export async function createRepositorySnapshot({
     filesByPath: new Map(files.map((file) => [getRelativePath(file), file])),
     getRelativePath,
   }
+}
+
+/**
+ * A problem may make us miss a virtual cluster, unless it is in a file that nothing installs, such as a
+ * template.
+ */
+function mayHideCluster(problem: ImportProblem): boolean {
+  return problem.hidesNoCluster !== true
 }
 
 function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryContext): ClusterSnapshot {
@@ -211,21 +214,21 @@ function selectUnevaluatedInputs(
   cluster: ImportedCluster,
   context: RepositoryContext,
 ): readonly UnevaluatedInputs[] {
-  const scriptOrModulePath = context.getRelativePath(getScriptOrModuleFile(cluster))
+  // Only scripts and Terraform modules have unevaluated inputs. For Flux or Argo CD, no inputs match this
+  // path.
+  const startFilePath = context.getRelativePath(getStartFile(cluster))
   const releaseName = cluster.importedRelease.release.name
-  const inputsOfFile = context.unevaluatedInputs.filter((inputs) => inputs.filePath === scriptOrModulePath)
+  const inputsOfFile = context.unevaluatedInputs.filter((inputs) => inputs.filePath === startFilePath)
   const inputsOfRelease = inputsOfFile.filter((inputs) => inputs.releaseName === releaseName)
   // If no inputs have the name of the release, any inputs in the same file may affect the release.
   return inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile
 }
 
-/**
- * Returns the script or module that installs a cluster. For Flux or Argo CD, the result is some other file,
- * which has no unevaluated inputs.
- */
-function getScriptOrModuleFile({ file, tracedCluster }: ImportedCluster): NamedFile {
+/** Returns the file in which the installation of a cluster starts, such as a script or a Terraform module. */
+function getStartFile({ file, tracedCluster }: ImportedCluster): NamedFile {
   if (!tracedCluster) return file
-  // For a script or module, the comparison key is just the path of that file.
+  // The comparison key is the path of that file. Only Flux and Argo CD may append a host cluster to the path,
+  // and the caller finds no inputs for those tools anyway.
   const filePath = tracedCluster.comparisonKey ?? tracedCluster.file
   return tracedCluster.getFile(filePath)
 }
@@ -242,13 +245,14 @@ function isNamespacePrunable(
   if (appliedNamespaceObject) return isNamespaceObjectPrunable(appliedNamespaceObject)
   if (importedRelease.installer?.tool !== 'flux') return undefined
 
-  // The first owner is the HelmRelease. A second owner, such as a Kustomization, applies the HelmRelease and
-  // tells us which files Flux applies. A Namespace in any other file counts as removed from Git.
+  // We have not seen Flux apply a Namespace. What that means depends on whether we know what Flux applies. We
+  // know it if the HelmRelease, which is the first owner, has a further owner such as a Kustomization.
   const ownerCount = tracedCluster?.gitOpsOwners?.length ?? 0
-  const areAppliedFilesKnown = ownerCount > 1
-  if (areAppliedFilesKnown) return undefined
+  const knowsWhatFluxApplies = ownerCount > 1
+  // Then Flux really applies no Namespace, even if an unused file has one.
+  if (knowsWhatFluxApplies) return undefined
 
-  // Flux may apply any file, so a Namespace in any file counts.
+  // Otherwise, Flux may apply any file, so a Namespace in any file counts.
   return isPrunableByNamespace.get(importedRelease.release.namespace ?? '')
 }
 

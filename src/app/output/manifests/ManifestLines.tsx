@@ -1,13 +1,9 @@
 import { useMemo } from 'react'
-import { tracingLimits } from '../../../core/chart/origins/index.ts'
-import type { Path } from '../../../core/index.ts'
 import type { LineRequest } from '../../../editor/CodePane.tsx'
-import { t } from '../../../i18n/index.ts'
-import { Button } from '../../../ui/Button.tsx'
-import { runKeepingFocus } from '../../base/components/keep-focus.ts'
 import { TextPane } from '../TextPane.tsx'
 import { messages } from '../messages.ts'
-import { OriginPanel, OriginPanelFrame } from './OriginPanel.tsx'
+import { CurrentRowPanel } from './CurrentRowPanel.tsx'
+import { OriginPanelFrame } from './OriginPanel.tsx'
 import type { ManifestExplanation, FindingAtLine } from './explain-lines.ts'
 import type { ManifestEditorRow } from './fold-lines.ts'
 import type { DisplayedManifest } from './manifest-objects.ts'
@@ -23,9 +19,6 @@ import type { ManifestPosition, PositionLines } from './use-manifest-position.ts
 
 /** A constant, so that the rows are not computed again on each render. */
 const noLines: readonly number[] = []
-
-/** A column past the end of a line. The editor limits it to the line's length. */
-const endOfLineColumn = 1000
 
 interface ManifestLinesProps {
   readonly objects: readonly DisplayedManifest[]
@@ -47,14 +40,15 @@ interface ManifestLinesProps {
 }
 
 export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
-  const { objects, findings, shouldFold, position, positionLines, onPositionChange } = props
-  // After an edit, `currentExplanation` is null until the new text is explained. Folding needs an
-  // explanation, so during that time, folded rows still show the old text with `lastExplanation`.
-  const { currentExplanation, lastExplanation } = props.explanationState
+  const { objects, explanationState, findings, shouldFold, position, positionLines, onPositionChange } = props
+  // `lastExplanation` is the one that was computed last. `currentExplanation` is the same object, except just
+  // after an edit, when it is null.
+  const { currentExplanation, lastExplanation } = explanationState
+  // Folding needs an explanation. So just after an edit, a folded view still shows the old text.
   const areRowsOutdated = shouldFold && lastExplanation !== currentExplanation
 
-  // The highlighted lines may be inside a fold, so they are unfolded until the position changes. That is not
-  // needed for the cursor, because the user has put it on a visible row.
+  // The lines of the position are unfolded while the user looks at them. The cursor needs no unfolding,
+  // because the user has put it on a visible row.
   const shouldUnfoldPosition = position.kind !== 'cursor' && currentExplanation !== null
   const temporarilyUnfoldedLines = shouldUnfoldPosition ? positionLines.highlightedLines : noLines
   const { rows, unfoldLines } = useEditorRows({
@@ -75,8 +69,8 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
     if (!row || areRowsOutdated) return
     if (shouldFold) {
       const clickedFoldLines = isClick ? listLinesInFold(row) : []
-      // The position is about to change. The temporarily unfolded lines would then be folded again under the
-      // cursor, so they are now unfolded to stay.
+      // Moving the cursor ends the temporary unfolding, and the text would collapse under the cursor. To
+      // prevent that, `unfoldLines` opens the same lines permanently.
       unfoldLines([...temporarilyUnfoldedLines, ...clickedFoldLines])
     }
     onPositionChange({ kind: 'cursor', lineNumber: row.firstLineNumber })
@@ -93,7 +87,15 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
         onCursorMove={handleCursorMove}
       />
       <OriginPanelFrame>
-        <CurrentRowPanel {...props} row={currentRow} onUnfold={unfoldLines} />
+        <CurrentRowPanel
+          row={currentRow}
+          currentLine={positionLines.currentLine}
+          position={position}
+          explanationState={explanationState}
+          findings={findings}
+          onPositionChange={onPositionChange}
+          onUnfoldRow={(row) => unfoldLines(listLinesInFold(row))}
+        />
       </OriginPanelFrame>
     </>
   )
@@ -129,67 +131,6 @@ function usePositionRows(
   return { highlightedRows, currentRow, scrollRequest }
 }
 
-interface CurrentRowPanelProps extends ManifestLinesProps {
-  readonly row: ManifestEditorRow | undefined
-  readonly onUnfold: (lineNumbers: readonly number[]) => void
-}
-
-/**
- * Shows the origin of the current line, a button to unfold the current row, or the reason why there is
- * nothing to show.
- */
-function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
-  const { row, findings, position, positionLines, onPositionChange, onUnfold } = props
-  const { currentExplanation, areValuesTooLarge } = props.explanationState
-  if (areValuesTooLarge) {
-    return (
-      <p>{t`These values are too large to explain their lines. The limit is ${tracingLimits.characters} characters, or ${tracingLimits.settings} settings including the defaults.`}</p>
-    )
-  }
-  if (row && row.foldedLineCount > 0) {
-    const unfoldRow = (): void => runKeepingFocus(() => onUnfold(listLinesInFold(row)))
-    return (
-      <p>
-        <Button
-          variant="link"
-          onClick={unfoldRow}
-        >{t`Show ${row.foldedLineCount} lines from the chart`}</Button>
-      </p>
-    )
-  }
-
-  const { currentLine } = positionLines
-  const explainedLine = currentLine === undefined ? undefined : currentExplanation?.lines[currentLine - 1]
-  // An explanation arrives in two phases: first for the lines from the user's values, then for the lines from
-  // the chart defaults.
-  const isExplanationComplete = currentExplanation?.areDefaultsTraced
-  const isOriginKnown = isExplanationComplete || explainedLine?.isFromUserValues
-  if (!currentExplanation || !isOriginKnown) return <p aria-busy="true">…</p>
-
-  const requestedSettingPath = position.kind === 'setting' ? position.settingPath : undefined
-  if (!explainedLine) {
-    return (
-      <p>
-        {requestedSettingPath
-          ? t`This setting does not appear in the manifests yet.`
-          : t`Select a line to see where it comes from.`}
-      </p>
-    )
-  }
-  // The lines of a setting may form several runs of consecutive lines.
-  const goToLineRun = (settingPath: Path, runIndex: number): void =>
-    onPositionChange({ kind: 'setting', settingPath, runIndex })
-  return (
-    <OriginPanel
-      explanation={currentExplanation}
-      line={explainedLine}
-      requestedSettingPath={requestedSettingPath}
-      finding={findings.find(({ line }) => line === currentLine)?.finding}
-      onGoToLineRun={goToLineRun}
-    />
-  )
-}
-
 /** Returns the numbers of the lines that a row hides, which are none unless it is a fold. */
 function listLinesInFold(row: ManifestEditorRow): readonly number[] {
   return Array.from({ length: row.foldedLineCount }, (_, offset) => row.firstLineNumber + offset)
@@ -223,6 +164,9 @@ function buildEditorContent(
     markers: findings.flatMap((findingAtLine) => buildFindingMarkers(rows, findingAtLine)),
   }
 }
+
+/** A column past the end of a line. The editor limits it to the line's length. */
+const endOfLineColumn = 1000
 
 /** Underlines the row of a finding, without its indentation. */
 function buildFindingMarkers(rows: readonly ManifestEditorRow[], { finding, line }: FindingAtLine) {

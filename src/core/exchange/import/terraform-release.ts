@@ -1,8 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject, type Json, type JsonObject, type Path, toListOfOneOrMany } from '../../text/json.ts'
+import { type Json, type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValuesInOrder } from '../../text/values/coalesce.ts'
-import type { Locator } from '../../text/values/locate.ts'
-import { indexTextPositions } from '../../text/values/positions.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import {
   type FoundRelease,
@@ -14,10 +12,11 @@ import {
   type ReleaseInputs,
 } from './found-release.ts'
 import { type HclBody } from './hcl.ts'
-import { parseSetOption, type SetOption } from './helm-set.ts'
+import type { SetOption } from './helm-set.ts'
 import { type ImportFailure, type ImportNote, type InstalledBy, createCautionNote } from './result.ts'
 import { applySetOptions } from './set-options.ts'
 import { resolveWholeValueReferences, fillTerraformVariables } from './terraform-defaults.ts'
+import { createHclLocator } from './terraform-locator.ts'
 import {
   convertSetEntry,
   listSetEntries,
@@ -26,7 +25,6 @@ import {
   setArgumentNames,
 } from './terraform-set.ts'
 import { readTerraformValuesList, type TerraformFile, type TerraformValuesList } from './terraform-values.ts'
-import { findHclEntry } from './hcl-positions.ts'
 import type { Heredoc } from './hcl-scanner.ts'
 
 // Builds a release from the arguments of one `helm_release` in Terraform: its values, chart and names. Our
@@ -48,10 +46,19 @@ export interface ReleaseBlock {
 }
 
 /** The result of reading the argument `values`, and `set` with its variants such as `set_sensitive`. */
-interface ReleaseValues extends Pick<TerraformValuesList, 'layers' | 'lastHeredoc'> {
+interface ReleaseValues {
   readonly ok: true
   /** The items of `values` before they are parsed. An item such as `local.base` is replaced by its value. */
   readonly unparsedItems: readonly Json[]
+  /**
+   * One layer for each parsed item. A layer has either values, or the path of a file that we cannot read
+   * here.
+   */
+  readonly layers: TerraformValuesList['layers']
+  /** The last YAML text in `values`, if it is a heredoc. The wizard can show and edit only this one text. */
+  readonly lastHeredoc: Heredoc | null
+  /** The variables and locals that were filled in. */
+  readonly usedVariables: ReadonlySet<string>
   /** The values of all items, merged in order, with the `set` options applied. */
   readonly mergedValues: JsonObject
   readonly valuesNotes: readonly ImportNote[]
@@ -59,27 +66,20 @@ interface ReleaseValues extends Pick<TerraformValuesList, 'layers' | 'lastHeredo
   readonly setNotes: readonly ImportNote[]
 }
 
-/** Matches the start of `${…}` or `%{…}`. */
-const expressionStartPattern = /[$%]\{/
-
 /** Builds the release that a block installs. Fails if `values` has invalid YAML. */
 export function buildTerraformRelease(
   block: ReleaseBlock,
   file: TerraformFile,
 ): FoundRelease | ImportFailure {
   const { type, label, body, span, iteration } = block
-  // Each function that fills in a variable or a local adds the name to this set. A note then lists the names.
-  const usedVariables = new Set<string>()
-  const releaseValues = readReleaseValues(block, file, usedVariables)
+  const releaseValues = readReleaseValues(block, file)
   if (!releaseValues.ok) return releaseValues
   const { unparsedItems, mergedValues, layers, lastHeredoc, valuesNotes, setOptions, setNotes } =
     releaseValues
 
-  const chartName = readTextArgument(body, 'chart', file, usedVariables)
-  const version = readTextArgument(body, 'version', file, usedVariables)
-  const name = readTextArgument(body, 'name', file, usedVariables)
-  const namespace = readTextArgument(body, 'namespace', file, usedVariables)
-  const repository = readTextArgument(body, 'repository', file, usedVariables)
+  const { texts, usedVariables: variablesInTexts } = readTextArguments(body, file)
+  const { chartName, version, name, namespace, repository } = texts
+  const usedVariables = new Set([...releaseValues.usedVariables, ...variablesInTexts])
   const unevaluatedExpressions = [
     ...listExpressionLines([name, namespace, version]),
     ...listExpressionLines(unparsedItems),
@@ -91,13 +91,14 @@ export function buildTerraformRelease(
     kind: 'terraform',
     title: `Terraform helm_release ${label}`.trim(),
     values: mergedValues,
-    // The wizard can show and edit only one YAML text: the last one in `values`, if that is a heredoc.
     valuesText: lastHeredoc?.text ?? null,
     chart: { name: chartName, version, repository, versionSource: t`version of the helm_release` },
     installer: readInstallerSettings(body),
+    // This is the block as it is written.
     definition: { format: 'hcl', type, label, body, text: file.text, line: span.firstLine },
     release: toNameAndNamespace(name, namespace),
     valuesOrigin: lastHeredoc ? locateHeredoc(lastHeredoc, file) : null,
+    // Values outside the heredoc are written in HCL, and need their own way to find their lines.
     locateNonYamlValue: createHclLocator(file.text, body),
     notes: [
       ...valuesNotes,
@@ -105,7 +106,10 @@ export function buildTerraformRelease(
       ...listUsedVariableNotes(usedVariables),
       ...setNotes,
     ],
+    // A YAML file may have several documents. A Terraform file counts as one document, with no lines before
+    // it.
     document: { text: file.text, linesBefore: 0 },
+    // These are the separate sources of the values, for code that can also read the files that they name.
     unmergedInputs: {
       ...span,
       ...iteration,
@@ -120,8 +124,9 @@ export function buildTerraformRelease(
 function readReleaseValues(
   { body, heredocs }: ReleaseBlock,
   file: TerraformFile,
-  usedVariables: Set<string>,
 ): ReleaseValues | ImportFailure {
+  // The next call looks up the variables only if it meets a reference, and adds the names to `usedVariables`.
+  const usedVariables = new Set<string>()
   const valuesArgument = resolveWholeValueReferences(
     body.attributes['values'] ?? [],
     file.getVariablesAndLocals,
@@ -132,28 +137,46 @@ function readReleaseValues(
   if (!parsed.ok) return parsed
   const { layers, lastHeredoc, notes: valuesNotes } = parsed
 
-  // A layer is a parsed item. It has either values, or only the path of a file that we cannot read here.
   const knownValues = layers.filter((layer) => 'values' in layer).map((layer) => layer.values)
   const setOptions = listSetEntries(body).map(convertSetEntry)
   const { values: mergedValues, notes: setNotes } = applySetOptions(
     mergeValuesInOrder(knownValues),
     setOptions,
   )
-  return { ok: true, unparsedItems, mergedValues, layers, lastHeredoc, valuesNotes, setOptions, setNotes }
+  return {
+    ok: true,
+    unparsedItems,
+    mergedValues,
+    layers,
+    lastHeredoc,
+    usedVariables,
+    valuesNotes,
+    setOptions,
+    setNotes,
+  }
 }
 
-/** Reads an argument with its known variables filled in, and adds their names to `usedVariables`. */
-function readTextArgument(
-  body: HclBody,
-  argumentName: string,
-  file: TerraformFile,
-  usedVariables: Set<string>,
-): string | null {
-  const writtenText = readNonEmptyText(body.attributes, [argumentName])
-  if (writtenText === null || !writtenText.includes('${')) return writtenText
-  const { text, names } = fillTerraformVariables(writtenText, file.getVariablesAndLocals())
-  for (const name of names) usedVariables.add(name)
-  return text
+/**
+ * Reads the chart and the names of the release, with the known variables filled in. Also lists those
+ * variables.
+ */
+function readTextArguments(body: HclBody, file: TerraformFile) {
+  const usedVariables: string[] = []
+  const readArgument = (argumentName: string): string | null => {
+    const writtenText = readNonEmptyText(body.attributes, [argumentName])
+    if (writtenText === null || !writtenText.includes('${')) return writtenText
+    const { text, names } = fillTerraformVariables(writtenText, file.getVariablesAndLocals())
+    usedVariables.push(...names)
+    return text
+  }
+  const texts = {
+    chartName: readArgument('chart'),
+    version: readArgument('version'),
+    name: readArgument('name'),
+    namespace: readArgument('namespace'),
+    repository: readArgument('repository'),
+  }
+  return { texts, usedVariables }
 }
 
 /** Lists what can change a release besides its names and `values`: `set`, its variants, and nested blocks. */
@@ -161,6 +184,9 @@ function listSetArgumentsAndBlocks({ attributes, blocks }: HclBody): readonly un
   const setArguments = setArgumentNames.map((name) => attributes[name])
   return [...setArguments, ...blocks.filter((block) => block.name !== 'lifecycle')]
 }
+
+/** Matches the start of `${…}` or `%{…}`. */
+const expressionStartPattern = /[$%]\{/
 
 /** Lists the lines that have an expression, in all strings of a value, however deeply they are nested. */
 function listExpressionLines(value: unknown): readonly string[] {
@@ -189,47 +215,6 @@ function readInstallerSettings({ attributes, blocks }: HclBody): InstalledBy {
 function locateHeredoc(heredoc: Heredoc, file: TerraformFile): TextOrigin {
   const linesBeforeHeredoc = file.getLineNumber(heredoc.start) - 1
   return { text: heredoc.text, valuesPath: [], lineOffset: linesBeforeHeredoc, columnOffset: heredoc.indent }
-}
-
-/**
- * Creates a function that finds the position of a setting in the file. It searches the maps in `values` and
- * the `set` entries, whose offsets the parser has recorded.
- *
- * A map may have only the start of the path, such as `sync` of `sync.toHost.pods`. The match with the most
- * keys wins. Among equal matches, the last one wins.
- */
-function createHclLocator(fileText: string, body: HclBody): Locator {
-  const valuesMaps = toListOfOneOrMany(body.attributes['values'] ?? []).filter(isObject)
-  const setEntries = listSetEntries(body)
-  return (path) => {
-    const allMatches = [
-      ...valuesMaps.map((map) => findHclEntry(map, path)),
-      findSetEntryMatch(setEntries, path),
-    ]
-    const matches = allMatches.filter((match) => match !== null)
-    const bestMatch = matches.toSorted((a, b) => a.foundKeyCount - b.foundKeyCount).at(-1)
-    if (!bestMatch) return null
-    const textSpan = indexTextPositions(fileText).toSpan(bestMatch.offsets.start, bestMatch.offsets.end)
-    return { ...textSpan, foundKeyCount: bestMatch.foundKeyCount }
-  }
-}
-
-/** Finds the position of the `name` of the last `set` entry that sets a value at or below a path. */
-function findSetEntryMatch(setEntries: readonly JsonObject[], path: Path): ReturnType<typeof findHclEntry> {
-  if (path.length === 0) return null
-  const setEntry = setEntries.findLast((entry) => setsValueWithinPath(entry, path))
-  if (!setEntry) return null
-  const nameMatch = findHclEntry(setEntry, ['name'])
-  // The entry's name, such as `a.b.c`, contains the whole path, so all keys count as found.
-  return nameMatch ? { ...nameMatch, foundKeyCount: path.length } : null
-}
-
-/** Checks whether the name of a `set` entry, such as `a.b[0].c`, starts with the keys of a path. */
-function setsValueWithinPath(setEntry: JsonObject, path: Path): boolean {
-  // `parseSetOption` expects `name=value`, as in Helm's `--set`, so the name gets an empty value.
-  const optionText = `${readNonEmptyText(setEntry, ['name'])}=`
-  const [assignment] = parseSetOption(optionText).assignments
-  return path.every((key, index) => key === assignment?.pathSegments[index]?.toString())
 }
 
 /** Returns notes about the arguments and nested blocks whose effect on the release we cannot know. */

@@ -34,9 +34,37 @@ const releaseNameVariable = 'VCLUSTER_NAME'
 
 const proxyVariableNamePattern = /^https?_proxy$/i
 
-// The examples of the rule use these settings.
+// The examples of the rule use these settings and helpers.
 const httpsProxy = { name: 'HTTPS_PROXY', value: 'http://proxy.example.com:3128' }
 const deployedEtcd = { etcd: { deploy: { enabled: true } } }
+
+function noProxyVariable(value: string): JsonObject {
+  return { name: 'NO_PROXY', value }
+}
+
+function envExample(env: JsonArray, backingStore?: JsonObject): RuleExample {
+  const statefulSet = { env }
+  const controlPlane = backingStore ? { backingStore, statefulSet } : { statefulSet }
+  return { release: { name: 'shop' }, ...ruleExample.controlPlane(controlPlane) }
+}
+
+function embeddedEtcdExample({ replicas }: { replicas: number }): RuleExample {
+  const backingStore = { etcd: { embedded: { enabled: true } } }
+  const statefulSet = {
+    env: [httpsProxy, noProxyVariable('$(KUBERNETES_SERVICE_HOST)')],
+    highAvailability: { replicas },
+  }
+  return { release: { name: 'shop' }, ...ruleExample.storeAndStatefulSet(backingStore, statefulSet) }
+}
+
+/**
+ * Builds an example on EKS in which the control plane gets its database login from the Pod Identity agent.
+ */
+function podIdentityExample(noProxyValue: string): RuleExample {
+  const env = [{ ...httpsProxy, name: 'HTTP_PROXY' }, noProxyVariable(noProxyValue)]
+  const external = { enabled: true, identityProvider: 'aws', dataSource: 'postgres://vc@db.example.com/team' }
+  return { ...envExample(env, { database: { external } }), chart: '0.36', cluster: { platform: 'eks' } }
+}
 
 export const noProxyIncompleteRule: Rule = {
   id: 'no-proxy-incomplete',
@@ -50,22 +78,22 @@ export const noProxyIncompleteRule: Rule = {
   check: checkNoProxy,
   examples: {
     bad: [
-      envExample([httpsProxy, exampleNoProxy('localhost,.svc,10.0.0.0/8')], deployedEtcd),
-      envExample([httpsProxy, exampleNoProxy('localhost,127.0.0.1,.svc,kubernetes.default')]),
+      envExample([httpsProxy, noProxyVariable('localhost,.svc,10.0.0.0/8')], deployedEtcd),
+      envExample([httpsProxy, noProxyVariable('localhost,127.0.0.1,.svc,kubernetes.default')]),
       envExample([httpsProxy], deployedEtcd),
       embeddedEtcdExample({ replicas: 2 }),
-      { ...envExample([httpsProxy, exampleNoProxy('.svc,10.0.0.0/8')]), cluster: { platform: 'gke' } },
+      { ...envExample([httpsProxy, noProxyVariable('.svc,10.0.0.0/8')]), cluster: { platform: 'gke' } },
       podIdentityExample('10.0.0.0/8'),
     ],
     good: [
-      envExample([httpsProxy, exampleNoProxy('shop-etcd,.svc,10.0.0.0/8')], deployedEtcd),
+      envExample([httpsProxy, noProxyVariable('shop-etcd,.svc,10.0.0.0/8')], deployedEtcd),
       envExample(
-        [httpsProxy, exampleNoProxy('$(VCLUSTER_NAME)-etcd,$(KUBERNETES_SERVICE_HOST)')],
+        [httpsProxy, noProxyVariable('$(VCLUSTER_NAME)-etcd,$(KUBERNETES_SERVICE_HOST)')],
         deployedEtcd,
       ),
       envExample([{ ...httpsProxy, name: 'HTTP_PROXY' }], deployedEtcd),
       embeddedEtcdExample({ replicas: 1 }),
-      { ...envExample([httpsProxy, exampleNoProxy('.svc,34.118.224.0/20')]), cluster: { platform: 'gke' } },
+      { ...envExample([httpsProxy, noProxyVariable('.svc,34.118.224.0/20')]), cluster: { platform: 'gke' } },
       podIdentityExample('10.0.0.0/8,169.254.170.23'),
     ],
   },
@@ -148,9 +176,11 @@ function findProxiedConnections(
   const connections: ProxiedConnection[] = []
   for (const { destination, entry } of listDirectDestinations(context)) {
     if (!lacksNoProxyEntry(context, destination, existingEntries)) continue
-    const ignoresProxies = destination.proxyVariable === null
-    if (ignoresProxies) continue
-    const proxyVariable = findProxyVariable(variables, destination.proxyVariable)
+    // The name is `HTTP_PROXY` or `HTTPS_PROXY`. It is null if the client for this destination never uses a
+    // proxy.
+    const { proxyVariable: variableName } = destination
+    if (variableName === null) continue
+    const proxyVariable = findProxyVariable(variables, variableName)
     if (proxyVariable) connections.push({ destination, proxyVariable, missingEntry: entry })
   }
   return connections
@@ -164,14 +194,15 @@ function listDirectDestinations(
 ): readonly { readonly destination: Destination; readonly entry: string }[] {
   const { values, release } = context
   const { platform } = context.cluster
-  // The check needs the real host, such as `shop-etcd`. The fix may need `$(VCLUSTER_NAME)-etcd` instead. The
-  // two lists have the same order, and differ only in the release name.
+  // We list the destinations twice. The check needs the real hosts, such as `shop-etcd`. The fix may need
+  // `$(VCLUSTER_NAME)-etcd` instead, so its list is built with another release name.
   const destinations = listEgressDestinations(values, { release, platform })
   const destinationsForFix = listEgressDestinations(values, {
     release: getReleaseForNewEntries(context),
     platform,
   })
   return destinations.flatMap((destination, index) => {
+    // Both lists have the same order. Only a destination that must bypass the proxy has a `noProxyEntry`.
     const entry = destinationsForFix[index]?.noProxyEntry ?? null
     return entry === null ? [] : [{ destination, entry }]
   })
@@ -257,32 +288,4 @@ function describeDestinations(destinations: readonly Destination[]): string {
   if (hasHostApi) return t`the host cluster’s API`
   if (hasEtcd) return 'etcd'
   return destinations.map(({ host }) => host).join(', ')
-}
-
-function exampleNoProxy(value: string): JsonObject {
-  return { name: 'NO_PROXY', value }
-}
-
-function envExample(env: JsonArray, backingStore?: JsonObject): RuleExample {
-  const statefulSet = { env }
-  const controlPlane = backingStore ? { backingStore, statefulSet } : { statefulSet }
-  return { release: { name: 'shop' }, ...ruleExample.controlPlane(controlPlane) }
-}
-
-function embeddedEtcdExample({ replicas }: { replicas: number }): RuleExample {
-  const backingStore = { etcd: { embedded: { enabled: true } } }
-  const statefulSet = {
-    env: [httpsProxy, exampleNoProxy('$(KUBERNETES_SERVICE_HOST)')],
-    highAvailability: { replicas },
-  }
-  return { release: { name: 'shop' }, ...ruleExample.storeAndStatefulSet(backingStore, statefulSet) }
-}
-
-/**
- * Builds an example on EKS in which the control plane gets its database login from the Pod Identity agent.
- */
-function podIdentityExample(noProxyValue: string): RuleExample {
-  const env = [{ ...httpsProxy, name: 'HTTP_PROXY' }, exampleNoProxy(noProxyValue)]
-  const external = { enabled: true, identityProvider: 'aws', dataSource: 'postgres://vc@db.example.com/team' }
-  return { ...envExample(env, { database: { external } }), chart: '0.36', cluster: { platform: 'eks' } }
 }

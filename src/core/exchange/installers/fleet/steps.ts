@@ -15,9 +15,9 @@ import type { FleetOutput, FleetStep } from './writer.ts'
 // Turns the install steps of one virtual cluster into those of a fleet. A fleet is a group of virtual
 // clusters with shared values: either a list of names, or one for each pull request.
 //
-// The steps of the single cluster use a made-up name, `placeholderRelease.name`. The steps that install the
-// single cluster are replaced with the fleet's own steps. In the remaining steps, the made-up name is
-// replaced with the real names.
+// The steps of the single cluster use a made-up name, `madeUpRelease.name`. The steps that install the single
+// cluster are replaced with the fleet's own steps. In the remaining steps, the made-up name is replaced with
+// the real names, or with the word `NAME` in a text about all clusters.
 
 /** The steps that install a single cluster. The fleet's own steps replace them. */
 const replacedStepIds = new Set([
@@ -36,15 +36,7 @@ const repeatedStepIds = new Set([
   'deploy', // registers a running virtual cluster with Argo CD or Flux
 ])
 
-/** What the user sees instead of a name in a text that applies to every virtual cluster. */
-const genericName = 'NAME'
 const examplePullRequestName = 'pr-1'
-
-/**
- * Matches a line break between two commands. A command continues if the next line is indented, or if its line
- * ends with `|`, `&&`, a backslash, or PowerShell's backtick.
- */
-const commandSeparatorPattern = /(?<![\\`|]|&&)\n(?=\S)/
 
 /**
  * Returns the install steps for all virtual clusters of a fleet, in this order:
@@ -111,7 +103,7 @@ function adaptStepForPullRequests(step: InstallStep): InstallStep {
   const exampleStep = adaptStepForNames(step, [examplePullRequestName])
   // The step `check` also names the virtual cluster, but it only reads objects.
   const isReadOnlyStep = step.id === 'check'
-  const createsObjectsPerCluster = !isReadOnlyStep && containsPlaceholder(joinScriptParts(step.script))
+  const createsObjectsPerCluster = !isReadOnlyStep && containsMadeUpName(joinScriptParts(step.script))
   if (!createsObjectsPerCluster) return exampleStep
   const warning = t`Every pull request needs these objects in its own namespace, and the generated files do not create them. Automate these commands, shown for pull request 1, or turn off the settings that need them.`
   return { ...exampleStep, note: `${warning} ${exampleStep.note}`.trim() }
@@ -125,6 +117,28 @@ function adaptStepForNames(step: InstallStep, names: readonly string[]): Install
   return { ...adaptedStep, checklist: step.checklist.map((row) => adaptChecklistRow(row, names)) }
 }
 
+/**
+ * Matches a line break between two commands. A command continues if the next line is indented, or if its line
+ * ends with `|`, `&&`, a backslash, or PowerShell's backtick.
+ */
+const commandSeparatorPattern = /(?<![\\`|]|&&)\n(?=\S)/
+
+/**
+ * Repeats the commands of a script for each name. A command without the made-up name appears only once. A
+ * script has three parts: `textBeforeInput`, `input` (for standard input) and `textAfterInput`. The result
+ * has all its text in the first part.
+ */
+function repeatScript(script: Script, names: readonly string[]): Script {
+  const allCommands = joinScriptParts(script).split(commandSeparatorPattern)
+  const nameDependentCommands = allCommands.filter(containsMadeUpName)
+  const repeatedCommands = names.flatMap((name, index) => {
+    const isFirstName = index === 0
+    const commands = isFirstName ? allCommands : nameDependentCommands
+    return commands.map((command) => replaceMadeUpName(command, name))
+  })
+  return { ...script, textBeforeInput: repeatedCommands.join('\n'), input: '', textAfterInput: '' }
+}
+
 function repeatStep(step: InstallStep, names: readonly string[]): InstallStep {
   // `result` tells the user what the commands should print. It is empty if the step does not say.
   const doesResultDescribePods = step.id === waitForPodsStepId && step.result !== ''
@@ -136,7 +150,10 @@ function repeatStep(step: InstallStep, names: readonly string[]): InstallStep {
   }
 }
 
-/** Shows a step for the first name only. The added hint is written for the step that connects. */
+/**
+ * Shows a step for the first name only. This is meant for the step `connect`, which is not among the repeated
+ * steps. The added hint therefore speaks of connecting.
+ */
 function showStepForFirstName(step: InstallStep, names: readonly string[]): InstallStep {
   const [firstName = '', ...otherNames] = names
   const script = repeatScript(step.script, [firstName])
@@ -155,7 +172,7 @@ function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): Checkli
     title: insertGenericName(row.title),
     script: repeatScript(row.script, names),
     expectedOutput: insertGenericName(row.expectedOutput),
-    isPerCluster: containsPlaceholder(row.title) || containsPlaceholder(joinScriptParts(row.script)),
+    isPerCluster: containsMadeUpName(row.title) || containsMadeUpName(joinScriptParts(row.script)),
     remedies: row.remedies.map((remedy) => adaptRemedy(remedy, names)),
   }
 }
@@ -163,33 +180,20 @@ function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): Checkli
 /** Adapts a remedy, which tells the user how to meet a requirement of the checklist. */
 function adaptRemedy(remedy: Remedy, names: readonly string[]): Remedy {
   const alternatives = remedy.alternatives.map(({ note, script }) => {
-    // A script can have a text for standard input, such as a manifest. A remedy must keep that text apart
-    // from the commands. Repeating would merge the two, so such a script stays unchanged.
+    // The script of a remedy may have an `input`, such as a manifest, which must stay a separate part.
+    // `repeatScript` would merge it with the commands, so such a script stays unchanged.
     const hasStandardInput = script.input !== ''
     return { note: insertGenericName(note), script: hasStandardInput ? script : repeatScript(script, names) }
   })
   return { title: insertGenericName(remedy.title), alternatives }
 }
 
-/**
- * Repeats the commands of a script for each name. A command without the made-up name appears only once. A
- * script has three parts: `textBeforeInput`, `input` (for standard input) and `textAfterInput`. The result
- * has all its text in the first part.
- */
-function repeatScript(script: Script, names: readonly string[]): Script {
-  const allCommands = joinScriptParts(script).split(commandSeparatorPattern)
-  const nameDependentCommands = allCommands.filter(containsPlaceholder)
-  const repeatedCommands = names.flatMap((name, index) => {
-    const isFirstName = index === 0
-    const commands = isFirstName ? allCommands : nameDependentCommands
-    return commands.map((command) => replaceMadeUpName(command, name))
-  })
-  return { ...script, textBeforeInput: repeatedCommands.join('\n'), input: '', textAfterInput: '' }
-}
-
-function containsPlaceholder(text: string): boolean {
+function containsMadeUpName(text: string): boolean {
   return text.includes(madeUpRelease.name)
 }
+
+/** What the user sees instead of a name in a text that applies to every virtual cluster. */
+const genericName = 'NAME'
 
 function insertGenericName(text: string): string {
   return replaceMadeUpName(text, genericName)
