@@ -47,20 +47,23 @@ import { loadBuiltInChartOrThrow, warnIfVersionUnverified } from './built-in-cha
 export interface ReleaseInput extends HelmSetOptionValues {
   readonly file?: readonly PathOrText[] | undefined
   readonly chart?: string | undefined
+  /** The release name. */
+  readonly name?: string | undefined
+  readonly namespace?: string | undefined
   /**
-   * The `--release` option, which selects the virtual cluster if the files contain several. Defaults to
-   * `name`.
+   * The `--release` option, which says which virtual cluster to load if the files contain several. Without
+   * it, `name` selects the virtual cluster.
    */
   readonly release?: string | undefined
   /**
-   * Set if a scan of a folder has found the release, and has already merged its values. No file is imported
-   * then.
+   * A finished import, which is used in place of importing a file. A scan of a folder sets this if it has
+   * already merged the values from the files of a repository.
    */
   readonly releaseFromRepository?: ImportedRelease | undefined
   /**
-   * Set if a scan of a folder has found the release in a single file. That file is imported as usual, but the
-   * name, version and installer are taken from this field. Other files in the folder may have supplied those
-   * three.
+   * Supplies only the name, version and installer, while the values are imported from the file as usual. A
+   * scan of a folder sets this for a release in a single file, because other files may state those three
+   * facts.
    */
   readonly releaseFromSingleFile?: ImportedRelease | undefined
   /** The file's content, if it has already been read. Replaces `file`. */
@@ -69,8 +72,6 @@ export interface ReleaseInput extends HelmSetOptionValues {
   readonly valuesSources?: readonly ValuesSource[] | undefined
   /** Ignores the chart version in the header. Setting `chart` has that effect too. */
   readonly ignoresHeader?: boolean
-  readonly name?: string | undefined
-  readonly namespace?: string | undefined
 }
 
 /** The release that a command is about: its values, and the chart that they are for. */
@@ -96,6 +97,7 @@ export interface LoadedRelease {
   readonly chart: LoadedChart
   /** The chart version, if only the header states it. */
   readonly versionFromComment: string | undefined
+  /** The name and namespace of the release. */
   readonly release: Pick<Release, 'name' | 'namespace'>
   /**
    * The fields of `release` that neither the options nor the files give, so that they have default values.
@@ -128,6 +130,8 @@ export const emptyValuesFile: NamedText = { name: 'values', text: '' }
 /**
  * Loads the release that a command is about. Chart and names come from the options, else from the files, else
  * from the defaults. Notes about the files go to standard error.
+ * @param defaultNames A command that imitates `helm template` passes the object `helmTemplateDefaults`
+ *   itself. No name is then guessed from the values, because Helm would not do that.
  * @throws UsageError
  */
 export async function loadRelease(
@@ -138,30 +142,20 @@ export async function loadRelease(
   // Report an unknown chart first, whatever the files contain.
   const chartOption = input.chart === undefined ? null : await loadChartOption(io, input.chart)
   await warnIfVersionUnverified(io, input.chart)
-  const userChart = chartOption?.userChart
+
   const files = await readInputFiles(io, input)
   const { vclusterFiles, wrapperValuesByFile, insertIntoWrapperValues } = await splitFiles(files, chartOption)
   const importedFiles = await importFiles(io, input, vclusterFiles, chartOption)
-
-  // Options such as `--set` can change the values of vCluster and those of a wrapper chart.
-  let { importResult } = importedFiles
-  let wrapperValues = mergeValuesInOrder(wrapperValuesByFile)
-  if (importResult.ok) {
-    const vclusterPath = userChart?.valuesPrefix ?? []
-    const changed = await applyHelmSetOptions(io, input, {
-      imported: importResult,
-      vclusterPath,
-      wrapperValues,
-    })
-    importResult = changed.imported
-    wrapperValues = changed.wrapperValues
-  }
+  const { importResult, wrapperValues } = await applySetOptions(io, input, chartOption, {
+    importResult: importedFiles.importResult,
+    wrapperValues: mergeValuesInOrder(wrapperValuesByFile),
+  })
   // Registers the secrets in the values, so that they are hidden in the output.
   if (importResult.ok) io.secrets?.addInput(importResult.values)
 
-  // The user's chart needs the wrapper's values to render. Without `--chart`, the files decide the chart.
-  const requestedChart = userChart ? userChart.withWrapperValues(wrapperValues) : chartOption?.chart
-  const chart = requestedChart ?? (await chooseChart(io, input, vclusterFiles, importResult))
+  const chart =
+    getChartOfOption(chartOption, wrapperValues) ??
+    (await loadChartForFiles(io, input, vclusterFiles, importResult))
   const versionFromComment = reportVersionFromHeader(io, vclusterFiles, importResult)
   return {
     inputFiles: vclusterFiles,
@@ -230,12 +224,7 @@ async function importFiles(
   // beside the Chart.yaml of a wrapper chart, whose dependency on vCluster tells the version.
   const isVersionSupplied = hasChartOption || isFromFolderScan(input)
   const filesToImport = isVersionSupplied ? files : await addDependencyVersions(io, files)
-  const importResult =
-    input.releaseFromRepository ??
-    applyFolderIdentity(
-      await importFilesAsRelease(filesToImport, buildImportOptions(input, chartOption)),
-      input.releaseFromSingleFile,
-    )
+  const importResult = await importUnlessAlreadyImported(input, filesToImport, chartOption)
   if (!importResult.ok) return { importResult, referencedFiles: [] }
 
   const shouldIgnoreHeaderVersion = hasChartOption || input.ignoresHeader
@@ -249,6 +238,19 @@ async function importFiles(
   }
 }
 
+async function importUnlessAlreadyImported(
+  input: ReleaseInput,
+  files: Parameters<typeof importFilesAsRelease>[0],
+  chartOption: ChartOption,
+): Promise<ImportResult> {
+  if (input.releaseFromRepository) return input.releaseFromRepository
+  const importResult = await importFilesAsRelease(files, buildImportOptions(input, chartOption))
+  if (!importResult.ok || !input.releaseFromSingleFile) return importResult
+  // The scan of the folder knows the names, version and installer better than the file alone.
+  const { release: releaseNames, exactChartVersion, declaredChart, installer } = input.releaseFromSingleFile
+  return { ...importResult, release: releaseNames, exactChartVersion, declaredChart, installer }
+}
+
 function buildImportOptions(input: ReleaseInput, chartOption: ChartOption): ImportOptions {
   const referableObjects = (input.valuesSources ?? []).map(({ object }) => object)
   return {
@@ -259,21 +261,39 @@ function buildImportOptions(input: ReleaseInput, chartOption: ChartOption): Impo
   }
 }
 
-/** Takes the name, version and installer from the rest of the folder, which a file alone may not state. */
-function applyFolderIdentity(
-  importResult: ImportResult,
-  releaseFromSingleFile: ImportedRelease | undefined,
-): ImportResult {
-  if (!importResult.ok || !releaseFromSingleFile) return importResult
-  const { release, exactChartVersion, declaredChart, installer } = releaseFromSingleFile
-  return { ...importResult, release, exactChartVersion, declaredChart, installer }
+interface VclusterAndWrapperValues {
+  readonly importResult: ImportResult
+  readonly wrapperValues: JsonObject
+}
+
+/** Applies options such as `--set`, which can change the values of vCluster and those of a wrapper chart. */
+async function applySetOptions(
+  io: ReadingIo,
+  input: ReleaseInput,
+  chartOption: ChartOption,
+  { importResult, wrapperValues }: VclusterAndWrapperValues,
+): Promise<VclusterAndWrapperValues> {
+  if (!importResult.ok) return { importResult, wrapperValues }
+  const vclusterPath = chartOption?.userChart?.valuesPrefix ?? []
+  const changed = await applyHelmSetOptions(io, input, {
+    imported: importResult,
+    vclusterPath,
+    wrapperValues,
+  })
+  return { importResult: changed.imported, wrapperValues: changed.wrapperValues }
+}
+
+/** Returns the chart that `--chart` names. A chart of the user needs the wrapper's values to render. */
+function getChartOfOption(chartOption: ChartOption, wrapperValues: JsonObject): LoadedChart | undefined {
+  if (chartOption?.userChart) return chartOption.userChart.withWrapperValues(wrapperValues)
+  return chartOption?.chart
 }
 
 /** Matches a version with exactly three numbers, such as `0.30.3`. */
 const patchVersionPattern = /^\d+\.\d+\.\d+$/
 
 /** Loads the chart that the files name, or else the newest one that has all of their settings. */
-async function chooseChart(
+async function loadChartForFiles(
   io: ReadingIo,
   input: ReleaseInput,
   files: readonly NamedText[],

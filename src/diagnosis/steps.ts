@@ -41,16 +41,17 @@ interface RepairContext extends CommandContext {
   readonly needsGitOpsPause: boolean
 }
 
-const sentenceEndPattern = /[.:]$/
-
-/** Returns the instructions for the repair steps of a cause. */
+/**
+ * Returns the instructions for the repair steps of a cause. If the cause is not proven, the caller has
+ * already removed all commands that change the cluster.
+ */
 export function buildRepairSteps(
   steps: readonly RepairStep[],
   commandContext: CommandContext,
 ): readonly PrintedRepairStep[] {
   const repairContext = buildRepairContext(steps, commandContext)
   const instructions = insertVersionLookup(expandSteps(steps, repairContext), repairContext)
-  return wrapInGitOpsPause(instructions, steps, repairContext).map(printInstruction)
+  return wrapInGitOpsPause(instructions, steps, repairContext).map(formatInstruction)
 }
 
 function buildRepairContext(steps: readonly RepairStep[], commandContext: CommandContext): RepairContext {
@@ -227,18 +228,19 @@ function wrapInGitOpsPause(
   const { pauseAndResume } = installerOperations
   if (!needsGitOpsPause || !pauseAndResume) return instructions
   const pause = convertInstallerStep(pauseAndResume.pause(installer))
-  // The instructions that apply changed values also resume the installer, so a repair that changes the values
-  // gets no separate instruction to resume.
+  // The instructions that apply changed values also resume the installer. A repair that changes the values
+  // always has those instructions here, because only a proven cause can need a pause.
   const changesValues = steps.some(appliesValues) || steps.some(editsValues)
   if (changesValues) return [pause, ...instructions]
   return [pause, ...instructions, convertInstallerStep(pauseAndResume.resume(installer))]
 }
 
+/** Converts what the installer's operations return, such as the commands to apply values or to pause. */
 function convertInstallerStep({ text, commands, note }: InstallerStep): Instruction {
   return { text: note === undefined ? text : `${endSentence(text)} ${note}`, commands }
 }
 
-function printInstruction({ commands, ...textAndRunbook }: Instruction): PrintedRepairStep {
+function formatInstruction({ commands, ...textAndRunbook }: Instruction): PrintedRepairStep {
   return {
     ...textAndRunbook,
     commands: commands.map(({ text }) => text),
@@ -249,6 +251,8 @@ function printInstruction({ commands, ...textAndRunbook }: Instruction): Printed
 function joinSentences(texts: readonly string[]): string {
   return texts.map(endSentence).join(' ')
 }
+
+const sentenceEndPattern = /[.:]$/
 
 function endSentence(text: string): string {
   return sentenceEndPattern.test(text) ? text : `${text}.`

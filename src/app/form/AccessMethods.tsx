@@ -8,7 +8,7 @@ import { MissingValueMarker } from '../../ui/MissingValueMarker.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { accessMethods, type AccessMethod } from '../../wizard/steps/access/methods.ts'
 import { hasQuota } from '../../wizard/steps/isolation/policies.ts'
-import type { FieldGroup, MultiSettingTextInput } from '../../wizard/form/step.ts'
+import type { FieldGroup, MultiSettingTextInput, StepEntry } from '../../wizard/form/step.ts'
 import {
   addressInput,
   fixedIpInput,
@@ -33,6 +33,9 @@ import { accessQuestion } from '../../wizard/steps/access/access-question.ts'
 
 // The main question of the Access step: how clients reach the API of the virtual cluster, such as through a
 // load balancer or an Ingress.
+//
+// Links and findings locate a control by an "anchor", which is passed as `dataPath` or in `anchors`. The
+// anchor of a question is its ID, and the anchor of a field is the dotted path of its setting.
 
 const messages = {
   label: () => t`How clients reach the API`,
@@ -53,9 +56,6 @@ const messages = {
 
 /** This answer exposes nothing, so the API can be reached only from the host cluster. */
 const internalOnlyAnswerId = 'host'
-
-/** Matches the paths of the settings that have a text field of their own in `MethodFields`. */
-const customFieldPathPattern = /\.(?:server|host|parentRefs|loadBalancerSourceRanges|loadBalancerIP)$/
 
 /** Offers the ways to reach the API, and shows the fields of the selected one. */
 export function AccessMethods({ group }: { readonly group: FieldGroup }): React.JSX.Element {
@@ -89,6 +89,28 @@ function selectMethod(methodId: string): void {
   dispatchAnswer(accessQuestion, methodId)
 }
 
+/** The last keys of the settings for which this file renders its own text fields. */
+const keysWithOwnTextField = [
+  'server', // The address, in the kubeconfig.
+  'host', // The address, in an Ingress or a route.
+  'parentRefs', // The Gateway.
+  'loadBalancerSourceRanges', // The allowed networks.
+  'loadBalancerIP', // The fixed IP address.
+]
+
+/**
+ * Lists the remaining fields that the access methods need. They are rendered like any other field of the
+ * form.
+ */
+function listGenericFields(group: FieldGroup): readonly StepEntry[] {
+  // The follow-up entries of a row are the fields and questions that apply only to some of its answers.
+  const followUpEntries = (group.rows ?? []).flatMap((row) => row.followUpEntries ?? [])
+  return followUpEntries.filter((entry) => {
+    const isField = 'path' in entry
+    return isField && !keysWithOwnTextField.some((key) => entry.path.endsWith(`.${key}`))
+  })
+}
+
 interface MethodFieldsProps {
   readonly method: AccessMethod
   readonly group: FieldGroup
@@ -97,12 +119,7 @@ interface MethodFieldsProps {
 /** Shows the findings and fields of the selected access method. */
 function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
   const hasResourceQuota = useWizard(({ config, view }) => hasQuota(config, view))
-  // Follow-up entries are the fields that apply to some answers only. Those without a text field of their own
-  // below are rendered like any other field of the form.
-  const genericEntries = useMemo(() => {
-    const followUpEntries = (group.rows ?? []).flatMap((row) => row.followUpEntries ?? [])
-    return followUpEntries.filter((entry) => 'path' in entry && !customFieldPathPattern.test(entry.path))
-  }, [group])
+  const genericFields = useMemo(() => listGenericFields(group), [group])
   const isLoadBalancer = method.id === 'load-balancer'
   return (
     <>
@@ -125,7 +142,7 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
         {isLoadBalancer && hasResourceQuota && (
           <LabelledRow title={messages.quota()} note={messages.quotaNote()} />
         )}
-        <Entries entries={genericEntries} />
+        <Entries entries={genericFields} />
       </Panel>
     </>
   )
@@ -149,23 +166,26 @@ function ConditionalTextField(props: TextFieldProps): React.ReactNode {
 }
 
 function TextField({ id, definition, getHelp, contentBelow }: TextFieldProps): React.JSX.Element {
-  const dottedPath = useWizard(definition.path)
-  const savedValue = useWizard(definition.read) ?? ''
+  // The definition says which setting is edited. That can depend on the access method.
+  const dottedPath = useWizard((state) => definition.path(state))
+  const savedValue = useWizard((state) => definition.read(state)) ?? ''
   const isRequiredValueMissing = useWizard(({ view }) =>
     view.valuesToFill.some(({ path }) => path.join('.') === dottedPath),
   )
-  const field = getTextField(id)
-  const fieldState = useTextField(field)
-  const { content: typedText, error } = fieldState
+  // The title and the handling of typed text are registered under the ID of the field.
+  const registeredField = getTextField(id)
+  const typingState = useTextField(registeredField)
+  const { content: typedText, error } = typingState
 
   const shouldShowFillInBadge = isRequiredValueMissing && typedText === ''
+  // A value that is still to be filled in counts as "open".
   const fillInBadgeId = `${id}-open`
   const descriptionIds = [buildFieldIds(id).describedBy({ hasError: error !== null })]
   if (shouldShowFillInBadge) descriptionIds.push(fillInBadgeId)
   return (
     <FieldFrame
       id={id}
-      title={field.title()}
+      title={registeredField.title()}
       anchors={[dottedPath]}
       path={dottedPath.split('.')}
       help={getHelp(savedValue)}
@@ -176,7 +196,7 @@ function TextField({ id, definition, getHelp, contentBelow }: TextFieldProps): R
       contentBelow={contentBelow}
     >
       <MissingValueMarker id={fillInBadgeId} label={shouldShowFillInBadge ? formMessages.toFillIn() : null}>
-        <TextInput {...buildInputProps(id, fieldState)} mono aria-describedby={descriptionIds.join(' ')} />
+        <TextInput {...buildInputProps(id, typingState)} mono aria-describedby={descriptionIds.join(' ')} />
       </MissingValueMarker>
     </FieldFrame>
   )

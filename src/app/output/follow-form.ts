@@ -1,5 +1,4 @@
 import { useEffect } from 'react'
-import { create } from 'zustand'
 import { isSameJson, isPathPrefix, type Path, type Config } from '../../core/index.ts'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFormLocations } from '../../wizard/steps/field-index.ts'
@@ -25,60 +24,67 @@ import {
   isSettingInValuesText,
   selectNormalisedValuesText,
 } from './editor-highlight.ts'
+import {
+  getCurrentHighlight,
+  preventFocusOnNextMount,
+  scrollToHighlightAgain,
+  setHighlightInView,
+  useCurrentHighlight,
+  wasHighlightSetInView,
+} from './highlight-store.ts'
 import { messages } from './messages.ts'
 import { subscribeToUserFieldFocus } from './user-field-focus.ts'
 import { useValuesFileScrollRequest } from '../base/routing/reveal-in-output.ts'
 
 // Makes the values editor follow the form. The editor highlights whatever happened last: the user opened a
-// step, focused a field, changed the config, or followed a link to a line.
-//
-// A highlight may also have a `lineRequest`, which asks the editor to scroll to a line.
+// step, focused a field, changed the config, or clicked a link to a line of the values file.
 
 /** This state is outside React, because it must last while another output tab is selected. */
 interface FollowerState {
   hasSubscribed: boolean
-  /** The step or other view that was open when the current highlight was set. */
-  highlightViewId: string | null
   /** Whether the next change of the config comes from typing in the editor. */
   isNextChangeTyped: boolean
   /**
-   * The click on a link that was handled last. Each click is handled only once. Otherwise the editor would
-   * take the focus whenever its tab is selected.
+   * The request of the link that was handled last. Each request is handled only once. Otherwise the editor
+   * would take the focus whenever its tab is selected.
    */
-  lastLinkClick: unknown
+  handledScrollRequest: unknown
 }
 
 const follower: FollowerState = {
   hasSubscribed: false,
-  highlightViewId: null,
   isNextChangeTyped: false,
-  lastLinkClick: null,
+  handledScrollRequest: null,
 }
 
-const useHighlightStore = create<EditorHighlight>()(() => emptyEditorHighlight)
-
 const stepIds = wizardStepOutlines.map(({ id }) => id)
+
+function setHighlight(highlight: EditorHighlight): void {
+  const openViewId = readValidView(stepIds)
+  setHighlightInView(highlight, openViewId)
+}
 
 /** Returns the lines that the values editor should highlight and scroll to, and keeps them up to date. */
 export function useEditorHighlight(): EditorHighlight {
   const viewId = useView(stepIds)
   const areOutputsReady = useWizard((state) => state.areOutputsReady)
-  const linkClick = useValuesFileScrollRequest()
+  // Each click on a link to a line makes a new request.
+  const scrollRequest = useValuesFileScrollRequest()
   useEffect(subscribeOnce, [])
   useEffect(() => {
     if (areOutputsReady) followOpenedView(viewId)
   }, [viewId, areOutputsReady])
   useEffect(() => {
-    if (!linkClick || linkClick === follower.lastLinkClick) return
-    follower.lastLinkClick = linkClick
-    const highlight = buildFocusHighlight(linkClick.target)
+    if (!scrollRequest || scrollRequest === follower.handledScrollRequest) return
+    follower.handledScrollRequest = scrollRequest
+    const highlight = buildFocusHighlight(scrollRequest.target)
     if (highlight) setHighlight(highlight)
-  }, [linkClick])
+  }, [scrollRequest])
   useEffect(() => {
     // React calls the returned function when the editor is unmounted.
     return preventFocusOnNextMount
   }, [])
-  return useHighlightStore()
+  return useCurrentHighlight()
 }
 
 /**
@@ -106,7 +112,7 @@ function followOpenedView(viewId: string): void {
   // On a phone, the output pane is a view of its own. The user opens it to see the last change, so the
   // highlight stays.
   const isPhoneOutputPane = viewId === 'output'
-  const isHighlightStillValid = viewId === follower.highlightViewId || isPhoneOutputPane
+  const isHighlightStillValid = wasHighlightSetInView(viewId) || isPhoneOutputPane
   if (isHighlightStillValid) {
     scrollToHighlightAgain()
     return
@@ -135,6 +141,7 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
   const wasConfigReplaced = newState.undoStack.length === 0 && newState.redoStack.length === 0
   if (wasConfigReplaced) return emptyEditorHighlight
 
+  // To compare lines, we remove the byte order mark and the carriage returns.
   const oldText = selectNormalisedValuesText(oldState)
   const newText = selectNormalisedValuesText(newState)
   if (isReleaseRenamed(oldState.config, newState.config)) {
@@ -142,11 +149,12 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
     return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))
   }
 
+  // This compares the original texts, so that other line endings count as a change too.
   const isFileUnchanged = selectValuesText(newState) === selectValuesText(oldState)
   if (isFileUnchanged) return findFocusedFieldHighlight() ?? emptyEditorHighlight
 
   const difference = compareValuesTexts(oldText, newText, listScrollPreferences())
-  return buildChangeHighlight(difference, newText, useHighlightStore.getState())
+  return buildChangeHighlight(difference, newText, getCurrentHighlight())
 }
 
 /**
@@ -187,29 +195,4 @@ function isChangeHiddenByInvalidText(oldConfig: Config, newConfig: Config): bool
   const showsSameInvalidText =
     newConfig.invalidText !== null && newConfig.invalidText === oldConfig.invalidText
   return showsSameInvalidText && !isSameJson(newConfig.overrides, oldConfig.overrides)
-}
-
-function setHighlight(highlight: EditorHighlight): void {
-  follower.highlightViewId = readValidView(stepIds)
-  useHighlightStore.setState(highlight)
-}
-
-/**
- * Makes the editor scroll to the highlight, which it could not do while it was hidden behind another tab, or
- * behind the form on a phone. The editor scrolls whenever `lineRequest` is a new object, so a copy is enough.
- */
-function scrollToHighlightAgain(): void {
-  const { lineRequest } = useHighlightStore.getState()
-  if (lineRequest) useHighlightStore.setState({ lineRequest: { ...lineRequest } })
-}
-
-/**
- * Keeps the editor from taking the keyboard focus when it is mounted again and repeats the last line request.
- * A request moves the focus only if it has no `scrollOnlyAlignment`, so this function adds one.
- */
-function preventFocusOnNextMount(): void {
-  const { lineRequest } = useHighlightStore.getState()
-  if (!lineRequest) return
-  const scrollOnlyAlignment = lineRequest.scrollOnlyAlignment ?? 'middle'
-  useHighlightStore.setState({ lineRequest: { ...lineRequest, scrollOnlyAlignment } })
 }

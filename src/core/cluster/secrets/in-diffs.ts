@@ -14,25 +14,33 @@ interface MarkedLine {
 
 interface Block extends OffsetRange {
   readonly lines: readonly MarkedLine[]
+  /** False for a quote. */
   readonly isDiff: boolean
-  /** Whether the line above announces a diff. If it does not, the block may really be plain YAML. */
-  readonly isAnnounced: boolean
+  /**
+   * Whether the marks may really be part of plain YAML, whose lines can start with a space or `-` too. We
+   * rule that out only if the line above the block mentions a diff.
+   */
+  readonly mayBePlainText: boolean
 }
 
 /**
- * Searches each block without its marks, and the text between the announced blocks as it is. A block that is
- * not announced is thus searched in both ways.
+ * Searches each block without its marks, and the plain text around the blocks as it is. A block that may be
+ * plain text is searched in both ways.
  */
 export function findSecretsInAnyText(text: string): readonly SecretSpan[] {
   const spanLists: (readonly SecretSpan[])[] = []
   let plainTextStart = 0
   for (const block of findBlocks(text)) {
     spanLists.push(block.isDiff ? searchBothDiffSides(text, block.lines) : searchLines(text, block.lines))
-    if (!block.isAnnounced) continue
-    spanLists.push(searchRange(text, { start: plainTextStart, end: block.start }))
-    plainTextStart = block.end
+    const interruptsPlainText = !block.mayBePlainText
+    if (interruptsPlainText) {
+      // Search the plain text up to the block. The next piece of plain text starts after the block.
+      spanLists.push(searchRange(text, { start: plainTextStart, end: block.start }))
+      plainTextStart = block.end
+    }
   }
-  spanLists.push(searchRange(text, { start: plainTextStart, end: text.length }))
+  const lastPlainText = { start: plainTextStart, end: text.length }
+  spanLists.push(searchRange(text, lastPlainText))
   return spanLists.flat()
 }
 
@@ -44,27 +52,17 @@ const diffLinesPattern = /(?:^(?!\+\+\+ |--- )[ +-].*(?:\r?\n|$)){1,5000}/
 const quoteLinesPattern = /(?:^>.*(?:\r?\n|$)){1,5000}/
 /** A block has at most 5000 lines, which bounds the work for one match. Further lines form the next block. */
 const markedLinesPattern = new RegExp(`${diffLinesPattern.source}|${quoteLinesPattern.source}`, 'gm')
-const addedLinePattern = /^\+/m
 
-/** How many characters before a block are searched for the line that announces it. */
-const maxAnnouncementLength = 200
-/**
- * Matches a text whose last line announces a diff: it contains `@@`, or ends in `diff`, as `$ git diff` does.
- */
-const announcementPattern = /(?:@@.*|diff)\r?\n$/
-/**
- * Matches a text whose last line is a hunk header (`@@ -1 +1 @@`), or a code fence for the language `diff`.
- */
-const hunkHeaderOrFencePattern = /(?:^|\n)(?:@@.*|`+diff)\r?\n$/
+/** The line above a block is looked for in this many characters before the block. */
+const maxLineAboveLength = 200
 
 function findBlocks(text: string): readonly Block[] {
   const blocks: Block[] = []
   for (const match of text.matchAll(markedLinesPattern)) {
     const [blockText] = match
     const start = match.index
-    const textBefore = text.slice(Math.max(0, start - maxAnnouncementLength), start)
-    // Lines of plain YAML also start with a space or `-`, so the marks alone do not make a diff.
-    const isDiff = addedLinePattern.test(blockText) || hunkHeaderOrFencePattern.test(textBefore)
+    const textBefore = text.slice(Math.max(0, start - maxLineAboveLength), start)
+    const isDiff = looksLikeDiff(blockText, textBefore)
     const isQuote = blockText.startsWith('>')
     if (!isDiff && !isQuote) continue
     blocks.push({
@@ -72,10 +70,35 @@ function findBlocks(text: string): readonly Block[] {
       end: start + blockText.length,
       lines: splitMarkedLines(blockText, start),
       isDiff,
-      isAnnounced: announcementPattern.test(textBefore),
+      mayBePlainText: !doesLastLineMentionDiff(textBefore),
     })
   }
   return blocks
+}
+
+const addedLinePattern = /^\+/m
+/**
+ * Matches a text whose last line is a hunk header (`@@ -1 +1 @@`), or a code fence for the language `diff`.
+ */
+const diffHeaderPattern = /(?:^|\n)(?:@@.*|`+diff)\r?\n$/
+
+/**
+ * Checks whether marked lines have a sign of a diff that indented YAML lacks: an added line, or a diff
+ * header.
+ */
+function looksLikeDiff(blockText: string, textBefore: string): boolean {
+  return addedLinePattern.test(blockText) || diffHeaderPattern.test(textBefore)
+}
+
+const diffMentionPattern = /(?:@@.*|diff)\r?\n$/
+
+/**
+ * Checks whether the last line of a text contains `@@` or ends in `diff`. This accepts more than a diff
+ * header, such as the command `$ git diff`. Such a line is too weak to make the lines below it a diff, but it
+ * confirms lines that already look like one.
+ */
+function doesLastLineMentionDiff(text: string): boolean {
+  return diffMentionPattern.test(text)
 }
 
 const linePattern = /.+(?:\r?\n|$)/gm

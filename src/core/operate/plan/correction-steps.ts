@@ -19,13 +19,13 @@ import { formatPlanEdit } from './upgrades.ts'
 // values.
 //
 // Two kinds of problem are corrected:
-// - A "version error" is a finding that comes with the new chart version, and not with the user's edits.
+// - A "version error" is an error that the new chart would report even without the user's edits.
 // - A "harmful effect" is something that the upgrade would do to the running cluster, such as losing data.
 
 export interface CorrectedValues {
   /** One step for each correction. */
   readonly correctionSteps: readonly PlanStep[]
-  /** The corrected new release, with the effects that the last upgrade still has. */
+  /** The result of the corrections for the last upgrade: its new `release`, and the `effects` that remain. */
   readonly lastUpgrade: CorrectedRelease
   /** The version errors that no correction removes. */
   readonly remainingErrors: readonly Finding[]
@@ -50,12 +50,13 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
 
   // 3. With those corrections made, avoid each harmful effect that a setting can avoid.
   const partlyCorrectedRelease = renderWithCorrections(input, [...imageTagCorrections, ...errorCorrections])
-  const lastUpgrade = correctHarmfulEffects(
+  const correctionResult = correctHarmfulEffects(
     precedingRelease,
     partlyCorrectedRelease,
     (overrides: JsonObject) => renderWithOverrides(input, newRelease, overrides),
   )
-  const effectCorrections = lastUpgrade.corrections.map((correction) => ({
+  const fullyCorrectedRelease = correctionResult.release
+  const effectCorrections = correctionResult.corrections.map((correction) => ({
     ...correction,
     reason: summariseEffect(correction.effect.name),
   }))
@@ -63,16 +64,18 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
   const corrections = [...imageTagCorrections, ...errorCorrections, ...effectCorrections]
   return {
     correctionSteps: corrections.map((correction, index) => buildCorrectionStep(input, correction, index)),
-    lastUpgrade,
+    lastUpgrade: correctionResult,
     remainingErrors: hasVersionErrors
-      ? findErrorsNotInRunningRelease(input, lastUpgrade.release).filter(isVersionError)
+      ? findErrorsNotInRunningRelease(input, fullyCorrectedRelease).filter(isVersionError)
       : [],
   }
 }
 
 /**
- * Returns the IDs of the rules that report version errors. To find them, the new chart is checked with the
- * running values, which have none of the user's edits.
+ * Returns the IDs of the rules that report version errors.
+ *
+ * We try the new chart with the running values, which have none of the user's edits. If a rule reports a new
+ * error there, the chart version is to blame. All errors of that rule then count as version errors.
  */
 function findVersionErrorRuleIds(input: PlanInput): ReadonlySet<string> {
   const { runningRelease, newRelease } = input
@@ -147,25 +150,19 @@ export function buildInvalidValuesSteps(
   const correctedPaths = correctionSteps.flatMap(({ edits = [] }) => edits.map(({ path }) => path))
   const isCorrected = (error: Finding): boolean =>
     error.paths.some((path) => correctedPaths.some((correctedPath) => isPathPrefix(correctedPath, path)))
-  const uncorrectedErrors = errors.filter((error) => !isCorrected(error))
-  if (uncorrectedErrors.length === 0) return []
-  // An error can also show up as a harmful effect, such as a refused change of the store. The plan explains
-  // those effects elsewhere.
-  if (areAllErrorsReportedAsEffects(uncorrectedUpgrade.from, uncorrectedUpgrade.to, errors)) return []
-  const blocks = runbookBlock.list(uncorrectedErrors.map(({ message }) => message))
-  return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
-}
+  const errorsToFixByHand = errors.filter((error) => !isCorrected(error))
+  if (errorsToFixByHand.length === 0) return []
 
-/** Checks whether the analysis of the upgrade has a specific effect for the setting of each error. */
-function areAllErrorsReportedAsEffects(
-  from: RenderedRelease,
-  to: RenderedRelease,
-  errors: readonly Finding[],
-): boolean {
-  // The first path of an error is its main setting.
-  const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
-  const { effects } = analyseUpgrade(from, to, invalidPaths)
-  // If the analysis has nothing specific to say about an invalid setting, it reports `value-invalid`.
+  // The step is not needed if the plan explains every error elsewhere, as a harmful effect. For example, a
+  // change of the backing store can be both an error and a harmful effect.
+  //
+  // To find out, we analyse the upgrade before its corrections, and therefore with all errors. For an invalid
+  // setting without a harmful effect of its own, the analysis reports the catch-all effect `value-invalid`.
+  const mainPathsOfErrors = errors.flatMap((error) => error.paths.slice(0, 1))
+  const { effects } = analyseUpgrade(uncorrectedUpgrade.from, uncorrectedUpgrade.to, mainPathsOfErrors)
   const hasUnexplainedError = effects.some(({ name }) => name === 'value-invalid')
-  return !hasUnexplainedError
+  if (!hasUnexplainedError) return []
+
+  const blocks = runbookBlock.list(errorsToFixByHand.map(({ message }) => message))
+  return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
 }

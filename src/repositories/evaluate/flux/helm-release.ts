@@ -121,12 +121,14 @@ function createCluster(
   chart: RequestedChart,
   mergeResult: ReturnType<typeof mergeHelmReleaseValues>,
 ): TracedCluster {
-  const releaseFields = readFluxReleaseSettings(createTracedFieldReader(release))
+  // `installerObject` describes the HelmRelease itself, whose name can differ from that of the Helm release.
+  const { name, namespace, installerObject } = readFluxReleaseSettings(createTracedFieldReader(release))
   const emptyName: TracedString = { kind: 'scalar', value: '', location: release.location }
   const cluster: TracedCluster = {
     tool: 'flux',
-    ...releaseFields,
-    name: releaseFields.name ?? emptyName,
+    name: name ?? emptyName,
+    namespace,
+    installerObject,
     ...toVersionOrRangeFields(chart.version),
     // This adds the values, and where they come from.
     ...mergeResult,
@@ -162,8 +164,7 @@ function evaluateOfficialChart(
 ): InstalledContent {
   reportUnknownValuesFiles(chart, repository)
   const isFromOciRepository = getStringOrEmpty(release, ['spec', 'chartRef', 'kind']) === 'OCIRepository'
-  // `installerObject` describes the HelmRelease itself. With digest tracking, Flux adds the digest of the
-  // OCIRepository to the chart version.
+  // With digest tracking, Flux adds the digest of the OCIRepository to the chart version.
   const installerObject = { ...cluster.installerObject }
   if (isFromOciRepository && isDigestTrackingEnabled(repository)) installerObject.tracksDigest = true
   return { clusters: [{ ...cluster, installerObject }], objects: [] }
@@ -197,14 +198,19 @@ function evaluateLocalChart(
   if (valuesFilePaths.length === 0) return evaluateRepositoryChart(repository, folder, cluster)
   if (!isTracedTrue(chartSpec, ['ignoreMissingValuesFiles'])) requireValuesFiles(valuesFilePaths, repository)
 
-  // In Flux, `valuesFiles` replace the values.yaml of the chart. The folder can hold two sorts of chart, and
-  // `evaluateRepositoryChart` takes an argument for each:
-  // - A copy of vCluster's chart has known defaults, so the files count as overrides of the cluster.
-  // - Any other chart must be rendered, so it needs its complete values.
+  // In Flux, `valuesFiles` replace the values.yaml of the chart. What that means depends on the chart in the
+  // folder, which only `evaluateRepositoryChart` finds out. So we prepare the values for both cases.
+
+  // Case 1: the folder is a copy of vCluster's chart. We know its defaults, and need only the overrides.
   const clusterWithOverrides = addOverrideFiles(cluster, folder, valuesFilePaths, repository)
-  const completeValues = mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values)
-  const chartToRender = { folder, values: completeValues }
-  return evaluateRepositoryChart(repository, folder, clusterWithOverrides, chartToRender)
+
+  // Case 2: the folder is another chart. We must render it, and need its complete values.
+  const chartWithCompleteValues = {
+    folder,
+    values: mergeFilesThenOverrides(repository, valuesFilePaths, cluster.values),
+  }
+
+  return evaluateRepositoryChart(repository, folder, clusterWithOverrides, chartWithCompleteValues)
 }
 
 /**
