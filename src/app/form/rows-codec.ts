@@ -15,20 +15,21 @@ import {
   splitCellsAtSeparators,
 } from './row-cells.ts'
 
-// Converts between a map or list in the values and the rows of text cells in which the form edits it. A
-// `RowShape` describes the columns. A map has the columns key and value, a list of objects has a column for
-// each property, and a list of scalars has one column.
+// Converts between a map or list in the values and the rows of text cells in which the form edits it. The
+// first half of the file converts a value to rows, and the second half converts the rows back.
 //
-// A row that is created from a value remembers that value and its cells in the property `given`. A row or
-// cell is "untouched" while it equals what `given` has.
+// A `RowShape` describes the columns. A map has the columns key and value, a list of objects has a column for
+// each property, and a list of scalars has one column.
 
 type Rows = readonly EditableRow[]
 
-const mapValueColumnIndex = 1
-
 export function createRowsCodec(shape: RowShape, chartDefault: Json | undefined): ControlCodec<Rows> {
-  const { sectionConverter, ...innerShape } = shape
-  if (sectionConverter) return wrapInSection(createRowsCodec(innerShape, undefined), sectionConverter)
+  if (shape.sectionConverter) return createSectionCodec(shape, shape.sectionConverter)
+  return createPlainCodec(shape, chartDefault)
+}
+
+/** Creates the codec for a setting that is itself the map or list. */
+function createPlainCodec(shape: RowShape, chartDefault: Json | undefined): ControlCodec<Rows> {
   return {
     toContent: (value) => convertValueToRows(shape, value, chartDefault),
     contentParser: createParserSchema((rows: Rows) => parseRows(shape, rows, chartDefault)),
@@ -36,14 +37,14 @@ export function createRowsCodec(shape: RowShape, chartDefault: Json | undefined)
 }
 
 /**
- * Adapts a codec to a setting in which the rows edit only an inner map or list, such as `byName` in
- * `{ enabled: true, mappings: { byName } }`.
+ * Creates the codec for a "section": a setting that has the map or list further inside. For example, in the
+ * section `{ enabled: true, mappings: { byName } }`, the rows edit only the map `byName`.
  */
-function wrapInSection(
-  innerCodec: ControlCodec<Rows>,
-  converter: NonNullable<RowShape['sectionConverter']>,
+function createSectionCodec(
+  shape: RowShape,
+  { read: extractInnerValue, write: buildSection }: NonNullable<RowShape['sectionConverter']>,
 ): ControlCodec<Rows> {
-  const { read: extractInnerValue, write: buildSection } = converter
+  const innerCodec = createPlainCodec(shape, /* chartDefault */ undefined)
   const innerValueToSection = z.transform((innerValue: Json | undefined) =>
     innerValue === undefined ? undefined : buildSection(innerValue),
   )
@@ -64,8 +65,23 @@ function isMapShape(shape: RowShape): boolean {
 }
 
 /**
- * An entry of the default that the user has not overridden gets an empty value cell. The form shows the
- * default value, `defaultText`, in that cell as a placeholder.
+ * Creates a row that remembers its original cells and value. A row or cell is "untouched" while its text
+ * equals the original text.
+ */
+function createRowWithOriginal(value: Json, cellValues: readonly (Json | undefined)[]): EditableRow {
+  const cells = cellValues.map(formatInputText)
+  // The original is stored as `given`, because saved drafts use that name.
+  return { cells, given: { cells, value } }
+}
+
+/** Returns the original cells and value of a row, or undefined if the row has no original. */
+function getOriginal(row: EditableRow): EditableRow['given'] {
+  return row.given
+}
+
+/**
+ * Creates a row for each entry of the default and of the overrides. If an entry has a default, the row shows
+ * that default as the placeholder (`defaultText`) of its value cell.
  */
 function convertMapToRows(overrides: JsonObject, defaults: JsonObject): Rows {
   const rows: EditableRow[] = []
@@ -73,7 +89,7 @@ function convertMapToRows(overrides: JsonObject, defaults: JsonObject): Rows {
     const isRemoved = value === null
     if (isRemoved) continue
     const isOverridden = Object.hasOwn(overrides, key)
-    const row = isOverridden ? createUntouchedRow(value, [key, value]) : { cells: [key, ''] }
+    const row = isOverridden ? createRowWithOriginal(value, [key, value]) : { cells: [key, ''] }
     const hasDefault = Object.hasOwn(defaults, key)
     rows.push(hasDefault ? { ...row, defaultText: formatInputText(defaults[key]) } : row)
   }
@@ -81,17 +97,28 @@ function convertMapToRows(overrides: JsonObject, defaults: JsonObject): Rows {
 }
 
 function convertItemToRow(shape: RowShape, item: Json): EditableRow {
-  // `itemConverter` is for items that the columns cannot edit as they are. For example, it turns the boolean
-  // `readOnly` of a volume mount into text.
-  const flatItem = shape.itemConverter?.read(asMap(item)) ?? asMap(item)
+  const columnProperties = toColumnProperties(shape, asMap(item))
   // In a list of scalars, the only column has no `property`, and shows the whole item.
-  const cellValues = shape.columns.map(({ property }) => (property ? flatItem[property] : item))
-  return createUntouchedRow(item, cellValues)
+  const cellValues = shape.columns.map(({ property }) => (property ? columnProperties[property] : item))
+  return createRowWithOriginal(item, cellValues)
 }
 
-function createUntouchedRow(originalValue: Json, cellValues: readonly (Json | undefined)[]): EditableRow {
-  const cells = cellValues.map(formatInputText)
-  return { cells, given: { cells, value: originalValue } }
+/**
+ * Returns the properties that the columns edit. Usually, these are the properties of the item. A shape has an
+ * `itemConverter` if the columns need another form. For example, the boolean `readOnly` of a volume mount is
+ * edited as text.
+ */
+function toColumnProperties({ itemConverter }: RowShape, item: JsonObject): JsonObject {
+  return itemConverter?.read(item) ?? item
+}
+
+/** Builds an item from the properties that the columns edit. */
+function fromColumnProperties(shape: RowShape, columnProperties: JsonObject): JsonObject {
+  if (shape.itemConverter) return shape.itemConverter.write(columnProperties)
+  // Some properties have no column, because they follow from the others. For example, the `operator` of a
+  // toleration depends on whether the toleration has a value.
+  if (shape.derivedProperties) return shape.derivedProperties.add(columnProperties)
+  return columnProperties
 }
 
 /**
@@ -108,6 +135,7 @@ function parseRows(
     const { row: rowIndex, message } = invalidCell
     return { ok: false, reason: enteredRows.length > 1 ? t`Row ${rowIndex + 1}: ${message}` : message }
   }
+  // If the user has typed `a=b` into one cell, the text is split over two cells.
   const splitRows = enteredRows.map((row) => splitCellsAtSeparators(shape, row))
   const rows = splitRows.filter((row) => !isRowLeftBlank(row))
 
@@ -116,6 +144,8 @@ function parseRows(
   const valueWithoutEffect = isMap ? {} : asList(chartDefault)
   return { ok: true, value: isSameJson(value, valueWithoutEffect) ? undefined : value }
 }
+
+const mapValueColumnIndex = 1
 
 /**
  * Helm merges a map with its default, so the result has only the overrides, and null for each entry of the
@@ -128,7 +158,7 @@ function convertRowsToMap(shape: RowShape, rows: Rows, defaults: JsonObject): Js
     const key = normaliseCellText(shape, row, mapKeyColumnIndex)
     rowKeys.add(key)
     if (usesDefaultValue(row)) continue
-    overrides.set(key, convertCellToValue(shape, row, mapValueColumnIndex, row.given?.value))
+    overrides.set(key, convertCellToValue(shape, row, mapValueColumnIndex, getOriginal(row)?.value))
   }
   for (const defaultKey of Object.keys(defaults)) {
     if (!rowKeys.has(defaultKey)) overrides.set(defaultKey, null)
@@ -138,12 +168,13 @@ function convertRowsToMap(shape: RowShape, rows: Rows, defaults: JsonObject): Js
 
 /** Checks whether the row stands for an entry of the default, and the user gave it no value. */
 function usesDefaultValue(row: EditableRow): boolean {
-  // The row may have been created from an override such as `team: ''`. That override must stay, although its
-  // value cell is empty.
-  const isUnchangedOverride = row.given !== undefined && isRowUntouched(row)
-  if (isUnchangedOverride) return false
   const hasDefault = row.defaultText !== undefined
-  return hasDefault && row.cells[mapValueColumnIndex]?.trim() === ''
+  const isValueCellEmpty = row.cells[mapValueColumnIndex]?.trim() === ''
+  // In a map, only a row that was created from an override has an original.
+  const isCreatedFromOverride = getOriginal(row) !== undefined
+  // An override such as `team: ''` must stay, although its value cell is empty.
+  const mustKeepOverride = isCreatedFromOverride && isRowUntouched(row)
+  return hasDefault && isValueCellEmpty && !mustKeepOverride
 }
 
 function convertRowsToList(shape: RowShape, rows: Rows): Json {
@@ -152,21 +183,18 @@ function convertRowsToList(shape: RowShape, rows: Rows): Json {
 }
 
 function convertRowToItem(shape: RowShape, row: EditableRow): Json {
-  if (row.given && isRowUntouched(row)) return row.given.value
+  const original = getOriginal(row)
+  if (original && isRowUntouched(row)) return original.value
   const isListOfObjects = Boolean(shape.columns[0]?.property)
   if (!isListOfObjects) return convertCellToValue(shape, row, /* columnIndex */ 0)
 
-  const originalItem = asMap(row.given?.value)
-  const flatItem: Record<string, Json> = {}
+  const originalItem = asMap(original?.value)
+  const columnProperties: Record<string, Json> = {}
   for (const [columnIndex, { property = '' }] of shape.columns.entries()) {
     const value = convertCellToValue(shape, row, columnIndex, originalItem[property])
-    if (value !== '') flatItem[property] = value
+    if (value !== '') columnProperties[property] = value
   }
-  // `itemConverter` turns the properties of the columns back into the real item. `derivedProperties` adds
-  // properties that follow from the columns, such as the `operator` of a toleration.
-  if (shape.itemConverter) return shape.itemConverter.write(flatItem)
-  if (shape.derivedProperties) return shape.derivedProperties.add(flatItem)
-  return flatItem
+  return fromColumnProperties(shape, columnProperties)
 }
 
 /** Matches a whole number of up to 15 digits, which converts to a JavaScript number without loss. */

@@ -10,10 +10,12 @@ import {
   wizardStore,
 } from './wizard-state.ts'
 
-// The hooks and subscriptions with which components read the state; they change it with `dispatch.ts`. There
-// are two stores. `wizardStore` changes at every keystroke. `settledStore` follows a frame later, once the
-// findings and manifests have been derived for the new config. Calling a store with a selector is a React
-// hook, which subscribes the component to the selected value.
+// The hooks and subscriptions with which components read the state. There are two stores:
+// - `wizardStore` changes at every keystroke.
+// - `settledStore` follows a frame later, once the findings and manifests have been derived for the new
+//   config. Almost everything reads this store, which keeps typing fast in a large form.
+//
+// Calling a store with a selector is a React hook, which subscribes the component to the selected value.
 
 export {
   getWizardState,
@@ -26,36 +28,37 @@ export {
 } from './wizard-state.ts'
 
 /**
- * Subscribes a component to a primitive value, or to an object that the state already contains. For a
- * selector that builds its result, use `useDeepEqualSelector` or `createDeepEqualSelector`.
+ * Returns the state to render. A store reports null instead of its state while React prerenders or hydrates
+ * the page.
+ */
+function resolveState(storedState: WizardState | null): WizardState {
+  if (storedState !== null) return storedState
+  // During hydration, the browser must render the state that the prerendered HTML shows.
+  if (hydrationState !== null) return hydrationState
+  // During prerendering, there is no HTML to match yet, so the current state is rendered.
+  return getWizardState()
+}
+
+/**
+ * Subscribes a component to a part of the state. The selector must return a primitive value, or an object
+ * that the state already contains.
  */
 export const useWizard = <T>(select: (state: WizardState) => T): T =>
   settledStore((state) => select(resolveState(state)))
 
-/**
- * Components render only after `initialiseState`, so there always is a state. But while React hydrates the
- * prerendered page, a store reports its initial value, null. `hydrationState`, which is the state that the
- * prerendered page shows, is then used instead.
- */
-function resolveState(storedState: WizardState | null): WizardState {
-  return storedState ?? hydrationState ?? getWizardState()
-}
-
-/**
- * The text of the values file. While the editor's text is invalid, it is returned as typed. `areOutputsReady`
- * is false until the rules and templates are loaded.
- */
+/** Returns the text of the values file. While the editor's text is invalid, it is returned as typed. */
 export function selectValuesText({ config, view, areOutputsReady }: WizardState): string {
+  // `areOutputsReady` is false until the rules and templates are loaded.
   return config.invalidText ?? (areOutputsReady ? view.valuesYaml : getValuesFileWhileLoading(config))
 }
 
-/**
- * Returns the text of the values file, already in the frame of a keystroke. The other hooks follow a frame
- * later, which keeps typing fast in a large form.
- */
+/** Returns the text of the values file. It reads `wizardStore`, so that a keystroke shows without delay. */
 export function useValuesText(): string {
   return wizardStore((state) => selectValuesText(resolveState(state)))
 }
+
+// A component renders again whenever it gets a new object, even if the content is the same. The following
+// functions prevent that: they reuse the earlier object as long as its JSON text is the same.
 
 /**
  * Parses a JSON text again only if it has changed. Accepts undefined, which is what
@@ -64,19 +67,16 @@ export function useValuesText(): string {
 const useParsedJson = (text: string | undefined): unknown =>
   useMemo((): unknown => (text === undefined ? undefined : JSON.parse(text)), [text])
 
-/** Returns the same object as long as its JSON text does not change. For small values only. */
+/** Reuses a small value that does not come from a selector, such as a prop. */
 export const useStableValue = <Value>(value: Value): Value => useParsedJson(JSON.stringify(value)) as Value
 
-/**
- * Selects a part of the state and compares it by its JSON text, so that the component renders again only if
- * the content changes. For small values only.
- */
+/** Like `useWizard`, but for a selector that builds a small new object or list. */
 export const useDeepEqualSelector = <Selected>(select: (state: WizardState) => Selected): Selected =>
   useParsedJson(useWizard((state) => JSON.stringify(select(state)))) as Selected
 
 /**
- * Wraps a selector so that it runs only once per state, and returns the same object as long as its JSON text
- * does not change. Use it if several components select the same value, or for `useDeferredSelector`.
+ * Wraps a selector that builds a new object, so that several components can share it. The selector then runs
+ * only once per state, and all components get the same object.
  */
 export function createDeepEqualSelector<Selected>(
   select: (state: WizardState) => Selected,
@@ -84,8 +84,10 @@ export function createDeepEqualSelector<Selected>(
   const resultsByState = new WeakMap<WizardState, { readonly value: Selected }>()
   let lastResult: { readonly json: string; readonly value: Selected } | null = null
   return (state) => {
+    // Another component may already have asked about this state.
     const cachedResult = resultsByState.get(state)
     if (cachedResult) return cachedResult.value
+    // The state is new. If its result has the same content as the last result, the last result is reused.
     const value = select(state)
     const json = JSON.stringify(value)
     lastResult = lastResult?.json === json ? lastResult : { json, value }
@@ -95,22 +97,22 @@ export function createDeepEqualSelector<Selected>(
 }
 
 /**
- * Applies a selector from `createDeepEqualSelector` with a delay, so that typed text, its errors and the
- * values file are updated first.
+ * Like `useWizard`, but React updates the result with a low priority, after the typed text, its errors and
+ * the values file. The selector is called at every render, so it should come from `createSharedSelector`.
  */
 export const useDeferredSelector = <Selected>(select: (state: WizardState) => Selected): Selected =>
   select(useDeferredValue(useWizard((state) => state)))
 
 /**
- * Calls `listener` after every change; for a keystroke, only after it is painted. Returns a function to
- * unsubscribe.
+ * Calls `listener` after every change of the state. After a keystroke, the call comes only once the browser
+ * has painted the keystroke. Returns a function to unsubscribe.
  */
 export const subscribe = (listener: (state: WizardState) => void): (() => void) =>
   settledStore.subscribe((state) => state && listener(state))
 
 /**
  * Like `subscribe`, but also calls `listener` before a keystroke is painted. Use it only for updates that
- * must be in that frame.
+ * must appear together with the keystroke.
  */
 export const subscribeBeforePaint: typeof subscribe = (listener) =>
   wizardStore.subscribe((state) => state && listener(state))

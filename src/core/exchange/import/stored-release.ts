@@ -9,18 +9,31 @@ import { countValuesWithinLimits, readValues, getYamlErrorReason } from '../../t
 import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import { readStoredChartAndName } from './helm-facts.ts'
 import { readDecodedDataKey } from './references.ts'
-import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from './value-layers.ts'
+import {
+  buildRelease,
+  type ReleaseReader,
+  createUnreadableObjectFailure,
+  type ValueLayers,
+} from './value-layers.ts'
 
-// Reads a release from the objects that an installation leaves in the host cluster: vCluster's config Secret
-// and Helm's release Secret. A reader returns null for other objects.
+// Reads a release from the objects that an installation leaves in the host cluster. There is one reader for
+// vCluster's config Secret, and one for Helm's release Secret.
+//
+// A reader gets an `objectInDocument`: a Kubernetes `object`, together with its place in the imported text.
+// The reader returns null if it does not know that kind of object.
 
 /**
- * Matches the Application's name, with an optional namespace, at the start of Argo CD's tracking ID:
- * `team-a:/Secret:…` or `argo_team-a:/Secret:…`.
+ * Describes the values of a stored release. An installer such as Flux merges several "layers" of values. A
+ * stored release has only one layer, because its values are already merged.
  */
-const argoTrackingIdPattern = /^(?:(?<namespace>[^_:]+)_)?(?<name>[^_:]+):/
-/** Matches `vcluster-0.30.1`. Quotes around it are ignored. */
-const chartLabelPattern = /^"?(?<name>.*?)-(?<version>\d+\.\d+\.\d+.*?)"?$/
+function createSingleLayer(decodedValues: JsonObject): ValueLayers {
+  return { mainValuesSource: { decodedValues } }
+}
+
+/**
+ * An import can show the user remarks about values that it could not take over. A stored release needs none.
+ */
+const noImportRemarks = [] as const
 
 /**
  * Reads the Secret `vc-config-<release>` of charts since 0.20. Its `config.yaml` contains all values that the
@@ -43,7 +56,7 @@ export const readConfigSecret: ReleaseReader = (objectInDocument) => {
       t`The config.yaml in Secret ${secretName}: ${getYamlErrorReason(parsed)}`,
     )
   return buildRelease(objectInDocument, {
-    layers: { mainValuesSource: { decodedValues: parsed.values } },
+    layers: createSingleLayer(parsed.values),
     kind: 'config-secret',
     title: t`Config Secret ${secretName}`,
     includesChartDefaults: true,
@@ -53,14 +66,19 @@ export const readConfigSecret: ReleaseReader = (objectInDocument) => {
       readNonEmptyText(object, ['metadata', 'namespace']),
     ),
     ...detectInstaller(object),
-    notes: [],
+    notes: noImportRemarks,
   })
 }
 
 /**
- * Finds the tool that created an object in the cluster, from the marks that it leaves on all of its objects:
- * two labels for Flux, an annotation `[NAMESPACE_]NAME:…` for Argo CD. Sources: fluxcd/helm-controller,
- * argo-cd.readthedocs.io user-guide/resource_tracking.
+ * Matches the start of Argo CD's tracking ID, which names the Application. `team-a:/Secret:…` has only the
+ * name `team-a`, and `argo_team-a:/Secret:…` also has the namespace `argo`.
+ */
+const argoTrackingIdPattern = /^(?:(?<namespace>[^_:]+)_)?(?<name>[^_:]+):/
+
+/**
+ * Finds the installer that created an object. Flux marks all of its objects with two labels, and Argo CD with
+ * a tracking ID. Sources: fluxcd/helm-controller, argo-cd.readthedocs.io user-guide/resource_tracking.
  */
 function detectInstaller(object: JsonObject): Pick<FoundRelease, 'installer'> {
   const readFluxLabel = (key: string): string | null =>
@@ -70,15 +88,19 @@ function detectInstaller(object: JsonObject): Pick<FoundRelease, 'installer'> {
     return { installer: { tool: 'flux', ...toNameAndNamespace(fluxName, readFluxLabel('namespace')) } }
   }
   const trackingId = readNonEmptyText(object, ['metadata', 'annotations', 'argocd.argoproj.io/tracking-id'])
-  // A tracking ID omits the namespace if the Application is in Argo CD's own, which is usually `argocd`.
+  // A tracking ID has no namespace if the Application is in the namespace of Argo CD, which is usually
+  // `argocd`.
   const { namespace = 'argocd', name } = argoTrackingIdPattern.exec(trackingId ?? '')?.groups ?? {}
   if (name === undefined) return {}
   return { installer: { tool: 'argo-cd', ...toNameAndNamespace(name, namespace) } }
 }
 
+/** Matches `vcluster-0.30.1`. Quotes around it are ignored. */
+const chartLabelPattern = /^"?(?<name>.*?)-(?<version>\d+\.\d+\.\d+.*?)"?$/
+
 /**
- * Reads the chart's name and version from its label. Label values cannot contain `+`, so the charts write
- * `_`.
+ * Reads the chart's name and version from a label of the object. Label values cannot contain `+`, so the
+ * version `0.30.1+a` is written as `0.30.1_a`.
  */
 function readChartLabel(object: JsonObject): {
   readonly name: string | null
@@ -131,6 +153,7 @@ export const readHelmReleaseSecret: ReleaseReader = (objectInDocument) => {
   const isSecret = object['kind'] === 'Secret'
   const gzipAsBase64 = isSecret ? decodeBase64(releaseData.replaceAll(/\s/g, '')) : releaseData
   const storedRelease = unpackStoredRelease(gzipAsBase64)
+  // Helm stores the user's values under `config`, and the revision under `version`.
   const userValues = isObject(storedRelease) ? (storedRelease['config'] ?? null) : null
   if (!isObject(storedRelease) || exceedsInputLimits(userValues)) {
     return createUnreadableObjectFailure(objectInDocument, t`The release in ${name} cannot be read.`)
@@ -139,23 +162,25 @@ export const readHelmReleaseSecret: ReleaseReader = (objectInDocument) => {
   const revision = getAtPath(storedRelease, ['version'])
   return buildRelease(objectInDocument, {
     ...readStoredChartAndName(storedRelease),
-    layers: { mainValuesSource: { decodedValues: isObject(userValues) ? userValues : {} } },
+    layers: createSingleLayer(isObject(userValues) ? userValues : {}),
     kind: 'helm-release',
     title:
       typeof revision === 'number'
         ? t`Helm release ${releaseName}, revision ${revision}`
         : t`Helm release ${releaseName}`,
     ...(typeof revision === 'number' && { revision }),
-    notes: [],
+    notes: noImportRemarks,
   })
 }
 
-function exceedsInputLimits(values: Json): boolean {
-  // The count is Infinity if the values are nested too deeply.
-  return countValuesWithinLimits(values, inputLimits.depth) > inputLimits.expandedValues
-}
-
+/** Parses JSON that is gzipped and then encoded in base64. Returns null if the text is missing or damaged. */
 function unpackStoredRelease(base64Text: string | null): Json {
   const json = base64Text === null ? null : gunzipText(base64Text)
   return json === null ? null : (parseJson(json) ?? null)
+}
+
+function exceedsInputLimits(values: Json): boolean {
+  // The count is Infinity if the values have more levels than `inputLimits.depth`.
+  const valueCount = countValuesWithinLimits(values, inputLimits.depth)
+  return valueCount > inputLimits.expandedValues
 }

@@ -28,19 +28,6 @@ export interface RepositoryChart {
   readonly values: TracedMap
 }
 
-type ChartFiles = Parameters<typeof readChart>[0]
-
-/** Real charts are never nested this deeply, so reaching it means that charts contain each other. */
-const maxChartDepth = 10
-
-/** Matches the kinds of objects that can install a virtual cluster, such as `kind: HelmRelease`. */
-const installerKindPattern = /\bkind:\s*["']?(?:Application|ApplicationSet|HelmRelease|Kustomization)\b/
-
-/** Returns a repository's cache of the results of `canRenderInstallerObjects`, by chart folder. */
-const getInstallerSearchCache: (repository: Repository) => Map<string, boolean> = memoizePerObject(
-  () => new Map<string, boolean>(),
-)
-
 export const isChartFolder = ({ files }: Repository, folder: string): boolean =>
   files.has(toNormalizedPath(folder, 'Chart.yaml'))
 
@@ -64,17 +51,38 @@ export function mergeFilesThenOverrides(
   return [...fileValues, overrides].reduce(mergeTraced, createTracedMap(overrides.location))
 }
 
-/** Ends a recursion through subcharts that contain each other. */
+/** Real charts are never nested this deeply, so reaching it means that charts contain each other. */
+const maxChartDepth = 10
+
+/**
+ * Throws if subcharts are nested too deeply. That ends a recursion through charts that contain each other.
+ */
 export function requireAllowedChartDepth(folder: string, depth: number): void {
   if (depth > maxChartDepth) throw new NotEvaluatedError(t`The chart ${folder} contains itself.`)
 }
 
+/** The files in which a chart declares its dependencies. Charts for Helm 2 use requirements.yaml. */
+const declarationFileNames = ['Chart.yaml', 'requirements.yaml']
+
+/** Returns the entries under the key `dependencies` in the given files of a chart. */
+export function readDependencyEntries(
+  repository: Repository,
+  folder: string,
+  fileNames: readonly string[],
+): readonly TracedMap[] {
+  return fileNames.flatMap((fileName) => {
+    const [document] = repository.readDocuments(toNormalizedPath(folder, fileName))
+    return getTracedMapItems(document, ['dependencies'])
+  })
+}
+
 /**
- * Lists the dependencies of a chart, in the form of Chart.yaml. This includes the charts in the folder
- * `charts`, which Helm installs even if they are not declared.
+ * Lists the declared and the implicit dependencies of a chart, as entries like those in Chart.yaml. An
+ * implicit dependency is a subchart in the folder `charts` that the chart does not declare. Helm installs
+ * such a subchart too.
  */
 export function listChartDependencies(repository: Repository, folder: string): readonly TracedMap[] {
-  const declaredDependencies = listDeclaredDependencies(repository, folder)
+  const declaredDependencies = readDependencyEntries(repository, folder, declarationFileNames)
   const declaredNames = new Set(
     declaredDependencies.map((dependency) => getStringOrEmpty(dependency, ['name'])),
   )
@@ -90,30 +98,13 @@ export function listChartDependencies(repository: Repository, folder: string): r
 }
 
 /**
- * Creates the entry of `dependencies` that would declare a subchart. For the folder `shop/charts/db/`, its
- * Helm repository is `file://charts/db`.
+ * Creates the entry that would declare a subchart. For the chart `db` in the folder `shop/charts/db/`, the
+ * entry is `{ name: db, repository: file://charts/db }`.
  */
 function createImplicitDependency(name: TracedString, folderWithSlash: string): TracedMap {
   const folderName = folderWithSlash.slice(0, -1).split('/').at(-1)
   const helmRepositoryUrl = traceJson(`file://charts/${folderName}`, name.location)
   return createTracedMapFromFields(name.location, { name, repository: helmRepositoryUrl })
-}
-
-/** Also reads requirements.yaml, where charts for Helm 2 have their dependencies. */
-function listDeclaredDependencies(repository: Repository, folder: string): readonly TracedMap[] {
-  return readDependencyEntries(repository, folder, ['Chart.yaml', 'requirements.yaml'])
-}
-
-/** Returns the entries under `dependencies` in some files of a chart. */
-export function readDependencyEntries(
-  repository: Repository,
-  folder: string,
-  fileNames: readonly string[],
-): readonly TracedMap[] {
-  return fileNames.flatMap((fileName) => {
-    const [document] = repository.readDocuments(toNormalizedPath(folder, fileName))
-    return getTracedMapItems(document, ['dependencies'])
-  })
 }
 
 /** Returns the folder of a dependency, or null if it is not in this repository. */
@@ -149,17 +140,23 @@ export function findVclusterCopyVersion(repository: Repository, folder: string):
   // The chart has `controlPlane` since 0.20, and had `syncer` and `rbac` before.
   const hasVclusterDefaults = hasKey('controlPlane') || (hasKey('syncer') && hasKey('rbac'))
   if (!hasVclusterDefaults) return null
-  const isWrapperChart = listDeclaredDependencies(repository, folder).length > 0
+  // A chart with dependencies only wraps vCluster, even if it has the same name and similar values.
+  const isWrapperChart = readDependencyEntries(repository, folder, declarationFileNames).length > 0
   return isWrapperChart ? null : getTracedString(chartYaml, ['version'])
 }
 
-/** Returns the chart as Helm reads it. Dependencies that are not in the repository are left out. */
+/**
+ * Parses the files of a chart and its subcharts, as Helm does. Dependencies that are not in the repository
+ * are left out.
+ */
 export function packRepositoryChart(repository: Repository, folder: string): ParsedChart {
   const chart = readChart(collectChartFiles(repository, folder))
   const isAvailable = ({ name }: ChartDependency): boolean =>
     chart.subcharts.some((subchart) => subchart.name === name)
   return { ...chart, dependencies: chart.dependencies?.filter(isAvailable) ?? null }
 }
+
+type ChartFiles = Parameters<typeof readChart>[0]
 
 /**
  * Lists the files of a chart after `helm dependency build`, which copies charts from other folders into its
@@ -189,29 +186,41 @@ function collectChartFiles(repository: Repository, folder: string, depth = 0): C
 }
 
 /**
- * Checks whether the templates of a chart or its subcharts contain objects that can install virtual clusters.
- * Other charts need not be rendered.
+ * Matches the kind of an "installer object": an object that tells Argo CD or Flux to install something, such
+ * as `kind: HelmRelease`.
+ */
+const installerKindPattern = /\bkind:\s*["']?(?:Application|ApplicationSet|HelmRelease|Kustomization)\b/
+
+/**
+ * Returns the cache of `canRenderInstallerObjects`. Each repository has its own cache, which starts empty.
+ */
+const getResultsByFolder = memoizePerObject((_repository: Repository) => new Map<string, boolean>())
+
+/**
+ * Checks whether the templates of a chart or its subcharts contain installer objects. Only such a chart needs
+ * to be rendered in the search for virtual clusters.
  */
 export function canRenderInstallerObjects(repository: Repository, folder: string): boolean {
-  const resultsByFolder = getInstallerSearchCache(repository)
+  const resultsByFolder = getResultsByFolder(repository)
   const cachedResult = resultsByFolder.get(folder)
   if (cachedResult !== undefined) return cachedResult
-  // A provisional result stops the recursion if charts contain each other.
+  // Until installer objects are found, the cache says false. That stops the recursion if charts contain each
+  // other.
   resultsByFolder.set(folder, false)
-  const hasInstallerObjects = searchForInstallerTemplates(repository, folder)
+
+  // The vCluster chart renders the pods of a virtual cluster directly, and not an installer object.
+  const isVclusterCopy = findVclusterCopyVersion(repository, folder) !== null
+  if (isVclusterCopy) return false
+  const hasInstallerObjects =
+    hasInstallerTemplate(repository, folder) ||
+    listLocalSubchartFolders(repository, folder).some((subchartFolder) =>
+      canRenderInstallerObjects(repository, subchartFolder),
+    )
   resultsByFolder.set(folder, hasInstallerObjects)
   return hasInstallerObjects
 }
 
-function searchForInstallerTemplates(repository: Repository, folder: string): boolean {
-  const isVclusterCopy = findVclusterCopyVersion(repository, folder) !== null
-  if (isVclusterCopy) return false
+function hasInstallerTemplate(repository: Repository, folder: string): boolean {
   const templatePaths = listFilesRecursively(repository, toNormalizedPath(folder, 'templates'))
-  const hasInstallerTemplate = templatePaths.some((filePath) =>
-    installerKindPattern.test(repository.files.get(filePath) ?? ''),
-  )
-  if (hasInstallerTemplate) return true
-  return listLocalSubchartFolders(repository, folder).some((subchartFolder) =>
-    canRenderInstallerObjects(repository, subchartFolder),
-  )
+  return templatePaths.some((filePath) => installerKindPattern.test(repository.files.get(filePath) ?? ''))
 }
