@@ -27,7 +27,8 @@ import {
 // not say which objects are applied by hand, so this file lists all candidates. A later step drops each
 // candidate that another candidate installs.
 //
-// An installer object is an object that installs others, such as a HelmRelease or an Argo CD Application.
+// An installer object is an object that installs others, such as a HelmRelease or an Argo CD Application. A
+// loose object is an object in a file that no kustomization.yaml includes.
 
 /** Objects that someone may apply together, by hand or with a program outside of the repository. */
 export interface EntryPoint {
@@ -44,7 +45,10 @@ export interface EntryPoint {
    */
   readonly sourceIds: readonly string[]
   readonly readObjects: (sourceId: string) => readonly TracedMap[]
-  /** Finds an object that the entry point refers to, but does not contain. */
+  /**
+   * Finds an object that the entry point refers to, but does not contain. If several objects have the wanted
+   * name, the finder takes the one whose folder is closest to the referring file.
+   */
   readonly findOutsideObject?: ClosestFolderObjectFinder
 }
 
@@ -54,36 +58,32 @@ const relevantKindPattern =
 
 const manifestExtensionPattern = /\.(?:ya?ml|json)$/
 
-/** Matches the names that the bootstrap Kustomization of Flux has. */
-const fluxBootstrapNamePattern = /^flux(?:-system)?$/
-
 /** Lists all possible entry points of a repository, starting with those that usually install the others. */
 export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
   const filePaths = [...repository.files.keys()].filter((file) => !isTemplateFile(repository, file))
   const includes = indexKustomizationIncludes(repository, filePaths)
   const objects = readRelevantObjects(repository, filePaths)
-  const plainObjects = objects.filter(({ location }) => !includes.includedFiles.has(location.file))
+  const looseObjects = objects.filter(({ location }) => !includes.includedFiles.has(location.file))
   const fluxSources = objects.filter(isFluxSource)
   const selfApplyingKustomizations = listSelfApplyingKustomizations(objects, repository)
 
-  // A Kustomize folder lists what it needs. From elsewhere, it may only use Flux sources, such as a
-  // HelmRepository.
+  // Each entry point gets one of two finders for the objects that it refers to. A Kustomize folder lists what
+  // it needs. From elsewhere, it may only use Flux sources, such as a HelmRepository.
   const findFluxSource = createClosestFolderObjectFinder(fluxSources)
-  // Files, ConfigMaps and charts may also use plain objects, which are those that no kustomization.yaml
-  // includes. An example is a Secret in a neighbouring file.
-  const findFluxSourceOrPlainObject = createClosestFolderObjectFinder([...fluxSources, ...plainObjects])
+  // Files, ConfigMaps and charts may also use loose objects, such as a Secret in a neighbouring file.
+  const findFluxSourceOrLooseObject = createClosestFolderObjectFinder([...fluxSources, ...looseObjects])
 
   const fluxEntryPoints = selfApplyingKustomizations.map(createFluxEntryPoint)
-  const fileEntryPoints = listFileEntryPoints(plainObjects, selfApplyingKustomizations, repository)
+  const fileEntryPoints = listFileEntryPoints(looseObjects, selfApplyingKustomizations, repository)
   const configMapEntryPoints = listClusterApiEntryPoints(objects)
   const kustomizeEntryPoints = listKustomizeEntryPoints(includes, selfApplyingKustomizations, repository)
   const chartEntryPoints = listChartEntryPoints(repository)
   return [
     ...fluxEntryPoints,
-    ...addOutsideObjectFinder(fileEntryPoints, findFluxSourceOrPlainObject),
-    ...addOutsideObjectFinder(configMapEntryPoints, findFluxSourceOrPlainObject),
+    ...addOutsideObjectFinder(fileEntryPoints, findFluxSourceOrLooseObject),
+    ...addOutsideObjectFinder(configMapEntryPoints, findFluxSourceOrLooseObject),
     ...addOutsideObjectFinder(kustomizeEntryPoints, findFluxSource),
-    ...addOutsideObjectFinder(chartEntryPoints, findFluxSourceOrPlainObject),
+    ...addOutsideObjectFinder(chartEntryPoints, findFluxSourceOrLooseObject),
   ]
 }
 
@@ -138,6 +138,9 @@ function listSelfApplyingKustomizations(
   ]
 }
 
+/** Matches the names that the bootstrap Kustomization of Flux has. */
+const fluxBootstrapNamePattern = /^flux(?:-system)?$/
+
 function isFluxBootstrap(kustomization: TracedMap): boolean {
   return fluxBootstrapNamePattern.test(getStringOrEmpty(kustomization, metadataNamePath))
 }
@@ -173,7 +176,10 @@ function listFileEntryPoints(
   }))
 }
 
-/** Files with a lower rank come first among the entry points. */
+/**
+ * Files with a lower rank come first among the entry points. Flux Kustomizations and Argo CD objects usually
+ * install other files of the repository. So they come before other installer objects, such as a HelmRelease.
+ */
 const fileRanks = { fluxKustomization: 0, argo: 1, other: 2 }
 
 /**
@@ -228,15 +234,6 @@ function readEmbeddedArgoObjects(configMap: TracedMap): readonly TracedMap[] {
 }
 
 /**
- * Returns a key that recognises a Flux Kustomization after Kustomize has built its folder. The built object
- * keeps its file and line. That alone is not enough, because an overlay may change its `spec.path`. The
- * object then applies another folder, and counts as a different Kustomization.
- */
-function formatLineAndPathKey(object: TracedMap): string {
-  return `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
-}
-
-/**
  * Lists the Kustomize folders that no other one includes. A self-applying Flux Kustomization is an entry
  * point of its own, so it is removed from the objects of these folders.
  */
@@ -257,6 +254,15 @@ function listKustomizeEntryPoints(
   return listRootKustomizationFiles(includes)
     .filter((file) => !isComponent(file))
     .map((file) => ({ kind: 'kustomize-folder', sourceIds: [file], readObjects: buildWithoutSelfApplying }))
+}
+
+/**
+ * Returns a key that identifies a Flux Kustomization in a built folder. Unlike in a loose file, the line is
+ * not enough here, because an overlay can change `spec.path`. The built Kustomization then applies another
+ * folder, and counts as a different one.
+ */
+function formatLineAndPathKey(object: TracedMap): string {
+  return `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
 }
 
 function listChartEntryPoints(repository: Repository): readonly EntryPoint[] {

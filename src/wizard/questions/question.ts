@@ -11,15 +11,25 @@ import type {
 import { setUps } from '../set-ups/index.ts'
 import type { Config } from '../../core/index.ts'
 
-// Helpers for declaring a question of the wizard, such as "Which backing store?". A question has two halves.
-// Its behaviour, the imported type `Question`, reads the answer from the config and writes a new one. Its
-// display says where and how the question is shown.
+// Helpers for declaring a question of the wizard, such as "Which backing store?". A complete question has two
+// halves:
+// - Its behaviour reads the answer from the config, and writes a new answer. This is the imported type
+//   `Question`.
+// - Its display says where and how the question is shown. This is the type `QuestionDisplay`.
+//
+// Many questions are already described in the form of a step, as a `QuestionEntry`. For these,
+// `defineEntryQuestion` derives both halves from the entry. All other questions are declared with
+// `defineQuestion`.
 
-/** Where and how a question is shown. The list of steps, the summary and the search use this. */
-export interface QuestionDisplay extends Pick<
-  QuestionEntry,
-  'paths' | 'dependsOnPaths' | 'describeForStepList' | 'summary'
-> {
+export interface QuestionDisplay {
+  /** The dotted paths of the settings that the answers write. */
+  readonly paths: readonly string[]
+  /** The dotted paths of other settings that the answers depend on. */
+  readonly dependsOnPaths?: readonly string[]
+  /** Describes the current answer in a few words, for the list of steps. */
+  readonly describeForStepList?: (state: ConfigWithView) => string
+  /** Says how the answer appears in the summary of the config. */
+  readonly summary?: NonNullable<QuestionEntry['summary']>
   /** The ID of the wizard step that asks the question. */
   readonly step: string
   /** The title in English. It is translated when it is shown. */
@@ -41,7 +51,10 @@ export type DisplayedQuestion = Question & QuestionDisplay
 /** Conditions that must all hold. An undefined one counts as met. */
 type Conditions = readonly (ConfigCondition | undefined)[]
 
-/** The input of `defineQuestion`, which computes `isAsked` and a default for `describe`. */
+/**
+ * What the caller of `defineQuestion` provides: the display without its computed parts, and three more
+ * fields.
+ */
 interface QuestionDeclaration extends Omit<QuestionDisplay, 'isAsked' | 'describe'> {
   readonly behaviour: Question
   /** The conditions under which the question is asked. */
@@ -66,12 +79,17 @@ export function defineQuestion(declaration: QuestionDeclaration): DisplayedQuest
   }
 }
 
-interface EntryQuestionDeclaration {
-  /** The ID of the wizard step whose form has the entry. */
-  readonly step: string
-  readonly entry: QuestionEntry
-  /** Conditions besides the entry's own, such as those of the group and the row that contain it. */
-  readonly outerConditions?: Conditions
+function isMet(condition: ConfigCondition | undefined, { config, view }: ConfigWithView): boolean {
+  return condition === undefined || condition(config, view)
+}
+
+function describeCurrentAnswer(declaration: QuestionDeclaration, state: FormState): string {
+  const currentAnswer = declaration.behaviour.read(state)
+  const currentOption = declaration.answers(state).find(({ value }) => value === currentAnswer)
+  const answerTitle = currentOption?.title ?? t`Custom`
+  const shownInputs = (declaration.textInputs ?? []).filter((input) => isMet(input.when, state))
+  const enteredTexts = shownInputs.map((input) => input.read(state))
+  return [answerTitle, ...enteredTexts].filter(Boolean).join(', ')
 }
 
 /**
@@ -81,7 +99,13 @@ export function defineEntryQuestion({
   step,
   entry,
   outerConditions = [],
-}: EntryQuestionDeclaration): DisplayedQuestion {
+}: {
+  /** The ID of the wizard step whose form has the entry. */
+  readonly step: string
+  readonly entry: QuestionEntry
+  /** Conditions besides the entry's own, such as those of the group and the row that contain it. */
+  readonly outerConditions?: Conditions
+}): DisplayedQuestion {
   const isAvailable: ConfigCondition = (config, view) => !entry.explainUnavailable?.(config, view)
   const declaration: QuestionDeclaration = {
     ...entry,
@@ -97,44 +121,30 @@ export function defineEntryQuestion({
   return defineQuestion({ ...declaration, textInputs: setUp.textInputs })
 }
 
-interface DelegatingQuestionDeclaration {
-  readonly id: string
-  readonly read: Question['read']
-  /** The question that writes and saves the answers. */
-  readonly targetQuestion: Question
-  /** Converts an answer of the delegating question to one of `targetQuestion`. */
-  readonly toTargetAnswer: (config: Config, answer: string) => string
-}
-
 /**
- * Builds a question that lets another question write its answers. For example, one question writes the
- * distribution and the chart version together. With chart 0.32, the question about the distribution passes
- * `k3s` on to that question as `k3s@0.32`.
+ * Builds the behaviour of a question that lets a target question write its answers.
+ *
+ * For example, the form asks for the distribution alone, but the distribution and the chart version must be
+ * written together. So the target question takes answers such as `k3s@0.32`. If the user answers `k3s` while
+ * the chart is 0.32, `toTargetAnswer` turns `k3s` into `k3s@0.32`.
  */
 export function buildDelegatingQuestion({
   id,
   read,
   targetQuestion,
   toTargetAnswer,
-}: DelegatingQuestionDeclaration): Question {
+}: {
+  readonly id: string
+  readonly read: Question['read']
+  readonly targetQuestion: Question
+  readonly toTargetAnswer: (config: Config, answer: string) => string
+}): Question {
   return {
     id,
     read,
+    // The wizard also saves answers for later. This field tells it to save them under the target question.
     delegation: { targetQuestion, toTargetAnswer },
     applyAnswer: (state, answer, charts) =>
       targetQuestion.applyAnswer(state, toTargetAnswer(state.config, answer), charts),
   }
-}
-
-function describeCurrentAnswer(declaration: QuestionDeclaration, state: FormState): string {
-  const currentAnswer = declaration.behaviour.read(state)
-  const currentOption = declaration.answers(state).find(({ value }) => value === currentAnswer)
-  const answerTitle = currentOption?.title ?? t`Custom`
-  const shownInputs = (declaration.textInputs ?? []).filter((input) => isMet(input.when, state))
-  const enteredTexts = shownInputs.map((input) => input.read(state))
-  return [answerTitle, ...enteredTexts].filter(Boolean).join(', ')
-}
-
-function isMet(condition: ConfigCondition | undefined, { config, view }: ConfigWithView): boolean {
-  return condition === undefined || condition(config, view)
 }

@@ -24,7 +24,8 @@ import { parseSyncedKind } from '../steps/workloads/synced-kinds.ts'
 
 // Builds the entries of the search index. There is an entry for:
 // - each setting and section of the chart;
-// - each field that edits only a part of a setting, such as one flag in a list of arguments;
+// - each "lens field", which is a field that edits only a part of a setting, such as one flag in a list of
+//   arguments;
 // - each guide.
 
 /** A search result that is not a setting, such as a chapter of the runbook. */
@@ -43,8 +44,11 @@ export interface Guide {
 /** Something that the search can find. */
 export interface SearchEntry {
   /**
-   * The path of the setting or section. A part of a setting has no path, so it uses `[elementId]`, the ID of
-   * its field in the page. A guide has an empty path.
+   * The path of the setting or section. A guide has an empty path.
+   *
+   * The part that a lens field edits has no path in the values. So the path has a single key, the ID of the
+   * field, such as `….env/SCHEDULE` for one environment variable. The functions that look up a field by its
+   * path accept such a path too.
    */
   readonly path: Path
   /** The path as text: `plugins.*.image`. */
@@ -68,10 +72,7 @@ export interface SearchEntry {
   readonly guide?: Guide
 }
 
-/**
- * The properties for a guide, and for a field that edits a part of a setting. Neither is a setting of the
- * chart.
- */
+/** The properties for a guide and for a lens field. Neither is a setting of the chart. */
 const blankSettingProperties = {
   path: [],
   editedPath: [],
@@ -79,12 +80,6 @@ const blankSettingProperties = {
   isDeprecated: false,
   onlyInOtherVersions: null,
 }
-
-/**
- * Limits the entries for paths that only the user's values have. Further paths can be found in the values
- * file.
- */
-const maxUserPathEntries = 500
 
 function buildGuideEntry(guide: Guide): SearchEntry {
   return {
@@ -97,54 +92,49 @@ function buildGuideEntry(guide: Guide): SearchEntry {
   }
 }
 
-/**
- * Builds the entries for fields that edit one part of a setting, such as a single flag. A field is left out
- * if the chart lacks its setting, or if a guide has the same title.
- */
-function buildPartialSettingEntries(catalog: Catalog, guides: readonly Guide[]): readonly SearchEntry[] {
+/** A lens field is left out if the chart lacks its setting, or if a guide has the same title. */
+function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): readonly SearchEntry[] {
   const entries: SearchEntry[] = []
-  for (const [elementId, { rowTitle, entry: field }] of lensFieldsByElementId) {
+  for (const [fieldId, { rowTitle, entry: field }] of lensFieldsByElementId) {
     const setting = findChartSetting(catalog, field.path.split('.'))
     const fieldTitle = translate(field.title)
     if (!setting || guides.some(({ title }) => title === fieldTitle)) continue
+    const path = [fieldId]
     entries.push({
       ...blankSettingProperties,
-      path: [elementId],
-      editedPath: [elementId],
-      pathText: elementId,
+      path,
+      editedPath: path,
+      pathText: fieldId,
       title: `${translate(rowTitle)}: ${fieldTitle}`,
       help: translate(field.help),
-      stepTitle: findStepTitle([elementId]),
+      stepTitle: findStepTitle(path),
     })
   }
   return entries
 }
 
-/**
- * Returns the title of the step that edits a setting. Returns null for sections and for settings without a
- * field.
- */
+/** Returns the title of the step that has a field for the whole path, or null if no step has one. */
 function findStepTitle(path: Path): string | null {
   const location = findFirstFormLocation(path)
   if (!location) return null
   // A synced kind, such as `sync.toHost.pods`, is a section, but has a cell of its own in the form.
-  const isSyncedKind = Boolean(parseSyncedKind(path))
-  if (!isSyncedKind && isSectionAroundField(path, location)) return null
+  const hasOwnField = Boolean(parseSyncedKind(path)) || doesFieldEditWholePath(location, path)
+  if (!hasOwnField) return null
   const step = wizardStepOutlines.find(({ id }) => id === location.stepId)
   return translate(step?.title ?? '')
 }
 
 /**
- * Checks whether a path is only a section around the field that was found for it. For example, the lookup of
- * the section `controlPlane` finds the first field somewhere inside that section.
+ * Checks whether a field edits everything at a path, rather than one setting somewhere inside it. The check
+ * is needed because `findFirstFormLocation` returns a field in both cases. For the section `controlPlane`,
+ * for example, it returns the first of many fields inside that section.
  *
- * To tell the cases apart, we look up a key that does not exist below the path:
- * - If a field edits the path, it also edits everything below, so the lookup finds the same field.
- * - If the path is a section, the lookup does not find that field.
+ * A field that edits everything at a path is also found for any key below the path, even for a made-up key.
+ * For example, the field for a map of labels is found for every label.
  */
-function isSectionAroundField(path: Path, fieldLocation: FormLocation): boolean {
-  const nonExistentKey = ''
-  return findFirstFormLocation([...path, nonExistentKey]) !== fieldLocation
+function doesFieldEditWholePath(fieldLocation: FormLocation, path: Path): boolean {
+  const madeUpKey = ''
+  return findFirstFormLocation([...path, madeUpKey]) === fieldLocation
 }
 
 /**
@@ -224,10 +214,16 @@ export function buildCatalogSearchEntries(
     ...schemaEntries,
     ...freeFormEntries,
     ...otherVersionEntries,
-    ...buildPartialSettingEntries(catalog, guides),
+    ...buildLensFieldEntries(catalog, guides),
     ...guides.map(buildGuideEntry),
   ]
 }
+
+/**
+ * Limits the entries for paths that only the user's values have. Further paths can be found in the values
+ * file.
+ */
+const maxUserPathEntries = 500
 
 /** Builds the entries for the paths that only the user's values have: custom keys and list items. */
 export function buildUserPathSearchEntries(

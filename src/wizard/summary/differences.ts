@@ -5,8 +5,10 @@ import type { SummaryRow } from './row.ts'
 import { listDifferingSettingsAndManifests, getSettingRowId, buildSettingRow } from './settings.ts'
 import type { ConfigSummary } from './summarise.ts'
 
-// Compares the summaries of two configs row by row, to show what has changed in the terms of the form. A
-// summary has rows for the wizard's answers, and rows for the settings that no answer explains.
+// Compares the summaries of two configs row by row, to show what has changed in the terms of the form.
+//
+// An answer to a question of the wizard writes several settings. The answer is said to "explain" these
+// settings. A summary has one row for each answer, and one row for each setting that no answer explains.
 
 export interface RowChange {
   readonly before: SummaryRow
@@ -14,18 +16,18 @@ export interface RowChange {
 }
 
 /**
- * Lists the rows that differ between two summaries. A changed setting gets its own row unless the changed
- * answers explain it.
+ * Lists the rows that differ between two summaries. Normally, a changed answer gets one row, and the settings
+ * that it explains get none. In two cases, every changed setting gets a row:
+ * - No answer has changed.
+ * - The changed answers are misleading. For example, an answer writes three settings, and the user deletes
+ *   one of them. The answer changes to "Off", although the other two settings still apply.
  */
 export function compareSummaries(before: ConfigSummary, after: ConfigSummary): readonly RowChange[] {
   const answerChanges = pairRows(before.answers, after.answers).filter(isVisibleChange)
   const settingChanges = listSettingChanges(before, after)
-  // If no answer has changed, no answer can stand for a changed setting.
-  const needsAllSettingRows =
-    answerChanges.length === 0 || areAnswersMisleading(before, after, settingChanges)
-  if (needsAllSettingRows) return [...answerChanges, ...settingChanges]
+  if (answerChanges.length === 0) return settingChanges
+  if (areAnswersMisleading(before, after, settingChanges)) return [...answerChanges, ...settingChanges]
 
-  // The changed answers stand for the settings that they write, so only the other settings get rows.
   const unexplainedIds = collectIds([...before.unexplainedSettings, ...after.unexplainedSettings])
   const unexplainedChanges = settingChanges.filter((change) =>
     isSettingOrParentListed(change.after, unexplainedIds),
@@ -76,15 +78,14 @@ function pairRows(rowsBefore: readonly SummaryRow[], rowsAfter: readonly Summary
   return pairs
 }
 
-/** Returns the row for a side that lacks it. It counts as "implied", which means that a summary hides it. */
+/**
+ * Returns a "Not set" row. A summary does not show such a row, and `isImplied` is the flag that hides a row.
+ */
 function toUnsetRow(row: SummaryRow): SummaryRow {
   return { ...row, valueText: t`Not set`, secondaryText: '', isCode: false, isImplied: true }
 }
 
-/**
- * Checks whether a row reads differently now. A row that is implied before and after does not count, because
- * a summary hides implied rows.
- */
+/** Checks whether a row reads differently now, and is shown in at least one of the summaries. */
 function isVisibleChange({ before, after }: RowChange): boolean {
   const isHiddenOnBothSides = before.isImplied && after.isImplied
   if (isHiddenOnBothSides) return false
@@ -93,22 +94,24 @@ function isVisibleChange({ before, after }: RowChange): boolean {
 
 /** Returns a change for each setting whose value differs, whether or not an answer explains it. */
 function listSettingChanges(before: ConfigSummary, after: ConfigSummary): readonly RowChange[] {
-  // Each list has the differing settings with their values from the second argument.
-  const oldSettings = listDifferingSettingsAndManifests(after.values, before.values)
-  const newSettings = listDifferingSettingsAndManifests(before.values, after.values)
-  return pairRows(
-    oldSettings.map((setting) => buildSettingRow(setting, before.defaults)),
-    newSettings.map((setting) => buildSettingRow(setting, after.defaults)),
-  )
+  const rowsBefore = buildDifferingRows(before, { comparedTo: after })
+  const rowsAfter = buildDifferingRows(after, { comparedTo: before })
+  return pairRows(rowsBefore, rowsAfter)
+}
+
+/** Builds a row for each setting that differs between two summaries. The row shows the value in `summary`. */
+function buildDifferingRows(
+  summary: ConfigSummary,
+  { comparedTo }: { readonly comparedTo: ConfigSummary },
+): readonly SummaryRow[] {
+  const settings = listDifferingSettingsAndManifests(comparedTo.values, summary.values)
+  return settings.map((setting) => buildSettingRow(setting, summary.defaults))
 }
 
 /**
- * Checks whether a setting has kept its value, but is unexplained in only one of the summaries. The changed
- * answers then suggest a bigger change than there is.
- *
- * For example, an answer writes three settings, and the user deletes one of them. The answer changes to
- * "Off", although the other two settings still apply. Those two settings are unchanged, but have become
- * unexplained.
+ * Checks whether the changed answers suggest a bigger change than there is. The sign is a setting that has
+ * kept its value, but is unexplained in only one of the summaries. For example, if an answer changes to "Off"
+ * while two of its settings remain, those two settings are unchanged but have become unexplained.
  */
 function areAnswersMisleading(
   before: ConfigSummary,

@@ -50,10 +50,7 @@ export async function importFilesAsRelease(
   return soleFile ? soleFile.fileRelease : mergeFiles(importedFiles)
 }
 
-/**
- * Merges the values as Helm does, and collects the notes, syntax defects and used objects of all files. For
- * most other fields, the last file that has the field wins.
- */
+/** Merges the releases of several files into one. */
 async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelease> {
   const fileReleases = files.map(({ fileRelease }) => fileRelease)
   const values = mergeValuesInOrder(fileReleases.map((fileRelease) => fileRelease.values))
@@ -67,24 +64,34 @@ async function mergeFiles(files: readonly ImportedFile[]): Promise<ImportedRelea
     kind: fileReleases.some(({ kind }) => kind === 'platform') ? 'platform' : 'values',
     title: files.map(({ name }) => name).join(', '),
     values,
+
+    // These two functions tell where a value is written, and how it is spelled there, such as `yes` for true.
     locateValue: (path) => locateInFiles(files, path),
     findSpelling: (path, value) =>
       findLastReleaseWithPath(fileReleases, path)?.findSpelling(path, value) ?? null,
+
+    // These fields tell how the release is installed. In general, the last file that has a field wins.
     release: mergeNameAndNamespace(fileReleases),
     installer: fileReleases.findLast(({ installer }) => installer)?.installer ?? null,
     ...(hasUnknownInputs && { hasUnknownInputs: true }),
     definition: findLastInstallerDefinition(files),
+    // If vCluster is a dependency of a wrapper chart, its values are below this key.
     wrapperKey: fileReleases.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
     ...selectChartVersion(fileReleases),
     ...(await findTargetAndCompatibleMinors(values)),
     convertedFromDistro: lastConvertedRelease?.convertedFromDistro ?? null,
-    // The next four fields describe a single original text, which merged files do not have.
+
+    // These fields hold the text of the one imported file, and the position of the values in that text. A
+    // merged release has no single text.
     valuesFileText: null,
     file: null,
     valuesOrigin: null,
     isValuesFile: false,
+
+    // These fields are collected from all files.
     syntaxDefects: files.flatMap(({ name, fileRelease }) => addFileName(fileRelease.syntaxDefects, name)),
     notes: files.flatMap(({ name, fileRelease }) => addFileName(fileRelease.notes, name)),
+    // The used objects are those from which values were taken, such as ConfigMaps.
     usedObjects: fileReleases.flatMap(({ usedObjects }) => usedObjects),
     hasValuesFromSecret: fileReleases.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
   }
@@ -120,8 +127,12 @@ function mergeNameAndNamespace(fileReleases: readonly ImportedRelease[]): Releas
 }
 
 /**
- * Takes the exact chart version (`0.35.3`) and the minor version (in `declaredChart`) from the last file that
- * has each. Header comments count only if no file names a version in another way.
+ * Selects the chart version, which a release has in two fields:
+ * - `exactChartVersion` is a version such as `0.35.3`. It is null if the file names only a range.
+ * - `declaredChart` has the minor version, such as `0.35`, and tells whether it is from a header comment.
+ *
+ * Each field is taken from the last file that has it. Header comments count only if no file names a version
+ * in another way.
  */
 function selectChartVersion(
   fileReleases: readonly ImportedRelease[],
@@ -183,8 +194,7 @@ export async function locateValuesAlsoInReferencedFiles(
 
 /**
  * Checks whether a file has a scalar or list at the path that differs from the release's value. The release
- * has then taken its value from somewhere else: from a file that overrides this one, or from another version
- * of a template of vCluster Platform.
+ * has then taken its value from somewhere else, for example from a file that overrides this one.
  */
 function hasConflictingValue(fileRelease: ImportedRelease, release: ImportedRelease, path: Path): boolean {
   const valueInFile = getAtPath(fileRelease.values, path)

@@ -15,6 +15,10 @@ import type { InlineFileContent } from './inline-files.ts'
 //
 // An "inline" file is spelled out in the text, for example in a here-document. An "external" file is only
 // named by a command, so its content is unknown.
+//
+// Each command gives one release. If all values of the command are in external files, the release has an
+// `externalValuesFailure`. That is a prepared message for the user, which is shown only if no command has
+// values that we can read.
 
 type ScriptResult = { readonly ok: true; readonly releases: readonly FoundRelease[] } | ImportFailure
 
@@ -40,8 +44,6 @@ export function readPastedScriptOrGuide(
 
   const allReleases = installations.map(({ release }) => release)
   const releases = dropVariantsWithoutValues(allReleases)
-  // If every command reads its values from a file that was not pasted, there is nothing to import. The user
-  // then gets the failure of the first command.
   const areAllValuesExternal = releases.every(hasOnlyExternalValues)
   const firstFailure = releases[0]?.externalValuesFailure
   if (areAllValuesExternal && firstFailure) return firstFailure
@@ -63,25 +65,20 @@ function convertInlineFilesToReleases(
   inlineValuesFiles: readonly InlineFileContent[],
   scriptText: string,
 ): readonly FoundRelease[] {
+  const wholeScript = { text: scriptText, linesBefore: 0 }
   return inlineValuesFiles.map((inlineFile) => {
+    // The file may be a template. The result has the text that was given to the YAML parser, even if parsing
+    // failed. In that text, placeholders such as `{{ name }}` may have been put in quotes.
     const parsed = readTemplatedValues(inlineFile.text)
-    const release = wrapValuesAsRelease(
-      { text: scriptText, linesBefore: 0 },
-      parsed.ok ? parsed.values : {},
-      {
-        valuesText: parsed.text,
-        valuesOrigin: getInlineContentOrigin({ ...inlineFile, text: parsed.text }),
-      },
-    )
+    const values = parsed.ok ? parsed.values : {}
+    const valuesText = parsed.text
+    const valuesOrigin = getInlineContentOrigin({ ...inlineFile, text: valuesText })
+    const release = wrapValuesAsRelease(wholeScript, values, { valuesText, valuesOrigin })
     if (inlineValuesFiles.length === 1) return release
     return { ...release, title: inlineFile.name ?? t`block in line ${inlineFile.firstLineIndex + 1}` }
   })
 }
 
-/**
- * Checks whether a command takes all of its values from external files. `externalValuesFailure` is set for
- * exactly these commands.
- */
 function hasOnlyExternalValues(release: CommandRelease): boolean {
   return release.externalValuesFailure !== null
 }
@@ -94,10 +91,9 @@ function hasOnlyExternalValues(release: CommandRelease): boolean {
 function dropVariantsWithoutValues(releases: readonly CommandRelease[]): readonly CommandRelease[] {
   const keysWithExternalValues = new Set(releases.filter(hasOnlyExternalValues).map(formatReleaseKey))
   return releases.filter((release) => {
-    const hasValues = hasOnlyExternalValues(release) || Object.keys(release.values).length > 0
-    if (hasValues) return true
-    const hasVariantWithExternalValues = keysWithExternalValues.has(formatReleaseKey(release))
-    return !hasVariantWithExternalValues
+    const isWithoutValues = !hasOnlyExternalValues(release) && Object.keys(release.values).length === 0
+    const isSuperseded = isWithoutValues && keysWithExternalValues.has(formatReleaseKey(release))
+    return !isSuperseded
   })
 }
 
@@ -122,8 +118,8 @@ function listUnusedValuesNotes(
  * give one combined release.
  */
 export function findReleasesThatScriptInstalls(text: string, isYaml: boolean): readonly FoundRelease[] {
-  // Here, an inline file counts as values only if a command names it. `detectFormat` therefore recognises no
-  // file by its content.
+  // An inline file that merely looks like values must not count here. So every inline file is declared
+  // `unrelated` to vCluster, and is read only if a command names it.
   const script = evaluateInstallCommands(text, { isYaml, detectFormat: () => 'unrelated' })
   if (!script.ok) return []
   // A command that a sentence quotes in backticks is never run.
@@ -172,16 +168,17 @@ function isReallyInstalling(command: FoundCommand, lines: readonly string[]): bo
  * `previousRelease` are in `release.values` already.
  */
 function combineReleases(previousRelease: FoundRelease, release: FoundRelease): FoundRelease {
-  // `unmergedInputs` lists the values files and `--set` options. It is always set for a release of a command.
-  if (!previousRelease.unmergedInputs || !release.unmergedInputs) return release
-  // Each layer is one source of values: either inline values, or the name of an external `file`.
-  const externalFileLayers = previousRelease.unmergedInputs.layers.filter((layer) => 'file' in layer)
+  // The inputs of a command are its values files and `--set` options. Every command has inputs, so the test
+  // below only satisfies the compiler.
+  const previousInputs = previousRelease.unmergedInputs
+  const inputs = release.unmergedInputs
+  if (!previousInputs || !inputs) return release
+  // Helm lays the inputs on top of each other, so each input is called a layer. The layer of an external file
+  // has only the name of that `file`.
+  const previousExternalFiles = previousInputs.layers.filter((layer) => 'file' in layer)
   return {
     ...release,
     notes: [...new Set([...previousRelease.notes, ...release.notes])],
-    unmergedInputs: {
-      ...release.unmergedInputs,
-      layers: [...externalFileLayers, ...release.unmergedInputs.layers],
-    },
+    unmergedInputs: { ...inputs, layers: [...previousExternalFiles, ...inputs.layers] },
   }
 }
