@@ -31,8 +31,12 @@ import { getLintExitCode, type ReportOptions } from './options.ts'
 // works only on the vCluster section, and adds the other sections again before it prints or saves.
 
 /**
- * The file to fix, and the options of the command. `FixInputs` adds the imported values (`importResult`), the
- * configuration with its findings (`verdict`), the chart and the team's rules.
+ * The file to fix, and the options of the command. The file has been linted once already. `FixInputs` has
+ * what that run used and found:
+ * - `importResult`: the values that were read from the file
+ * - `verdict`: the config with those values, and its findings before any fix
+ * - `chart`, `team` and `failOn`: the chart, the team's rules, and the severity that makes `lint` fail
+ * - `assumedNames`: whether the release name and the namespace were made up, because the user gave none
  */
 interface FixRequest extends FixInputs {
   /** For a wrapper chart, the text is only the vCluster section of the file. */
@@ -69,17 +73,12 @@ export async function fixValuesFile(request: FixRequest, io: Io): Promise<ExitCo
   const fixedFile = await fixInMemory(request)
   if (!fixedFile) return reportWithoutFixing(request, io, 'a fix would copy a secret into it')
 
-  const filePathToOverwrite = request.filePathToOverwrite
   // The import converts values from before chart 0.20, and then records their distribution, such as k3s.
   const isLegacyFormat = request.importResult.convertedFromDistro !== null
-  if (isLegacyFormat) {
-    io.err(
-      `${request.originalFile.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
-    )
-  }
+  if (isLegacyFormat) return finishLegacyFile(request, fixedFile, io)
+
+  const { filePathToOverwrite } = request
   if (filePathToOverwrite === null) return printFixedFile(request, fixedFile, io)
-  // A file in the legacy format is never overwritten.
-  if (isLegacyFormat) return reportWithoutFixing(request, io)
   return overwriteFile(request, fixedFile, filePathToOverwrite, io)
 }
 
@@ -106,6 +105,18 @@ async function fixInMemory(request: FixRequest): Promise<FixedFile | null> {
     shouldReadLikeHelm: true,
   })
   return { fixResult, hasChanges, text: newFile.text, isWholeFile: newFile.isWholeFile, reimportResult }
+}
+
+/**
+ * A file in the legacy format is never changed on disk. Without `--write`, its fixed values are still
+ * printed.
+ */
+async function finishLegacyFile(request: FixRequest, fixedFile: FixedFile, io: Io): Promise<ExitCode> {
+  io.err(
+    `${request.originalFile.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
+  )
+  const isWriteRequested = request.filePathToOverwrite !== null
+  return isWriteRequested ? reportWithoutFixing(request, io) : printFixedFile(request, fixedFile, io)
 }
 
 /** Prints the fixed file on standard output, and everything else on standard error. */
@@ -189,7 +200,7 @@ function lintFixedFile(
     ? addFileFindings(reimportResult, ruleResults.findings, request.team)
     : ruleResults.findings
   const verdict: LintVerdict = {
-    ...fixResult,
+    config: fixResult.config,
     findings,
     manualHostChecks: ruleResults.manualHostChecks,
     hostCheckResults: ruleResults.hostCheckResults,

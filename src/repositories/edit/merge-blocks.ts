@@ -1,25 +1,12 @@
-import { isRecoveryStep, type PlanStep } from '../../core/operate/plan/plan.ts'
-import {
-  type RunbookBlock,
-  type RunbookCommandBlock,
-  runbookBlock,
-} from '../../core/operate/runbook/write.ts'
-import { changesCluster } from '../../core/text/shell/command.ts'
-import { declarePlaceholderVariable } from '../../core/text/shell/compose.ts'
+import type { PlanStep } from '../../core/operate/plan/plan.ts'
+import { type RunbookBlock, runbookBlock } from '../../core/operate/runbook/write.ts'
 import { t } from '../../i18n/index.ts'
-import {
-  buildLoopOverClusters,
-  buildScriptForChosenCluster,
-  type ClusterNames,
-  formatClusterNames,
-  parameterizeBlock,
-  readFillInLines,
-} from './shared-scripts.ts'
+import { type ClusterNames, parameterizeBlock } from './shared-scripts.ts'
+import { type CommonBlocks, isCommandBlock, wrapCommandsInScripts } from './wrap-common-commands.ts'
 
 // Merges the texts and commands ("blocks") that several virtual clusters have in one step of a plan. Commands
 // that differ only in the names of the clusters are shown once, with variables such as `$name`. A script
-// loops over the clusters if that is safe. Otherwise, the user chooses one cluster at a time, as for a
-// restore.
+// around each such command sets the variables.
 
 /** The blocks that one virtual cluster has in a step. */
 export interface ClusterBlocks {
@@ -37,15 +24,6 @@ interface MergeScope {
   readonly hasOneKubeContext: boolean
   /** The number of virtual clusters in the whole plan. A step may be for fewer. */
   readonly clusterCount: number
-}
-
-/** The blocks that several virtual clusters have in common in a step. */
-interface CommonBlocks {
-  readonly step: PlanStep
-  readonly clusterNames: readonly ClusterNames[]
-  readonly blocks: readonly RunbookBlock[]
-  /** The commands in `blocks` that read variables. Each needs a script around it that sets the variables. */
-  readonly commandsWithVariables: readonly RunbookCommandBlock[]
 }
 
 /**
@@ -78,10 +56,6 @@ function splitAfterLastGitCommand(blocks: readonly RunbookBlock[]) {
 
 function usesGit(block: RunbookBlock): boolean {
   return isCommandBlock(block) && block.programCalls.some(({ program }) => program === 'git')
-}
-
-function isCommandBlock(block: RunbookBlock): block is RunbookCommandBlock {
-  return block.kind === 'command'
 }
 
 /**
@@ -140,21 +114,16 @@ function buildGroupBlocks(
   if (!commonBlocks)
     return group.flatMap(({ label, blocks }) => [runbookBlock.introduction(t`For ${label}:`), ...blocks])
 
-  const heading = buildGroupHeading(group, commonBlocks, scope)
-  if (commonBlocks.commandsWithVariables.length === 0) return [...heading, ...commonBlocks.blocks]
-  const canLoop = scope.hasOneKubeContext && !needsDecisionPerCluster(commonBlocks)
-  const body = canLoop ? wrapCommandsInLoops(commonBlocks) : wrapCommandsForChosenCluster(commonBlocks)
-  return [...heading, ...body]
+  return [...buildGroupHeading(group, commonBlocks, scope), ...wrapCommandsInScripts(commonBlocks, scope)]
 }
 
 function findCommonBlocks(step: PlanStep, group: readonly ClusterBlocks[]): CommonBlocks | null {
   const blocks = group.length > 1 ? replaceNamesByVariables(group) : null
   if (!blocks) return null
-  // The first cluster still has its real names, as in `helm status red`. If the common command has the same
-  // text, no name was replaced. Otherwise it has variables, as in `helm status "$name"`.
-  const textsWithRealNames = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
-  const hasVariables = ({ text }: RunbookCommandBlock): boolean => !textsWithRealNames.has(text)
-  const commandsWithVariables = blocks.filter(isCommandBlock).filter(hasVariables)
+  // A command has variables if the replacement has changed its text, such as `helm status red` to
+  // `helm status "$name"`. Any cluster of the group can supply the original texts.
+  const originalTexts = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
+  const commandsWithVariables = blocks.filter(isCommandBlock).filter(({ text }) => !originalTexts.has(text))
   return { step, clusterNames: listKnownNames(group), blocks, commandsWithVariables }
 }
 
@@ -171,81 +140,4 @@ function buildGroupHeading(
     heading.push(runbookBlock.text(contextHint))
   }
   return heading
-}
-
-/**
- * Checks whether a loop is unsafe, because the user must decide something for each cluster:
- * - whether to roll the cluster back
- * - whether to make a second change, such as pruning after a sync
- * - what to fill in for a placeholder
- */
-function needsDecisionPerCluster({ step, blocks, commandsWithVariables }: CommonBlocks): boolean {
-  if (isRecoveryStep(step)) return true
-  const hasSeveralChanges = commandsWithVariables.filter(changesCluster).length > 1
-  return hasSeveralChanges || blocks.filter(isCommandBlock).some(mayHavePlaceholders)
-}
-
-/**
- * Checks whether the user may have to fill something in. A command can start with lines to fill in, such as
- * `BACKUP='NAME'`. Raw shell text that changes the cluster can have placeholders too, such as the values of a
- * Secret.
- */
-function mayHavePlaceholders(command: RunbookCommandBlock): boolean {
-  const hasLinesToFillIn = readFillInLines(command) !== ''
-  if (hasLinesToFillIn) return true
-  return command.programCalls.some(({ program, changeScope }) => {
-    // Raw shell text is recorded as a call without the name of a program.
-    const isRawShellText = program === ''
-    return isRawShellText && changeScope === 'cluster'
-  })
-}
-
-/**
- * Replaces each command that has variables by a loop over all clusters.
- *
- * If the command changes a cluster, its loop also runs the commands with variables that follow. These check
- * the result, so that a failed upgrade stops the loop before it reaches the next cluster. For example:
- * - `upgrade` becomes `for each cluster: upgrade, check`.
- * - `check` stays a block of its own, and becomes `for each cluster: check`.
- */
-function wrapCommandsInLoops({
-  step,
-  clusterNames,
-  blocks,
-  commandsWithVariables,
-}: CommonBlocks): readonly RunbookBlock[] {
-  return blocks.map((block) => {
-    if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
-    const isChange = changesCluster(block)
-    const laterCommands = commandsWithVariables.slice(commandsWithVariables.indexOf(block) + 1)
-    const loopBody = isChange ? [block, ...laterCommands] : [block]
-    // Before it changes the first cluster, the script makes sure that the releases of all clusters exist.
-    const loop = buildLoopOverClusters(clusterNames, loopBody, { shouldCheckReleasesFirst: isChange })
-    const title = t`${block.title ?? step.title} (${clusterNames.length} virtual clusters)`
-    return { ...block, ...loop, title }
-  })
-}
-
-/** Asks the user to choose a cluster, and makes each command with variables run for the chosen cluster. */
-function wrapCommandsForChosenCluster({
-  step,
-  clusterNames,
-  blocks,
-  commandsWithVariables,
-}: CommonBlocks): readonly RunbookBlock[] {
-  const wrappedBlocks = blocks.map((block) => {
-    if (!isCommandBlock(block) || !commandsWithVariables.includes(block)) return block
-    return { ...block, ...buildScriptForChosenCluster(clusterNames, block) }
-  })
-  return [buildClusterPrompt(step, clusterNames), ...wrappedBlocks]
-}
-
-function buildClusterPrompt(step: PlanStep, clusterNames: readonly ClusterNames[]): RunbookBlock {
-  const clusterList = [...new Set(clusterNames.map(formatClusterNames))].join(', ')
-  return runbookBlock.command(
-    declarePlaceholderVariable('CLUSTER', 'CHOICE'),
-    isRecoveryStep(step)
-      ? t`Replace CHOICE with one of ${clusterList}. Repeat the step from here for each one that must go back.`
-      : t`Replace CHOICE with one of ${clusterList}. Repeat the step from here for each of them.`,
-  )
 }

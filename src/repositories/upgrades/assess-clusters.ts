@@ -1,6 +1,5 @@
 import type { RunningClusterHealth } from '../../core/cluster/host/running-outcomes.ts'
 import type { InstallerId } from '../../core/index.ts'
-import { t } from '../../i18n/index.ts'
 import { defaultConfig } from '../../core/config.ts'
 import { adviseVersion, type SupportStatus, getSupportStatus } from '../../core/chart/facts/support.ts'
 import type { ChartRenderEncoders } from '../../core/text/go/encodings.ts'
@@ -18,17 +17,17 @@ import { deriveInstallerDetailsFromFiles } from './installer-details.ts'
 import type { NamedFile } from './identify.ts'
 import { guessClusterName } from './labels.ts'
 import { mapValuesFilesToVersionScripts } from './version-files.ts'
+import {
+  createInstallerBlockers,
+  createNoUpgradePlanBlocker,
+  listMissingValuesBlockers,
+} from './file-blockers.ts'
 import { type Blocker, type UpgradeOutlook, findUpgradeOutlook } from './next-step.ts'
-import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster.ts'
+import type { ImportedCluster } from './imported-cluster.ts'
 import { importClustersInBatches, type ImportBatch } from './import-clusters.ts'
 import { compareInstallers } from '../fields/compare-installers.ts'
 import { findInstallerOfCluster } from '../fields/find-definition.ts'
-import {
-  describeInstallerChange,
-  emptyInstallerReport,
-  type InstallerChange,
-  type InstallerReport,
-} from '../fields/installer-report.ts'
+import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
 
 // Assesses the virtual clusters of a repository for the upgrade table. For each one, it finds the next safe
 // upgrade, and the blockers that must be resolved before it.
@@ -61,6 +60,10 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   readonly driftDescription: string | null
 }
 
+/**
+ * The assessed clusters, with the rest of what the import has found: its problems, the outcome of each file,
+ * and the numbers of files and gaps that have nothing to do with vCluster.
+ */
 export interface ClustersAssessment extends Omit<ImportBatch, 'clusters' | 'filesRead'> {
   /**
    * Blocked clusters come first, then the oldest. Clusters for which the files have no installer come last.
@@ -78,7 +81,10 @@ export interface AssessmentOptions {
    * none.
    */
   readonly runningClusters?: readonly RunningVirtualCluster[] | undefined
-  /** Faster implementations of the encodings that the chart's templates use. */
+  /**
+   * Faster implementations of the encoders and decoders ("codec") that the chart's templates use, such as
+   * Base64.
+   */
   readonly codec?: ChartRenderEncoders
   /**
    * Called after each batch of files with the result so far and the number of files read. Return false to
@@ -253,23 +259,21 @@ function resolveNameAndVersion(
   }
 }
 
-/**
- * Returns the chart version as exactly as we know it, and its minor version. `versionOutsideFiles` is used
- * only if the release has no version.
- */
+/** Returns the chart version as exactly as we know it, and its minor version. */
 function decideVersion(
   { declaredChart, unsupportedMinor, exactChartVersion }: ImportedRelease,
   versionOutsideFiles: string | undefined,
 ): Pick<ResolvedCluster, 'version' | 'chartMinor'> {
-  // The import has found a minor version in one of two cases:
-  // - `declaredChart`: this program has the chart, as for `0.35.3` or `0.35.*`.
-  // - `unsupportedMinor`: the release has a range for which this program has no chart, such as `0.19.*`.
-  const importedMinor = declaredChart?.minor ?? unsupportedMinor
-  if (importedMinor !== undefined) {
-    return { version: exactChartVersion ?? importedMinor, chartMinor: toMinorVersion(importedMinor) }
-  }
-  // Any other exact version gets no minor version. It may be that of a wrapper chart instead of vCluster.
+  // The files state a version whose chart this program has, such as `0.35.3` or `0.35.*`.
+  if (declaredChart)
+    return { version: exactChartVersion ?? declaredChart.minor, chartMinor: declaredChart.minor }
+  // The files state a range whose chart this program lacks, such as `0.19.*`.
+  if (unsupportedMinor !== undefined)
+    return { version: exactChartVersion ?? unsupportedMinor, chartMinor: unsupportedMinor }
+  // The files state another exact version. It may be that of a wrapper chart, so it does not tell the minor
+  // version of vCluster.
   if (exactChartVersion !== null) return { version: exactChartVersion, chartMinor: null }
+  // The files state no version.
   if (versionOutsideFiles === undefined) return { version: null, chartMinor: null }
   return { version: versionOutsideFiles, chartMinor: toMinorVersion(versionOutsideFiles) }
 }
@@ -305,17 +309,20 @@ async function assessUpgrade(
       laterUpgradeNotes: [],
     }
   }
-  // Without an exact version, `version` is the minor version too, such as `0.35`.
-  const isOnlyMinorKnown = version === chartMinor
-  const runningRelease = {
-    importedRelease: { ...importedRelease, exactChartVersion: isOnlyMinorKnown ? null : version },
-    chartMinor,
-    installerOverrides: deriveInstallerDetailsFromFiles({ file, tracedCluster, importedRelease }),
-    release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
-  }
+  // `version` is either exact (`0.35.3`), or it repeats the minor version (`0.35`).
+  const exactChartVersion = version === chartMinor ? null : version
   const supportContext = buildSupportContext(importedRelease, options)
   const advisedMinor = adviseVersion(supportContext, { isNewCluster: false }).minor
-  return findUpgradeOutlook(runningRelease, advisedMinor, options.codec)
+  return findUpgradeOutlook(
+    {
+      importedRelease: { ...importedRelease, exactChartVersion },
+      chartMinor,
+      installerOverrides: deriveInstallerDetailsFromFiles({ file, tracedCluster, importedRelease }),
+      release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
+    },
+    advisedMinor,
+    options.codec,
+  )
 }
 
 /**
@@ -341,66 +348,3 @@ function chooseUpgradeState(
   if (blockers.length > 0) return 'blocked'
   return nextUpgrade ? 'ready' : 'latest'
 }
-
-/**
- * Explains why no upgrade can be planned: the values are too old, or the chart version is unknown or missing.
- */
-function createNoUpgradePlanBlocker(
-  importedRelease: ImportedRelease,
-  versionScript: NamedFile | undefined,
-  tracedCluster: TracedClusterWithFiles | null,
-): Blocker {
-  const hasLegacyValues = importedRelease.convertedFromDistro !== null
-  if (hasLegacyValues)
-    return {
-      title: t`Values before 0.20`,
-      text: t`These values have the format before 0.20. Open the file to convert them.`,
-      needsDecision: true,
-    }
-  // The files have a version, but this program has no chart for it.
-  const version = importedRelease.exactChartVersion ?? importedRelease.unsupportedMinor ?? null
-  if (version !== null)
-    return { title: t`Unknown version`, text: t`Chart ${version} is not known here.`, needsDecision: true }
-  // The files have no version.
-  return {
-    title: t`Version unknown`,
-    text: explainMissingVersion(versionScript, tracedCluster),
-    needsDecision: true,
-  }
-}
-
-function explainMissingVersion(
-  versionScript: NamedFile | undefined,
-  cluster: TracedClusterWithFiles | null,
-): string {
-  const computingFileName =
-    cluster?.computedVersionLocation && cluster.getFile(cluster.computedVersionLocation.file).name
-  if (computingFileName)
-    return t`The chart version is computed in ${computingFileName}, which is not evaluated, so the next step is unknown.`
-  if (versionScript)
-    return t`The chart version may be in ${versionScript.name}. Without it, the next step is unknown.`
-  return t`The file does not contain the chart version, so the next step is unknown.`
-}
-
-/**
- * Returns a blocker if a field of the installer makes the next upgrade dangerous, or if its effect is
- * unknown.
- */
-function createInstallerBlockers(change: InstallerChange): readonly Blocker[] {
-  if (!change.effect && !change.isUnknown) return []
-  return [{ title: change.field, text: describeInstallerChange(change), needsDecision: true }]
-}
-
-/**
- * Returns a blocker for each source of values that the file refers to, but that we cannot read. Any setting
- * may be in such a source.
- */
-const listMissingValuesBlockers = ({ notes }: ImportedRelease): readonly Blocker[] =>
-  notes
-    .filter(({ mayHideAnySetting }) => mayHideAnySetting)
-    .map(({ message }) => ({
-      title: t`Values elsewhere`,
-      text: message,
-      needsDecision: true,
-      hasUnreadableValues: true,
-    }))

@@ -49,10 +49,9 @@ interface ModelOptions {
 
 /** What is needed to model each of the workloads. */
 interface WorkloadContext {
-  /**
-   * `cluster` is what the user has stated about the host cluster, and `host` is what was read from kubectl.
-   */
-  readonly hostKnowledge: Pick<Config, 'cluster' | 'host'>
+  /** The parts of the config that describe the host cluster. */
+  readonly hostConfig: Pick<Config, 'cluster' | 'host'>
+  /** The nodes of the simulation. */
   readonly hostModel: HostModel
   readonly manifests: readonly Manifest[]
   readonly store: InstallationOnHost['store']
@@ -81,26 +80,24 @@ const unparsableKubeMinor = 0
  * cluster. Returns null if no control plane is rendered.
  */
 export function buildInstallationModel(
-  { chart, cluster, host }: Pick<Config, 'chart' | 'cluster'> & Partial<Pick<Config, 'host'>>,
+  config: Pick<Config, 'chart' | 'cluster'> & Partial<Pick<Config, 'host'>>,
   { manifests, effectiveValues }: RenderedChart,
   options: ModelOptions = {},
 ): InstallationModel | null {
   if (!findControlPlaneWorkload(manifests)) return null
-  const { store } = deriveTopology(effectiveValues, chart)
+  const minor = config.chart
+  const { store } = deriveTopology(effectiveValues, minor)
   const dnsLocation = getDnsLocation(effectiveValues)
-  const components = findClusterComponentsInView(chart, { effectiveValues, manifests })
+  const components = findClusterComponentsInView(minor, { effectiveValues, manifests })
   const { controlPlane, etcd } = components
   const coredns = dnsLocation === 'pods' ? components.coredns : null
   const presentWorkloads = [controlPlane, etcd, coredns].filter((workload) => workload !== null)
 
-  const hostKnowledge = { cluster, host: host ?? null }
-  const hostModel = modelHostCluster(
-    hostKnowledge,
-    presentWorkloads,
-    options.shouldIncludeEmptyNodes ?? false,
-  )
+  // `cluster` is what the user has stated about the host cluster, and `host` is what was read from kubectl.
+  const hostConfig = { cluster: config.cluster, host: config.host ?? null }
+  const hostModel = modelHostCluster(hostConfig, presentWorkloads, options.shouldIncludeEmptyNodes ?? false)
   const context = {
-    hostKnowledge,
+    hostConfig,
     hostModel,
     manifests,
     store,
@@ -108,7 +105,7 @@ export function buildInstallationModel(
   }
   return {
     ...hostModel,
-    kubeMinor: parseMinorNumber(cluster.kubeVersion ?? defaultKubeVersion) ?? unparsableKubeMinor,
+    kubeMinor: parseMinorNumber(config.cluster.kubeVersion ?? defaultKubeVersion) ?? unparsableKubeMinor,
     store,
     workloads: modelWorkloads({ controlPlane, etcd, coredns }, context),
     dns: dnsLocation,
@@ -147,33 +144,40 @@ function modelWorkload(
   workload: Workload,
   context: WorkloadContext,
 ): SimulatedWorkload {
-  const { hostKnowledge, hostModel, manifests, store, taintedNodeCount } = context
-  // The tainted nodes are assumed to be the control-plane nodes of the host cluster. If the node affinity of
-  // the pods excludes those nodes, their taints make no difference.
-  const mayHaveTaintedNodes = taintedNodeCount !== 0
-  const mayBeAffectedByTaintedNodes = mayHaveTaintedNodes && !avoidsHostControlPlaneNodes(workload)
-  // We simulate the effect of tainted nodes only if we know that there are some.
-  const isTaintedNodeCountKnown = taintedNodeCount !== null
-  const shouldSimulateTaints = mayBeAffectedByTaintedNodes && isTaintedNodeCountKnown
+  const { hostConfig, hostModel, manifests, store, taintedNodeCount } = context
+  const taintEffect = judgeTaintEffect(workload, taintedNodeCount)
   const placementRules = readPlacementRules(workload)
   const simulatedWorkload: SimulatedWorkload = {
     component,
     name: workload.name,
     replicaCount: capSimulatedReplicas(workload.replicas),
     isStateful: workload.kind === 'StatefulSet',
-    persistentVolumeScope: findPersistentVolumeScope(workload, hostKnowledge),
+    persistentVolumeScope: findPersistentVolumeScope(workload, hostConfig),
     tolerationSeconds: readUnreachableTolerationSeconds(workload),
     startSeconds: recoverySecondsRanges.start[component],
-    placementRules: shouldSimulateTaints ? placementRules.map(accountForTaintedNodes) : placementRules,
+    placementRules: taintEffect === 'certain' ? placementRules.map(accountForTaintedNodes) : placementRules,
     // Kubernetes spreads pods by default only if they have no spread constraint of their own.
     usesDefaultSpreading: read.list(workload.podSpec, ['topologySpreadConstraints']).length === 0,
-    mayBeAffectedByTaintedNodes,
-    ...findAllowedNodes(hostKnowledge, hostModel, workload),
+    mayBeAffectedByTaintedNodes: taintEffect !== 'none',
+    ...findAllowedNodes(hostConfig, hostModel, workload),
     storesClusterData: isDataStoredInComponent(component, store),
     disruptionBudget: findDisruptionBudget(workload, manifests),
   }
   const isPinnedToNode = findPinnedNodeName(workload) !== null
   return isPinnedToNode ? { ...simulatedWorkload, isPinnedToNode: true } : simulatedWorkload
+}
+
+/** Judges whether tainted nodes of the host cluster affect where the pods of a workload can run. */
+function judgeTaintEffect(
+  workload: Workload,
+  taintedNodeCount: number | null,
+): 'none' | 'possible' | 'certain' {
+  if (taintedNodeCount === 0) return 'none'
+  // The tainted nodes are assumed to be the control-plane nodes of the host cluster. If the node affinity of
+  // the pods excludes those nodes, their taints make no difference.
+  if (avoidsHostControlPlaneNodes(workload)) return 'none'
+  const isCountUnknown = taintedNodeCount === null
+  return isCountUnknown ? 'possible' : 'certain'
 }
 
 function isDataStoredInComponent(component: SimulatedComponent, store: InstallationOnHost['store']): boolean {
@@ -184,9 +188,12 @@ function isDataStoredInComponent(component: SimulatedComponent, store: Installat
 /**
  * Changes a spread constraint so that it acts as if the model had tainted nodes.
  *
- * A constraint that ignores taints counts a tainted node as a node with 0 pods. With `maxSkew: 1`, every
- * other node can then take only 1 pod. Kubernetes also counts from 0 pods if there are fewer nodes than
- * `minDomains`. So an infinite `minDomains` has the same effect as a tainted node.
+ * A spread constraint compares each node with the emptiest node. If the constraint ignores taints, the
+ * emptiest node is a tainted one, which always has 0 pods. With `maxSkew: 1`, every other node can then take
+ * only 1 pod.
+ *
+ * The model has no tainted nodes, so we get this effect in another way. Kubernetes also compares with 0 pods
+ * if there are fewer nodes than `minDomains`. With an infinite `minDomains`, that is always the case.
  */
 function accountForTaintedNodes(rule: PlacementRule): PlacementRule {
   const isTaintedNodeCounted = rule.kind === 'spread' && rule.domainKind === 'node' && !rule.honorsTaints

@@ -3,26 +3,19 @@
 // - A link, which the user asks for, has all settings.
 // - The URL in the address bar has only allow-listed settings and no free text. It lists what it leaves out.
 //
-// Both store only what differs from a base config, under one-letter keys (see `toSparseConfig`).
-//
-// The user can mark a value, or a substring of it, as "Not a secret". Such a "mark" exempts the text from
-// redaction. It holds the path and a copy of the value, and is valid until the value changes.
+// Both store only what differs from a base config, under one-letter keys.
 import { t } from '../../../i18n/index.ts'
-import { type Config, type RunningReleaseState } from '../../config.ts'
-import type { Json, JsonObject, Path } from '../../text/json.ts'
+import type { Config } from '../../config.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { linkLimits, writeFragment, type LinkBase, type LinkPlace, type LinkContent } from './codecs.ts'
 import { omitFreeTextForUrl, findStillOmittedContent } from './address.ts'
 import { senderTextLimits, linkContentSchema } from './config-schema.ts'
-import {
-  redactTextAndCopies,
-  redact,
-  redactConfig,
-  type RedactedSecret,
-} from '../../cluster/secrets/redact.ts'
-import { listValidNotSecretMarks, redactNotSecretMarks } from '../../cluster/secrets/marks.ts'
+import { redactConfigForLink, redactUserText } from './redact-for-link.ts'
+import { redactConfig, type RedactedSecret } from '../../cluster/secrets/redact.ts'
+import { listValidNotSecretMarks } from '../../cluster/secrets/marks.ts'
 export { type DecodedLink, decodeLink, type LinkProblem } from './decode-link.ts'
 export { senderTextLimits } from './config-schema.ts'
 export {
@@ -35,17 +28,6 @@ export {
 } from '../../cluster/secrets/redact.ts'
 export { listValidNotSecretMarks, createNotSecretMark } from '../../cluster/secrets/marks.ts'
 export { secretPlaceholder } from '../../text/values/placeholders.ts'
-
-/** The result of hiding the secrets in a text that the user wrote. */
-interface RedactedUserText {
-  readonly text: string
-  readonly replacedSecrets: readonly RedactedSecret[]
-}
-
-interface RedactedLinkConfig {
-  readonly safeConfig: Config
-  readonly replacedSecrets: readonly RedactedSecret[]
-}
 
 /** The extras that the sender adds to a link. */
 export interface LinkExtras {
@@ -87,10 +69,12 @@ export function encodeLink(
   const senderTexts: Record<string, string> = {}
   if (note !== '') senderTexts['note'] = note
   if (fileText !== null) senderTexts['file'] = fileText
-  const sparseConfig = toSparseConfig(safeConfig, base, place, senderTexts)
   // The user may have opened this config from an address-bar URL. The settings that this URL left out are
   // missing from the link too, unless the user has filled them in since.
-  const linkContent = addOmittedContent(sparseConfig, findStillOmittedContent(config))
+  const linkContent = addOmittedContent(
+    toSparseConfig(safeConfig, base, place, senderTexts),
+    findStillOmittedContent(config),
+  )
   const fragment = writeFragment(linkContent)
   return {
     fragment,
@@ -104,18 +88,9 @@ export function encodeLink(
 export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
   const { safeConfig: configWithoutFreeText, omittedContent } = omitFreeTextForUrl(config)
   const { safeConfig } = redactConfigForLink(configWithoutFreeText)
-  const sparseConfig = toSparseConfig(safeConfig, base, {})
-  const linkContent = addOmittedContent(sparseConfig, omittedContent)
+  const linkContent = addOmittedContent(toSparseConfig(safeConfig, base, {}), omittedContent)
   const fragment = writeFragment(linkContent)
   return describeExceededLimit(linkContent, fragment) === null ? fragment : null
-}
-
-/** Adds the key `x`, which tells the receiver what the link lacks. */
-function addOmittedContent(
-  sparseConfig: LinkContent,
-  omittedContent: ReturnType<typeof findStillOmittedContent>,
-): LinkContent {
-  return omittedContent ? { ...sparseConfig, x: { ...omittedContent } } : sparseConfig
 }
 
 /**
@@ -129,21 +104,30 @@ export function toSparseConfig(
   place: LinkPlace,
   senderTexts: JsonObject = {},
 ): LinkContent {
-  // The link stores only the path of each mark. If two substrings of a value are marked, its path is listed
-  // twice.
+  // The user can mark a value, or a substring of it, as "Not a secret". The link stores only the path of each
+  // mark. If two substrings of a value are marked, its path is listed twice.
   const notSecretPaths = listValidNotSecretMarks(config).map(({ path }) => path)
   const hasValuesFile = Object.hasOwn(senderTexts, 'file')
-  const parts = {
-    r: pickChangedFields(config.release, base.release),
-    k: pickChangedFields(config.cluster, base.cluster),
-    v: hasValuesFile ? undefined : omitIfEmpty(config.overrides),
-    m: omitIfEmpty(config.mutes),
-    s: notSecretPaths.length > 0 ? notSecretPaths : undefined,
-    p: pickChangedFields(place, {}),
-    n: omitIfEmpty(senderTexts),
+  const optionalParts = {
+    r: pickChangedFields(config.release, base.release), // release
+    k: pickChangedFields(config.cluster, base.cluster), // host cluster
+    v: hasValuesFile ? undefined : omitIfEmpty(config.overrides), // values
+    m: omitIfEmpty(config.mutes), // muted rules
+    s: notSecretPaths.length > 0 ? notSecretPaths : undefined, // "Not a secret"
+    p: pickChangedFields(place, {}), // place in the wizard
+    n: omitIfEmpty(senderTexts), // note and file
   }
-  const nonEmptyParts = Object.entries(parts).filter(([, part]) => part !== undefined)
-  return { c: config.chart, ...Object.fromEntries(nonEmptyParts) }
+  const presentParts = Object.entries(optionalParts).filter(([, part]) => part !== undefined)
+  // Every link has `c`, the chart version.
+  return { c: config.chart, ...Object.fromEntries(presentParts) }
+}
+
+/** Adds the part `x`, which tells the receiver what the link lacks. */
+function addOmittedContent(
+  linkContent: LinkContent,
+  omittedContent: ReturnType<typeof findStillOmittedContent>,
+): LinkContent {
+  return omittedContent ? { ...linkContent, x: { ...omittedContent } } : linkContent
 }
 
 /** Returns the fields of an object that differ from those of the base, or undefined if none does. */
@@ -159,75 +143,14 @@ function omitIfEmpty(map: JsonObject): JsonObject | undefined {
 }
 
 /**
- * Replaces the secrets by placeholders in three places: the overrides, the reasons that the user gave for
- * muting rules, and the values of the running release.
- */
-function redactConfigForLink(config: Config): RedactedLinkConfig {
-  const redactedOverrides = redact(config.overrides, config.notSecret)
-  const redactedReasons = Object.entries(config.mutes).map(([ruleId, reason]) => ({
-    ruleId,
-    ...redactUserText(reason, ['mutes', ruleId], config),
-  }))
-  // An invalid mark still holds an earlier value, which must not get into the link.
-  const validMarks = listValidNotSecretMarks(config)
-  const redactedRunning = redactRunningRelease(config.cluster.previous, validMarks)
-
-  const safeConfig: Config = {
-    ...config,
-    overrides: redactedOverrides.values,
-    notSecret: redactNotSecretMarks(validMarks, redactedOverrides.values),
-    cluster: { ...config.cluster, previous: redactedRunning.safeRelease },
-    mutes: Object.fromEntries(redactedReasons.map(({ ruleId, text }) => [ruleId, text])),
-  }
-  const replacedSecrets = [
-    ...redactedOverrides.redactedSecrets,
-    ...redactedReasons.flatMap((reason) => reason.replacedSecrets),
-    ...redactedRunning.replacedSecrets,
-  ]
-  return { safeConfig, replacedSecrets }
-}
-
-/**
- * Returns the running release without its secrets. It also drops `file`, the text of the user's own file,
- * which is long and may contain anything. And it drops `label`, which identifies the release among the user's
- * files.
- */
-function redactRunningRelease(
-  runningRelease: RunningReleaseState | null,
-  notSecretMarks: Config['notSecret'],
-): { readonly safeRelease: RunningReleaseState | null; readonly replacedSecrets: readonly RedactedSecret[] } {
-  if (!runningRelease) return { safeRelease: runningRelease, replacedSecrets: [] }
-  const { values, redactedSecrets } = redact(runningRelease.values, notSecretMarks)
-  const { file: _file, label: _label, ...safeRelease } = { ...runningRelease, values }
-  const replacedSecrets = redactedSecrets.map(({ path, ...details }) => ({
-    ...details,
-    path: ['cluster', 'previous', 'values', ...path],
-  }))
-  return { safeRelease, replacedSecrets }
-}
-
-/**
- * Hides secrets in a text that the user wrote about the values, such as the note. This includes a bare copy
- * of a password from the new or the running values, as in "we rotate hunter2x soon".
- */
-function redactUserText(originalText: string, path: Path, { overrides, cluster }: Config): RedactedUserText {
-  const text = redactTextAndCopies(originalText, [overrides, cluster.previous?.values ?? {}])
-  if (text === originalText) return { text, replacedSecrets: [] }
-  // `redactTextAndCopies` does not say why it hid something. To get a reason, redact the text as a value too.
-  const [firstSecret] = redact({ note: originalText }).redactedSecrets
-  // A bare copy, such as `hunter2x`, does not look like a secret on its own, so it gets a fallback reason.
-  const reason = firstSecret?.reason ?? 'name says secret'
-  return { text, replacedSecrets: [{ path, reason }] }
-}
-
-/**
  * Returns the values file with its comments and without secrets. Returns null if the file is empty or too
  * long, or if reading it would not give `redactedOverrides`.
  */
 function buildSharedFile(config: Config, redactedOverrides: JsonObject): string | null {
-  // This call also hides the secrets in the text of the values file, including its comments.
-  const redactedText = redactConfig(config).config.text
-  const text = writeOverridesIntoText(redactedText, redactedOverrides)
+  // So far, only the values are redacted. `redactConfig` also redacts `text`, the values file with its
+  // comments.
+  const { config: fullyRedactedConfig } = redactConfig(config)
+  const text = writeOverridesIntoText(fullyRedactedConfig.text, redactedOverrides)
   if (text.trim() === '' || text.length > senderTextLimits.file) return null
   const parsed = readValues(text)
   return parsed.ok && isSameJson(parsed.values, redactedOverrides) ? text : null

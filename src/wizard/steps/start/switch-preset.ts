@@ -2,11 +2,8 @@ import {
   applyPatch,
   diffValues,
   dumpYamlFragment,
-  getAtPath,
-  isPathPrefix,
   type JsonObject,
   emptyStartingPoint,
-  type Path,
   toSetOrUnsetEdit,
   type Config,
 } from '../../../core/index.ts'
@@ -14,6 +11,7 @@ import { isListSharedWithSetUps, mergeValuesThreeWay } from '../../set-ups/merge
 import { findAccessMethod } from '../access/methods.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { availablePresetOptions } from './presets.ts'
+import { isDecidedByNewValues, isDefiningSetting } from './decided-settings.ts'
 import { isDataClaimSetting, withBackingStore } from '../backing-store/with-store.ts'
 import {
   applyValueChanges,
@@ -30,24 +28,12 @@ import { buildAccessMethodEdits } from '../access/access-question.ts'
 // which of the user's edits survive the switch. A preset is a ready-made configuration such as "Highly
 // available". It is stored in `config.start`.
 //
-// The "baseline" is the values that were last generated for the preset. Wherever the overrides differ from
-// the baseline, the user has made an edit. To "regenerate" is to generate the values of a preset again, and
-// to keep the user's edits on top of them.
-
-/**
- * The sections of the values that tell presets apart. If a preset does not write one of these sections, it
- * wants the chart default there. A setting belongs to the first section that contains it.
- */
-const definingSections = [
-  'controlPlane.statefulSet.highAvailability.replicas',
-  'controlPlane.statefulSet.persistence.volumeClaim.enabled',
-  'controlPlane.statefulSet.persistence.dataVolume',
-  'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled',
-  'controlPlane.backingStore',
-  'controlPlane.standalone',
-  'experimental.docker',
-  'privateNodes',
-].map((dottedPath) => dottedPath.split('.'))
+// - `config.start.text` is the file that was last generated for the preset. Its values are the "baseline".
+//   Wherever the overrides differ from the baseline, the user has made an edit.
+// - To "regenerate" is to generate the values of a preset again, and to keep the user's edits on top of them.
+// - New values "decide" a setting if they write it, or if they need its chart default.
+// - A "shared list" has items from set-ups beside the user's own items, such as the flags of the API server.
+//   It is merged item by item, and never replaced as a whole.
 
 /** The preset is regenerated without any other change to the config, such as a new name or platform. */
 const emptyPatch = {}
@@ -57,19 +43,21 @@ const emptyPatch = {}
  * set-ups such as a proxy, and the size and class of the volume stay.
  */
 export function withPreset(config: Config, presetId: string): Config {
-  // `isGiven` marks the default preset of a first visit. The user has now chosen a preset, so the mark is
-  // dropped.
-  const { isGiven: _wasDefaultPreset, ...start } = config.start
+  // `isGiven` is stored for a default preset that the user has not chosen. That is no longer the case.
+  const { isGiven: _isGiven, ...start } = config.start
   const presetValues = generateStartingPointValues({ presetId, presetOptions: [] }, config)
+  // 1. Regenerating would keep all of the user's edits, so first revert those that conflict with the preset.
   const preparedConfig = revertConflictingEdits({ ...config, start }, presetValues)
+  // 2. Generate the new preset, with the remaining edits on top.
   const newConfig = patchAndRegeneratePreset(preparedConfig, emptyPatch, { ...start, presetId })
-  // Regenerating keeps the user's edits, so values of the preset can still be missing.
+  // 3. A remaining edit can still hide a value of the preset, such as an item of a shared list. Add such
+  //    values.
   return applyPatch(newConfig, { overrides: addMissingValues(newConfig.overrides, presetValues) })
 }
 
 /**
- * Adds the values of the preset that the overrides lack. Existing overrides stay, except in a list that is
- * shared with set-ups, such as a list of flags. There, an item of the preset replaces a conflicting item.
+ * Adds the values of the preset that the overrides lack. Existing overrides stay, except in a shared list.
+ * There, an item of the preset replaces a conflicting item.
  */
 function addMissingValues(overrides: JsonObject, presetValues: JsonObject): JsonObject {
   return mergeValuesThreeWay({
@@ -87,7 +75,8 @@ function addMissingValues(overrides: JsonObject, presetValues: JsonObject): Json
 export function replaceUntouchedDefaultPreset(config: Config, presetId: string): Config {
   const { start } = config
   const isDefaultPreset = start.isGiven
-  const hasTypedInFile = config.text !== start.text
+  const generatedText = start.text
+  const hasTypedInFile = config.text !== generatedText
   if (!isDefaultPreset || start.presetId === presetId || hasTypedInFile) return config
   if (hasEditedDefiningSettings(config)) return config
   const newSelection = { presetId, presetOptions: start.presetOptions }
@@ -110,14 +99,13 @@ export function withTeamValues(
 
 /**
  * Returns the user's own values, without the settings that the team's values decide. Unlike with a preset,
- * that includes the size and class of the volume. Lists that are shared with set-ups stay, because they are
- * later merged item by item.
+ * that includes the size and class of the volume. Shared lists stay.
  */
 function keepCompatibleUserValues(config: Config, teamValues: JsonObject): JsonObject {
   // The difference from `{}` has one entry for each setting.
   const userSettings = diffValues({}, extractUserValues(config))
   const keptSettings = userSettings.filter(
-    ({ path }) => isListSharedWithSetUps(path) || !isDecidedByPreset(teamValues, path),
+    ({ path }) => isListSharedWithSetUps(path) || !isDecidedByNewValues(path, teamValues),
   )
   return applyValueChanges({}, keptSettings)
 }
@@ -158,20 +146,20 @@ function hasEditedDefiningSettings(config: Config): boolean {
   if (presetStore !== readStoreId(config.overrides)) return true
   const userChanges = diffValues(getPresetBaseline(config), config.overrides)
   // The size and class of the volume claim do not count, because they carry over to any backing store.
-  return userChanges.some(({ path }) => findDefiningSection(path) !== undefined && !isDataClaimSetting(path))
+  return userChanges.some(({ path }) => isDefiningSetting(path) && !isDataClaimSetting(path))
 }
 
 /**
- * Reverts the user's edits to the settings that the new preset decides. Edits to the volume claim stay. Lists
- * that are shared with set-ups stay too, because they are later merged item by item.
+ * Reverts the user's edits to the settings that the new values decide. Edits to the volume claim and to
+ * shared lists stay.
  */
-function revertConflictingEdits(config: Config, presetValues: JsonObject): Config {
-  const preparedConfig = adoptStoreAndAccess(config, presetValues)
+function revertConflictingEdits(config: Config, newValues: JsonObject): Config {
+  const preparedConfig = adoptStoreAndAccess(config, newValues)
   const revertingChanges = diffValues(preparedConfig.overrides, getPresetBaseline(preparedConfig))
   const edits = revertingChanges
     .filter(
       ({ path }) =>
-        !isDataClaimSetting(path) && !isListSharedWithSetUps(path) && isDecidedByPreset(presetValues, path),
+        !isDataClaimSetting(path) && !isListSharedWithSetUps(path) && isDecidedByNewValues(path, newValues),
     )
     .map(toSetOrUnsetEdit)
   return applyPatch(preparedConfig, { edits })
@@ -181,42 +169,19 @@ function revertConflictingEdits(config: Config, presetValues: JsonObject): Confi
 const noExternalAccessId = ''
 
 /**
- * Switches to the preset's backing store. If the preset exposes the API in another way than the config does,
- * this also turns off the config's access method.
+ * Switches to the backing store of the new values. If the new values expose the API in another way than the
+ * config does, this also turns off the config's access method.
  */
-function adoptStoreAndAccess(config: Config, presetValues: JsonObject): Config {
+function adoptStoreAndAccess(config: Config, newValues: JsonObject): Config {
   const overrides = withBackingStore(
     config.overrides,
-    readStoreId(presetValues),
+    readStoreId(newValues),
     buildStartingPointInput(config),
   )
-  const presetMethod = findAccessMethod(presetValues)
-  const hasOtherMethod = presetMethod && presetMethod !== findAccessMethod(overrides)
+  const newMethod = findAccessMethod(newValues)
+  const hasOtherMethod = newMethod && newMethod !== findAccessMethod(overrides)
   // The effective values are not computed here, so the overrides stand in for them.
   const view = { effectiveValues: overrides }
   const edits = hasOtherMethod ? buildAccessMethodEdits(view, noExternalAccessId) : []
   return applyPatch(config, { overrides, edits })
-}
-
-/**
- * Checks whether a preset decides a setting, either by writing it or by leaving out its whole defining
- * section. For example, a preset without `privateNodes` decides every setting below that key, while a preset
- * with `privateNodes` leaves further settings there to the user.
- */
-function isDecidedByPreset(presetValues: JsonObject, path: Path): boolean {
-  const isWrittenByPreset = getAtPath(presetValues, path) !== undefined
-  if (isWrittenByPreset) return true
-  const section = findDefiningSection(path)
-  if (!section) return false
-  // Each backing store counts as a section of its own, such as `backingStore.etcd.deploy` or
-  // `backingStore.database.external`. These sections lie two levels below `backingStore`.
-  const isStoreSetting = section.at(-1) === 'backingStore'
-  const sectionDepth = isStoreSetting ? section.length + 2 : section.length
-  const sectionPath = path.slice(0, sectionDepth)
-  const isSectionLeftOut = getAtPath(presetValues, sectionPath) === undefined
-  return isSectionLeftOut
-}
-
-function findDefiningSection(path: Path): Path | undefined {
-  return definingSections.find((section) => isPathPrefix(section, path))
 }
