@@ -8,17 +8,15 @@ import { combineAlternatives } from '../regexp-parts.ts'
 // by the affected pod.
 //
 // If several symptoms match, the one with the earliest rank is reported as the root of the problem.
-// `rankedAs` names the rank after a typical fault of that rank. This file uses these ranks, the earliest
-// first:
+// `rankedAs: 'node-failure'` means "rank this as early as a node failure". It does not say that the symptom
+// is one. The order is `volume-attached-elsewhere`, `node-failure`, `pod-without-node-or-volume`,
+// `container-cannot-start`, `startup-failure`, `early-warning`.
 //
-// 1. `volume-attached-elsewhere`
-// 2. `node-failure`
-// 3. `pod-without-node-or-volume`
-// 4. `container-cannot-start`
-// 5. `startup-failure`
-// 6. `early-warning`
+// `alsoOccursWithoutVcluster` only says that any Kubernetes cluster can write the message. Whether we offer a
+// cause for objects outside vCluster is decided by that cause: it must include them in `appliesToComponents`.
 //
-// A cause without `appliesToComponents` applies to every object of a virtual cluster, but to none outside it.
+// A match of `supportingPatterns` makes a cause more likely. `supportingPatternStrength` gives that match
+// extra weight.
 
 /** The same as `componentsInAndOutsideVcluster`, but without CoreDNS. */
 const componentsExceptCoreDns: readonly VclusterRole[] = [
@@ -76,7 +74,6 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: ESTALE in nfs(5), and the incident note of a home lab.
   {
     id: 'stale-mount',
-    // A stale mount shares the earliest rank of this file with the next symptom.
     rankedAs: 'volume-attached-elsewhere',
     alsoOccursWithoutVcluster: true,
     patterns: [/[Ss]tale (?:NFS )?file handle/],
@@ -107,6 +104,8 @@ export const volumeSymptoms: readonly Symptom[] = [
         title: 'The previous node is off or disconnected',
         checkCommand: 'kubectl get nodes',
         outputIfConfirmed: 'STATUS is NotReady for the node that ran the pod before.',
+        // The warning is about the taint `out-of-service`, with which the second step takes the node out of
+        // service.
         warningText:
           'Do not set this taint while the node may still run: two pods could write to the same volume.',
         steps: [

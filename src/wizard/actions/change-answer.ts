@@ -71,7 +71,7 @@ function switchToNewAnswer(change: AnswerChange): Config {
   const writtenConfig = writeAnswer(oldConfig, question, newAnswer, environment)
   const savedAnswer = savedAnswers.find(({ answer }) => answer === newAnswer)
   const restoredConfig = savedAnswer
-    ? restoreSavedValues(savedAnswer, { configBefore: oldConfig, configAfter: writtenConfig }, environment)
+    ? restoreAfterWriting(savedAnswer, writtenConfig, change)
     : inheritSavedValues(writtenConfig, change)
   if (restoredConfig === writtenConfig) return writtenConfig
 
@@ -94,6 +94,18 @@ export function writeAnswer(
   const writtenConfig = question.applyAnswer(formState, answer, environment)
   const overrides = sortNewHostManifests(config.overrides, writtenConfig.overrides)
   return updateSetUps(config, applyPatch(writtenConfig, { overrides }), environment)
+}
+
+/**
+ * Returns `writtenConfig` with the saved values merged in. `writtenConfig` is the result of writing the saved
+ * answer into the old config.
+ *
+ * A saved value may conflict with a setting. It replaces a setting that the answer has just written, but not
+ * one that the user had before. Comparing the configs before and after writing tells the two cases apart.
+ */
+function restoreAfterWriting(savedAnswer: SavedAnswer, writtenConfig: Config, change: AnswerChange): Config {
+  const { oldConfig, environment } = change
+  return restoreSavedValues(savedAnswer, { configBefore: oldConfig, configAfter: writtenConfig }, environment)
 }
 
 /**
@@ -131,11 +143,7 @@ function findInheritedValues(savedAnswer: SavedAnswer, change: AnswerChange): Sa
   const { oldConfig, newAnswer, environment } = change
   // Go from "Internal only" back to "Ingress", once without and once with the saved address.
   const withoutSavedValues = simulateWriting(oldConfig, savedAnswer.answer, change)
-  const withSavedValues = restoreSavedValues(
-    savedAnswer,
-    { configBefore: oldConfig, configAfter: withoutSavedValues },
-    environment,
-  )
+  const withSavedValues = restoreAfterWriting(savedAnswer, withoutSavedValues, change)
   // Switch both configs to "Gateway". If the two results still differ in the address, the address has
   // survived.
   const writtenConfig = simulateWriting(withoutSavedValues, newAnswer, change)
@@ -149,8 +157,7 @@ function restoreWithoutOverwriting(
   config: Config,
   environment: ActionEnvironment,
 ): Config {
-  // In a conflict, a saved value wins only over a setting that is new in `configAfter`. With the same config
-  // before and after, no setting is new.
+  // With the same config before and after, no setting counts as just written, so none is replaced.
   return restoreSavedValues(savedValues, { configBefore: config, configAfter: config }, environment)
 }
 
@@ -167,13 +174,13 @@ export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Con
 
   const shouldRefresh = !environment.skipsSavedAnswerUpdate
   for (const [index, savedAnswer] of change.savedAnswers.entries()) {
+    // The values of the new answer have been restored, so they are no longer saved.
     if (savedAnswer.answer === newAnswer) continue
     const isAmongNewest = index < maxSimulatedSavedAnswers
-    if (isAmongNewest && shouldRefresh) {
-      answersToSave.push(refreshSavedAnswer(savedAnswer, newConfig, change))
-    } else if (isAmongNewest || hasSavedValues(savedAnswer)) {
-      answersToSave.push(savedAnswer)
-    }
+    // An older answer without values has nothing to restore, so it is forgotten.
+    if (!isAmongNewest && !hasSavedValues(savedAnswer)) continue
+    const isRefreshed = isAmongNewest && shouldRefresh
+    answersToSave.push(isRefreshed ? refreshSavedAnswer(savedAnswer, newConfig, change) : savedAnswer)
   }
   return withSavedAnswers(forgetSavedSetUpValues(newConfig, question), question.id, answersToSave)
 }
@@ -199,22 +206,19 @@ function buildSavedAnswer(
  * must now work for a return from the external database.
  */
 function refreshSavedAnswer(savedAnswer: SavedAnswer, newConfig: Config, change: AnswerChange): SavedAnswer {
-  const { oldConfig, environment } = change
   // Go from SQLite (`oldConfig`) back to etcd, to see what the user would have got back.
-  const writtenConfig = simulateWriting(oldConfig, savedAnswer.answer, change)
-  const userConfig = restoreSavedValues(
-    savedAnswer,
-    { configBefore: oldConfig, configAfter: writtenConfig },
-    environment,
-  )
+  const writtenConfig = simulateWriting(change.oldConfig, savedAnswer.answer, change)
+  const userConfig = restoreAfterWriting(savedAnswer, writtenConfig, change)
   // A return from the external database (`newConfig`) must give the user that same config.
   return buildSavedAnswer(savedAnswer.answer, { newConfig, userConfig }, change)
 }
 
 /**
- * If the question controls a set-up, removes that set-up's settings from all saved values. For example, the
- * saved answer "Quota: on" may contain old default limits. Restoring them would undo a later answer to the
- * question "Default limits".
+ * If the question controls a set-up, removes that set-up's settings from the saved answers of all questions.
+ *
+ * For example, the user has just answered "Default limits", which controls the set-up for those limits. A
+ * saved answer of another question, "Quota", may still contain the old limits. Restoring it would undo the
+ * new answer.
  */
 function forgetSavedSetUpValues(config: Config, question: Question): Config {
   const controlledSetUp = setUps.find((setUp) => setUp.question?.questionId === question.id)

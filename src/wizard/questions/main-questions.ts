@@ -48,8 +48,9 @@ import {
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
 // has its own React component, unlike the questions that are entries of a step's form.
 //
-// The `behaviour` of a question reads and writes the answer. Most behaviours are imported, under names such
-// as `presetQuestion`. This file adds where and how each question is shown:
+// A question has two halves. Its `behaviour` reads and writes the answer, and knows nothing of the page. The
+// imported values and builders whose names end in `Question`, such as `presetQuestion`, supply only this
+// half. `defineQuestion` adds the other half, which says where and how the question is shown:
 // - `paths` lists the settings that hold the answer. It is empty if no particular settings do.
 // - `dependsOnPaths` lists other settings that are read when an answer is applied.
 // - `describe` puts the current answer into words.
@@ -133,9 +134,9 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
     behaviour: {
       id: 'mode',
       read: ({ config }) => resolveDeploymentMode(config) ?? '',
-      // Switching the mode also answers the questions about the starting point and the platform. The wizard
-      // calls `applyCombinedAnswer` for such an answer. `applyAnswer` does the same, and is only here because
-      // every behaviour must have it.
+      // Every behaviour must have `applyAnswer`. But a new mode also needs new answers to two other
+      // questions: the starting point and the platform. For such a "combined answer", the wizard calls
+      // `applyCombinedAnswer` instead.
       applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
       applyCombinedAnswer: switchDeploymentMode,
     },
@@ -235,8 +236,9 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
       id: 'failures',
       read: readIntendedToleranceAnswer,
       targetQuestion: nodeFailuresQuestion,
-      // The answers are passed on unchanged, except that `none` may become "none, with SQLite". That lets a
-      // user who tries high availability and then goes back get SQLite again.
+      // The target question has a fourth, hidden answer: "none, with SQLite". The answer `none` is passed on
+      // as that one if the user has SQLite, or had it before trying high availability. So the user gets
+      // SQLite back.
       toTargetAnswer: convertCardToFailuresAnswer,
     }),
     step: 'high-availability',

@@ -34,11 +34,11 @@ export function listStorageChecks(
   const classNames = listClaimedClassNames(objects)
   if (classNames.length === 0) return []
 
-  // If the user has to run the checks, spare them the classes that we know from the platform.
-  const doHostFactsListClasses = Boolean(hostFacts?.storageClasses)
-  const classNamesToCheck = doHostFactsListClasses
-    ? classNames
-    : classNames.filter((className) => !isClassKnownFromPlatform(className, cluster))
+  const canWizardAnswer = Boolean(hostFacts?.storageClasses)
+  // A check that the wizard answers costs the user nothing. Any other check must tell the user something new.
+  const classNamesToCheck = classNames.filter(
+    (className) => canWizardAnswer || !isClassKnownFromPlatform(className, cluster),
+  )
 
   const { platform } = cluster
   const ebsDriver = detectEbsDriver(hostFacts, classNames)
@@ -80,6 +80,7 @@ function buildEbsDriverCheck(driver: EbsDriver): HostCheck {
   const addOnCheck = buildClusterObjectCheck('CSIDriver', cloudDiskDrivers.ebsAddOn)
   const help: HostCheck['help'] = {
     title: t`Install ${cloudDiskDrivers.ebsAddOn}`,
+    // For commands, the label is a caption that says when they apply.
     label: t`Not needed with Auto Mode. Replace CLUSTER and ACCOUNT.`,
     kind: 'commands',
     text: formatEbsAddOnScript(),
@@ -147,18 +148,29 @@ function buildNamedClassCheck(className: string, platform: Platform | null, ebsD
   }
   if (diskType !== 'gp3') return check
   if (ebsDriver !== null) return { ...check, help: buildManifestHelp(className, diskType, ebsDriver) }
-
-  // Either EBS driver is possible. The manifest uses the add-on, and names the other driver in a YAML
-  // comment. A second manifest is for Auto Mode.
-  const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
-  const addOnHelp = buildManifestHelp(className, diskType, `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`)
-  const autoModeHelp = {
-    label: t`Copy it for Auto Mode`,
-    text: formatClassManifest(className, diskType, ebsAutoMode),
-  }
-  return { ...check, help: { ...addOnHelp, otherHostVariant: autoModeHelp } }
+  return { ...check, help: buildHelpForEitherEbsDriver(className) }
 }
 
+/**
+ * Offers a gp3 class if we do not know the EBS driver. The main manifest is for the add-on, and a variant is
+ * for Auto Mode.
+ */
+function buildHelpForEitherEbsDriver(className: string): NonNullable<HostCheck['help']> {
+  const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
+  const addOnDriverWithYamlComment = `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`
+  return {
+    ...buildManifestHelp(className, 'gp3', addOnDriverWithYamlComment),
+    otherHostVariant: {
+      label: t`Copy it for Auto Mode`,
+      text: formatClassManifest(className, 'gp3', ebsAutoMode),
+    },
+  }
+}
+
+/**
+ * Offers the manifest of a class. `provisionerYaml` is the YAML text after `provisioner:`. For a manifest,
+ * the label is the text of the button that copies it.
+ */
 function buildManifestHelp(className: string, diskType: string, provisionerYaml: string) {
   const text = formatClassManifest(className, diskType, provisionerYaml)
   return { label: t`Copy its manifest`, kind: 'manifest', text } as const

@@ -21,7 +21,9 @@ export interface ScriptLine {
   readonly content: string
   /** Where the content starts in the script. */
   readonly contentOffset: number
-  /** The block in which a variable applies if this line sets it. */
+  /**
+   * The block in which a variable applies if this line sets it. Usually, that is the line's innermost block.
+   */
   readonly block: IndentedBlock
   /** Whether the line is an entry of a YAML map of variables, such as `NAME: a` below `env:`. */
   readonly isVariableMapEntry: boolean
@@ -29,13 +31,19 @@ export interface ScriptLine {
 
 interface IndentedLine extends Pick<ScriptLine, 'index' | 'content' | 'contentOffset'> {
   readonly indent: number
-  /** The innermost block that contains the line. */
-  readonly ownBlock: IndentedBlock
+  readonly innermostBlock: IndentedBlock
 }
 
-/** A YAML map of variables: a key such as `env:`, and the entries below it. */
+/**
+ * A YAML map of variables: a key such as `env:`, and the entries below it.
+ *
+ *     env:
+ *       NAME: a
+ *     run: helm install $NAME
+ */
 interface VariableMap {
-  readonly keyBlock: IndentedBlock
+  /** The block that contains `env:`. The variables apply to this whole block, and so also to `run:`. */
+  readonly surroundingBlock: IndentedBlock
   readonly keyIndent: number
   /** A line that is indented more than this continues the value of an entry. */
   readonly entryIndent: number
@@ -44,13 +52,15 @@ interface VariableMap {
 /** Yields the lines that are neither blank nor comments. */
 export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
   const lines = splitIntoIndentedLines(scriptText)
-  const variableMapByLine = findVariableMaps(lines)
+  let variableMap: VariableMap | null = null
+  let previousLine: IndentedLine | undefined
   for (const line of lines) {
-    const { index, content, contentOffset, indent, ownBlock } = line
-    const variableMap = variableMapByLine.get(line)
-    // The variables below `env:` are meant for the lines beside `env:`, such as `run:`.
-    const block = variableMap ? variableMap.keyBlock : ownBlock
-    yield { index, content, contentOffset, block, isVariableMapEntry: variableMap?.entryIndent === indent }
+    const { index, content, contentOffset, indent, innermostBlock } = line
+    variableMap = findMapAroundLine(line, previousLine, variableMap)
+    const block = variableMap ? variableMap.surroundingBlock : innermostBlock
+    const isVariableMapEntry = variableMap !== null && indent === variableMap.entryIndent
+    yield { index, content, contentOffset, block, isVariableMapEntry }
+    previousLine = line
   }
 }
 
@@ -67,12 +77,12 @@ function splitIntoIndentedLines(scriptText: string): readonly IndentedLine[] {
 
     const indent = lineText.search(/\S/)
     closeDeeperBlocks(openBlocks, index, indent)
-    let ownBlock = openBlocks.at(-1) ?? wholeScriptBlock
-    if (indent > ownBlock.indent) {
-      ownBlock = { indent, lineIndexAbove: index - 1, lineIndexBelow: Infinity }
-      openBlocks.push(ownBlock)
+    let innermostBlock = openBlocks.at(-1) ?? wholeScriptBlock
+    if (indent > innermostBlock.indent) {
+      innermostBlock = { indent, lineIndexAbove: index - 1, lineIndexBelow: Infinity }
+      openBlocks.push(innermostBlock)
     }
-    lines.push({ index, content, contentOffset: lineOffset + indent, indent, ownBlock })
+    lines.push({ index, content, contentOffset: lineOffset + indent, indent, innermostBlock })
   }
   return lines
 }
@@ -87,19 +97,6 @@ function closeDeeperBlocks(openBlocks: IndentedBlock[], lineIndex: number, inden
   }
 }
 
-/** Finds the lines below a key such as `env:`, and returns the variable map for each of them. */
-function findVariableMaps(lines: readonly IndentedLine[]): ReadonlyMap<IndentedLine, VariableMap> {
-  const variableMapByLine = new Map<IndentedLine, VariableMap>()
-  for (const [position, line] of lines.entries()) {
-    const previousLine = lines[position - 1]
-    if (!previousLine) continue
-    // The previous line either starts a map, or may be inside one.
-    const variableMap = parseVariableMapStart(previousLine, line) ?? variableMapByLine.get(previousLine)
-    if (variableMap && line.indent > variableMap.keyIndent) variableMapByLine.set(line, variableMap)
-  }
-  return variableMapByLine
-}
-
 /**
  * Matches the key of a map of variables in GitHub Actions, GitLab, Azure Pipelines, Ansible, Task and
  * Compose, such as `- env:`.
@@ -107,14 +104,26 @@ function findVariableMaps(lines: readonly IndentedLine[]): ReadonlyMap<IndentedL
 const variableMapKeyPattern =
   /^(?<listDash>- +)?(?:env|variables|vars|environment|(?:[\w.]+\.)?set_fact):[ \t]*$/
 
-/** Returns the variable map that `keyLine` starts, or null if that line is not a key such as `env:`. */
-function parseVariableMapStart(keyLine: IndentedLine, nextLine: IndentedLine): VariableMap | null {
-  const keyMatch = variableMapKeyPattern.exec(keyLine.content)
-  if (!keyMatch) return null
-  const listDash = keyMatch.groups?.['listDash'] ?? ''
-  return {
-    keyBlock: keyLine.ownBlock,
-    keyIndent: keyLine.indent + listDash.length,
-    entryIndent: nextLine.indent,
+/** Returns the variable map that contains a line, or null if there is none. */
+function findMapAroundLine(
+  line: IndentedLine,
+  previousLine: IndentedLine | undefined,
+  mapAroundPreviousLine: VariableMap | null,
+): VariableMap | null {
+  if (!previousLine) return null
+  let map = mapAroundPreviousLine
+
+  // If the previous line is a key such as `env:`, this line may be the first entry of a new map.
+  const keyMatch = variableMapKeyPattern.exec(previousLine.content)
+  if (keyMatch) {
+    const listDash = keyMatch.groups?.['listDash'] ?? ''
+    map = {
+      surroundingBlock: previousLine.innermostBlock,
+      keyIndent: previousLine.indent + listDash.length,
+      entryIndent: line.indent,
+    }
   }
+
+  // A map ends at the first line that is not indented more than its key.
+  return map && line.indent > map.keyIndent ? map : null
 }

@@ -25,8 +25,7 @@ import { summariseEffect } from '../../cluster/changes/effect.ts'
 //
 // A plan may have several upgrades, and cannot know which one will fail. So the commands use the shell
 // variables VERSION and VALUES for the chart version and the values file. The user sets these variables to
-// the state before the upgrade that failed. The rest of a command is taken from one "model upgrade", which
-// can be any of the upgrades.
+// the state before the upgrade that failed.
 
 /** How the user undoes the change in their own files. */
 export interface FileUndoInstructions {
@@ -46,6 +45,7 @@ interface ApplyPreviousOptions extends FileUndoInstructions {
 
 interface InstallerCommandOptions {
   readonly upgrades: readonly PlannedUpgrade[]
+  /** The upgrade that supplies the parts of the commands for which there is no variable. */
   readonly modelUpgrade: PlannedUpgrade
   readonly valuesFile: ShellWord
 }
@@ -58,16 +58,17 @@ export function buildApplyPreviousBlocks(
 ): readonly RunbookBlock[] {
   const [firstUpgrade] = upgrades
   if (!firstUpgrade) return []
-  // There are three ways to get the previous values back:
-  // 1. If the previous values are still in a file of their own, VALUES names that file.
-  const wereFilesPatched = input.patchesByUpgradeId !== undefined
-  const usesValuesVariable = doesCommandTakeValuesFile(input) && !wereFilesPatched
-  // 2. Commands reverse the Git patches that have changed the user's files.
-  const canReversePatches = reversePatchBlocks !== null
-  // 3. The user changes the files back by hand.
-  const mustUndoByHand = !usesValuesVariable && !canReversePatches
 
+  const wereFilesPatched = input.patchesByUpgradeId !== undefined
+  // If a command takes a values file and no patch has changed it, the previous values are still in a file of
+  // their own. VALUES then names that file.
+  const usesValuesVariable = doesCommandTakeValuesFile(input) && !wereFilesPatched
+  // Otherwise, the command names the file with the running values, which the user must change back first.
   const valuesFile = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
+  // Commands change that file back by reversing the Git patches. Without such commands, the user does it by
+  // hand.
+  const mustUndoByHand = !usesValuesVariable && reversePatchBlocks === null
+
   const commandBlocks = buildInstallerCommands(input, { upgrades, modelUpgrade: firstUpgrade, valuesFile })
   const versionsSentence = describePreviousVersions(upgrades)
   const blocks = [
@@ -127,9 +128,9 @@ export function buildPreviousVersionCheck(
   upgrades: readonly PlannedUpgrade[],
   { shouldWaitForPods }: { readonly shouldWaitForPods: boolean },
 ): readonly RunbookBlock[] {
-  const modelUpgrade = upgrades.at(-1)
-  if (!modelUpgrade) return []
-  const { from: previousState, to: failedState } = modelUpgrade
+  const lastUpgrade = upgrades.at(-1)
+  if (!lastUpgrade) return []
+  const { from: previousState, to: failedState } = lastUpgrade
   const previousContext = findRunbookContextOfRelease(input, previousState)
   if (!previousContext) return []
   const waitCommands = shouldWaitForPods ? buildRolloutWaits(previousContext) : []
@@ -145,15 +146,14 @@ export function buildPreviousVersionCheck(
   const expectedVersionText = t`You should see the previous version, and no error. Otherwise, stop.`
   if (upgrades.length > 1) return buildVersionCheckBlocks(goal, waitCommands, expectedVersionText)
 
-  // With a single upgrade, we know what has changed, so the check can be more exact. For example, it can
-  // compare the Kubernetes version too.
-  const checkOptions = chooseDeploymentEvidence(failedState, previousState)
-  // The options fall back on the age of the pods only if no version differs between the two states.
-  const hasSameVersions = checkOptions.shouldCheckPodAge !== undefined
-  const expectedResult = hasSameVersions
+  // With a single upgrade, we know what has changed, so we can choose the best evidence that it was undone:
+  // the chart version, the Kubernetes version, or the age of the pods if both versions stay the same.
+  const evidence = chooseDeploymentEvidence(failedState, previousState)
+  const isPodAgeTheEvidence = evidence.shouldCheckPodAge !== undefined
+  const expectedResult = isPodAgeTheEvidence
     ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
     : expectedVersionText
-  return buildVersionCheckBlocks({ ...goal, ...checkOptions }, waitCommands, expectedResult)
+  return buildVersionCheckBlocks({ ...goal, ...evidence }, waitCommands, expectedResult)
 }
 
 /**
@@ -161,11 +161,10 @@ export function buildPreviousVersionCheck(
  */
 function mayReturnToLegacyChart(input: PlanInput, upgrades: readonly PlannedUpgrade[]): boolean {
   if (input.hasLegacyValuesFormat !== true) return false
-  // We cannot represent the legacy state itself. `runningRelease` is therefore the first state after it, with
-  // the values converted to the new format. The upgrade that reaches this state is the one that leaves the
-  // legacy chart.
-  const firstConvertedState = input.runningRelease
-  return upgrades.some(({ to }) => to === firstConvertedState)
+  // A state cannot describe a legacy chart. So if one runs, `input.runningRelease` holds a stand-in: the
+  // state right after leaving that chart, with converted values. Undoing the upgrade to this stand-in leads
+  // back to the legacy chart.
+  return upgrades.some(({ to }) => to === input.runningRelease)
 }
 
 export function hasSeveralPreviousVersions(upgrades: readonly PlannedUpgrade[]): boolean {

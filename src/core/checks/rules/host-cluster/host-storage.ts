@@ -19,10 +19,8 @@ import { formatComponentName } from '../../engine/wording.ts'
 // These rules compare the storage classes of the volume claims with those of the host cluster, which are read
 // from the output of kubectl.
 //
-// `claimClass` is the setting that chooses the storage class of a claim, with its `path` and a `className`.
-// `hostClass` is that class in the host cluster, or null if the class is not found. If the values name no
-// class, `className` is the name of the default class. It is empty if the host cluster has no default class,
-// or several.
+// For each claim, `resolveEffectiveStorageClasses` gives the setting that chooses its class, and `hostClass`,
+// which is that class in the host cluster. `hostClass` is null if the class is not found.
 
 /** A volume claim whose disk type does not work with some machine types of the host cluster. */
 interface IncompatibleClaim {
@@ -31,16 +29,28 @@ interface IncompatibleClaim {
   readonly affectsAllNodes: boolean
 }
 
-// The examples share these host facts.
+// The examples of the rules share these helpers and host facts.
+function storageClassExample(storageClass: string, host: Partial<HostFacts>): RuleExample {
+  return { ...ruleExample.volumeClaim({ storageClass }), host }
+}
+
+function buildStorageClass(name: string, fields: Partial<HostStorageClass> = {}): HostStorageClass {
+  return { name, isDefault: false, provisioner: 'ebs.csi.aws.com', disk: 'ssd', ...fields }
+}
+
+function buildGoogleClass(name: string, diskType: string): HostStorageClass {
+  return buildStorageClass(name, { provisioner: 'pd.csi.storage.gke.io', diskType })
+}
+
 const gp3 = buildStorageClass('gp3')
 const gp2 = buildStorageClass('gp2', { provisioner: 'kubernetes.io/aws-ebs' })
 const n4WorkerNode = {
   name: 'gke-1',
   ready: true,
   schedulable: true,
-  // The pods of vCluster may run on this node.
+  // The node takes ordinary pods, so it can run the control plane of a virtual cluster.
   runsControlPlane: true,
-  // For the host cluster, this is a worker node.
+  // The node is no part of the host cluster's own control plane.
   isControlPlane: false,
   taints: [],
   machine: 'n4-standard-4',
@@ -57,7 +67,8 @@ export const hostStorageRules: readonly Rule[] = [
     isSkippedIfPlatformChoosesStore: true,
     severity: 'error',
     requiredHostFacts: ['storageClasses'],
-    // These rules only guess what the host facts show, so they are skipped if the facts are known.
+    // The following other rules only guess whether a class exists. They are skipped if this rule has its
+    // facts.
     replacedGuessingRuleIds: [
       'storageclass-disk-type',
       'storageclass-newer-platform',
@@ -137,7 +148,8 @@ function checkClassesExist(context: RuleContext): readonly RawFinding[] {
   const findings: RawFinding[] = []
   for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
     if (hostClass) continue
-    // Of several default classes, Kubernetes picks one. We cannot tell which, but the claim does get a class.
+    // The class name is empty if the values name no class, and the host cluster has no default class or
+    // several. Of several, Kubernetes picks one, so the claim does get a class.
     const getsOneOfSeveralDefaults = claimClass.className === '' && hasDefaultClass
     if (getsOneOfSeveralDefaults) continue
     findings.push(reportUnusableClass(context, claimClass, describeMissingClass(context, claimClass)))
@@ -199,19 +211,9 @@ function reportUnusableClass(
   explanation: string,
 ): RawFinding {
   const advice = formatUseOrCreateClassAdvice(context, claimClass.className)
-  // The field is `{ fix }`, or `{}` if there is no other class.
-  const fixField = suggestBetterClass(claimClass, context)
-  return { paths: [claimClass.path], message: `${explanation} ${advice}`, ...fixField }
-}
-
-function storageClassExample(storageClass: string, host: Partial<HostFacts>): RuleExample {
-  return { ...ruleExample.volumeClaim({ storageClass }), host }
-}
-
-function buildStorageClass(name: string, fields: Partial<HostStorageClass> = {}): HostStorageClass {
-  return { name, isDefault: false, provisioner: 'ebs.csi.aws.com', disk: 'ssd', ...fields }
-}
-
-function buildGoogleClass(name: string, diskType: string): HostStorageClass {
-  return buildStorageClass(name, { provisioner: 'pd.csi.storage.gke.io', diskType })
+  return {
+    paths: [claimClass.path],
+    message: `${explanation} ${advice}`,
+    ...suggestBetterClass(claimClass, context),
+  }
 }
