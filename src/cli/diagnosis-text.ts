@@ -14,8 +14,9 @@ import { toLogSafeText, toPrintableLine } from './safe-text.ts'
 // has found that all is healthy, found a cause with steps to repair it, or remained inconclusive. A report is
 // a diagnosis together with the name of the input file and access to the user's values file.
 //
-// A symptom is a known message in the input. The field `means` of a symptom is the sentence that explains the
-// message. The `answers` of a symptom are its possible causes, the likeliest first.
+// A symptom is a message in the input that we recognise; the main one is the `recognizedMessage`. What a
+// symptom `means` is a sentence that explains the message. Its `answers` are its possible causes, the
+// likeliest first.
 
 export function formatDiagnosis(report: DiagnosisReport): string {
   const { diagnosis } = report
@@ -41,9 +42,9 @@ function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisRepor
     ...likeliestCause.notes.map((remark) => `${toPrintableLine(remark)}\n`),
     formatClusterState(diagnosis.state),
     formatSettingAndCheck(likeliestCause, report),
-    formatWarnings(likeliestCause),
+    formatThingsNeverToDo(likeliestCause.never),
     formatSteps(likeliestCause.steps),
-    formatParagraph('Also seen:', formatSymptoms(diagnosis.also, report)),
+    formatAlsoSeenSymptoms(diagnosis.also, report),
   ].join('')
 }
 
@@ -52,24 +53,23 @@ function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisRepor
  * repair. Of the likeliest cause, it prints only the notes and warnings.
  */
 function formatInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): string {
-  const { setting, reason } = diagnosis
+  const { setting, reason, isResolved: isFailureOver } = diagnosis
   const symptom = diagnosis.recognizedMessage
   const likeliestCause = symptom?.answers.at(0)
   return [
-    diagnosis.isResolved ? '' : 'The cause is not known yet.\n',
+    // The failure is over if a later revision of the release is deployed. Nobody then needs the cause.
+    isFailureOver ? '' : 'The cause is not known yet.\n',
     symptom ? formatSymptomWithoutCause(symptom, report) : '',
     formatList(likeliestCause?.notes ?? []),
-    formatUnknownError(diagnosis, report),
+    formatUnrecognizedError(diagnosis.message, report),
+    // The reason says why the input proves nothing.
     reason === null ? '' : `${reason}\n`,
     setting ? formatParagraph('Setting:', formatSetting({ setting, ruleId: null }, report)) : '',
     formatClusterState(diagnosis.state),
-    formatParagraph(
-      'Run this, and diagnose its output together with this text:',
-      indentLines(diagnosis.next),
-    ),
-    formatParagraph('Or is it one of these?', formatList(diagnosis.choices.map(({ title }) => title))),
-    likeliestCause ? formatWarnings(likeliestCause) : '',
-    formatParagraph('Also seen:', formatSymptoms(diagnosis.also, report)),
+    formatNextCommand(diagnosis.next),
+    formatSymptomChoices(diagnosis.choices),
+    formatThingsNeverToDo(likeliestCause?.never ?? []),
+    formatAlsoSeenSymptoms(diagnosis.also, report),
   ].join('')
 }
 
@@ -78,44 +78,60 @@ function formatSymptomWithoutCause(symptom: SeenSymptom, report: DiagnosisReport
   return `${formatExcerpt(symptom, report)}  This only shows: ${toPrintableLine(symptom.means)}\n`
 }
 
-/** Quotes the error message that matches no symptom, if there is one, and names the program that wrote it. */
-function formatUnknownError({ message }: InconclusiveDiagnosis, report: DiagnosisReport): string {
-  if (!message) return ''
-  const programLine = message.from === null ? '' : `  From: ${message.from}\n`
-  return `\n  ${report.inputFileName}:${message.line}: ${toPrintableLine(message.text)}\n${programLine}`
+/** Quotes the error that matches no symptom, if there is one, and names the program that wrote it. */
+function formatUnrecognizedError(error: InconclusiveDiagnosis['message'], report: DiagnosisReport): string {
+  if (!error) return ''
+  const programLine = error.from === null ? '' : `  From: ${error.from}\n`
+  return `\n  ${report.inputFileName}:${error.line}: ${toPrintableLine(error.text)}\n${programLine}`
 }
 
-/** Names the cause. A cause that is not shown by further evidence in the input is only probable. */
-function formatCauseTitle({ title, isShown }: CauseAnswer): string {
-  const certainty = isShown ? 'Cause' : 'Probably'
+function formatNextCommand(command: string): string {
+  return formatParagraph('Run this, and diagnose its output together with this text:', indentLines(command))
+}
+
+/** Lists the symptoms that the user may mean, if the input is a description in their own words. */
+function formatSymptomChoices(choices: InconclusiveDiagnosis['choices']): string {
+  return formatParagraph('Or is it one of these?', formatList(choices.map(({ title }) => title)))
+}
+
+function formatAlsoSeenSymptoms(symptoms: readonly SeenSymptom[], report: DiagnosisReport): string {
+  return formatParagraph('Also seen:', formatSymptoms(symptoms, report))
+}
+
+/** Names the cause. It is only probable, unless the input has evidence for it besides the symptom. */
+function formatCauseTitle({ title, isShown: hasEvidence }: CauseAnswer): string {
+  const certainty = hasEvidence ? 'Cause' : 'Probably'
   return `\n${certainty}: ${toPrintableLine(title)}\n`
 }
 
-/** Formats the setting behind a cause, and the "check", which is the command that confirms the cause. */
+/**
+ * Formats the setting behind a cause, and the "check", which is the command that confirms the cause.
+ *
+ * The input does not always show that it comes from a virtual cluster. A cause may then have a "condition":
+ * the sentence "Only if this belongs to a virtual cluster: …", which limits everything that is printed below
+ * it.
+ */
 function formatSettingAndCheck(cause: CauseAnswer, report: DiagnosisReport): string {
-  const checkParagraph = formatCheck(cause.check)
-  if (!cause.condition) {
-    // `isAssumed` means that we only assume that the input comes from a virtual cluster.
-    const title = cause.isAssumed ? 'Setting of a virtual cluster:' : 'Setting:'
-    return formatCauseSetting(title, cause, report) + checkParagraph
-  }
+  const { condition } = cause
+  const conditionLine = condition ? `\n${toPrintableLine(condition.text)}\n` : ''
+  const conditionAndSetting = conditionLine + formatCauseSetting(cause, report)
+  const check = formatCheck(cause.check)
+  // The check normally comes last. But a check that works in any cluster must not stand below the condition.
+  const isCheckExemptFromCondition = condition && !condition.includesCheck
+  return isCheckExemptFromCondition ? check + conditionAndSetting : conditionAndSetting + check
+}
 
-  // The condition is the sentence "Only if this belongs to a virtual cluster: …". It limits everything that
-  // is printed below it. So a check that works in any cluster goes above the condition.
-  const conditionLine = `\n${toPrintableLine(cause.condition.text)}\n`
-  const settingParagraph = formatCauseSetting('Setting:', cause, report)
-  const doesCheckWorkInAnyCluster = !cause.condition.includesCheck
-  if (doesCheckWorkInAnyCluster) return checkParagraph + conditionLine + settingParagraph
-  return conditionLine + settingParagraph + checkParagraph
+function formatCauseSetting(cause: CauseAnswer, report: DiagnosisReport): string {
+  const { setting, rule: ruleId, isAssumed: assumesVirtualCluster, condition } = cause
+  if (!setting) return ''
+  // If no condition tells the user that we assume a virtual cluster, the title must do so.
+  const title = assumesVirtualCluster && !condition ? 'Setting of a virtual cluster:' : 'Setting:'
+  return formatParagraph(title, formatSetting({ setting, ruleId }, report))
 }
 
 function formatCheck({ command, expected }: CauseAnswer['check']): string {
   const expectation = expected === null ? '' : indentLines(`Expected: ${toPrintableLine(expected)}`)
   return formatParagraph('To confirm, run:', indentLines(command) + expectation)
-}
-
-function formatCauseSetting(title: string, { setting, rule }: CauseAnswer, report: DiagnosisReport): string {
-  return setting ? formatParagraph(title, formatSetting({ setting, ruleId: rule }, report)) : ''
 }
 
 /**
@@ -139,9 +155,8 @@ function formatSetting(
   return formatList(lines)
 }
 
-/** Lists what the user must never do. */
-function formatWarnings(cause: CauseAnswer): string {
-  return formatParagraph('Warning:', formatList(cause.never))
+function formatThingsNeverToDo(warnings: readonly string[]): string {
+  return formatParagraph('Warning:', formatList(warnings))
 }
 
 type RepairStep = CauseAnswer['steps'][number]

@@ -40,6 +40,8 @@ export function suggestNextCommand(
     return formatHostlessLogCommand(deploymentMode, clusterName ?? unknownNameWords.name)
   }
   const placeholderValues = resolveCommandPlaceholders(subject, cluster, evidence)
+  // The pasted text consists of sections, such as a command with its output. Take the kubectl context from
+  // the section with the error.
   const pastedKubeContext = evidence.findSection(lineIndex ?? 0).command?.kubeContext
   const commands = listTemplates(subject, placeholderValues, outputWithClusters, lineIndex).map(
     (template) =>
@@ -63,24 +65,40 @@ function resolveCommandPlaceholders(
   cluster: VirtualCluster | null,
   evidence: ParsedOutput,
 ): PlaceholderValues {
-  // The commands run on the host cluster. There, everything inside a virtual cluster is in the namespace of
-  // that virtual cluster.
-  const namespace = subject.isInsideVirtualCluster
-    ? cluster?.namespace
-    : (subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence))
+  const namespace = findHostNamespace(subject, cluster, evidence)
   const placeholderValues = resolvePlaceholderValues({ subject, cluster, namespace })
 
   const isClusterGuessed = cluster !== null && !subject.cluster
+  // `$POD` gets the name of the subject only if the subject is a pod.
   const isSubjectPod = placeholderValues.POD === subject.name
-  if (!isClusterGuessed || !isSubjectPod) return placeholderValues
+  // With a wrong guess, `kubectl describe pod` would look in the wrong namespace.
+  if (isClusterGuessed && isSubjectPod) return resolvePlaceholdersWithoutGuess(subject, cluster, evidence)
+  return placeholderValues
+}
 
-  // For a pod, we leave out the guessed cluster. A wrong guess would make `kubectl describe pod` look in the
-  // wrong namespace. Only a pod inside a virtual cluster keeps the guessed namespace, because we know no
-  // other namespace for it on the host cluster.
-  const podNamespace = subject.isInsideVirtualCluster
-    ? namespace
-    : (subject.namespace ?? findOnlyNamespace(evidence))
-  return resolvePlaceholderValues({ subject, cluster: null, namespace: podNamespace })
+function resolvePlaceholdersWithoutGuess(
+  pod: ObjectOfLine,
+  guessedCluster: VirtualCluster,
+  evidence: ParsedOutput,
+): PlaceholderValues {
+  // For a pod inside a virtual cluster, the guessed namespace is the only one that we have on the host
+  // cluster.
+  const namespace = pod.isInsideVirtualCluster
+    ? guessedCluster.namespace
+    : findHostNamespace(pod, null, evidence)
+  return resolvePlaceholderValues({ subject: pod, cluster: null, namespace })
+}
+
+/** Returns the namespace of the subject on the host cluster, where the commands run. */
+function findHostNamespace(
+  subject: ObjectOfLine,
+  cluster: VirtualCluster | null,
+  evidence: ParsedOutput,
+): string | undefined {
+  // On the host cluster, everything from inside a virtual cluster is in the namespace of that virtual
+  // cluster.
+  if (subject.isInsideVirtualCluster) return cluster?.namespace
+  return subject.namespace ?? cluster?.namespace ?? findOnlyNamespace(evidence)
 }
 
 const emptyListPattern = /^No resources found in (?<namespace>\S+) namespace/

@@ -24,13 +24,13 @@ export interface UnreadableValuesSource {
   readonly encryptedText: string | null
 }
 
-/** An owner, with what is needed to name it and to read its fields. */
+/** An owner in short form: its kind, name and file, and a reader for its fields. */
 export interface GitOpsObject extends ReleaseOwner {
   readonly file: string
   readonly fields: ObjectFieldReader
 }
 
-/** An owner with all its traced values, which tell where each of its fields is set. */
+/** An owner in full, as traced values. This form tells on which line each field of the owner is set. */
 export interface AppliedObject {
   /** The whole owner, as Flux or Argo CD applies it. */
   readonly object: TracedMap
@@ -108,16 +108,17 @@ export interface TracedCluster {
    * may follow the path.
    */
   readonly comparisonKey?: string
-  /** The chain of owners. */
-  readonly gitOpsOwners?: readonly GitOpsObject[]
-  /** The chain of owners with their traced values. */
-  readonly tracedOwnerObjects?: readonly AppliedObject[]
-  /**
-   * The name and namespace of the HelmRelease or Application that installs the cluster, for printed commands.
-   */
-  readonly installerObject?: Omit<InstalledBy, 'tool'> | undefined
   /** Set if Terraform or Helmfile installs the cluster. */
   readonly installingBlock?: InstallingBlock | undefined
+  /** Facts about the installer that printed commands need, such as the name of the HelmRelease. */
+  readonly installerObject?: Omit<InstalledBy, 'tool'> | undefined
+
+  // The remaining fields are only for Flux and Argo CD.
+
+  /** The chain of owners, in short form. */
+  readonly gitOpsOwners?: readonly GitOpsObject[]
+  /** The same chain, in full. */
+  readonly tracedOwnerObjects?: readonly AppliedObject[]
   /** The Namespace object of the cluster, if one of the objects in the repository applies that Namespace. */
   readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsObject } | undefined
   /**
@@ -153,8 +154,8 @@ export interface RepositoryGap {
    */
   readonly isOurLimitation?: boolean
   /**
-   * Set if the gap is a folder that we did not find. It is the address of the Git repository that should
-   * contain the folder. If that is the opened repository, the folder really is missing.
+   * For a folder that we did not find: the URL of the Git repository in which the folder should be. For
+   * example, an Application may refer to the folder `apps` of another repository.
    */
   readonly expectedRepositoryUrl?: string | undefined
 }
@@ -190,7 +191,8 @@ export const listClusterLeaves = ({
 
 /**
  * Lists the paths of the files that contribute to a virtual cluster: its own file, those that set one of its
- * values, and those that its command names. A path may repeat.
+ * values, and those that its command names. The list has one of the `gitOpsValuesFiles` only if a value of
+ * the cluster comes from that file. A path may repeat.
  */
 export const listClusterFilePaths = (cluster: TracedCluster): readonly string[] => [
   cluster.file,

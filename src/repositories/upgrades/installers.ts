@@ -22,6 +22,9 @@ import { createValuesFileGuesser } from './likely-files.ts'
 // Finds the virtual clusters that scripts, workflows, Helmfiles and Terraform modules install. An
 // installation is one command or block, such as `helm install` or a `helm_release` resource. It gives one
 // release for each set of values files with which it runs, and each release is traced as a virtual cluster.
+//
+// An installation has what the command or block says (`parsedInstallation`), and the file and lines where it
+// stands (`span`). If the block is in a Terraform module, `moduleCallSpan` says where that module is called.
 
 /** The texts of the repository's files, by their path from its root. */
 type TextsByFilePath = ReadonlyMap<string, string>
@@ -90,17 +93,23 @@ function* iterateReleases(textsByFilePath: TextsByFilePath): Generator<ReleaseWi
   }
 }
 
-/** A command in a README is only an example, unless nothing else installs its last values file. */
+/**
+ * Checks whether a release is only an example in a README. A README can also be the only place that says how
+ * a values file is installed, and its command then counts as real.
+ */
 function isReadmeExample(
   { installation, mergedValues }: ReleaseWithValues,
   usedFilePaths: ReadonlySet<string>,
   repository: EvaluatedRepository,
 ): boolean {
   if (!isReadme(installation.span.filePath)) return false
+  // Earlier files may be shared by several releases, as in `-f common.yaml -f prod.yaml`. So only the last
+  // file counts.
   const lastValuesFile = mergedValues.files.at(-1)
   if (!lastValuesFile) return true
   const { filePath } = lastValuesFile
-  return usedFilePaths.has(filePath) || repository.isFileCoveredByEvaluation(filePath)
+  const isInstalledElsewhere = usedFilePaths.has(filePath) || repository.isFileCoveredByEvaluation(filePath)
+  return isInstalledElsewhere
 }
 
 function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): readonly string[] {
@@ -123,22 +132,28 @@ function removeDuplicates(releases: readonly ReleaseWithValues[]): readonly Rele
 
 /** Returns a key that is equal for duplicates of a release. */
 function formatReleaseKey({ installation, mergedValues }: ReleaseWithValues): string {
-  const { kind, release, chart, unmergedInputs } = installation.parsedInstallation
-  // The name of a release is unknown if it has a variable. We then compare its pattern: the raw name
-  // `preview-${PR}` has the pattern `preview-*`.
-  const isNameUnknown = release.name === undefined
-  const namePattern = isNameUnknown ? toNameWithWildcards(unmergedInputs.rawReleaseName ?? '') : null
+  const { kind, release: nameAndNamespace, chart } = installation.parsedInstallation
   const valuesFilePaths = mergedValues.files.map(({ filePath }) => filePath)
   // Only commands can be duplicates. Each block and each call of a module is a release of its own.
   const blockLocation = kind === 'command' ? null : (installation.moduleCallSpan ?? installation.span)
   return JSON.stringify([
-    release,
-    namePattern,
+    nameAndNamespace,
+    findPatternOfUnknownName(installation),
     chart.version,
     valuesFilePaths,
     mergedValues.values,
     blockLocation,
   ])
+}
+
+/**
+ * Returns a pattern such as `preview-*` if the release name has an unknown variable, as in `preview-${PR}`.
+ * Returns null if the name is known.
+ */
+function findPatternOfUnknownName({ parsedInstallation }: LocatedInstallation): string | null {
+  if (parsedInstallation.release.name !== undefined) return null
+  const nameAsWritten = parsedInstallation.unmergedInputs.rawReleaseName ?? ''
+  return toNameWithWildcards(nameAsWritten)
 }
 
 /** Finds the folder of the chart, if it is in the repository and does not come from a Helm repository. */
@@ -167,9 +182,8 @@ function unwrapLocalChart(
 ): readonly TracedCluster[] {
   const wrappedClusters = repository.listWrapperClusters(chartFolder, cluster.values)
   if (wrappedClusters.length === 0) return [cluster]
-  // If a command installs the wrapper chart, the wizard must not offer its own Helm command instead. That
-  // command would install only vCluster, without the rest of the wrapper chart. `hasUnknownInputs` marks this
-  // case.
+  // The wizard can print its own Helm command, but only for a cluster without "unknown inputs". For the
+  // user's command, the rest of the wrapper chart is such an input: our command would install only vCluster.
   const isInstalledByCommand = installerTraitsById[cluster.tool].isCommand === true
   return wrappedClusters.map(({ version, versionRange, values, wrapperChart }) => ({
     ...cluster,

@@ -50,6 +50,10 @@ interface PartlyEvaluatedCode {
   readonly blockTexts: readonly string[]
   /** The arguments of the direct call. */
   readonly moduleArguments: JsonObject
+  /**
+   * The texts whose values we do not know, such as `${data.x.y}`. The name of a definition counts as an
+   * expression that refers to that definition.
+   */
   readonly unevaluatedExpressions: readonly string[]
   readonly loopItems: LoopItems
   /** The block has a loop whose items we cannot list. */
@@ -75,7 +79,8 @@ export function fingerprintTerraformRelease(
   const { span, moduleCallSpan, moduleArguments = {} } = installation
   const { unevaluatedExpressions = [], loopItem, loopState } = installation.parsedInstallation.unmergedInputs
   const outermostSpan = moduleCallSpan ?? span
-  // A call with a loop is evaluated once for each item. `for_each` holds only the item of this release.
+  // A call with a loop was split into one call for each item. Each such call has its item as the extra
+  // argument `for_each`.
   const callLoopItem = moduleArguments['for_each'] ?? null
   const blockLoopItem = loopItem ?? null
   return createFingerprint(terraform, {
@@ -110,37 +115,47 @@ export function fingerprintTerraformLoops(
   })
 }
 
+/** The modules whose files can affect a release. */
+interface ModuleScope {
+  readonly outerCallNames: readonly string[]
+  /** The folders of the release's block, of the direct call and of all outer calls. */
+  readonly folders: ReadonlySet<string>
+  /** Returns the values of all definitions of a name in these folders. */
+  readonly lookUpInFiles: (name: string) => Json
+}
+
 /**
  * Builds a fingerprint from the unevaluated expressions, all definitions that they depend on, and three more
  * inputs that can change a release without our seeing it:
  * - the keys of the current loop items
- * - variables from a `.tfvars` file that we have not used
+ * - variables from a `.tfvars` file that we have not evaluated
  * - files in JSON syntax, which we do not read
  */
 function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode): string {
-  const outerCalls = findOuterCalls(terraform, code.callerFolder)
-  const moduleFolders = new Set([...outerCalls.folders, getFolderPath(code.filePath)])
-  const lookUpInFiles = (name: string): Json => {
-    const definitions = terraform.definitionsByName.get(name) ?? []
-    return definitions.filter(({ path }) => moduleFolders.has(getFolderPath(path))).map(({ value }) => value)
-  }
-
-  // Following references means: finding the names in some texts, looking up their definitions, finding the
-  // names in those definitions, and so on. The result has the JSON text of each definition by name.
-  const allTexts = [...code.blockTexts, ...outerCalls.names, ...code.unevaluatedExpressions]
-  const usedNames = [...followReferences(allTexts, lookUpInFiles).keys()]
-
-  const expressions = listAllUnevaluatedExpressions(terraform, code, outerCalls.names)
+  const scope = findModuleScope(terraform, code)
+  const expressions = listAllUnevaluatedExpressions(terraform, code, scope.outerCallNames)
   const otherInputs = [
     listInstanceKeys(code.loopItems),
-    listUnreadVarFileDefinitions(terraform, usedNames, code.callerFolder),
-    listJsonSyntaxFiles(terraform, moduleFolders),
+    listUnevaluatedTfvarsDefinitions(terraform, code, scope),
+    listJsonSyntaxFiles(terraform, scope.folders),
   ]
   const isFullyEvaluated = expressions.length === 0 && otherInputs.every((list) => list.length === 0)
   if (isFullyEvaluated) return ''
 
-  const dependencies = followReferences(expressions, (name) => lookUpAnywhere(name, code, lookUpInFiles))
+  // Following references means: finding the names in some texts, looking up their definitions, finding the
+  // names in those definitions, and so on. The result has the JSON text of each definition by name.
+  const dependencies = followReferences(expressions, (name) => lookUpAnywhere(name, code, scope))
   return [...dependencies.values(), JSON.stringify(otherInputs)].join('\n')
+}
+
+function findModuleScope(terraform: TerraformIndex, code: PartlyEvaluatedCode): ModuleScope {
+  const outerCalls = findOuterCalls(terraform, code.callerFolder)
+  const folders = new Set([...outerCalls.folders, getFolderPath(code.filePath)])
+  const lookUpInFiles = (name: string): Json => {
+    const definitions = terraform.definitionsByName.get(name) ?? []
+    return definitions.filter(({ path }) => folders.has(getFolderPath(path))).map(({ value }) => value)
+  }
+  return { outerCallNames: outerCalls.names, folders, lookUpInFiles }
 }
 
 /**
@@ -164,10 +179,7 @@ function findOuterCalls({ moduleCalls }: TerraformIndex, moduleFolder: string) {
   return { names, folders }
 }
 
-/**
- * Lists the expressions whose values we do not know. The name of an outer call, such as `module.team`, counts
- * as an expression that refers to that call.
- */
+/** Lists the expressions whose values we do not know, including the names of the outer calls. */
 function listAllUnevaluatedExpressions(
   terraform: TerraformIndex,
   code: PartlyEvaluatedCode,
@@ -210,18 +222,27 @@ function listInstanceKeys(loopItems: readonly Json[]): readonly Json[] {
 const explicitVarFilePattern = /(?<!\bterraform|\.auto)\.tfvars$/
 
 /**
- * Lists the used variables that a file such as `prod.tfvars` sets, except those whose value we have
- * evaluated.
+ * Lists the variables that the release uses and that a file such as `prod.tfvars` sets, unless we have
+ * evaluated the release with that value.
  */
-function listUnreadVarFileDefinitions(
+function listUnevaluatedTfvarsDefinitions(
   terraform: TerraformIndex,
-  usedNames: readonly string[],
-  callerFolder: string,
+  code: PartlyEvaluatedCode,
+  scope: ModuleScope,
 ): readonly Definition[] {
-  return usedNames
+  return listUsedNames(code, scope)
     .flatMap((name) => terraform.definitionsByName.get(name) ?? [])
     .filter((definition) => explicitVarFilePattern.test(definition.path))
-    .filter((definition) => !isEvaluatedDefinition(terraform, definition, callerFolder))
+    .filter((definition) => !isEvaluatedDefinition(terraform, definition, code.callerFolder))
+}
+
+/**
+ * Lists all names that the release uses, directly or indirectly. The evaluated parts count too, because a
+ * `.tfvars` file can override a default with which we have evaluated them.
+ */
+function listUsedNames(code: PartlyEvaluatedCode, scope: ModuleScope): readonly string[] {
+  const allTexts = [...code.blockTexts, ...scope.outerCallNames, ...code.unevaluatedExpressions]
+  return [...followReferences(allTexts, scope.lookUpInFiles).keys()]
 }
 
 /**
@@ -259,7 +280,7 @@ function listJsonSyntaxFiles(
 function lookUpAnywhere(
   name: string,
   { loopItems, moduleArguments }: PartlyEvaluatedCode,
-  lookUpInFiles: (name: string) => Json,
+  { lookUpInFiles }: ModuleScope,
 ): Json {
   if (name.startsWith('each.')) return loopItems
   const argument = name.startsWith('var.') ? moduleArguments[name.slice('var.'.length)] : undefined

@@ -34,8 +34,9 @@ interface InputRecord {
   /** A valid text that the user probably meant, such as `50Gi` for `50 GB`. */
   readonly suggestion?: string | undefined
   /**
-   * The field's value in the config and the chart version, right after the input was processed. They let us
-   * notice later changes. This property is unset while the input still waits to be processed.
+   * A snapshot of two facts from the config, taken right after the input was processed: the field's value and
+   * the chart version. It lets us notice later changes. It is unset while the input still waits to be
+   * processed.
    */
   configAfterEdit?: { readonly value: Json | undefined; readonly chart: string }
 }
@@ -61,14 +62,14 @@ export function writeInputToConfig<Input, Value extends Json | undefined>(
   // Invalid input may change the config too. A user who types `50 GB` first types the valid `50`, which is
   // written to the config. Some fields take such a partial value back when the text becomes invalid.
   const action = parseResult.success ? field.write(parseResult.data) : field.undoPartialValue?.()
+  const actions = action ? [action] : []
 
-  // `dispatch` queues actions, because it may first have to load code. So we can read the resulting config
-  // only in `onDone`. Even without an action, we must wait for the actions that are already in the queue.
-  const noActions = [] as const
-  dispatch(action ?? noActions, { undoGroup: field.name, onDone: () => recordCurrentConfig(record) })
+  // `dispatch` queues actions, because it may first have to load code. So the snapshot is taken in `onDone`,
+  // which runs when the queue has reached this point. That works for an empty list of actions too.
+  dispatch(actions, { undoGroup: field.name, onDone: () => takeConfigSnapshot(record) })
 }
 
-function recordCurrentConfig(record: InputRecord): void {
+function takeConfigSnapshot(record: InputRecord): void {
   const state = getWizardState()
   record.configAfterEdit = { value: record.field.read(state), chart: state.config.chart }
   publishInvalidInputs(listInvalidInputs())
@@ -146,15 +147,15 @@ export function discardOutdatedInputs(): void {
 subscribeBeforePaint(discardOutdatedInputs)
 
 function isInputOutdated(name: string, record: InputRecord, state: WizardState): boolean {
-  const configAfterInput = record.configAfterEdit
-  const isWaitingToBeProcessed = configAfterInput === undefined
+  const snapshot = record.configAfterEdit
+  const isWaitingToBeProcessed = snapshot === undefined
   if (isWaitingToBeProcessed) return false
-  const hasValueChanged = !isSameJson(record.field.read(state), configAfterInput.value)
+  const hasValueChanged = !isSameJson(record.field.read(state), snapshot.value)
   if (hasValueChanged) return true
   if (!record.isWrittenToConfig) return isInvalidInputOutdated(name, record, state)
   // Valid input is already in the config. The form only preserves its spelling, as long as the field is on
   // screen and the chart version is the same.
-  const hasChartChanged = state.config.chart !== configAfterInput.chart
+  const hasChartChanged = state.config.chart !== snapshot.chart
   return hasChartChanged || !mountedFieldNames.has(name)
 }
 

@@ -40,21 +40,36 @@ interface ProgramMention {
   readonly hasClosingQuote: boolean
 }
 
-/** A name starts a word, so `my-helm` does not count. But `-helm` in a Makefile and `microk8s.helm` do. */
-const nameStartPattern = /(?:(?<![\w-])|(?<=\s-|microk8s\.))/
-/** Matches the ending of `helm3`, `vcluster-cli` or `vcluster-linux-amd64`. */
-const nameEndingPattern = /(?:[34]|-cli|[-_][\w.-]{0,40}(?:linux|darwin|windows)[-_]\w+)?/
-/** Matches the ending of `helm.exe`, or of the image `helm:3.17`. */
-const extensionOrTagPattern = /(?:\.exe|:[\w.]+)?/
-/** Matches a program's name with its optional endings. */
-const namePattern = new RegExp(
-  `${nameStartPattern.source}(?<name>helm|vcluster)${nameEndingPattern.source}${extensionOrTagPattern.source}`,
+/** Returns a pattern that matches the given patterns one after the other. */
+const matchInSequence = (...patterns: readonly RegExp[]): RegExp =>
+  new RegExp(patterns.map(({ source }) => source).join(''))
+
+/** Returns a pattern that matches any of the given patterns. */
+const matchAnyOf = (...patterns: readonly RegExp[]): RegExp =>
+  new RegExp(`(?:${patterns.map(({ source }) => source).join('|')})`)
+
+const namePattern = matchInSequence(
+  matchAnyOf(
+    /(?<![\w-])/, // The name starts a word, so `my-helm` does not count.
+    /(?<=\s-)/, // A Makefile may have `-helm`.
+    /(?<=microk8s\.)/, // MicroK8s has `microk8s.helm`.
+  ),
+  /(?<name>helm|vcluster)/,
+  // An optional ending, as in `helm3`, `vcluster-cli` or the downloaded `vcluster-linux-amd64`.
+  /(?:[34]|-cli|[-_][\w.-]{0,40}(?:linux|darwin|windows)[-_]\w+)?/,
+  // An optional extension or image tag, as in `helm.exe` or `helm:3.17`.
+  /(?:\.exe|:[\w.]+)?/,
 )
+
 /** Matches a variable that is named after a program: `$HELM`, `$(HELM)` or `${MY_VCLUSTER_BIN}`. */
 const variablePattern = /\$[{(]?(?:\w{0,40}_)?(?<nameInVariable>HELM|helm|VCLUSTER|vcluster)\w{0,40}[)}]?/
-/** Matches a name or a variable with an optional closing quote, if a space follows. */
+
 const mentionPattern = new RegExp(
-  String.raw`(?:${namePattern.source}|${variablePattern.source})(?<closingQuote>["']?)(?=[ \t])`,
+  matchInSequence(
+    matchAnyOf(namePattern, variablePattern),
+    /(?<closingQuote>["']?)/,
+    /(?=[ \t])/, // A space must follow.
+  ),
   'g',
 )
 
@@ -94,26 +109,36 @@ export function parseProgramCall(
   const lineStart = lineStarts[lineIndex] ?? 0
   if (startOffset - lineStart > maxPrefixLength) return null
 
-  const textBeforeProgram = removeStartOfProgramWord(text.slice(lineStart, startOffset), hasClosingQuote)
-  const prefix = parseCommandPrefix(textBeforeProgram, hasShellConditions)
+  const textBeforeName = text.slice(lineStart, startOffset)
+  const prefix = parseCommandPrefix(
+    removeTextAttachedToName(textBeforeName, hasClosingQuote),
+    hasShellConditions,
+  )
   return prefix ? { programName, lineIndex, argumentsOffset, prefix } : null
 }
 
-/** A word starts at the start of the text, or after a space, a quote or an operator of the shell. */
-const wordStartPattern = /(?<=^|[\s"'`;&|(])/
-/** Matches `/usr/bin/`, `C:\tools\` and `$(BIN)/`. */
-const folderPattern = /(?:[A-Za-z]:)?(?:\$\(\w+\)|[^\s"'`;&|()<>=:#])*[/\\]/
-/** Matches a last word that is a folder, `microk8s.`, or the `@`, `+` and `-` of a Makefile recipe. */
-const attachedTextPattern = new RegExp(
-  String.raw`${wordStartPattern.source}(?:${folderPattern.source}|microk8s\.|[@+-]+)$`,
+/** Matches the text that is attached to the front of a program's name. */
+const attachedTextPattern = matchInSequence(
+  // The attached text starts a word: at the start of the line, or after a space, a quote or a shell operator.
+  /(?<=^|[\s"'`;&|(])/,
+  matchAnyOf(
+    // A folder: an optional drive, then variables or ordinary characters, then a slash. Examples are
+    // `/usr/bin/`, `C:\tools\` and `$(BIN)/`.
+    /(?:[A-Za-z]:)?(?:\$\(\w+\)|[^\s"'`;&|()<>=:#])*[/\\]/,
+    /microk8s\./,
+    // The modifiers of a Makefile recipe, as in `@helm`.
+    /[@+-]+/,
+  ),
+  // The text ends where the name starts.
+  /$/,
 )
 const trailingQuotePattern = /["']$/
 
 /**
- * Removes the characters that are attached to the front of a program's name. For example, in
- * `sudo "/bin/helm" list`, the text before the name is `sudo "/bin/`, and the result is `sudo `.
+ * Removes the folder, opening quote or other text that is attached to the front of a program's name. For
+ * example, in `sudo "/bin/helm" list`, the text before the name is `sudo "/bin/`, and the result is `sudo `.
  */
-function removeStartOfProgramWord(textBeforeName: string, hasClosingQuote: boolean): string {
+function removeTextAttachedToName(textBeforeName: string, hasClosingQuote: boolean): string {
   const remainingText = textBeforeName.replace(attachedTextPattern, '')
   return hasClosingQuote ? remainingText.replace(trailingQuotePattern, '') : remainingText
 }
