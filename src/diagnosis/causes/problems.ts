@@ -36,8 +36,8 @@ export interface OutputWithClusters {
    */
   readonly requestedCluster: VirtualCluster | null
   /**
-   * The two fields above combined. The requested cluster is included only if the text shows its objects, or
-   * names no other cluster.
+   * The virtual clusters to which objects in the text can belong. These are the clusters named in the text,
+   * and usually the requested cluster. That cluster is left out if the text is only about other clusters.
    */
   readonly knownClusters: VirtualClusters
   /** Null if the control plane runs in a host cluster, or if that is unknown. */
@@ -113,21 +113,28 @@ const programStartPattern = /\tvCluster version\t|"msg":"starting an etcd server
 
 /** Returns the index of the last line at which vCluster or etcd starts, or -1 if there is none. */
 function findLatestRestartLineIndex({ evidence }: OutputWithClusters): number {
+  // `faultCandidateLines` is the whole text, line for line. Only lines that cannot report a current fault,
+  // such as configuration, are blanked out.
   return evidence.faultCandidateLines.findLastIndex((text) => programStartPattern.test(text))
 }
 
-/** Puts the more likely root cause first. */
+/** Puts the more likely root cause first. The first criterion in which the problems differ decides. */
 function compareProblems(a: RankedProblem, b: RankedProblem, latestRestartLineIndex: number): number {
-  const belongingFirst = Number(belongsToVirtualCluster(b)) - Number(belongsToVirtualCluster(a))
+  if (belongsToVirtualCluster(a) !== belongsToVirtualCluster(b)) return belongsToVirtualCluster(a) ? -1 : 1
+
   // A problem that has not appeared since the latest restart of the program may be solved already.
   const appearsSinceRestart = ({ lastLineIndex }: RankedProblem) => lastLineIndex >= latestRestartLineIndex
-  const currentFirst = Number(appearsSinceRestart(b)) - Number(appearsSinceRestart(a))
-  const earlierGroupFirst = comparePrecedenceGroups(a.symptom.rankedAs, b.symptom.rankedAs)
+  if (appearsSinceRestart(a) !== appearsSinceRestart(b)) return appearsSinceRestart(a) ? -1 : 1
+
+  // `rankedAs` is the group of a symptom. The groups are ordered so that causes come before their
+  // consequences: for example, a failed node comes before a failed request.
+  const groupOrder = comparePrecedenceGroups(a.symptom.rankedAs, b.symptom.rankedAs)
+  if (groupOrder !== 0) return groupOrder
+
   const closerFirst = compareDistances(a.distance, b.distance)
   const longerMatchFirst = b.matchLength - a.matchLength
-  const order = belongingFirst || currentFirst || earlierGroupFirst || closerFirst || longerMatchFirst
   // Among equals, the order of the list of symptoms decides.
-  return order || symptoms.indexOf(a.symptom) - symptoms.indexOf(b.symptom)
+  return closerFirst || longerMatchFirst || symptoms.indexOf(a.symptom) - symptoms.indexOf(b.symptom)
 }
 
 function belongsToVirtualCluster({ distance }: RankedProblem): boolean {

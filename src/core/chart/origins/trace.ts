@@ -17,12 +17,6 @@ import { markScalars } from './scalar-marks.ts'
 // Finds out which setting produces which part of the rendered manifests, so that the page and
 // `render --explain` can show it. It changes one setting at a time, renders again (a "trial"), and records
 // what differs (a "trace").
-//
-// Each difference between a trial and the real manifests has one of these kinds:
-// - `changed`: both have the field, with different values.
-// - `gone`: only the real manifests have it.
-// - `added`: only the trial has it.
-// - `ambiguous`: the trial lacks one of several equal list items, and we cannot tell which.
 
 /** How one setting affects one field or block of the manifests. */
 export interface SettingTrace {
@@ -32,18 +26,15 @@ export interface SettingTrace {
    * item.
    */
   readonly manifestPath: Path
-  /**
-   * `value`: the setting decides the field's value, or the block is a copy of the setting.
-   * `presence`: the block or object exists because of the setting.
-   * `extension`: the setting is empty, and its items would be added to this block.
-   * `absence`: another value of the setting would add lines somewhere in this block.
-   */
-  readonly role: 'value' | 'presence' | 'extension' | 'absence'
-  /**
-   * `yours`: the user changed the setting. `default`: a chart default. `unset`: a chart default that is off
-   * or empty.
-   */
-  readonly source: 'yours' | 'default' | 'unset'
+  readonly role:
+    | 'value' // The setting decides the field's value, or the block is a copy of the setting.
+    | 'presence' // The block or object exists because of the setting.
+    | 'extension' // The setting is empty, and its items would be added to this block.
+    | 'absence' // Another value of the setting would add lines somewhere in this block.
+  readonly source:
+    | 'yours' // The user has changed the setting.
+    | 'default' // The setting has its chart default.
+    | 'unset' // The setting has its chart default, and that default is off or empty.
   /**
    * True if several settings each suffice to produce the field, so that it only changes when all of them
    * change.
@@ -67,13 +58,12 @@ interface LazyTraces {
   readonly defaults: TraceSteps
 }
 
-/**
- * The traces of one step, or a message about the progress:
- * - `yours`: the user's settings are done.
- * - `all`: the chart defaults are done too.
- * - `too-large`: the values exceed `tracingLimits`, so nothing is traced.
- */
-export type TraceProgress = readonly SettingTrace[] | 'yours' | 'all' | 'too-large'
+/** The traces of one step, or a message about the progress. */
+export type TraceProgress =
+  | readonly SettingTrace[]
+  | 'yours' // The user's settings are done.
+  | 'all' // The chart defaults are done too.
+  | 'too-large' // The values exceed `tracingLimits`, so nothing is traced.
 
 /** What all steps of one run share. */
 interface Tracer {
@@ -122,6 +112,13 @@ export function* streamTraceProgress(
   yield 'all'
 }
 
+// These tests tell how a part of a trial differs from the real manifests. If none applies, the part exists
+// only in the trial.
+const hasOtherValueInTrial = ({ kind }: TrialDifference): boolean => kind === 'changed'
+const isMissingInTrial = ({ kind }: TrialDifference): boolean => kind === 'gone'
+/** The trial lacks one of several equal list items, and we cannot tell which. */
+const isAmbiguousListItem = ({ kind }: TrialDifference): boolean => kind === 'ambiguous'
+
 /**
  * Returns a function that renders other overrides, and lists how the manifests differ from the real ones. It
  * returns null if the chart rejects those overrides.
@@ -145,8 +142,8 @@ function createTrialRunner(loadedChart: LoadedChart, { overrides, ...input }: Tr
   // find those fields, we render once with a key that no template reads.
   const equivalentManifests = render({ ...overrides, trial: true }) ?? realManifests
   const volatilePaths = new PathSet(compareTrial(realManifests, equivalentManifests).map(({ path }) => path))
-  const isVolatileChange = ({ kind, path }: TrialDifference): boolean =>
-    kind === 'changed' && volatilePaths.hasPathAncestorOrDescendant(path)
+  const isVolatileChange = (difference: TrialDifference): boolean =>
+    hasOtherValueInTrial(difference) && volatilePaths.hasPathAncestorOrDescendant(difference.path)
   return (trialOverrides) => {
     const manifests = render(trialOverrides)
     if (!manifests) return null
@@ -200,8 +197,7 @@ function traceByMarking(
   const { markedValue, findMarkedPaths } = markScalars(setting)
   const differences = runTrial(setAtPath(overrides, setting.path, markedValue)) ?? []
   const traces: SettingTrace[] = []
-  for (const { kind, path: manifestPath, realValue, trialValue } of differences) {
-    if (kind !== 'changed') continue
+  for (const { path: manifestPath, realValue, trialValue } of differences.filter(hasOtherValueInTrial)) {
     // If the real value already looks like a mark, a mark in the trial proves nothing.
     const hasAccidentalMark = findMarkedPaths(realValue).length > 0
     if (hasAccidentalMark) continue
@@ -234,11 +230,13 @@ function traceFirstAcceptedValue(
   return []
 }
 
-function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['source']): boolean {
-  if (kind === 'ambiguous') return false
-  // Turning on a switch such as private nodes removes many lines. But "this switch is off" would be no useful
-  // explanation of why those lines exist.
-  const isRemovedByTurningOn = kind === 'gone' && source === 'unset'
+function isUsefulDifference(difference: TrialDifference, source: SettingTrace['source']): boolean {
+  if (isAmbiguousListItem(difference)) return false
+  // If a setting is off by default, its trial turns it on, and that can remove many lines. For example,
+  // private nodes do so. We do not tell the user for each such line that it exists because private nodes are
+  // off.
+  const isOffOrEmptyByDefault = source === 'unset'
+  const isRemovedByTurningOn = isOffOrEmptyByDefault && isMissingInTrial(difference)
   return !isRemovedByTurningOn
 }
 
@@ -248,10 +246,10 @@ function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['sou
  *   setting
  */
 function deduceRole(difference: TrialDifference, triedSettingValue?: Json): SettingTrace['role'] {
-  if (difference.kind === 'changed') return 'value'
-  if (difference.kind !== 'added') return 'presence'
-  // The trial has added something. If that is exactly the tried value, the chart copies the setting to this
-  // place.
+  if (hasOtherValueInTrial(difference)) return 'value'
+  if (isMissingInTrial(difference) || isAmbiguousListItem(difference)) return 'presence'
+  // The part exists only in the trial. If the part is exactly the tried value, the chart copies the setting
+  // to this place, so the setting extends the block. Otherwise, we only know that some lines are absent now.
   const isCopyOfTriedValue = isSameJson(difference.trialValue, triedSettingValue)
   return isCopyOfTriedValue ? 'extension' : 'absence'
 }
@@ -267,21 +265,23 @@ function traceByRemoving(
 ): readonly SettingTrace[] {
   // `traceByChanging` has already tried the opposite of a boolean, which here is the default.
   if (typeof value === 'boolean' && defaultValue === !value) return []
-  // An ambiguous difference counts only for the list item whose value this setting is known to decide.
-  const decidedPaths = new PathSet(
-    changeTraces.filter(({ role }) => role === 'value').map((trace) => trace.manifestPath),
-  )
+  const valueTraces = changeTraces.filter(({ role }) => role === 'value')
+  const pathsWithValueFromSetting = new PathSet(valueTraces.map((trace) => trace.manifestPath))
+  const isCausedBySetting = (difference: TrialDifference): boolean => {
+    if (!isAmbiguousListItem(difference)) return true
+    // For example, a list has `--v=2` twice, and removing the setting removes one of the two. The right item
+    // is the one whose value changed when we changed the setting.
+    return pathsWithValueFromSetting.hasPathAncestorOrDescendant(difference.path)
+  }
   const differences = runTrial(unsetAtPath(overrides, settingPath)) ?? []
-  return differences
-    .filter(({ kind, path }) => kind !== 'ambiguous' || decidedPaths.hasPathAncestorOrDescendant(path))
-    .map((difference) => {
-      // A multi-line text may be split into lines or parsed in the manifest, so it cannot be compared as a
-      // whole.
-      const isCopyOfSetting =
-        difference.kind === 'gone' && (isMultilineText(value) || isSameJson(difference.realValue, value))
-      const role = isCopyOfSetting ? 'value' : deduceRole(difference)
-      return { settingPath, manifestPath: difference.path, role, source: 'yours' }
-    })
+  return differences.filter(isCausedBySetting).map((difference) => {
+    // A multi-line text may be split into lines or parsed in the manifest, so it cannot be compared as a
+    // whole.
+    const isCopyOfSetting =
+      isMissingInTrial(difference) && (isMultilineText(value) || isSameJson(difference.realValue, value))
+    const role = isCopyOfSetting ? 'value' : deduceRole(difference)
+    return { settingPath, manifestPath: difference.path, role, source: 'yours' }
+  })
 }
 
 /**
@@ -298,9 +298,11 @@ function* traceUnexplainedParts(
   const explainedPaths = new Set(explainingTraces.map((trace) => JSON.stringify(trace.manifestPath)))
   const isExplained = (path: Path): boolean => explainedPaths.has(JSON.stringify(path))
   const settingPaths = userSettings.map(({ path }) => path)
+  // The search needs many renders. Besides its results, it yields null after each render, so that the page
+  // can respond in between. We pass that pause on as a step without traces.
   for (const cause of findJointCauses(runTrial, overrides, settingPaths, isExplained)) {
-    if (!cause) {
-      // The search has no result yet, but lets the caller pause.
+    const isPause = cause === null
+    if (isPause) {
       yield []
       continue
     }

@@ -28,24 +28,20 @@ import { countPodsNeededToServe } from '../topology/availability.ts'
 
 // Predicts what a failure in the host cluster does to a virtual cluster: to its API, syncing, DNS and tenant
 // pods, and when each recovers. Tenant pods are those that users run in the virtual cluster.
-
-// A `Failure` has one field, which names its kind. `restart` means that pods restart, `disks` that pods lose
-// their volumes, `nodes` that nodes stop responding, and `removed` that nodes are deleted. `store` means that
-// the backing store is unavailable, and `host` that the API server of the host cluster is. Planned
-// maintenance also counts: `drain` drains one node, and `upgrade` drains all nodes, one after the other.
-
-// A `Recovery` says in `until` what ends an outage:
-// - `itself`: nobody has to act. `seconds` is then the shortest and longest duration, and
-//   `buildRecoveryAfterDelays` adds up such ranges.
-// - `hand` or `restore`: someone takes a manual step, or restores a backup.
-// - `node`, `store` or `host`: a node, the backing store or the host cluster's API server comes back.
+//
+// A `Failure` has a single key, which tells its kind. For example, `{ drain: 'node-1' }` drains a node. A
+// `Recovery` says what ends an outage. If the outage ends by itself, the recovery has the shortest and the
+// longest duration in `seconds`.
 
 /**
  * The state of one function of the virtual cluster. Unless it works, it also has the fields of a `Recovery`.
  */
 export interface FailureEffect extends Partial<Recovery> {
-  /** `partly`: some calls fail. `lost`: the store starts empty, and the tenant pods are deleted. */
-  readonly state: 'works' | 'partly' | 'down' | 'lost'
+  readonly state:
+    | 'works'
+    | 'partly' // Some calls fail.
+    | 'down'
+    | 'lost' // The store starts empty, and the tenant pods are deleted.
 }
 
 /** What still works after a failure, and when the rest recovers. `whatif` prints these fields as JSON. */
@@ -63,14 +59,20 @@ export interface FailureOutcome {
   readonly statefulWorkloads: FailureEffect
   /** Pods that were Pending before the failure. */
   readonly pending: readonly string[]
-  /** When each failed or drained pod runs again. */
+  /** For each failed or drained pod: when it is back, which means that it runs again. */
   readonly back: Readonly<Record<string, Recovery>>
-  /** Evictions that a disruption budget rejects, so that the drain hangs. */
+  /** The evictions that a disruption budget has refused, so that the drain hangs. */
   readonly refused: readonly BlockedEviction[]
 }
 
+const afterManualAction: Recovery = { until: 'hand' }
+const afterRestoreFromBackup: Recovery = { until: 'restore' }
+const whenNodeIsAvailable: Recovery = { until: 'node' }
+const whenStoreIsBack: Recovery = { until: 'store' }
+const whenHostApiIsBack: Recovery = { until: 'host' }
+
 const workingEffect: FailureEffect = { state: 'works' }
-const lostEffect: FailureEffect = { state: 'lost', until: 'restore' }
+const lostEffect: FailureEffect = { state: 'lost', ...afterRestoreFromBackup }
 const allLostEffects = {
   api: lostEffect,
   sync: lostEffect,
@@ -78,7 +80,6 @@ const allLostEffects = {
   workloads: lostEffect,
   statefulWorkloads: lostEffect,
 }
-const statesFromBest: readonly FailureEffect['state'][] = ['works', 'partly', 'down', 'lost']
 
 /**
  * Predicts what still works after a failure, how long outages last, and what ends them. The model ignores
@@ -89,7 +90,8 @@ export function predictFailureOutcome(
   failure: Failure,
   pods: readonly Pod[] = placePods(installation.nodes, installation.workloads),
 ): FailureOutcome {
-  if ('upgrade' in failure) return simulateNodeUpgrade(installation, pods)
+  const isUpgradeOfAllNodes = 'upgrade' in failure
+  if (isUpgradeOfAllNodes) return simulateNodeUpgrade(installation, pods)
   const context = buildFailureContext(installation, failure, pods)
   const controlPlane = countComponentLosses('controlPlane', context)
   const etcd = countComponentLosses('etcd', context)
@@ -124,7 +126,7 @@ function collectPodRecoveries(
   const recoveryByPod: Record<string, Recovery> = {}
   for (const { name, ...recovery } of components.flatMap(({ recoveries }) => recoveries))
     recoveryByPod[name] = recovery
-  for (const { pod } of blockedEvictions) recoveryByPod[pod] = { until: 'hand' }
+  for (const { pod } of blockedEvictions) recoveryByPod[pod] = afterManualAction
   return recoveryByPod
 }
 
@@ -133,7 +135,7 @@ function isAllDataLost(installation: InstallationOnHost, storeLosses: ComponentL
   // With an external store, no pod has the data.
   const isDataInPods = installation.workloads.some(({ storesClusterData }) => storesClusterData)
   const haveAllPodsFailed = storeLosses.failedCount > 0 && storeLosses.runningCount === 0
-  const doAllNeedRestore = storeLosses.recoveries.every(({ until }) => until === 'restore')
+  const doAllNeedRestore = storeLosses.recoveries.every(({ until }) => until === afterRestoreFromBackup.until)
   return isDataInPods && haveAllPodsFailed && doAllNeedRestore
 }
 
@@ -147,9 +149,20 @@ function getRecoveryOfOutage({ until, seconds }: FailureEffect): Recovery | null
   return seconds ? { until, seconds } : { until }
 }
 
-/** Checks whether nodes stop responding or are deleted, which Kubernetes notices only after a while. */
+const isHostApiDown = (failure: Failure): boolean => 'host' in failure
+const isStoreUnavailable = (failure: Failure): boolean => 'store' in failure
+const areNodesUnresponsive = (failure: Failure): boolean => 'nodes' in failure
+const areNodesDeleted = (failure: Failure): boolean => 'removed' in failure
+
+/** Kubernetes notices only after a while that a node is unreachable. */
 function hasUnreachableNodes(failure: Failure): boolean {
-  return 'nodes' in failure || 'removed' in failure
+  return areNodesUnresponsive(failure) || areNodesDeleted(failure)
+}
+
+/** Returns when the first failed pod of a component runs again, or undefined if no pod has failed. */
+function getEarliestRecovery({ recoveries }: ComponentLosses): Recovery | undefined {
+  // The list is sorted, with the earliest recovery first.
+  return recoveries[0]
 }
 
 function predictApi(
@@ -159,10 +172,10 @@ function predictApi(
 ): FailureEffect {
   const recoveries = listRecoveriesNeededForApi(context, controlPlane, etcd)
   if (recoveries.length > 0) return toFailureEffect('down', recoveries.reduce(pickLaterRecovery))
-  if ('host' in context.failure) {
+  if (isHostApiDown(context.failure)) {
     // Several replicas elect a leader, which exits if it cannot renew its Lease on the host cluster.
     const hasLeaderElection = controlPlane.totalCount > 1
-    return hasLeaderElection ? toFailureEffect('partly', { until: 'host' }) : workingEffect
+    return hasLeaderElection ? toFailureEffect('partly', whenHostApiIsBack) : workingEffect
   }
   return hasUnreachableNodes(context.failure)
     ? predictApiWithUnreachableNodes(context, controlPlane, etcd)
@@ -188,11 +201,11 @@ function listRecoveriesNeededForApi(
     const neededEtcdPods = countPodsNeededToServe({ replicaCount: etcd.totalCount, storesClusterData: true })
     recoveries.push(predictQuorumRecovery(etcd, neededEtcdPods))
   }
-  if ('store' in failure) recoveries.push({ until: 'store' })
+  if (isStoreUnavailable(failure)) recoveries.push(whenStoreIsBack)
   // Without the host cluster's API, the leading control-plane pod cannot renew its Lease, and exits. With 2
   // pods, the one remaining member of embedded etcd has no quorum.
   const losesQuorumWithLeader = hasEmbeddedEtcd && controlPlane.totalCount === 2
-  if ('host' in failure && losesQuorumWithLeader) recoveries.push({ until: 'host' })
+  if (isHostApiDown(failure) && losesQuorumWithLeader) recoveries.push(whenHostApiIsBack)
   return recoveries.filter((recovery) => recovery !== null)
 }
 
@@ -209,6 +222,7 @@ function predictApiWithUnreachableNodes(
   // If only an etcd member is lost, the API server may be connected to another one and notice nothing.
   const shortestSeconds = hasLostControlPlanePod ? minSeconds : 0
   const longestSeconds = hasLostEtcdPod ? maxSeconds + hangingEtcdClientSeconds : maxSeconds
+  // `buildRecoveryAfterDelays` adds up ranges of seconds. The result is a recovery that needs no action.
   return toFailureEffect('partly', buildRecoveryAfterDelays([shortestSeconds, longestSeconds]))
 }
 
@@ -222,7 +236,7 @@ function predictSync(
   api: FailureEffect,
 ): FailureEffect {
   if (api.state === 'down') return api
-  if ('host' in failure) return toFailureEffect('down', { until: 'host' })
+  if (isHostApiDown(failure)) return toFailureEffect('down', whenHostApiIsBack)
   if (controlPlane.failedCount === 0) return api
   const isControlPlaneStatefulSet = installation.workloads.some(
     (workload) => workload.component === 'controlPlane' && workload.isStateful,
@@ -231,39 +245,44 @@ function predictSync(
   const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
   // It can end sooner with a StatefulSet: the failed pod comes back with the same name, and reclaims its
   // Lease without waiting for it to expire.
-  const [earliestRecovery] = controlPlane.recoveries
   const secondsUntilPodIsBack = isControlPlaneStatefulSet
-    ? getMaxRecoverySeconds(earliestRecovery)
+    ? getMaxRecoverySeconds(getEarliestRecovery(controlPlane))
     : undefined
   const maxOutageSeconds = Math.min(maxFailoverSeconds, secondsUntilPodIsBack ?? Infinity)
   return toFailureEffect('down', buildRecoveryAfterDelays([0, maxOutageSeconds]))
 }
 
-/** The virtual cluster replaces failed CoreDNS pods itself, so DNS may have to wait for the API. */
 function predictDns(
   { installation, failure }: FailureContext,
   coredns: ComponentLosses,
   api: FailureEffect,
 ): FailureEffect {
+  // Embedded DNS runs in the control plane.
   if (installation.dns === 'embedded') return api
-  if (coredns.runningCount > 0) {
-    const hasUnreachablePods = hasUnreachableNodes(failure) && coredns.failedCount > 0
-    if (!hasUnreachablePods) return workingEffect
-    return toFailureEffect(
-      'partly',
-      buildRecoveryAfterDelays(getNodeDetectionSecondsRange(installation.kubeMinor)),
-    )
-  }
-  // Without CoreDNS pods, the failure has no DNS to interrupt.
+  // If the virtual cluster has no CoreDNS at all, the failure cannot interrupt it.
   if (coredns.totalCount === 0) return workingEffect
-  // If no pod runs and none has failed, all were Pending before, and still wait for a node.
-  const earliestRecovery = coredns.recoveries[0] ?? { until: 'node' }
+  if (coredns.runningCount === 0) return toFailureEffect('down', predictDnsRecovery(coredns, api))
+  const hasUnreachablePods = hasUnreachableNodes(failure) && coredns.failedCount > 0
+  if (!hasUnreachablePods) return workingEffect
+  // Some queries still go to the unreachable pods, until Kubernetes notices the failure.
+  const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
+  return toFailureEffect('partly', buildRecoveryAfterDelays(detectionSeconds))
+}
+
+/** Predicts when DNS works again, given that no CoreDNS pod runs. */
+function predictDnsRecovery(coredns: ComponentLosses, api: FailureEffect): Recovery {
+  // If no pod has failed, all pods were already Pending, and still wait for a node.
+  const firstPodRecovery = getEarliestRecovery(coredns) ?? whenNodeIsAvailable
   const apiRecovery = api.state === 'down' ? getRecoveryOfOutage(api) : null
-  if (!apiRecovery) return toFailureEffect('down', earliestRecovery)
-  const recoveryAfterApi = apiRecovery.seconds
-    ? buildRecoveryAfterDelays(apiRecovery.seconds, recoverySecondsRanges.start.coredns)
-    : apiRecovery
-  return toFailureEffect('down', pickLaterRecovery(earliestRecovery, recoveryAfterApi))
+  if (!apiRecovery) return firstPodRecovery
+  // The virtual cluster replaces its CoreDNS pods itself, so a new pod can start only once the API is back.
+  return pickLaterRecovery(firstPodRecovery, addDnsStartTime(apiRecovery))
+}
+
+/** Adds the time that CoreDNS needs to start. A recovery without a known duration stays as it is. */
+function addDnsStartTime(recovery: Recovery): Recovery {
+  if (!recovery.seconds) return recovery
+  return buildRecoveryAfterDelays(recovery.seconds, recoverySecondsRanges.start.coredns)
 }
 
 /**
@@ -293,7 +312,7 @@ function predictTenantPodEviction(
 ): Recovery {
   const noDelaySeconds = 0
   if ('drain' in failure) return buildRecoveryAfterDelays([noDelaySeconds, noDelaySeconds])
-  if ('removed' in failure) {
+  if (areNodesDeleted(failure)) {
     const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
     const volumeDelays = areTenantPodsStateful ? [forcedDetachSecondsRange, recoverySecondsRanges.attach] : []
     return buildRecoveryAfterDelays(detectionSeconds, podCleanupSecondsRange, ...volumeDelays)
@@ -302,10 +321,10 @@ function predictTenantPodEviction(
   const areEvictionsSuspended = installation.nodes.some(
     (node) => failedNodeNames.has(node.name) && evictions.zonesWithoutEvictions.has(node.zone),
   )
-  if (areEvictionsSuspended) return { until: 'node' }
+  if (areEvictionsSuspended) return whenNodeIsAvailable
   // On an unreachable node, a stateful pod stays on the host cluster until someone acts. The syncer therefore
   // does not delete the tenant pod either (vcluster pkg/controllers/resources/pods).
-  if (areTenantPodsStateful) return { until: 'hand' }
+  if (areTenantPodsStateful) return afterManualAction
   // Other pods are evicted once the failure is detected, and their toleration of it has expired.
   return buildRecoveryAfterDelays(evictions.detectionSeconds, [
     defaultTolerationSeconds,
@@ -361,6 +380,8 @@ export function isDnsUnprotected({ workloads }: InstallationOnHost): boolean {
 function pickWorst(effects: readonly FailureEffect[]): FailureEffect {
   return effects.toSorted(compareWorstFirst)[0] ?? workingEffect
 }
+
+const statesFromBest: readonly FailureEffect['state'][] = ['works', 'partly', 'down', 'lost']
 
 function compareWorstFirst(a: FailureEffect, b: FailureEffect): number {
   const stateOrder = statesFromBest.indexOf(b.state) - statesFromBest.indexOf(a.state)

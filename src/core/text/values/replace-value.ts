@@ -12,17 +12,12 @@ import type { YamlComment } from './read-document.ts'
 // `state.valuesByAnchor` records the new value of each changed anchor (`&name`), so that its aliases
 // (`*name`) can be checked afterwards.
 
-/** Matches `|` and `|-`, with which a new block scalar starts. */
-const blockScalarHeaderPattern = /^\|-?$/
-const onlySpacesPattern = /^ +$/
-
 /**
- * Adds the text replacement for a new value to `state`. It keeps comments that have their own lines, the
- * comment after the value, and where possible the value's anchor.
+ * Adds the text replacement for a new value to `state`. It keeps comments that have their own lines, and the
+ * comment after the value. After the key or dash of a block, the value's own anchor usually stays too.
  */
 export function replaceWholeValue(state: PatchState, place: ValuePlace, newValue: Json): void {
-  // Record all anchors in the old value as removed. If the value's own anchor is kept, it is recorded again
-  // below.
+  // All anchors in the old value count as removed, unless a later step records that it has kept one.
   dropAnchors(state, place.node)
   if (place.depth === 0) replaceRoot(state, place.node, newValue)
   else if (place.isInFlow) replaceInFlow(state, place, newValue)
@@ -30,8 +25,9 @@ export function replaceWholeValue(state: PatchState, place: ValuePlace, newValue
 }
 
 function replaceRoot({ document, replacements }: PatchState, root: YamlNode, newValue: Json): void {
-  const { linesBelow } = formatBlockValue(newValue, document.style, 'own-lines')
-  const text = linesBelow.length > 0 ? linesBelow.join(document.eol) : '{}'
+  // The root has no key, so the formatter returns all of its lines as `linesBelow`.
+  const { linesBelow: lines } = formatBlockValue(newValue, document.style, 'own-lines')
+  const text = lines.length > 0 ? lines.join(document.eol) : '{}'
   replacements.push({ start: root.start, end: root.end, text })
 }
 
@@ -67,19 +63,21 @@ function replaceInFlow(state: PatchState, place: ValuePlace, newValue: Json): vo
 function replaceInBlock(state: PatchState, place: ValuePlace, newValue: Json): void {
   const { node } = place
   const position = place.isItem ? 'after-dash' : 'after-key'
+  // The formatted value has two parts. For a block scalar, `inlineText` is the `|` after the key, and
+  // `linesBelow` is the text. A number has only `inlineText`, and a map below a key has only `linesBelow`.
   const formattedValue = formatBlockValue(newValue, state.document.style, position, node.quote)
   const areBothInline = !isBlockStyle(node) && node.kind !== 'empty' && formattedValue.linesBelow.length === 0
   const canReplaceInline =
     areBothInline && findCommentsInRange(state, node.startAfterAnchorAndTag, node.end).length === 0
-  if (canReplaceInline) replaceOnlyValueText(state, node, newValue, formattedValue.inlineText)
-  else replaceValueLines(state, place, newValue, formattedValue)
+  if (canReplaceInline) swapInlineText(state, node, newValue, formattedValue.inlineText)
+  else rewriteAllLines(state, place, newValue, formattedValue)
 }
 
 /**
  * Replaces only the value itself, and keeps its anchor. If the value has a tag such as `!!str`, the tag and
  * the anchor are dropped, because the tag could change the type of the new value.
  */
-function replaceOnlyValueText(state: PatchState, node: YamlNode, newValue: Json, text: string): void {
+function swapInlineText(state: PatchState, node: YamlNode, newValue: Json, text: string): void {
   const start = node.isTagged ? node.start : node.startAfterAnchorAndTag
   state.replacements.push({ start, end: node.end, text })
   const keptAnchor = node.isTagged ? null : getDefinedAnchor(node)
@@ -87,7 +85,7 @@ function replaceOnlyValueText(state: PatchState, node: YamlNode, newValue: Json,
 }
 
 /** Replaces everything from the colon or dash to the end of the old value's last line. */
-function replaceValueLines(
+function rewriteAllLines(
   state: PatchState,
   place: ValuePlace,
   newValue: Json,
@@ -109,6 +107,8 @@ function replaceValueLines(
   const linesBelow = formatLinesBelow(source, place, formattedValue, oldComments)
   state.replacements.push({ start, end, text: [firstLine, ...linesBelow].join(eol) })
 }
+
+const onlySpacesPattern = /^ +$/
 
 /**
  * Formats the text after the colon or dash. If the new value has only one line, the old spaces before the
@@ -159,18 +159,26 @@ function formatLinesBelow(
 ): readonly string[] {
   const valueLines = indentValueLines(place, formattedValue)
   const ownLineComments = oldComments.filter((comment) => comment.isOnOwnLine)
-  const startsBelowKey = formattedValue.inlineText === ''
-  const isOnlyOnFirstLine = valueLines.length === 0
-  if (startsBelowKey || isOnlyOnFirstLine) {
-    // The comments can come directly below the key or dash, so they keep their indentation.
-    const commentLines = ownLineComments.map(({ lineStart, end }) => source.slice(lineStart, end))
-    return [...commentLines, ...valueLines]
+  const hasTextInlineAndBelow = formattedValue.inlineText !== '' && valueLines.length > 0
+  if (hasTextInlineAndBelow) {
+    // A comment must not split the value, so the comments come last. They move to the column of the key or
+    // dash, so that they do not become part of a block scalar:
+    //   key: |
+    //     text
+    //   # comment
+    const indentation = ' '.repeat(place.column)
+    return [...valueLines, ...ownLineComments.map(({ start, end }) => indentation + source.slice(start, end))]
   }
-  // The value starts on the first line and continues below, so the comments must follow it. They move to the
-  // column of the key or dash, so that they do not become part of a block scalar.
-  const indentation = ' '.repeat(place.column)
-  return [...valueLines, ...ownLineComments.map(({ start, end }) => indentation + source.slice(start, end))]
+  // The comments come first, with their old indentation:
+  //   key:
+  //     # comment
+  //     child: 1
+  const commentLines = ownLineComments.map(({ lineStart, end }) => source.slice(lineStart, end))
+  return [...commentLines, ...valueLines]
 }
+
+/** Matches `|` and `|-`, with which a new block scalar starts. */
+const blockScalarHeaderPattern = /^\|-?$/
 
 /**
  * Indents the lines of the new value relative to its key or dash. If a block scalar replaces another block
@@ -181,14 +189,14 @@ function indentValueLines(
   { inlineText, linesBelow }: BlockValueLines,
 ): readonly string[] {
   const isNewValueBlockScalar = blockScalarHeaderPattern.test(inlineText)
-  // `blockScalarColumn` is the column of the text of a block scalar, and -1 for any other value.
-  const isOldValueIndentedBlockScalar = oldNode.blockScalarColumn > keyColumn
-  if (isNewValueBlockScalar && isOldValueIndentedBlockScalar) {
-    const firstTextLine = linesBelow.find((line) => line !== '')
-    const currentIndent = firstTextLine?.search(/[^ ]/) ?? 0
-    return shiftLines(linesBelow, oldNode.blockScalarColumn - currentIndent)
-  }
-  return shiftLines(linesBelow, keyColumn)
+  // This is the column at which the text of the old block scalar starts. It is -1 for any other old value.
+  const oldTextColumn = oldNode.blockScalarColumn
+  const canKeepOldTextColumn = isNewValueBlockScalar && oldTextColumn > keyColumn
+  if (!canKeepOldTextColumn) return shiftLines(linesBelow, keyColumn)
+  // For example, if the old text starts in column 6 and the new text in column 2, the new text moves by 4.
+  const firstTextLine = linesBelow.find((line) => line !== '')
+  const newTextColumn = firstTextLine?.search(/[^ ]/) ?? 0
+  return shiftLines(linesBelow, oldTextColumn - newTextColumn)
 }
 
 /** Moves the lines that are not empty to the right, or to the left if `columnCount` is negative. */

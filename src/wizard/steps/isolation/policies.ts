@@ -55,17 +55,22 @@ export const quotaSwitch = defineSwitch(
   buildQuotaSwitchEdits,
 )
 
-// An updater applies the changes of the computed values to the overrides, but keeps what the user has set.
+// An updater gets the form before and after a change, and returns the new overrides. It builds the required
+// values for both states, and writes what differs. It never overwrites a value that the user has set.
 const updateQuotaForPods = createRequiredValuesUpdater(buildQuotaForPods)
 const updateQuotaForServices = createRequiredValuesUpdater(buildQuotaForServices)
+
+/** Runs both updaters. The second one starts from the overrides that the first one has returned. */
+function updateQuota(before: FormState, after: FormState): JsonObject {
+  const overrides = updateQuotaForPods(before, after)
+  const afterFirstUpdate = { ...after, config: { ...after.config, overrides } }
+  return updateQuotaForServices(before, afterFirstUpdate)
+}
 
 export const quotaSetUp: SetUp = {
   question: quotaSwitch,
   ownedPaths: [quotaPath],
-  updateAfterChange: (before, after) => {
-    const configWithPodQuota = { ...after.config, overrides: updateQuotaForPods(before, after) }
-    return updateQuotaForServices(before, { ...after, config: configWithPodQuota })
-  },
+  updateAfterChange: updateQuota,
 }
 
 export const limitRangeSwitch = defineSwitch(
@@ -112,13 +117,15 @@ export const networkIsolationSetUp: SetUp = {
  */
 export function computeAddedContainerLimits({ config, view }: FormState): JsonObject {
   if (!hasLimitRangePolicy(config, view)) return {}
-  // The wizard later updates or removes the limits that it has added, but must leave all other limits alone.
-  // It cannot have added a limit that came with the starting point. If the user began with their own file,
-  // all limits count as the user's.
-  const beganWithStartingPoint = config.start.presetId !== null
-  const mayBeAddedByWizard = (limitPath: Path): boolean =>
-    beganWithStartingPoint && differsFromStartingPoint(config, limitPath)
-  return buildControlPlaneLimits(view.effectiveValues, mayBeAddedByWizard)
+  // The result has the limits that are missing, and those that the wizard has added earlier, so that the
+  // wizard can update or remove them. An existing limit counts as added if it has exactly the value that the
+  // wizard would write, and passes this test.
+  const isAddedAfterStart = (limitPath: Path): boolean => {
+    // In a file that the user has brought, all limits count as the user's.
+    const beganWithStartingPoint = config.start.presetId !== null
+    return beganWithStartingPoint && differsFromStartingPoint(config, limitPath)
+  }
+  return buildControlPlaneLimits(view.effectiveValues, isAddedAfterStart)
 }
 
 /** Checks whether the chart creates the quota or the LimitRange. `enabled` may be a boolean or a text. */
@@ -128,7 +135,7 @@ function doesChartCreatePolicy(values: JsonObject, policyPath: string): boolean 
     .map(readEnabled)
     .some((value) => value === true || value === 'true')
   if (!isEitherEnabled) return false
-  // The search in the JSON text finds both the boolean `false` and the text "false".
+  // This is looser than the test above: the boolean `false` counts, and so does any text with "false" in it.
   const isExplicitlyDisabled = JSON.stringify(readEnabled(policyPath)).includes('false')
   return !isExplicitlyDisabled
 }
@@ -167,22 +174,24 @@ function buildQuotaSwitchEdits({ config, view }: FormState, isOn: boolean): read
 }
 
 /**
- * The chart would turn the quota on and off together with the LimitRange, so these edits also pin the current
- * state of the quota.
+ * Turns the LimitRange on or off, and leaves the quota as it is. The chart couples the two policies, so the
+ * values must usually state whether the quota is on.
  */
 function buildLimitRangeSwitchEdits({ config, view }: FormState, isOn: boolean): readonly Edit[] {
+  if (hasQuota(config, view)) {
+    const limitRangeEdit = isOn ? buildEnableEdit(limitRangePath) : buildDisableEdit(limitRangePath)
+    return [buildEnableEdit(quotaPath), limitRangeEdit]
+  }
+
   const quotaEnabledPath = `${quotaPath}.enabled`
-  const isQuotaOn = hasQuota(config, view)
-  const pinQuotaEdit = buildSetOrUnsetEdit(quotaEnabledPath, isQuotaOn)
-  if (isOn) return [pinQuotaEdit, buildEnableEdit(limitRangePath)]
-  if (isQuotaOn) return [pinQuotaEdit, buildDisableEdit(limitRangePath)]
-  // Both policies are off now. If the quota has other settings, such as a CPU limit, `enabled: false` stays
-  // next to them. Otherwise, nothing of the quota remains in the values.
+  const keepQuotaOffEdit = buildSetOrUnsetEdit(quotaEnabledPath, false)
+  if (isOn) return [keepQuotaOffEdit, buildEnableEdit(limitRangePath)]
+
+  // Both policies are off now. The quota keeps `enabled: false` only next to other settings, such as a CPU
+  // limit.
   const hasQuotaSettings = hasSettingsBesidesEnabled(config.overrides, quotaPath)
-  return [
-    hasQuotaSettings ? pinQuotaEdit : buildRemoveEdit(quotaEnabledPath),
-    buildRemoveEdit(limitRangePath),
-  ]
+  const quotaEdit = hasQuotaSettings ? keepQuotaOffEdit : buildRemoveEdit(quotaEnabledPath)
+  return [quotaEdit, buildRemoveEdit(limitRangePath)]
 }
 
 function buildNetworkSwitchEdits(_: FormState, isOn: boolean): readonly Edit[] {

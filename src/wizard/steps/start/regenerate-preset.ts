@@ -31,8 +31,8 @@ import {
   generateStartingPointFile,
 } from './write.ts'
 
-// Generates a preset again when its inputs change, and keeps the user's edits. Imported names call a preset a
-// "starting point".
+// Generates a preset again when its inputs change, and keeps the user's edits. "Preset" and "starting point"
+// mean the same, and `config.start` says which preset is in use.
 //
 // `config.start.text` is the file that was last generated for the preset. The values in that file are the
 // "baseline". Wherever `config.overrides` differs from the baseline, the user has made an edit.
@@ -54,13 +54,13 @@ export function patchAndRegeneratePreset(
   const userChoices = isSamePreset ? { userValues, store: readStoreId(config.overrides) } : { userValues }
   const patchedConfig = applyPatch(config, patch)
   const newPreset = generateStartingPointFile(selection, patchedConfig, userChoices)
-  // The merge keeps whatever the user has changed compared with `mergeBase`, and takes the rest from the new
+  // The merge keeps whatever the user has changed compared with `base`, and takes the rest from the new
   // preset.
-  const mergeBase = isSamePreset ? completeBaseline(config, baseline, userValues) : baseline
+  const base = isSamePreset ? addUnrecordedPresetValues(config, baseline, userValues) : baseline
   return applyPatch(patchedConfig, {
     overrides: mergeValuesThreeWay({
       current: config.overrides,
-      base: mergeBase,
+      base,
       incoming: newPreset.values,
     }),
     text: updateTextForNewPreset(config, newPreset.text),
@@ -118,6 +118,41 @@ export function getCustomVolumeSizeGi(config: Config): number | null {
 }
 
 /**
+ * Returns the baseline with two kinds of values that came from the preset, but that `config.start.text` does
+ * not record. They would otherwise count as the user's edits, and never be updated:
+ * - settings that the preset writes for a backing store to which the user has switched
+ * - values that an earlier release of the wizard wrote differently
+ */
+function addUnrecordedPresetValues(config: Config, baseline: JsonObject, userValues: JsonObject): JsonObject {
+  const storeSettings = listUnrecordedStoreSettings(config, baseline, userValues)
+  return normaliseOldPresetValues(applyValueChanges(baseline, storeSettings), buildStartingPointInput(config))
+}
+
+/**
+ * Lists the settings that the preset writes for the user's backing store, but that the baseline lacks.
+ * Switching the baseline to that store only converts the existing values, and does not run the preset.
+ * Running the preset for that store can give more settings.
+ */
+function listUnrecordedStoreSettings(
+  config: Config,
+  baseline: JsonObject,
+  userValues: JsonObject,
+): readonly PathChange[] {
+  const store = readStoreId(config.overrides)
+  // On the page "All settings", the user can switch the store without generating the preset again.
+  const isStoreSwitched = store !== readStoreId(parseValuesOrEmpty(config.start.text))
+  if (!isStoreSwitched) return []
+  const valuesForStore = generateStartingPointValues(config.start, config, { userValues, store })
+  return diffValues(baseline, valuesForStore).filter(
+    ({ path, before: baselineValue, after: presetValue }) => {
+      const isMissingFromBaseline = baselineValue === undefined
+      // If the user's file has another value than the preset, that value really is an edit.
+      return isMissingFromBaseline && isSameJson(getAtPath(config.overrides, path), presetValue)
+    },
+  )
+}
+
+/**
  * Returns the text of the user's values file after the preset has changed. An unedited file is replaced by
  * `newPresetText`. In an edited file, only the comments that the preset wrote are replaced.
  */
@@ -127,54 +162,19 @@ export function updateTextForNewPreset(config: Config, newPresetText: string): s
   // user's changes are found by comparing with it once the YAML is valid again.
   const hasInvalidYaml = invalidText !== null
   if (hasInvalidYaml) return text
-  // The header is a comment that a downloaded file has in addition to the preset's text. It records the chart
-  // version and the release, and stays as it is.
-  const header = readFileHeader(text)
+  // A downloaded file has a "file header" that records the chart version and the release. The preset does not
+  // write those facts, so we take them out, and put them back at the end.
+  const releaseFacts = readFileHeader(text)
   const body = removeFileHeader(text)
   const isUnedited = body === start.text
   const newBody = isUnedited ? newPresetText : replacePresetComments(body, start.text, newPresetText)
-  return header ? setFileHeader(newBody, header) : newBody
+  return releaseFacts ? setFileHeader(newBody, releaseFacts) : newBody
 }
 
-/**
- * Corrects the baseline for two kinds of generated values that would otherwise count as the user's edits, and
- * so never be updated:
- * - settings that the preset writes for a backing store to which the user has switched
- * - values that an earlier release of the wizard wrote differently
- */
-function completeBaseline(config: Config, baseline: JsonObject, userValues: JsonObject): JsonObject {
-  const storeAdditions = listStoreSettingsMissingFromBaseline(config, baseline, userValues)
-  return normaliseOldPresetValues(
-    applyValueChanges(baseline, storeAdditions),
-    buildStartingPointInput(config),
-  )
-}
-
-/**
- * Lists the settings that the preset writes for the user's backing store, but that `getPresetBaseline` did
- * not add when it switched the store. A setting counts only if the user's file has exactly the preset's value
- * for it.
- */
-function listStoreSettingsMissingFromBaseline(
-  config: Config,
-  baseline: JsonObject,
-  userValues: JsonObject,
-): readonly PathChange[] {
-  const store = readStoreId(config.overrides)
-  // On the page "All settings", the user can switch the store without generating the preset again.
-  const isStoreSwitched = store !== readStoreId(parseValuesOrEmpty(config.start.text))
-  if (!isStoreSwitched) return []
-  const presetValues = generateStartingPointValues(config.start, config, { userValues, store })
-  return diffValues(baseline, presetValues).filter(({ path, before: baselineValue, after: presetValue }) => {
-    const isMissingFromBaseline = baselineValue === undefined
-    return isMissingFromBaseline && isSameJson(getAtPath(config.overrides, path), presetValue)
-  })
-}
-
-/** Replaces the comments that a preset writes: those at the top of the file, and the TODO comments. */
+/** Replaces the comments that a preset writes: the leading comments of the file, and the TODO comments. */
 function replacePresetComments(text: string, oldPresetText: string, newPresetText: string): string {
-  const textWithNewHeading = replaceLeadingComments(text, oldPresetText, newPresetText)
-  return updateTodosForNewStart(textWithNewHeading, oldPresetText, newPresetText)
+  const textWithNewLeadingComments = replaceLeadingComments(text, oldPresetText, newPresetText)
+  return updateTodosForNewStart(textWithNewLeadingComments, oldPresetText, newPresetText)
 }
 
 /** Replaces the comments that the old preset put at the top of `text` by those of the new preset. */
@@ -182,17 +182,17 @@ function replaceLeadingComments(text: string, oldPresetText: string, newPresetTe
   const oldComments = getLeadingComments(oldPresetText)
   const startsWithOldComments = oldComments !== '' && text.startsWith(oldComments)
   if (startsWithOldComments) return getLeadingComments(newPresetText) + text.slice(oldComments.length)
-  // A file from an old link may start with a heading that the preset no longer has. Only that line is
-  // replaced.
+  // A file from an old link may have other leading comments. If its first line names a preset, as in
+  // `# Small, vCluster 0.38`, only that line is replaced.
   const [oldFirstLine = ''] = text.split('\n', 1)
   const [newFirstLine = ''] = newPresetText.split('\n', 1)
-  const areBothHeadings = isStartingPointHeading(oldFirstLine) && isStartingPointHeading(newFirstLine)
-  return areBothHeadings ? newFirstLine + text.slice(oldFirstLine.length) : text
+  const doBothNamePreset = isStartingPointHeading(oldFirstLine) && isStartingPointHeading(newFirstLine)
+  return doBothNamePreset ? newFirstLine + text.slice(oldFirstLine.length) : text
 }
 
-/** Matches the comment lines at the top of a file, such as `# Highly available\n`. */
 const leadingCommentsPattern = /^(?:#.*\n)*/
 
+/** Returns the comment lines at the top of a file, with their line breaks. */
 function getLeadingComments(text: string): string {
   return leadingCommentsPattern.exec(text)?.[0] ?? ''
 }

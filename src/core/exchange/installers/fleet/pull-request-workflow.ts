@@ -34,18 +34,6 @@ import {
 //    into the workflow.
 
 /**
- * The file for the secret values or the own values. The job writes the file from an environment variable, so
- * that the shell does not interpret the values.
- */
-interface TemporaryValuesFile {
-  /** The entry in the `env` of the step. */
-  readonly envEntry: string
-  /** The shell code that prints the values. */
-  readonly printCommand: string
-  readonly filePath: string
-}
-
-/**
  * The name of the virtual cluster, such as `pr-42`. It uses only the number of the pull request, because the
  * author controls the other fields, such as the branch name.
  */
@@ -54,25 +42,10 @@ const nameVariable = wordWithShellVariables('$NAME')
 const namespaceVariable = wordWithShellVariables('$NAMESPACE')
 const namespaceOption: ShellOption = ['--namespace', namespaceVariable]
 
-// These indentations must match the template in `formatWorkflow`.
-const stepIndent = ' '.repeat(6)
-const stepFieldIndent = ' '.repeat(8)
-const fieldContentIndent = ' '.repeat(10)
-const envValueIndent = ' '.repeat(12)
-
-/** The jobs skip pull requests from forks and from Dependabot, which have no access to the secrets. */
-const trustedAuthorCondition = `github.event.pull_request.head.repo.full_name == github.repository &&
-      github.event.pull_request.user.login != 'dependabot[bot]'`
-
-const hostKubeconfigStep = `- name: Use the host cluster
-        env:
-          HOST_KUBECONFIG: \${{ secrets.HOST_KUBECONFIG }}
-        run: |
-          umask 077
-          printf '%s\\n' "\${HOST_KUBECONFIG:?}" > "$RUNNER_TEMP/kubeconfig"
-          echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"`
-
-/** Returns the function that builds the workflow, its values files and the user's steps for one installer. */
+/**
+ * Returns the function that builds the workflow, its values files and the user's instructions for one
+ * installer.
+ */
 export function createPullRequestWorkflowWriter(installerCommands: InstallerScriptCommands): FleetWriter {
   return (input) => ({
     files: [
@@ -84,7 +57,8 @@ export function createPullRequestWorkflowWriter(installerCommands: InstallerScri
       createFleetFile('values.yaml', input.sharedValuesYaml),
       ...buildSecretValuesFiles(input),
     ],
-    steps: [buildHostAccessStep(), buildOpenPullRequestStep()],
+    // These are instructions that the page shows to the user, not steps of the workflow.
+    steps: [buildHostAccessInstruction(), buildOpenPullRequestInstruction()],
     notes: [
       ...listPullRequestEtcdWarnings(input),
       t`The runner must be able to reach the API of the host cluster.`,
@@ -97,14 +71,14 @@ export function createPullRequestWorkflowWriter(installerCommands: InstallerScri
  * values.
  */
 function buildSecretValuesFiles({ getSecretValues }: FleetInput): FleetOutput['files'] {
-  const hasSecretValues = getSecretValues !== null
-  if (!hasSecretValues) return []
+  // A fleet without secret values has no function to get them.
+  if (getSecretValues === null) return []
   return [
     createFileWithSecretsWarning(secretValuesFile, dumpYaml(getSecretValues(secretValuesNamePlaceholder))),
   ]
 }
 
-function buildHostAccessStep(): FleetStep {
+function buildHostAccessInstruction(): FleetStep {
   return {
     id: 'access',
     title: t`Give the workflow access to the host cluster`,
@@ -115,8 +89,9 @@ function buildHostAccessStep(): FleetStep {
   }
 }
 
-function buildOpenPullRequestStep(): FleetStep {
+function buildOpenPullRequestInstruction(): FleetStep {
   return {
+    // All guides use this ID for the instruction after which the user sees the virtual cluster running.
     id: 'see',
     title: t`Open a pull request`,
     note: t`Closing the pull request deletes its namespace and volumes. Pull requests from forks get no virtual cluster.`,
@@ -124,21 +99,25 @@ function buildOpenPullRequestStep(): FleetStep {
   }
 }
 
+/** Matches a line break before a line that is not empty. */
+const breakBeforeTextPattern = /\n(?=.)/g
+
+/**
+ * Returns a line of YAML, followed by its children, which are indented by two spaces. A child may have
+ * several lines. Empty lines stay empty.
+ */
+function nestYaml(parentLine: string, ...children: readonly string[]): string {
+  return [parentLine, ...children].join('\n').replaceAll(breakBeforeTextPattern, '\n  ')
+}
+
+/** Formats a YAML field whose value is a text of several lines. */
+function formatTextField(key: string, text: string): string {
+  return nestYaml(`${key}: |`, text.trimEnd())
+}
+
 function formatWorkflow(installerCommands: InstallerScriptCommands, input: FleetInput): string {
-  // The job "create" always needs the vCluster CLI, to connect. The job "remove" needs only the installer,
-  // which is either Helm or the vCluster CLI. GitHub's Ubuntu runners already have Helm and kubectl.
-  const installCliStep = formatInstallCliStep(input.chartVersion)
-  const installCliStepForRemoval = installerCommands.isPreinstalledOnGitHubRunners
-    ? ''
-    : `\n${stepIndent}${installCliStep}`
-  const exampleCommand = commandAfterDoubleDash('kubectl', 'get', 'namespaces')
-  const connectCommand = formatCommandText(
-    'vcluster connect',
-    nameVariable,
-    namespaceOption,
-    helmDriverOption,
-    exampleCommand,
-  )
+  const createJob = formatCreateJob(installerCommands, input)
+  const removeJob = formatRemoveJob(installerCommands, input)
   return `name: Virtual cluster
 on:
   pull_request:
@@ -154,51 +133,106 @@ concurrency:
 env:
   NAME: ${nameExpression}
   NAMESPACE: ${addVclusterPrefix(nameExpression)}
-jobs:
-  create:
-    if: >-
-      github.event.action != 'closed' &&
-      ${trustedAuthorCondition}
-    runs-on: ubuntu-24.04
-    timeout-minutes: 20
-    permissions:
-      contents: read
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      ${installCliStep}
-      ${hostKubeconfigStep}
-      - name: Create or upgrade
-        ${formatCreateStepFields(installerCommands, input)}
-      # Replace the command after "--" with your deployment and tests.
-      - name: Connect
-        run: ${formatYamlBlock(connectCommand)}
-  remove:
-    if: >-
-      github.event.action == 'closed' &&
-      ${trustedAuthorCondition}
-    runs-on: ubuntu-24.04
-    timeout-minutes: 20
-    steps:${installCliStepForRemoval}
-      ${hostKubeconfigStep}
-      - name: Delete the virtual cluster and its volumes
-        run: ${formatYamlBlock(formatRemoveScript(installerCommands))}
+${nestYaml('jobs:', createJob, removeJob)}
 `
 }
 
+/** The jobs skip pull requests from forks and from Dependabot, which have no access to the secrets. */
+const trustedAuthorCondition = `github.event.pull_request.head.repo.full_name == github.repository &&
+github.event.pull_request.user.login != 'dependabot[bot]'`
+
+const checkoutStep = `- uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+  with:
+    persist-credentials: false`
+
+const hostKubeconfigStep = `- name: Use the host cluster
+  env:
+    HOST_KUBECONFIG: \${{ secrets.HOST_KUBECONFIG }}
+  run: |
+    umask 077
+    printf '%s\\n' "\${HOST_KUBECONFIG:?}" > "$RUNNER_TEMP/kubeconfig"
+    echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"`
+
+function formatCreateJob(installerCommands: InstallerScriptCommands, input: FleetInput): string {
+  return nestYaml(
+    'create:',
+    nestYaml('if: >-', "github.event.action != 'closed' &&", trustedAuthorCondition),
+    'runs-on: ubuntu-24.04',
+    'timeout-minutes: 20',
+    nestYaml('permissions:', 'contents: read'),
+    nestYaml(
+      'steps:',
+      checkoutStep,
+      // Even if Helm is the installer, this job needs the vCluster CLI to connect.
+      formatInstallCliStep(input.chartVersion),
+      hostKubeconfigStep,
+      formatCreateStep(installerCommands, input),
+      '# Replace the command after "--" with your deployment and tests.',
+      formatConnectStep(),
+    ),
+  )
+}
+
+function formatRemoveJob(installerCommands: InstallerScriptCommands, input: FleetInput): string {
+  // The installer is either Helm or the vCluster CLI. GitHub's runners have Helm, but lack the vCluster CLI.
+  const needsVclusterCli = !installerCommands.isPreinstalledOnGitHubRunners
+  const installCliSteps = needsVclusterCli ? [formatInstallCliStep(input.chartVersion)] : []
+  return nestYaml(
+    'remove:',
+    nestYaml('if: >-', "github.event.action == 'closed' &&", trustedAuthorCondition),
+    'runs-on: ubuntu-24.04',
+    'timeout-minutes: 20',
+    nestYaml('steps:', ...installCliSteps, hostKubeconfigStep, formatDeleteStep(installerCommands)),
+  )
+}
+
 function formatInstallCliStep(version: string): string {
-  const installScript = formatProgramInstallScript('linux', ['vcluster'], version)
-  return `- name: Install the vCluster CLI
-        working-directory: \${{ runner.temp }}
-        run: ${formatYamlBlock(installScript)}`
+  return nestYaml(
+    '- name: Install the vCluster CLI',
+    'working-directory: ${{ runner.temp }}',
+    formatTextField('run', formatProgramInstallScript('linux', ['vcluster'], version)),
+  )
+}
+
+function formatConnectStep(): string {
+  const exampleCommand = commandAfterDoubleDash('kubectl', 'get', 'namespaces')
+  const connectCommand = formatCommandText(
+    'vcluster connect',
+    nameVariable,
+    namespaceOption,
+    helmDriverOption,
+    exampleCommand,
+  )
+  return nestYaml('- name: Connect', formatTextField('run', connectCommand))
 }
 
 /**
- * Returns the YAML for `env` and `run` of the step that writes the temporary values files and installs the
- * release.
+ * The step uninstalls the release first, because the release has objects outside the namespace. Deleting the
+ * namespace then deletes the volume claims.
  */
-function formatCreateStepFields(installerCommands: InstallerScriptCommands, input: FleetInput): string {
+function formatDeleteStep(installerCommands: InstallerScriptCommands): string {
+  const uninstallCommand = installerCommands.formatUninstall(nameVariable, namespaceOption)
+  const deleteNamespaceCommand = formatCommandText('kubectl delete', 'namespace', namespaceVariable, [
+    '--ignore-not-found',
+  ])
+  const script = `${uninstallCommand}\n${deleteNamespaceCommand}`
+  return nestYaml('- name: Delete the virtual cluster and its volumes', formatTextField('run', script))
+}
+
+/**
+ * The file for the secret values or the own values. The job writes the file from an environment variable, so
+ * that the shell does not interpret the values.
+ */
+interface TemporaryValuesFile {
+  /** The entry in the `env` of the step. */
+  readonly envEntry: string
+  /** The shell code that prints the values. */
+  readonly printCommand: string
+  readonly filePath: string
+}
+
+/** Formats the step that writes the temporary values files, and installs the release. */
+function formatCreateStep(installerCommands: InstallerScriptCommands, input: FleetInput): string {
   const temporaryFiles = listTemporaryValuesFiles(input)
   const writeFileCommands = temporaryFiles.map(
     ({ printCommand, filePath }) => `${printCommand} > "${filePath}"`,
@@ -210,10 +244,9 @@ function formatCreateStepFields(installerCommands: InstallerScriptCommands, inpu
   const release = { name: nameVariable, namespace: namespaceVariable, version: input.chartVersion }
   const installCommand = installerCommands.formatInstallOrUpgrade(release, input, valuesFileOptions)
   const script = [...writeFileCommands, installCommand].join('\n')
-  const runField = `run: ${formatYamlBlock(script)}`
-  if (temporaryFiles.length === 0) return runField
-  const envLines = temporaryFiles.map(({ envEntry }) => `${fieldContentIndent}${envEntry}`)
-  return ['env:', ...envLines, `${stepFieldIndent}${runField}`].join('\n')
+  const envEntries = temporaryFiles.map(({ envEntry }) => envEntry)
+  const envFields = envEntries.length > 0 ? [nestYaml('env:', ...envEntries)] : []
+  return nestYaml('- name: Create or upgrade', ...envFields, formatTextField('run', script))
 }
 
 function listTemporaryValuesFiles({
@@ -257,29 +290,8 @@ function buildTemporaryOwnValuesFile(ownValues: JsonObject): TemporaryValuesFile
   const escapedYaml = dumpYaml(ownValues).replaceAll('${{', escapedExpressionStart)
   const valuesYaml = replaceMadeUpName(escapedYaml, nameExpression)
   return {
-    envEntry: `OWN_VALUES: ${formatYamlBlock(valuesYaml, envValueIndent)}`,
+    envEntry: formatTextField('OWN_VALUES', valuesYaml),
     printCommand: `printf '%s' "$OWN_VALUES"`,
     filePath: '$RUNNER_TEMP/own.yaml',
   }
-}
-
-/**
- * The script uninstalls the release first, because it has objects outside the namespace. Deleting the
- * namespace then deletes the volume claims.
- */
-function formatRemoveScript(installerCommands: InstallerScriptCommands): string {
-  const uninstallCommand = installerCommands.formatUninstall(nameVariable, namespaceOption)
-  const deleteNamespaceCommand = formatCommandText('kubectl delete', 'namespace', namespaceVariable, [
-    '--ignore-not-found',
-  ])
-  return `${uninstallCommand}\n${deleteNamespaceCommand}`
-}
-
-/** Matches a line break before a line that is not empty. */
-const breakBeforeTextPattern = /\n(?=.)/g
-
-/** Formats a text as a YAML block scalar: `|`, followed by the indented lines. Empty lines stay empty. */
-function formatYamlBlock(text: string, indent = fieldContentIndent): string {
-  const unindentedBlock = `|\n${text.trimEnd()}`
-  return unindentedBlock.replaceAll(breakBeforeTextPattern, `\n${indent}`)
 }
