@@ -7,21 +7,20 @@ import { doesCauseAssumeVcluster } from './vcluster-assumptions.ts'
 import type { DiagnosedMessage, MessageSubject, SeenSymptom } from './diagnosis.ts'
 import type { ParsedOutput } from './evidence/evidence.ts'
 import { extractExcerpt } from './excerpt.ts'
-import { rankPossibleCauses, createFallbackCause, type LikelyCause } from './causes/likely-causes.ts'
 import { fillNamePlaceholders, resolvePlaceholderValues } from './command-placeholders.ts'
 import { containsCommandOutput } from './known-output.ts'
 import { suggestNextCommand } from './next-output.ts'
 import { warnIfAboutOtherCluster } from './notes.ts'
 import type { ObservedProblem } from './causes/problems.ts'
-import { collectValuesFileFacts, type ValuesFileFacts } from './causes/file-facts.ts'
+import { collectValuesFileFacts } from './causes/file-facts.ts'
 import { findChangeScopeOfTemplate } from './command-context.ts'
 import { identifyDiagnosedCluster } from './diagnosed-cluster.ts'
-import { selectCausesForMode } from './without-host.ts'
+import { selectCauses, type SelectedCauses } from './select-causes.ts'
 import type { ObjectOfLine } from './evidence/subject.ts'
 
 // Explains one problem. A problem is a symptom of one object in the pasted text, and that object is its
-// "subject". The explanation has an answer for each possible cause, and the command whose output the user
-// should paste next.
+// "subject". The explanation has an "answer" for each possible cause: its title, how to confirm it, and how
+// to repair it. The explanation also names the command whose output the user should paste next.
 //
 // There are two candidates for that command:
 // - The "check" of a cause confirms this one cause.
@@ -38,33 +37,22 @@ export interface ProblemExplanation {
   readonly conflict: string | null
 }
 
-interface SelectedCauses {
-  /**
-   * The cause of the first answer. It may be a "fallback", which names no cause and only suggests a check.
-   */
-  readonly mainCause: LikelyCause
-  readonly otherCauses: readonly LikelyCause[]
-  /** The likeliest cause, if it is only a guess and a fallback is shown in its place. Otherwise null. */
-  readonly guessedCause: Cause | null
-  readonly isCauseUnknown: boolean
-}
-
 export function explainProblem(
-  observedProblem: ObservedProblem,
+  problem: ObservedProblem,
   parsedInput: ParsedDiagnosisInput,
 ): ProblemExplanation {
-  const investigation = startInvestigation(observedProblem, parsedInput)
+  const investigation = startInvestigation(problem, parsedInput)
   const fileFacts = collectValuesFileFacts(investigation)
   const causes = selectCauses(investigation, fileFacts)
-  const mainAnswer = buildCauseAnswer(causes.mainCause, investigation, fileFacts)
-  const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
   const generalCommand = suggestGeneralCommand(investigation)
-  const answers = [
-    replaceCheckIfAlreadyPasted(mainAnswer, generalCommand, investigation),
-    ...otherAnswers,
-  ] as const
+  const mainAnswer = replaceCheckIfAlreadyPasted(
+    buildCauseAnswer(causes.mainCause, investigation, fileFacts),
+    generalCommand,
+    investigation,
+  )
+  const otherAnswers = causes.otherCauses.map((cause) => buildCauseAnswer(cause, investigation, fileFacts))
   return {
-    recognizedMessage: describeMessage(investigation, answers),
+    recognizedMessage: describeMessage(investigation, [mainAnswer, ...otherAnswers]),
     nextCommand: isMainCheckUseful(mainAnswer, causes, investigation)
       ? mainAnswer.check.command
       : generalCommand,
@@ -74,8 +62,10 @@ export function explainProblem(
 }
 
 /**
- * Collects all that is known about a problem. The later steps read the problem only from `problemDetails`,
- * where a problem without a named subject may have got a guessed pod.
+ * Collects all that is known about a problem in one object, which the functions below share:
+ * - `input` is what the user has given us, and `outputWithClusters` is the pasted text after parsing.
+ * - `problemDetails.problem` is the problem. If it had no named subject, it may now have a guessed pod.
+ * - `diagnosedCluster` says which virtual cluster the subject belongs to.
  */
 function startInvestigation(
   problem: ObservedProblem,
@@ -90,49 +80,6 @@ function startInvestigation(
 /** Returns the lines and objects of the pasted text. */
 function getParsedOutput({ outputWithClusters }: ProblemInvestigation): ParsedOutput {
   return outputWithClusters.evidence
-}
-
-/** Selects the causes to show. If no cause can be named, it selects a fallback instead. */
-function selectCauses(
-  { problemDetails, outputWithClusters }: ProblemInvestigation,
-  fileFacts: ValuesFileFacts,
-): SelectedCauses {
-  const { problem } = problemDetails
-  const { deploymentMode } = outputWithClusters
-
-  const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
-  if (rankedCauses === null) {
-    // No cause is credible: the values file rules out some causes, and the pasted text speaks against the
-    // rest. Given no causes, Standalone and Docker may offer a fallback of their own, which asks for the log.
-    const [fallbackOfMode] = selectCausesForMode(deploymentMode, [], problem)
-    const mainCause = fallbackOfMode ?? createDefaultFallback(problem)
-    return { mainCause, otherCauses: [], guessedCause: null, isCauseUnknown: true }
-  }
-
-  const [likeliestCause, ...otherCauses] = selectCausesForMode(deploymentMode, rankedCauses, problem)
-  if (likeliestCause === undefined) {
-    // We list no cause for this case, so the meaning of the symptom serves as the explanation. That is
-    // enough, unless many different faults produce the symptom.
-    const isCauseUnknown = problem.symptom.needsEvidenceToPickCause === true
-    return { mainCause: createDefaultFallback(problem), otherCauses: [], guessedCause: null, isCauseUnknown }
-  }
-  if (likeliestCause.isGuess) {
-    const mainCause = createFallbackCause(problem.symptom, likeliestCause.cause.checkCommand)
-    return { mainCause, otherCauses: [], guessedCause: likeliestCause.cause, isCauseUnknown: true }
-  }
-  return { mainCause: likeliestCause, otherCauses, guessedCause: null, isCauseUnknown: false }
-}
-
-/**
- * Returns a fallback whose check shows the state of the subject. Placeholders such as `$POD` are filled in
- * later.
- */
-function createDefaultFallback({ symptom, subject }: ObservedProblem): LikelyCause {
-  const checkCommand =
-    subject.kind === 'release'
-      ? 'helm history $VC --namespace=$NS'
-      : 'kubectl describe pod/$POD --namespace=$NS'
-  return createFallbackCause(symptom, checkCommand)
 }
 
 function suggestGeneralCommand({

@@ -11,59 +11,62 @@ import type { ObjectOfLine } from './evidence/subject.ts'
 // In the examples, the release is called `team-a`. A pod of a StatefulSet ends with a number (`team-a-0`). A
 // pod of a Deployment ends with a hash and five random characters (`team-a-5d9c6b7f4d-x2k4q`).
 
+function isControlPlaneOrEtcd({ role }: ObjectOfLine): boolean {
+  return role === 'control-plane' || role === 'etcd'
+}
+
+/** Matches the end of any pod's name: a number, or five random characters, which never include a vowel. */
+const podNameEndPattern = /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/
+
+/** Matches the name of a StatefulSet's volume claim, such as `data-team-a-0`. */
+const claimNamePattern = /^data-.*-\d+$/
+
 /** Returns the name of the subject if it is a pod that a command can name. Otherwise, returns undefined. */
 export function findSubjectPodName(subject: ObjectOfLine, releaseName: string): string | undefined {
   const { name = '', kind } = subject
   // A release such as `pr-412` and a volume claim such as `data-team-a-0` only look like pods.
-  const isVolumeClaim = kind !== 'pod' && /^data-.*-\d+$/.test(name)
+  const isVolumeClaim = kind !== 'pod' && claimNamePattern.test(name)
   if (name === releaseName || isVolumeClaim) return undefined
   if (isControlPlaneOrEtcd(subject)) {
-    if (isOtherObjectOfRelease(name, releaseName)) return undefined
+    // The role also covers other objects of the release, such as the ReplicaSet `team-a-5d9c6b7f4d`.
+    if (!fitsPodNamingOfRelease(name, releaseName)) return undefined
     // An event can be about a pod that is gone, so we need a name that the replacement pod has too.
     if (kind === 'event' && !isNameCertainlyReused(name)) return undefined
   }
   return isLikelyPod(subject) ? keepIfValidWord('name', name) : undefined
 }
 
-function isControlPlaneOrEtcd({ role }: ObjectOfLine): boolean {
-  return role === 'control-plane' || role === 'etcd'
-}
-
 /** Kubernetes cuts generated names to this length. */
 const maxNameLength = 63
 
+/** Matches the `-0` of `team-a-0`, or the `-etcd-0` of `team-a-etcd-0`. */
+const statefulSetSuffixPattern = /^(?:-etcd)?-\d{1,5}$/
 /**
- * Checks whether a name starts with the release name, but cannot be the name of a pod. For example, a message
- * about a pod that could not be created names the ReplicaSet `team-a-5d9c6b7f4d`.
+ * Matches the `-5d9c6b7f4d-x2k4q` of `team-a-5d9c6b7f4d-x2k4q`. The first hyphen is optional, for a pod whose
+ * name only happens to start like the release, such as `team-api-x2k4q`.
  */
-function isOtherObjectOfRelease(name: string, releaseName: string): boolean {
-  const mayBeCut = name.length >= maxNameLength
-  if (mayBeCut || !name.startsWith(releaseName)) return false
-  const restOfName = name.slice(releaseName.length)
-  // `team-a-0` or `team-a-etcd-0`
-  const endsWithNumber = /^(?:-etcd)?-\d{1,5}$/.test(restOfName)
-  // `team-a-5d9c6b7f4d-x2k4q`, or a pod whose name only happens to start like the release: `team-api-x2k4q`
-  const endsWithRandomCharacters = /^-?\w+-\w{5}$/.test(restOfName)
-  const mayBePod = endsWithNumber || endsWithRandomCharacters
-  return !mayBePod
+const deploymentSuffixPattern = /^-?\w+-\w{5}$/
+
+/** Checks whether the release name is followed by the suffix of a pod. A name that we cannot judge passes. */
+function fitsPodNamingOfRelease(name: string, releaseName: string): boolean {
+  const canBeJudged = name.length < maxNameLength && name.startsWith(releaseName)
+  if (!canBeJudged) return true
+  const suffix = name.slice(releaseName.length)
+  return statefulSetSuffixPattern.test(suffix) || deploymentSuffixPattern.test(suffix)
 }
 
 /**
- * Checks whether the replacement of a pod will have the same name, which is so in a StatefulSet. A number
- * with five digits is no proof of a StatefulSet, because the five random characters may all be digits.
+ * Matches a final number of up to four digits. Five digits could be the random characters of a Deployment's
+ * pod.
  */
+const certainPodNumberPattern = /-\d{1,4}$/
+
+/** Checks whether the replacement of a pod will have the same name, which is so in a StatefulSet. */
 function isNameCertainlyReused(podName: string): boolean {
-  return /-\d{1,4}$/.test(podName)
+  return certainPodNumberPattern.test(podName)
 }
 
-/**
- * Checks whether a name ends like that of any pod: with a number, or with five random characters. Kubernetes
- * leaves vowels out of random names.
- */
-function endsLikePodName(name: string): boolean {
-  return /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/.test(name)
-}
-
+/** Judges by the kind of the subject, or by its name if the line does not state the kind. */
 function isLikelyPod({ name = '', kind, role }: ObjectOfLine): boolean {
   if (kind === 'pod') return true
   // The kind `event` says only that the line is a Kubernetes event, and not what the event is about.
@@ -73,7 +76,7 @@ function isLikelyPod({ name = '', kind, role }: ObjectOfLine): boolean {
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return true
   // vCluster syncs a tenant's pod to the host cluster under a name such as `web-x-default-x-team-a`.
-  return syncedNamePattern.test(name) || endsLikePodName(name)
+  return syncedNamePattern.test(name) || podNameEndPattern.test(name)
 }
 
 /** The volume claim of the pod `team-a-1` is called `data-team-a-1`. */
@@ -93,6 +96,6 @@ export function findControlPlaneOrEtcdPod(subject: ObjectOfLine, releaseName: st
   const podName = isClaimOfRelease ? name.slice(claimPrefix.length) : name
   // The StatefulSets themselves are no pods, even if the release is called `pr-412`.
   const isStatefulSet = podName === releaseName || podName === `${releaseName}-etcd`
-  if (isStatefulSet || !endsLikePodName(podName)) return firstPod
+  if (isStatefulSet || !podNameEndPattern.test(podName)) return firstPod
   return keepIfValidWord('name', podName) ?? firstPod
 }

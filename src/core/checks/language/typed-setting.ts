@@ -20,26 +20,25 @@ import {
   getChildTypeText,
 } from './kubernetes-type-lookup.ts'
 
-// Looks up the type, keys and values of a setting for an editor. There are two sources. The chart's schema
-// describes every setting. Some settings, such as `tolerations`, are copied into a Kubernetes object, so they
-// also have a Kubernetes type.
+// Looks up the type, keys and values of a setting for an editor. There are two sources:
+// - The chart's schema describes every setting.
+// - Some settings, such as `tolerations`, are copied into a Kubernetes object, so they also have a Kubernetes
+//   type. The "type tree" (`kubernetesTypesBySettingTree`) lists these settings by their paths.
 
 /** A path in the values, with what the chart's schema and Kubernetes say about it. */
 export interface TypedSetting {
   readonly path: Path
+  /** What the chart's schema says about the path. */
   readonly chartSchemaNode: ChartSchemaNode
-  /** This is null if the chart alone defines the type. */
+  /** What Kubernetes expects at the path. It is null if the chart alone defines the type. */
   readonly kubernetesType: KubernetesType | null
   /**
-   * The innermost Kubernetes struct that the setting is, lists, or is a field of. For example, it is
-   * `Toleration` for the item `tolerations[0]`, the list `tolerations` and the field `tolerations[0].key`.
+   * The Kubernetes struct to which the setting belongs. For example, it is `Toleration` for the list
+   * `tolerations`, for the item `tolerations[0]`, and for the field `tolerations[0].key`.
    */
   readonly nearestStructName: string | null
   readonly isRequired: boolean
-  /**
-   * The node for this path in `kubernetesTypesBySettingTree`, which lists the settings that the chart copies
-   * into Kubernetes objects. It is undefined if the tree has no such path.
-   */
+  /** The position of the path in the type tree, from which its children are looked up. */
   readonly typeTreeNode: PathTreeNode<string> | undefined
 }
 
@@ -56,12 +55,6 @@ export interface EditorChartData {
 
 export type SettingValueType = ChartSettingType | KubernetesValueKind
 
-/** The Kubernetes type of a setting, and the struct to which the setting belongs. */
-interface TypeWithStruct {
-  readonly type: KubernetesType
-  readonly nearestStructName: string | null
-}
-
 /** Returns null if the chart version has no setting at the path. */
 export function findTypedSetting(chartData: EditorChartData, path: Path): TypedSetting | null {
   let setting: TypedSetting | null = {
@@ -77,6 +70,12 @@ export function findTypedSetting(chartData: EditorChartData, path: Path): TypedS
     if (!setting) return null
   }
   return setting
+}
+
+/** The Kubernetes type of a setting, and the struct to which the setting belongs. */
+interface TypeWithStruct {
+  readonly type: KubernetesType
+  readonly nearestStructName: string | null
 }
 
 /**
@@ -124,20 +123,23 @@ function findTypeFromParent(parent: TypedSetting, segment: string): TypeWithStru
 
 /**
  * Returns the type of a setting that the chart copies into a Kubernetes object; null for any other setting.
+ *
+ * The type tree stores a "reference" for such a setting, in one of two forms:
+ * - `[]Toleration` is the type itself. The struct is `Toleration`.
+ * - `PodSpec.dnsPolicy` means "the type of this field". The struct is `PodSpec`.
  */
 function findTypeInTree(typeTreeNode: PathTreeNode<string> | undefined): TypeWithStruct | null {
-  // The tree refers to a type either directly (`[]Toleration`), or by a field that has the type
-  // (`PodSpec.dnsPolicy`).
   const reference = typeTreeNode?.data ?? null
   if (reference === null) return null
   const typeText = resolveReferenceToTypeText(reference)
   if (typeText === undefined) return null
-  // The first name in the reference is `Toleration` or `PodSpec` in these examples.
-  const [firstName = ''] = removeListOrMapMark(reference).split('.')
-  return {
-    type: parseKubernetesType(typeText),
-    nearestStructName: getStructName(parseKubernetesType(firstName)),
-  }
+  return { type: parseKubernetesType(typeText), nearestStructName: findStructInReference(reference) }
+}
+
+/** Returns null if the reference names no struct, as `[]string` does. */
+function findStructInReference(reference: string): string | null {
+  const [typeName = ''] = removeListOrMapMark(reference).split('.')
+  return getStructName(parseKubernetesType(typeName))
 }
 
 function getStructName(type: KubernetesType): string | null {

@@ -19,9 +19,10 @@ export interface ModuleCall extends LineSpan {
   /** The folder of the module, relative to the folder of the calling file. */
   readonly source: string
   /**
-   * The arguments of the call, and the extra key `for_each`. The extra key holds the loop item of this call,
-   * so that the calls of one block can be told apart. It is null without an item. If we do not know the items
-   * of the loop, the loop's expression stands in for the item.
+   * The arguments of the call. We add the key `for_each`, so that the calls of one block can be told apart.
+   * For example, a block with `for_each = toset(["a", "b"])` makes one call with the item `a` there, and one
+   * with `b`. If we cannot compute the items, the key holds the loop's expression. Without an item, it is
+   * null.
    */
   readonly inputs: JsonObject
   /** Whether the block has a loop, and whether we know its items. */
@@ -36,11 +37,9 @@ interface CallBlock extends LineSpan {
 
 /** What the calling file offers to the expressions in its inputs. */
 interface CallerContext {
-  /** The values by name, such as `var.team`. They are enough to replace a plain reference. */
+  /** For looking up a name, such as `var.team`. */
   readonly variablesAndLocals: TerraformValuesByName
-  /**
-   * The same values in the form that `evaluateHcl` needs to compute an expression, such as a function call.
-   */
+  /** For computing a whole expression, such as `upper(var.team)`. It is built from `variablesAndLocals`. */
   readonly scope: HclScope
 }
 
@@ -56,8 +55,9 @@ export const moduleFolderExpressionPattern = /\$\{(?:path\.module|get_terragrunt
 
 /**
  * Returns the calls of local modules in a file, with their inputs evaluated as far as possible.
- * @param otherFiles the other files of the repository, each as `{ kind: 'File', metadata: { name },
- *   stringData: { text } }`. The files in the same folder provide variables and locals.
+ * @param otherFiles the other files of the repository. Those in the same folder provide variables and locals.
+ *   The import passes everything from other files as Kubernetes objects, so each file is wrapped as one: `{
+ *   kind: 'File', metadata: { name }, stringData: { text } }`.
  */
 export function findModuleCalls(
   text: string,
@@ -114,18 +114,18 @@ function evaluateInputs(body: HclBody, instance: BlockInstance, caller: CallerCo
 }
 
 /**
- * Replaces the expressions in one input by their values, as far as we know them. The shape of the input
- * decides how much is replaced:
- * - In a string of one line, any expression is computed, such as `${upper(var.name)}`.
- * - In a longer string, such as a heredoc, and in a list, only plain references are replaced, such as
- *   `${var.name}`.
- * - A map stays as it is written.
+ * Replaces the expressions in one input by their values, as far as we know them. The HCL parser gives us each
+ * expression as a string, such as `${var.name}`.
  */
 function evaluateInput(input: Json, { variablesAndLocals, scope }: CallerContext): Json {
+  // 1. Compute an expression such as `${upper(var.name)}`, unless it is in a list, map or multi-line text.
   const isSingleLine = typeof input === 'string' && !input.includes('\n')
   const computedInput = isSingleLine ? evaluateHcl(input, scope) : input
-  // A reference that stands alone can be replaced by a whole map or list, as in `values = [local.base]`.
+
+  // 2. Replace a reference that stands alone by its whole value, as in `values = [local.base]`.
   const expandedInput = resolveWholeValueReferences(computedInput, () => variablesAndLocals)
+
+  // 3. Replace the references within texts, as in `team-${var.name}`. The texts in a map stay as they are.
   if (isObject(expandedInput)) return expandedInput
   return replaceReferencesInStrings(expandedInput, variablesAndLocals)
 }

@@ -74,31 +74,33 @@ function createTerraformFile(
 }
 
 /**
- * Reads all blocks that install a chart. An unreadable block ends the reading if it may install vCluster. An
- * unreadable block of another chart is skipped.
+ * Reads all blocks that install a chart. A block can fail in two ways: its text is not valid HCL, or its
+ * release cannot be read. Such a block is skipped if it plainly installs another chart than vCluster.
+ * Otherwise it ends the reading with a failure.
  */
 function readReleaseBlocks(file: TerraformFile, options: TerraformOptions): BlockResults | ImportFailure {
   const releases: FoundRelease[] = []
   const skippedFailures: ImportFailure[] = []
   for (const header of findBlockHeaders(file.text)) {
     const block = parseReleaseBlock(header, file)
-    if (block) {
-      // A block with a loop, or a module with several charts, has an instance for each release.
-      for (const instance of listBlockInstances(block, file, options)) {
-        const result = buildTerraformRelease(instance, file)
-        if (result.ok) releases.push(result)
-        else if (mayInstallVcluster(header, file.text)) return result
-        else skippedFailures.push(result)
-      }
+    if (!block) {
+      // An invalid module is ignored altogether, because we cannot tell whether it has anything to do with
+      // Helm.
+      if (header.type === 'module') continue
+      const failure = createInvalidHclFailure(header, file)
+      // For invalid HCL, we report the earliest failure in the file, even if it is that of a skipped block.
+      if (!isReleaseOfOtherChart(header, file.text)) return skippedFailures[0] ?? failure
+      skippedFailures.push(failure)
       continue
     }
 
-    // The block is not valid HCL. We ignore such a module, because it may have nothing to do with Helm.
-    if (header.type === 'module') continue
-    const failure = createInvalidHclFailure(header, file)
-    const firstFailureInFile = skippedFailures[0] ?? failure
-    if (mayInstallVcluster(header, file.text)) return firstFailureInFile
-    skippedFailures.push(failure)
+    // A block with a loop, or a module with several charts, has an instance for each release.
+    for (const instance of listBlockInstances(block, file, options)) {
+      const result = buildTerraformRelease(instance, file)
+      if (result.ok) releases.push(result)
+      else if (isReleaseOfOtherChart(header, file.text)) skippedFailures.push(result)
+      else return result
+    }
   }
   return { ok: true, releases, skippedFailures }
 }
@@ -161,14 +163,14 @@ const chartArgumentPattern = /^[ \t]*chart[ \t]*=[ \t]*(?:"(?<chart>[^"$\n]*)")?
 const maxChartSearchLength = 2000
 
 /**
- * Returns false only for a `helm_release` that plainly names another chart. It searches the text, so it also
- * works for an unreadable block.
+ * Checks whether a block is a `helm_release` that plainly names another chart than vCluster. It searches the
+ * text, so it also works for invalid HCL.
  */
-function mayInstallVcluster({ type, startOffset }: BlockHeader, text: string): boolean {
-  if (type === 'module') return true
+function isReleaseOfOtherChart({ type, startOffset }: BlockHeader, text: string): boolean {
+  if (type === 'module') return false
   const blockText = text.slice(startOffset, startOffset + maxChartSearchLength)
   const chart = chartArgumentPattern.exec(blockText)?.groups?.['chart']
-  return chart === undefined || isVclusterChart(chart)
+  return chart !== undefined && !isVclusterChart(chart)
 }
 
 /** Reads a text that has only the arguments of a `helm_release`, copied without the block around them. */

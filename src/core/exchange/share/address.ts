@@ -1,26 +1,17 @@
 import { t } from '../../../i18n/index.ts'
 import { separatePossibleSecrets } from '../../cluster/secrets/possible-secrets.ts'
-import {
-  listLeftOutSettings,
-  leftOutTodoText,
-  buildIncompleteSettingComment,
-  incompletePreviousValuesMarker,
-} from '../../cluster/secrets/left-out.ts'
+import { listLeftOutSettings, incompletePreviousValuesMarker } from '../../cluster/secrets/left-out.ts'
 import { isKnownSetting } from '../../cluster/secrets/places.ts'
 import type { Config } from '../../config.ts'
-import { writeOverridesIntoText } from '../../revise-text.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
-import { addTodoComment, findTodoComments } from '../../text/values/todo-comments.ts'
-import { getAtPath } from '../../text/values/tree.ts'
-import { unwrapComments } from '../../text/values/wrap-comment.ts'
+import type { Path } from '../../text/json.ts'
 import { omittablePartNames } from './config-schema.ts'
+import { addOmissionComments } from './omission-comments.ts'
 
 // The page keeps the config in the URL of the address bar. That URL omits every text that could be a secret.
 // (The texts for users call a possible secret "free text".) This file handles the omissions in three steps:
-// 1. When the page writes a URL, `omitPossibleSecretsForUrl` works out what the URL omits.
-// 2. When somebody opens the URL, they get warnings, and `recordOmittedContent` records the omissions in the
-//    opened config.
-// 3. `findStillOmittedContent` reads these records, so that the next URL reports the same omissions.
+// 1. When the page writes a URL, we work out what the URL omits.
+// 2. When somebody opens the URL, they get warnings, and we record the omissions in the opened config.
+// 3. When the page writes the next URL, we read these records, so that it reports the same omissions.
 
 /**
  * A URL names each omitted setting by its path. Everything else that a URL can omit belongs to one of six
@@ -37,7 +28,7 @@ const commentsPart = 'comments'
 
 /** Names what a URL omits. It contains no text of the user. */
 export interface OmittedContent {
-  /** The dotted paths of the settings whose value is omitted, entirely or partly. */
+  /** The dotted paths of the settings from whose value something is omitted. */
   readonly settings: readonly string[]
   readonly parts: readonly PartId[]
 }
@@ -135,8 +126,9 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
 
   // Each omitted setting gets a comment in the values file.
   const configWithComments = { ...config, text: addOmissionComments(config, settings) }
-  // The URL does not name the single values of a part, so they cannot get comments. Instead, one marker says
-  // that the running values cannot be trusted until the user provides them again.
+  // Two parts contain values that the URL does not name: the unknown settings and the running values. These
+  // values cannot get comments. But if either part is omitted, we cannot compare the new values with the
+  // running release. One marker records this for both parts. Later URLs report it as omitted running values.
   const needsMarker = config.cluster.previous !== null && includesPartWithValues(parts)
   if (!needsMarker) return configWithComments
   // The marker is not a check. It is stored in the list `confirmedChecks` only because editing the values
@@ -163,60 +155,4 @@ export function findStillOmittedContent({
   if (areRunningValuesOmitted) return normalizeOmittedContent({ settings, parts: [runningValuesPart] })
   if (settings.length > 0) return normalizeOmittedContent({ settings, parts: [] })
   return null
-}
-
-/**
- * This comment ends a values file that came from a URL with omissions. It stays with drafts, downloads and
- * later links.
- */
-const fileComment = '# Incomplete: opened from an address without free text.\n# Ask for a link from Share.\n'
-
-/** The same comment on one line and without `#` signs, to find it however its lines are wrapped. */
-const unwrappedFileComment = unwrapComments(`\n${fileComment}`).trim()
-
-/** The number of to-do comments is limited, because adding one means parsing the whole file again. */
-const maxTodoComments = 20
-
-/**
- * Returns the values file with a comment for each omitted setting. A setting that is omitted entirely gets a
- * to-do comment in its place. A setting that is omitted partly gets a comment at the end of the file. So does
- * each setting beyond `maxTodoComments`.
- */
-function addOmissionComments({ text, overrides }: Config, omittedSettings: readonly string[]): string {
-  // The comments go between the settings, so the overrides, if there are any, are written into the text
-  // first.
-  const hasOverrides = Object.keys(overrides).length > 0
-  let valuesText = hasOverrides ? writeOverridesIntoText(text, overrides) : text
-
-  const omittedPaths = listUncommentedPaths(omittedSettings, valuesText, overrides)
-  const todoPaths = omittedPaths
-    .filter((path) => getAtPath(overrides, path) === undefined)
-    .slice(0, maxTodoComments)
-  for (const path of todoPaths) {
-    valuesText = addTodoComment(valuesText, path, leftOutTodoText)
-  }
-
-  const endComments = omittedPaths
-    .filter((path) => !todoPaths.includes(path))
-    .map((path) => buildIncompleteSettingComment(path.join('.')))
-  const hasFileComment = unwrapComments(valuesText).includes(unwrappedFileComment)
-  if (!hasFileComment) endComments.push(fileComment)
-  return ensureFinalNewline(valuesText) + endComments.join('')
-}
-
-/** Returns the paths of the settings that no to-do comment and no comment about an omission names yet. */
-function listUncommentedPaths(
-  dottedPaths: readonly string[],
-  valuesText: string,
-  overrides: JsonObject,
-): readonly Path[] {
-  const comments = [...findTodoComments(valuesText), ...listLeftOutSettings(valuesText, overrides)]
-  const commentedPaths = new Set(comments.map(({ path }) => path.join('.')))
-  return dottedPaths
-    .filter((dottedPath) => !commentedPaths.has(dottedPath))
-    .map((dottedPath) => dottedPath.split('.'))
-}
-
-function ensureFinalNewline(text: string): string {
-  return text === '' || text.endsWith('\n') ? text : `${text}\n`
 }

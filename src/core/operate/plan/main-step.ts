@@ -20,6 +20,11 @@ import { formatPlanEdit } from './upgrades.ts'
 // - The plan has Git patches, which change the user's files.
 // - The printed command takes a values file and a version, as `helm upgrade` does.
 // - The user edits their own file, such as a HelmRelease, by hand.
+//
+// An upgrade names up to two files:
+// - `file` is the file that the installer deploys, such as values.yaml or the file of the HelmRelease.
+// - `addedFileName` is set if the plan comes with a file of its own that has the values for this upgrade. For
+//   example, the user has no values for an intermediate version.
 
 /**
  * Each upgrade has an ID. An upgrade to an intermediate version has one like `to-0.31`. This ID belongs to
@@ -28,11 +33,13 @@ import { formatPlanEdit } from './upgrades.ts'
 export const lastChartUpgradeId = 'upgrade'
 
 /**
- * An upgrade is direct if it leads from the running chart to the new one, without an intermediate version.
+ * An upgrade is direct if it is the first of the plan, and already reaches the new chart. The first upgrade
+ * is the one that starts at the running chart.
  */
 function isDirectUpgrade(input: PlanInput, { id, from }: PlannedUpgrade): boolean {
   const startsAtRunningChart = from.catalog === input.runningRelease.catalog
-  return startsAtRunningChart && id === lastChartUpgradeId
+  const reachesNewChart = id === lastChartUpgradeId
+  return startsAtRunningChart && reachesNewChart
 }
 
 function hasGitPatches(input: PlanInput): boolean {
@@ -76,6 +83,8 @@ export function buildMainStepIntroduction(
     ...upgrade.notes.map(runbookBlock.text),
     ...buildValueChangeBlocks(input, upgrade),
     ...buildEditInstructions(input, upgrade),
+    // If a Git patch only updates the comment with the version, it gets no step of its own, and is shown
+    // here.
     ...buildCommentPatchBlocks(input, upgrade),
   ]
 }
@@ -99,12 +108,9 @@ function buildImageChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): read
 function buildValueChangeBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const valueChanges = upgrade.changes
   if (valueChanges.length === 0 || hasGitPatches(input)) return []
-  // If the user's files do not have the values of this upgrade, as for an intermediate version, the plan adds
-  // a file with these values. The changes are then in the added file, and otherwise in the file that the
-  // commands apply.
-  const changedFileName = upgrade.addedFileName ?? upgrade.file
+  const fileWithNewValues = upgrade.addedFileName ?? upgrade.file
   return [
-    runbookBlock.introduction(t`${changedFileName} has these changes:`),
+    runbookBlock.introduction(t`${fileWithNewValues} has these changes:`),
     ...runbookBlock.list(valueChanges),
   ]
 }
@@ -123,8 +129,8 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
   if (doesCommandTakeValuesFile(input)) return []
 
   const { chartVersion } = to.catalog
-  // If a chart before 0.20 is running, `from` holds the values after their conversion to a newer chart, so
-  // its version is not the one in the user's file.
+  // Charts before 0.20 have another format of values. We convert such a release to a newer chart before we
+  // plan. So the plan may show no change of version, although the user's file still names the old chart.
   const isLegacyChartRunning = input.hasLegacyValuesFormat === true
   const changesChart = isLegacyChartRunning || chartVersion !== from.catalog.chartVersion
   const versionSentence = changesChart ? describeVersionChange(input, fileLabel, chartVersion) : ''
@@ -132,19 +138,20 @@ function buildEditInstructions(input: PlanInput, upgrade: PlannedUpgrade): reado
   return text === '' ? [] : [runbookBlock.introduction(text)]
 }
 
-/** Returns how the instructions refer to the file that the user must edit: by its name, or as "your file". */
+/**
+ * Returns the name of the file that the installer deploys, or "your file" if we are not sure of that name.
+ */
 function getFileLabel(input: PlanInput, upgrade: PlannedUpgrade): string {
-  const { installer, files } = input
-  if (getInstallerOperations(installer).takesValuesFile) {
-    // An installer such as Helm takes a values file. If the user deploys with further inputs that we do not
-    // know, we cannot tell which file to edit.
-    const hasUnknownInputs = installer.areInputsKnown === false
-    return hasUnknownInputs ? t`your file` : upgrade.file
-  }
-  // Any other installer has a file of its own, such as a HelmRelease. We know its name only if the user gave
-  // us the changed file.
-  const isChangedFileGiven = files?.newStateFile !== undefined
-  return isChangedFileGiven ? upgrade.file : t`your file`
+  return isDeployedFileNameCertain(input) ? upgrade.file : t`your file`
+}
+
+function isDeployedFileNameCertain({ installer, files }: PlanInput): boolean {
+  // An installer such as Helm deploys a values file. If it also has inputs that we do not know, the file to
+  // edit may be among them.
+  if (getInstallerOperations(installer).takesValuesFile) return installer.areInputsKnown !== false
+  // Any other installer deploys a file such as a HelmRelease. We know its name only if the user gave us that
+  // file with the new release in it.
+  return files?.newStateFile !== undefined
 }
 
 /** Returns an empty text if the values stay the same. */
