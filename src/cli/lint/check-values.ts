@@ -58,7 +58,7 @@ export function checkValues(
   options: CheckOptions = { files: [], team: null },
 ): LintVerdict {
   if (!importResult.ok) {
-    const fileFinding = convertRemarkToFinding({ kind: 'unreadable', ...importResult })
+    const fileFinding = buildImportFailureFinding(importResult)
     return {
       config: null,
       findings: applyTeamPolicyToFindings([fileFinding], options.team),
@@ -95,9 +95,9 @@ function buildConfig(importedRelease: ImportedRelease, configWithoutValues: Conf
     release: { ...release, isUpgrade: release.isUpgrade || isProbablyInstalled(importedRelease) },
     cluster: addInstaller(cluster, importedRelease),
     overrides: importedRelease.values,
-    // The page asks about unknown facts of the host cluster. `confirmedChecks` lists what the user has dealt
-    // with, which includes a question answered with "not sure". Here nobody can be asked, so every question
-    // gets that answer.
+    // The page asks the user about unknown facts, such as the number of nodes. On the command line, nobody
+    // can be asked, so every question is answered with "not sure". The config stores such answers in
+    // `confirmedChecks`.
     confirmedChecks: notSureAnswersToAllQuestions,
   }
 }
@@ -125,18 +125,22 @@ const patchNumberPattern = /\.\d+$/
 
 /**
  * Switches to the patch release that the file states, such as `0.36.0`, because some settings and defects
- * depend on it.
- * @param chart by default, the latest patch release of the file's minor. If the user has chosen another minor
- *   or an older patch release on the command line, that choice wins over the file. A choice of the latest
- *   patch release cannot be told from the default, so the file wins then.
+ * depend on it. A version that the user has chosen on the command line wins over the file.
  */
 function selectExactChartVersion(chart: LoadedChart, statedVersion: string | null): LoadedChart {
   if (statedVersion === null) return chart
-  const statedMinor = statedVersion.replace(patchNumberPattern, '')
-  const isDefaultChart =
-    chart.catalog.minor === statedMinor && chart.catalog === getLatestPatchCatalog(chart.catalog)
-  if (!isDefaultChart) return chart
-  return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, statedVersion) }
+  const { catalog } = chart
+  // Without a choice on the command line, `chart` is the latest patch release of the stated minor. So any
+  // other chart must be the user's choice. (If the user has chosen exactly that default, we cannot tell, and
+  // the file wins.)
+  const hasStatedMinor = catalog.minor === statedVersion.replace(patchNumberPattern, '')
+  const isChosenByUser = !hasStatedMinor || !isLatestPatchRelease(chart)
+  if (isChosenByUser) return chart
+  return { ...chart, catalog: getCatalogOfExactVersion(catalog, statedVersion) }
+}
+
+function isLatestPatchRelease({ catalog }: LoadedChart): boolean {
+  return catalog === getLatestPatchCatalog(catalog)
 }
 
 /** Collects what the rules need to know about the files, beyond the values in them. */
@@ -228,6 +232,11 @@ function listFileFindings(importedRelease: ImportedRelease): readonly Finding[] 
     findings.push(remark.kind === 'unreadable' ? { ...finding, fix: resaveFix } : finding)
   }
   return findings
+}
+
+/** Returns the finding about a file that not even our import can read. */
+function buildImportFailureFinding(failure: Extract<ImportResult, { ok: false }>): Finding {
+  return convertRemarkToFinding({ kind: 'unreadable', ...failure })
 }
 
 /** Converts a remark of the kind `unreadable` or `ignored` to a finding. */

@@ -25,42 +25,53 @@ export function parseModuleBlock(fileText: string, lineIndex: number): ModuleBlo
 }
 
 /**
- * Returns all arguments that affect a release which is installed by a module from outside the repository.
- * Such a block can define several releases, each as a "release map":
+ * Returns all arguments that affect one release, if a module from outside the repository installs that
+ * release. The `module` block can define several releases, each as a "release map":
  * ```hcl
  * module "apps" {
- *   source  = "example/apps/helm"
- *   version = "2.0.0"
+ *   source    = "example/apps/helm"
+ *   version   = "2.0.0"
+ *   providers = { helm = helm.prod }
  *   releases = {
  *     shop = { chart = "vcluster", version = "0.36.1" }
  *     blog = { chart = "wordpress" }
  *   }
  * }
  * ```
- * The result for `shop` has `chart` and `version` from the release map, and `source`, `providers` and
- * `module_version` from the block.
+ * The result for `shop` is:
+ * ```hcl
+ * chart          = "vcluster"
+ * version        = "0.36.1"
+ * source         = "example/apps/helm"
+ * providers      = { helm = helm.prod }
+ * module_version = "2.0.0"
+ * ```
  */
 export function buildRemoteModuleBody({ body, text, line: lineIndex }: TerraformDefinition): HclBody {
+  // `body` has the entries of the release map, here `chart` and `version`. It also has the entries next to
+  // that map, because some modules expect their `values` there. Here, those entries are the release maps
+  // `shop` and `blog`, which are not arguments.
   const releaseArguments = omitReleaseMaps(body.attributes)
+  const chartVersion = body.attributes['version']
 
-  // A release map can be nested at any depth, so `body` may lack the arguments of the block itself. They are
-  // read from the file.
-  const blockArguments = parseModuleBlock(text, lineIndex)?.body.attributes ?? {}
-  const { source = null, providers = null, version: blockVersion = null } = blockArguments
-  // If the block and the release have the same version, the block's version is left out. A change is then
-  // reported only once.
-  const moduleVersion = blockVersion === body.attributes['version'] ? null : blockVersion
+  // `body` lacks the entries further out, here `source`, `version` and `providers`. They are read from the
+  // file.
+  const moduleArguments = parseModuleBlock(text, lineIndex)?.body.attributes ?? {}
+  const { source = null, providers = null, version: moduleVersion = null } = moduleArguments
+  // If both versions are equal, the version of the module is left out, so that a change is reported only
+  // once.
+  const areVersionsEqual = moduleVersion === chartVersion
   return {
-    attributes: { ...releaseArguments, source, providers, module_version: moduleVersion },
+    attributes: {
+      ...releaseArguments,
+      source,
+      providers,
+      module_version: areVersionsEqual ? null : moduleVersion,
+    },
     blocks: body.blocks,
   }
 }
 
-/**
- * The importer gives a release the entries of its release map, and also the entries next to that map, because
- * some modules have their `values` there. This function removes the release maps from these entries, such as
- * `shop` and `blog` above.
- */
 function omitReleaseMaps(attributes: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(attributes).filter(([, value]) => !isReleaseMap(value)))
 }

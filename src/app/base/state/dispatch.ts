@@ -4,7 +4,6 @@ import {
   defaultConfig,
   isChartPackageId,
   loadCatalog,
-  type LoadedChart,
   type ConfigPatch,
   type Config,
 } from '../../../core/index.ts'
@@ -14,20 +13,20 @@ import type { ActionEnvironment } from '../../../wizard/actions/question-input.t
 import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
+import { getChartCatalog, getConfigManifests, loadMissingCharts } from './charts-for-actions.ts'
 import { logRecentAnswer } from './recent-answers.ts'
 import {
   getWizardState,
   loadConfigCharts,
-  renderConfigManifests,
   showConfig,
   showValuesEarlyIfPossible,
   type UndoHistory,
 } from './wizard-state.ts'
 
-// Applies the user's actions to the config, and implements undo and redo. The requests are queued, because
-// one may have to wait for code or a chart to load.
-
-const maxUndoSteps = 200
+// Applies the user's actions to the config, and implements undo and redo.
+//
+// Each call becomes a "request" in a queue. A request normally finishes at once. It stays in the queue only
+// while code or a chart is loading, and later requests wait behind it.
 
 interface DispatchOptions {
   /** Consecutive actions with the same key, such as typing in one field, form one undo step. */
@@ -42,36 +41,19 @@ interface ChangeRequest extends DispatchOptions {
   readonly actions: readonly Action[] | 'undo' | 'redo'
 }
 
-interface Outcome {
-  /** Undefined if the request changes nothing. */
-  readonly nextConfig: Config | undefined
-  readonly history: UndoHistory
-}
-
 /** The code that performs actions. It is null until it has loaded, after the first paint. */
 export let loadedActionsModule: typeof import('../../../wizard/actions/perform.ts') | null = null
 
-/** The charts that actions have needed besides the current one. A chart that is not offered is null. */
-const otherChartsById = new Map<string, LoadedChart | null>()
-const manifestsByConfig = new WeakMap<Config, ReturnType<ActionEnvironment['renderManifests']>>()
-
-/** The undo group of the last request that changed the config. */
-let lastUndoGroup: string | undefined
+/** The unfinished requests, the oldest first. */
+let queue: readonly ChangeRequest[] = []
 
 /**
- * The unfinished requests, the oldest first. A request normally finishes at once, and stays here only while
- * something loads.
+ * A copy of `queue` for components. Each update of the copy renders those components, so a request that
+ * finishes at once is never copied. The copy is updated whenever a request has to wait, and is emptied when
+ * the last request has finished.
  */
-let queue: readonly ChangeRequest[] = []
-/** True while `processQueue` runs, including the time in which it waits for a load. */
-let isProcessingQueue = false
-
-/** Gives components the queue, as it was when it was last published. */
 const usePublishedQueue = create<readonly ChangeRequest[]>()(() => [])
 
-/**
- * Shows the current queue to components. This renders them, so it is done only if requests have had to wait.
- */
 function publishQueue(): void {
   usePublishedQueue.setState(queue, /* replace */ true)
 }
@@ -171,6 +153,9 @@ export async function loadActionsModule(): Promise<void> {
   loadedActionsModule = await import('../../../wizard/actions/perform.ts')
 }
 
+/** True while `processQueue` runs, including the time in which it waits for a load. */
+let isProcessingQueue = false
+
 function enqueueRequest(request: ChangeRequest): void {
   // The page starts with findings that the build computed for the initial config. A change outdates them.
   discardPrecomputedResults()
@@ -184,7 +169,8 @@ function enqueueRequest(request: ChangeRequest): void {
 }
 
 /**
- * Performs the queued requests in order. It is synchronous unless something must be loaded.
+ * Performs the queued requests in order, each in four steps. It is synchronous unless something must be
+ * loaded.
  *
  * A request can leave the queue while it waits for a load: the load may fail, or a newer request for the same
  * control may replace it. So each round of the loop takes whichever request is first by then.
@@ -195,55 +181,51 @@ async function processQueue(): Promise<void> {
     while (queue[0]) {
       const request = queue[0]
 
-      // The actions need their code, and the charts that they read. The request gets a new round after the
-      // load.
-      const loadForActions = startLoadForActions(request)
-      if (loadForActions) {
-        await awaitLoadOrDropRequest(request, loadForActions)
+      // 1. Load what the actions need in order to run. After a load, the round starts again.
+      const prerequisitesLoad = loadPrerequisites(request)
+      if (prerequisitesLoad) {
+        await awaitLoadOrDropRequest(request, prerequisitesLoad)
         continue
       }
 
+      // 2. Compute the next config.
       const outcome = computeOutcome(request)
-      // The next config may need another chart than the page shows, for example after a change of the
-      // version.
-      const chartLoad = outcome.nextConfig ? loadConfigCharts(outcome.nextConfig) : null
-      if (!chartLoad) {
-        finishRequest(request, outcome, getWizardState().catalog)
-        continue
+
+      // 3. Load the chart of the next config, if the page shows another chart now.
+      let { catalog } = getWizardState()
+      const nextChartLoad = outcome.nextConfig ? loadConfigCharts(outcome.nextConfig) : null
+      if (nextChartLoad) {
+        // The user may choose yet another chart during the load. So the load does not switch the page to the
+        // chart, but yields a function that does. That function returns the catalog of the chart.
+        const switchToNextChart = await awaitLoadOrDropRequest(request, nextChartLoad)
+        const hasLoadFailed = switchToNextChart === null
+        const wasRequestReplaced = queue[0] !== request
+        if (hasLoadFailed || wasRequestReplaced) continue
+        catalog = switchToNextChart()
       }
 
-      // Loading alone does not switch the page to the chart, because the user may choose another version in
-      // the meantime. So the load yields a function that makes the switch.
-      const switchToLoadedChart = await awaitLoadOrDropRequest(request, chartLoad)
-      const hasLoadFailed = switchToLoadedChart === null
-      const wasRequestReplaced = queue[0] !== request
-      if (hasLoadFailed || wasRequestReplaced) continue
-      const catalogOfLoadedChart = switchToLoadedChart()
-      finishRequest(request, outcome, catalogOfLoadedChart)
+      // 4. Show the next config.
+      finishRequest(request, outcome, catalog)
     }
   } finally {
     // The queue still has requests here only if one of them has thrown an error.
     queue = []
     isProcessingQueue = false
-    const haveRequestsWaited = usePublishedQueue.getState().length > 0
-    if (haveRequestsWaited) publishQueue()
+    const isPublishedQueueOutdated = usePublishedQueue.getState().length > 0
+    if (isPublishedQueueOutdated) publishQueue()
   }
 }
 
 /**
- * Starts loading the code or charts that the actions of a request need. Returns null if nothing is missing.
+ * Starts loading the code of the actions, or the charts that they read. Returns null if nothing is missing.
  */
-function startLoadForActions(request: ChangeRequest): Promise<unknown> | null {
+function loadPrerequisites(request: ChangeRequest): Promise<unknown> | null {
   if (!loadedActionsModule) return loadActionsModule()
   const { listRequiredCharts } = loadedActionsModule
-  const missingChartIds = listActions(request)
-    .flatMap((action) => listRequiredCharts(getWizardState().config, action))
-    .filter((chartId) => !otherChartsById.has(chartId))
-  return missingChartIds.length > 0 ? Promise.all(missingChartIds.map(loadOtherChart)) : null
-}
-
-async function loadOtherChart(chartId: string): Promise<void> {
-  otherChartsById.set(chartId, await loadBuiltInOrPackagedChart(chartId))
+  const chartIds = listActions(request).flatMap((action) =>
+    listRequiredCharts(getWizardState().config, action),
+  )
+  return loadMissingCharts(chartIds)
 }
 
 /** Waits for a load. If it fails, the request is dropped and the result is null. */
@@ -258,6 +240,17 @@ async function awaitLoadOrDropRequest<Result>(
     return null
   })
 }
+
+interface Outcome {
+  /** Undefined if the request changes nothing. */
+  readonly nextConfig: Config | undefined
+  readonly history: UndoHistory
+}
+
+const maxUndoSteps = 200
+
+/** The undo group of the last request that changed the config. */
+let lastUndoGroup: string | undefined
 
 function computeOutcome({ actions, undoGroup }: ChangeRequest): Outcome {
   const { config, undoStack, redoStack } = getWizardState()
@@ -310,35 +303,4 @@ function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome,
 /** Undo and redo have no actions. */
 function listActions({ actions }: ChangeRequest): readonly Action[] {
   return typeof actions === 'string' ? [] : actions
-}
-
-/**
- * Returns the catalog of a chart. If that chart is not loaded, it returns the catalog of the current chart.
- */
-function getChartCatalog(chartId: string): Catalog {
-  const { catalog: currentCatalog } = getWizardState()
-  // The field `minor` of a catalog holds the ID of its chart, even for a chart package of the user.
-  const currentChartId = currentCatalog.minor
-  if (chartId === currentChartId) return currentCatalog
-  return otherChartsById.get(chartId)?.catalog ?? currentCatalog
-}
-
-/**
- * Returns the manifests of a config. It renders them only if they are neither shown on the page nor cached.
- */
-function getConfigManifests(config: Config): ReturnType<ActionEnvironment['renderManifests']> {
-  const state = getWizardState()
-  // A chart package of the user renders asynchronously in a worker, so the manifests that are shown now are
-  // used instead.
-  if (isChartPackageId(config.chart)) return state.view.manifests
-  // For one frame after an edit in a field, the view still has the old manifests. The state keeps its
-  // predecessor only during that frame.
-  const areShownManifestsOutdated = Boolean(state.stateBeforePendingEdit)
-  if (config === state.config && !areShownManifestsOutdated) return state.view.manifests
-
-  const otherChart = otherChartsById.get(config.chart) ?? undefined
-  const manifests = manifestsByConfig.get(config) ?? renderConfigManifests(config, otherChart)
-  // An empty list may only mean that the templates are not loaded yet.
-  if (manifests.length > 0) manifestsByConfig.set(config, manifests)
-  return manifests
 }

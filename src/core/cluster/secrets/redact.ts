@@ -1,22 +1,26 @@
 import type { Config, MuteReasonsByRuleId, NotSecretMark } from '../../config.ts'
-import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import { findSecretsInScalarText } from './in-text.ts'
 import { listValidNotSecretMarks, redactNotSecretMarks } from './marks.ts'
-import { isObjectNameField, doesNameSuggestPassword, looksLikeRandomPassword } from './names.ts'
 import {
-  createKnownSecretSearch,
-  type RedactedText,
-  redactSpans,
-  type SecretReason,
-  type SecretSpan,
-} from './spans.ts'
-import { type KeyedNode, type ClassifiedScalar, classifyScalars } from './walk.ts'
+  addCopiesWithinValues,
+  createCopyFinder,
+  dropExemptSpans,
+  extractSecretTexts,
+  findNode,
+  findSelfRevealingSecrets,
+  type ScalarSecrets,
+  type SecretSearch,
+  toValueTree,
+  type ValueNode,
+} from './search-values.ts'
+import { type RedactedText, redactSpans, type SecretReason, type SecretSpan } from './spans.ts'
 import { findSecretsInAnyText } from './in-diffs.ts'
 
 // Replaces secrets by a placeholder before they are shared, in Helm values, in any text, or in a whole
-// config. The user can exempt a value by marking it "Not a secret".
+// config. The user can exempt a value with the mark "Not a secret".
 //
 // A secret is found in one of two ways:
 // - It reveals itself, for example by the key `password`.
@@ -42,22 +46,6 @@ export interface RedactedConfig {
   readonly redactedSecrets: readonly RedactedSecret[]
 }
 
-/** Finds the positions of the secrets in a text. */
-type SecretSearch = (text: string) => readonly SecretSpan[]
-
-/** A node of the values, with its key, its children, and its text if it is a scalar. */
-interface ValueNode extends KeyedNode<ValueNode> {
-  readonly value: Json
-}
-
-/** The secrets in one string or number of the values. */
-interface ScalarSecrets {
-  readonly scalar: ClassifiedScalar<ValueNode>
-  readonly spans: readonly SecretSpan[]
-  /** The parts of the value that the user has marked "Not a secret". */
-  readonly exemptParts: readonly string[]
-}
-
 /**
  * Returns the values with every secret replaced by the placeholder, and the paths of the secrets. A secret is
  * detected by its key, by its content, or by the name of its variable or flag. In a string that contains
@@ -66,7 +54,8 @@ interface ScalarSecrets {
 export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMark[]): RedactedValues {
   const root = toValueTree(values)
   const redactionsByNode = new Map<ValueNode, RedactedText | null>()
-  for (const secrets of addCopiesWithinValues(findSelfRevealingSecrets(root, notSecretMarks))) {
+  const allSecrets = addCopiesWithinValues(findSelfRevealingSecrets(root, notSecretMarks))
+  for (const secrets of allSecrets) {
     redactionsByNode.set(secrets.scalar.node, redactScalar(secrets))
   }
   const redactedSecrets: RedactedSecret[] = []
@@ -95,7 +84,7 @@ export const redactText = (text: string): string => redactTextAndCopies(text, []
 
 /**
  * Replaces every secret in a config by the placeholder: in the values, the user's text and comments, the
- * installed release and the reasons for accepted findings.
+ * running release, the reasons for muted rules, and the saved answers.
  */
 export function redactConfig(config: Config): RedactedConfig {
   const { notSecret: _, ...configWithoutMarks } = config
@@ -134,9 +123,9 @@ function redactSavedAnswer(savedAnswer: Config['aside'][number]): Config['aside'
 /**
  * Redacts the user's values file, including its comments, and keeps its layout.
  *
- * The right value of each setting is known already, from `redaction.values`. But the comments can only be
- * redacted by searching the whole text, and such a search also replaces harmless settings. So the right
- * values are written back after a search.
+ * The settings are redacted exactly, by writing `redaction.values` into the file. The comments can only be
+ * redacted by a search of the whole text. That search can damage harmless settings, so the settings are then
+ * written again.
  */
 function redactValuesFile(
   fileText: string,
@@ -146,25 +135,25 @@ function redactValuesFile(
 ): string {
   const hasMarks = marks.length > 0
   const hasSecretsOrMarks = redaction.redactedSecrets.length > 0 || hasMarks
-  /** Sets every setting in a text to its right value. Comments stay as they are. */
-  const writeRightValues = (text: string): string =>
+  const writeRedactedSettings = (text: string): string =>
     hasSecretsOrMarks ? writeOverridesIntoText(text, redaction.values, /* chartDefaults */ {}) : text
 
-  const textWithRightValues = writeRightValues(fileText)
-  let redactedFile = redactFreeText(textWithRightValues, findCopies)
+  // 1. Redact the settings.
+  const fileBeforeSearch = writeRedactedSettings(fileText)
+  // 2. Redact the comments, by searching the whole text for secrets and their copies.
+  let redactedFile = redactFreeText(fileBeforeSearch, findCopies)
 
-  const hasSearchReplacedAnything = redactedFile !== textWithRightValues
-  if (hasSearchReplacedAnything) {
-    // If the password is `postgres`, the search has also replaced `secretName: postgres` as a copy. Repair
-    // that.
-    const repairedFile = writeRightValues(redactedFile)
-    // The repair may bring back a secret that only a search of the whole text detects. So search once more,
-    // but not for copies.
+  if (redactedFile !== fileBeforeSearch) {
+    // 3. Undo the damage of step 2. For example, if the password is `postgres`, step 2 has also replaced
+    //    `secretName: postgres` as a copy.
+    const repairedFile = writeRedactedSettings(redactedFile)
+    // 4. Step 3 may undo too much: a setting can have a secret that only a search of the whole text detects.
+    //    So search again, but this time not for copies.
     redactedFile = redactText(repairedFile)
   }
 
-  // A search of the whole text ignores the marks, so the settings marked "Not a secret" must be written last.
-  return hasMarks ? writeRightValues(redactedFile) : redactedFile
+  // 5. Restore the settings that are marked "Not a secret", because the searches ignore the marks.
+  return hasMarks ? writeRedactedSettings(redactedFile) : redactedFile
 }
 
 function redactRunningRelease(
@@ -196,7 +185,7 @@ export function createSecretsAtPathLookup(
   const allSecrets = addCopiesWithinValues(findSelfRevealingSecrets(root, marks))
   const secretsByNode = new Map(allSecrets.map((secrets) => [secrets.scalar.node, secrets]))
   return (path) => {
-    const node = path.reduce(findChild, root)
+    const node = findNode(root, path)
     const secrets = node && secretsByNode.get(node)
     if (!secrets) return []
     const secretTexts = new Set(secrets.spans.map(({ start, end }) => secrets.scalar.text.slice(start, end)))
@@ -244,123 +233,4 @@ function redactInRounds(
     redactedText = nextRound.text
   }
   return { text: redactedText, reason: firstRound.reason }
-}
-
-function findSelfRevealingSecrets(
-  root: ValueNode,
-  marks: readonly NotSecretMark[] = [],
-): readonly ScalarSecrets[] {
-  const marksByNode = groupMarksByNode(root, marks)
-  const allSecrets: ScalarSecrets[] = []
-  for (const scalar of classifyScalars(root)) {
-    const nodeMarks = marksByNode.get(scalar.node) ?? []
-    const isWholeValueExempt = nodeMarks.some(({ part }) => part === undefined)
-    if (isWholeValueExempt || isHarmlessNumber(scalar)) continue
-    const exemptParts = nodeMarks.map(({ part }) => part).filter((part) => part !== undefined)
-    const spans = dropExemptSpans(scalar.text, findSecretsInScalarText(scalar), exemptParts)
-    allSecrets.push({ scalar, exemptParts, spans })
-  }
-  return allSecrets
-}
-
-/**
- * Groups the marks by the node that they are for. A mark is left out if the value has changed since the user
- * marked it.
- */
-function groupMarksByNode(root: ValueNode, marks: readonly NotSecretMark[]) {
-  const marksByNode = new Map<ValueNode, readonly NotSecretMark[]>()
-  for (const mark of marks) {
-    const node = mark.path.reduce(findChild, root)
-    if (node?.value === mark.value) marksByNode.set(node, [...(marksByNode.get(node) ?? []), mark])
-  }
-  return marksByNode
-}
-
-/** Whether a number is harmless despite its name, such as `maxTokens: 5`, but unlike `password: 1234`. */
-function isHarmlessNumber({ node, name, secretReason }: ClassifiedScalar<ValueNode>): boolean {
-  if (typeof node.value === 'string') return false
-  const isSuspectedByName = secretReason === 'name says secret'
-  const isPasswordOrToken = doesNameSuggestPassword(name) || /token$/i.test(name)
-  return isSuspectedByName && !isPasswordOrToken
-}
-
-/**
- * Adds the copies that the secrets have in other settings, under harmless keys. A YAML alias creates such a
- * copy, for example.
- */
-function addCopiesWithinValues(allSecrets: readonly ScalarSecrets[]): readonly ScalarSecrets[] {
-  // Passwords such as `postgres` or `cluster-1` also name other things, so replacing their copies would
-  // change unrelated settings.
-  const searchedSecrets = listSecretsWorthSearching(allSecrets).filter(isUnlikelyToOccurByChance)
-  const findCopies = createKnownSecretSearch(searchedSecrets)
-  return allSecrets.map((secrets) => {
-    const { scalar, spans, exemptParts } = secrets
-    // The name of an object stays, even if a password happens to equal it.
-    if (isObjectNameField(scalar.name, scalar.text)) return secrets
-    const copySpans = dropExemptSpans(scalar.text, findCopies(scalar.text), exemptParts)
-    return { scalar, exemptParts, spans: [...spans, ...copySpans] }
-  })
-}
-
-/** A shorter secret may occur by chance. */
-const minUniqueSecretLength = 8
-/** Matches a name with several parts, such as `cluster-1` or `db.example.com`. */
-const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
-
-function isUnlikelyToOccurByChance(secret: string): boolean {
-  return (
-    secret.length >= minUniqueSecretLength &&
-    looksLikeRandomPassword(secret) &&
-    !compoundNamePattern.test(secret)
-  )
-}
-
-/**
- * Collects the secrets of `values`, and returns a search that finds their copies in free text, such as a
- * comment. In free text, even copies of an ordinary password such as `postgres` are replaced.
- */
-function createCopyFinder(values: readonly JsonObject[], marks?: readonly NotSecretMark[]): SecretSearch {
-  const allSecrets = values.flatMap((tree) => findSelfRevealingSecrets(toValueTree(tree), marks))
-  return createKnownSecretSearch(listSecretsWorthSearching(allSecrets))
-}
-
-/**
- * Lists the secrets whose copies are worth a search. That leaves out mere guesses, such as `abc` in the
- * unknown URL parameter `&magic=abc`. The span of a guess records the text that led to it, here `&magic=`, as
- * `prefixOfGuessedSecret`.
- */
-function listSecretsWorthSearching(allSecrets: readonly ScalarSecrets[]): string[] {
-  return allSecrets.flatMap(({ scalar, spans }) => {
-    const spansWithoutGuesses = spans.filter((span) => span.prefixOfGuessedSecret === undefined)
-    return extractSecretTexts(scalar.text, spansWithoutGuesses)
-  })
-}
-
-/** Returns the text of each span. A guess is returned with its prefix, as `&magic=abc` instead of `abc`. */
-function extractSecretTexts(text: string, spans: readonly SecretSpan[]): string[] {
-  return spans.map(
-    ({ start, end, prefixOfGuessedSecret = '' }) => prefixOfGuessedSecret + text.slice(start, end),
-  )
-}
-
-function dropExemptSpans(
-  text: string,
-  spans: readonly SecretSpan[],
-  exemptParts: readonly string[],
-): readonly SecretSpan[] {
-  return spans.filter(({ start, end }) => !exemptParts.includes(text.slice(start, end)))
-}
-
-function toValueTree(value: Json, key = ''): ValueNode {
-  if (typeof value === 'string' || typeof value === 'number')
-    return { key, value, text: String(value), children: [] }
-  if (Array.isArray(value))
-    return { key, value, text: null, children: (value as JsonArray).map((item) => toValueTree(item)) }
-  const entries = isObject(value) ? Object.entries(value) : []
-  return { key, value, text: null, children: entries.map(([name, child]) => toValueTree(child, name)) }
-}
-
-function findChild(node: ValueNode | undefined, key: string): ValueNode | undefined {
-  if (Array.isArray(node?.value)) return node.children[Number(key)]
-  return node?.children.find((child) => child.key === key)
 }

@@ -16,7 +16,9 @@ import { planKubernetesMinorUpgrades } from './upgrades.ts'
 
 /** The situation after the upgrades of the chart. */
 interface ChartUpgradeResult {
-  /** The new values, after the edits that the plan asks for. */
+  /**
+   * The edits of the new values that the plan asks for. Their `outcome` has the release after these edits.
+   */
   readonly correctedValues: CorrectedValues
   /** True if the corrected values change nothing, so that only Kubernetes is left to upgrade. */
   readonly isOnlyKubernetesLeft: boolean
@@ -33,17 +35,23 @@ export function planKubernetesAfterChart(
   const { release: correctedRelease, corrections } = correctedValues.lastUpgrade
   const isHeldBack = corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
   const changesChartMinor = runningRelease.catalog.minor !== newRelease.catalog.minor
-  let minorUpgrades: ReturnType<typeof planKubernetesUpgrades> = []
+
+  // First list the minor versions of Kubernetes to go through, each with the edit of the values that selects
+  // it.
+  let kubernetesMinors: ReturnType<typeof planKubernetesUpgrades> = []
   if (isHeldBack) {
-    minorUpgrades = planKubernetesUpgrades(correctedRelease, newRelease)
+    kubernetesMinors = planKubernetesUpgrades(correctedRelease, newRelease)
   } else if (changesChartMinor) {
-    minorUpgrades = planUpgradesOfUntestedKubernetes(
+    // If the pinned version is untested, the list leads to the default version of the chart. Otherwise it is
+    // empty.
+    kubernetesMinors = planUpgradesOfUntestedKubernetes(
       correctedRelease,
       (overrides) => renderWithOverrides(input, newRelease, overrides),
       isTestedKubernetesVersion,
     )
   }
-  const upgrades = planKubernetesMinorUpgrades(input, correctedRelease, minorUpgrades, file)
+  // Then turn each minor version into a complete upgrade, with its effects and a way to undo it.
+  const upgrades = planKubernetesMinorUpgrades(input, correctedRelease, kubernetesMinors, file)
 
   // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
   // changed its pinned version, or changed nothing else.

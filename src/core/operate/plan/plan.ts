@@ -87,45 +87,20 @@ export interface Plan {
   readonly dependsOnHostVersion: boolean
 }
 
-type PlanWithoutSteps = Omit<Plan, 'steps' | 'stepsForDisplay'>
-
 /**
  * Plans the change from the running to the new configuration. If a problem remains that no correction
  * removes, the plan only explains it, and has no upgrades.
  */
 export function buildPlan(input: PlanInput): Plan {
   const draft = draftPlan(input)
-  const blockedPlan = findPlanBlockedBeforeCorrections(input, draft)
-  if (blockedPlan) return blockedPlan
-
-  const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, draft.intermediateUpgrades)
-  const correctedValues = correctNewValues(input, stateBeforeMainUpgrade)
-  const { correctionSteps, remainingErrors } = correctedValues
-  const { release: correctedState, effects, unavoidableEffects } = correctedValues.lastUpgrade
-  const correctedDraft = { ...draft, to: correctedState, effects }
-  // These steps list the errors in the new values that the user must fix by hand.
-  const invalidValuesSteps = buildInvalidValuesSteps(
-    { from: stateBeforeMainUpgrade, to: input.newRelease },
-    draft.findings.errors,
-    correctionSteps,
-  )
-
-  const isBlockedDespiteCorrections = unavoidableEffects.length > 0 || remainingErrors.length > 0
-  if (isBlockedDespiteCorrections) {
-    return completePlanWithoutUpgrades(correctedDraft, [
-      ...buildMigrationSteps(input),
-      ...invalidValuesSteps,
-      ...correctionSteps,
-      ...buildDigestReplacementSteps(input, [correctedState]),
-      ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, remainingErrors),
-    ])
-  }
-  return completePlanWithUpgrades(input, correctedDraft, correctedValues, invalidValuesSteps)
+  return findPlanBlockedBeforeCorrections(input, draft) ?? correctAndCompletePlan(input, draft)
 }
+
+type PlanWithoutSteps = Omit<Plan, 'steps' | 'stepsForDisplay'>
 
 /**
  * Starts a plan with the versions between the running and the new chart, and the findings that the change
- * adds.
+ * adds. The other fields get their final values once the corrections and upgrades are known.
  */
 function draftPlan(input: PlanInput): PlanWithoutSteps {
   const intermediateUpgrades = listIntermediateUpgrades(input)
@@ -211,6 +186,35 @@ const completePlanWithoutUpgrades = (plan: PlanWithoutSteps, steps: readonly Pla
   stepsForDisplay: steps,
 })
 
+/** Corrects the new values. If that removes every obstacle, the plan gets its upgrades. */
+function correctAndCompletePlan(input: PlanInput, draft: PlanWithoutSteps): Plan {
+  const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, draft.intermediateUpgrades)
+  const correctedValues = correctNewValues(input, stateBeforeMainUpgrade)
+  const { correctionSteps, remainingErrors } = correctedValues
+  // The outcome of the corrections is the state to which the main upgrade leads, and the effects of that
+  // upgrade.
+  const { release: correctedState, effects, unavoidableEffects } = correctedValues.lastUpgrade
+  const planSoFar = { ...draft, to: correctedState, effects }
+  // These steps list the errors in the new values that the user must fix by hand.
+  const invalidValuesSteps = buildInvalidValuesSteps(
+    { from: stateBeforeMainUpgrade, to: input.newRelease },
+    draft.findings.errors,
+    correctionSteps,
+  )
+
+  const isBlockedDespiteCorrections = unavoidableEffects.length > 0 || remainingErrors.length > 0
+  if (isBlockedDespiteCorrections) {
+    return completePlanWithoutUpgrades(planSoFar, [
+      ...buildMigrationSteps(input),
+      ...invalidValuesSteps,
+      ...correctionSteps,
+      ...buildDigestReplacementSteps(input, [correctedState]),
+      ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, remainingErrors),
+    ])
+  }
+  return completePlanWithUpgrades(input, planSoFar, correctedValues, invalidValuesSteps)
+}
+
 /** Completes a plan that nothing blocks, with its upgrades, their files, and all steps. */
 function completePlanWithUpgrades(
   input: PlanInput,
@@ -230,11 +234,12 @@ function completePlanWithUpgrades(
 
   const hasHostCluster = !input.runningRelease.deploymentMode
   const newHostChecks = hasHostCluster ? findNewHostChecks(input, draft.to) : []
+  // Without intermediate upgrades, the user migrates their own file. With them, the plan provides a migrated
+  // file.
   const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
-  // Suppose that the user changes only Kubernetes, from 1.31 to 1.34. A correction holds it back at 1.31, so
-  // the main upgrade has nothing to apply. The user need not make that correction, because each upgrade of
-  // Kubernetes sets its own version.
+  // The corrections only prepare the main upgrade, so they are not needed if there is no main upgrade. The
+  // remaining upgrades of Kubernetes each set their own version.
   const neededCorrectionSteps = isMainUpgradeEmpty ? [] : correctionSteps
   const allSteps = [
     // The files to create are derived from the user's own file, so they are saved before that file changes.
@@ -264,7 +269,10 @@ function completePlanWithUpgrades(
 interface UpgradesWithFiles {
   readonly upgrades: readonly PlannedUpgrade[]
   readonly files: StateFiles
-  /** True if the corrected values change nothing. At most Kubernetes is then left to upgrade. */
+  /**
+   * True if the corrected values change nothing. For example, the user has changed only Kubernetes, and a
+   * correction holds Kubernetes back.
+   */
   readonly isMainUpgradeEmpty: boolean
 }
 

@@ -35,6 +35,10 @@ import { generateStartingPointValues } from './write.ts'
 // cluster, Standalone or Docker), the preset and its options. A preset is a ready-made configuration such as
 // "Highly available", which users know as a starting point.
 //
+// The platform and the deployment mode depend on each other. A platform that the user picks, such as EKS, is
+// that of a host cluster. Standalone and Docker have no host cluster, so the wizard assumes a platform for
+// them, such as kind for Docker.
+//
 // This file changes the config in two ways:
 // - `changeAnswer` answers a question as the user would. It also saves the settings of the old answer, which
 //   come back if the user returns to that answer.
@@ -43,6 +47,7 @@ import { generateStartingPointValues } from './write.ts'
 const unknownPlatformAnswer = ''
 const hostClusterModeAnswer = ''
 
+/** Sets the platform, whether picked or assumed, and leaves the deployment mode as it is. */
 export const platformQuestion: Question = {
   id: 'platform',
   read: ({ config }) => config.cluster.platform ?? unknownPlatformAnswer,
@@ -59,8 +64,8 @@ export const platformQuestion: Question = {
 /**
  * An answer has one of three forms:
  * - `ha`: the preset with this ID.
- * - `own:ha`: the user's own values, which began as the preset `ha`. Applying this answer selects that
- *   preset.
+ * - `own:ha`: the preset `ha`, after the user has changed it into values of their own. Applying this answer
+ *   writes only the preset. The user's changes are then brought back by `changeAnswer`, which has saved them.
  * - `own:`: the user's own values from a file. Applying this answer keeps the values, and forgets the preset.
  */
 export const presetQuestion: Question = {
@@ -100,8 +105,18 @@ export function buildOptionQuestion(questionId: string): Question {
 }
 
 /**
- * Switches to Docker, to Standalone or, for any other answer, to a host cluster. It selects the preset that
- * was last used in that mode, or else the mode's default.
+ * Applies a platform that the user has picked. If Standalone or Docker is selected, it first switches to a
+ * host cluster.
+ */
+export function switchPlatform(config: Config, answer: string, environment: ActionEnvironment): Config {
+  const configOnHost = switchDeploymentMode(config, hostClusterModeAnswer, environment)
+  return changeAnswer(configOnHost, platformQuestion, answer, environment)
+}
+
+/**
+ * Switches to Docker, to Standalone or, for any other answer, to a host cluster. Each preset belongs to one
+ * mode, so this selects a preset of the new mode. For Docker and Standalone, it also sets the assumed
+ * platform.
  */
 export function switchDeploymentMode(config: Config, answer: string, environment: ActionEnvironment): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
@@ -111,6 +126,7 @@ export function switchDeploymentMode(config: Config, answer: string, environment
   return changeAnswer(configWithPreset, platformQuestion, platform ?? unknownPlatformAnswer, environment)
 }
 
+/** Selects the preset that was last used in a mode, or else the mode's default. */
 function selectPresetOfMode(
   config: Config,
   mode: DeploymentMode | null,
@@ -121,18 +137,17 @@ function selectPresetOfMode(
   const presetAnswer = findLastPresetAnswer(config, mode) ?? defaultPresetId
   const newConfig = changeAnswer(config, presetQuestion, presetAnswer, environment)
 
-  // The stored flag `isGiven` marks a preset that the wizard has given to the user as a default.
-  const wasDefaultPreset = config.start.isGiven
-  if (!wasDefaultPreset) return newConfig
-  // `changeAnswer` has cleared the flag. But the user has chosen only a mode, so the new preset is a default
-  // too.
-  return applyPatch(newConfig, { start: { ...newConfig.start, isGiven: wasDefaultPreset } })
+  // `changeAnswer` records the new preset as the user's choice, although the user has chosen only a mode. So
+  // if the wizard had chosen the old preset, we record that it has chosen the new one too.
+  return isPresetChosenByWizard(config) ? markPresetAsChosenByWizard(newConfig) : newConfig
 }
 
-/** Selects a platform. A platform implies a host cluster, so this first switches to a host cluster. */
-export function switchPlatform(config: Config, answer: string, environment: ActionEnvironment): Config {
-  const configOnHost = switchDeploymentMode(config, hostClusterModeAnswer, environment)
-  return changeAnswer(configOnHost, platformQuestion, answer, environment)
+function isPresetChosenByWizard({ start }: Config): boolean {
+  return start.isGiven === true
+}
+
+function markPresetAsChosenByWizard(config: Config): Config {
+  return applyPatch(config, { start: { ...config.start, isGiven: true } })
 }
 
 /** What we must know about a preset before we apply it. */
