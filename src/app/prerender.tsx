@@ -40,31 +40,43 @@ export interface PrerenderedPage {
 
 /** Puts the global store into the state that a new visitor gets, and renders the page from that store. */
 export async function prerender(): Promise<PrerenderedPage> {
-  // 1. `initialConfig` is a global variable, and at first has little more than the recommended chart version.
-  //    Compute the remaining fields, such as the overrides of the default starting point.
-  const configFields = await computeDefaultConfigFields(initialConfig)
-  const valuesFileText = await buildDefaultValuesFile({ ...initialConfig, ...configFields })
-  const visitorDefaults: VisitorDefaults = { values: configFields, file: valuesFileText }
-
-  // 2. Add these fields to `initialConfig`, and fill the store with the completed config.
-  await initialiseVisitorDefaults(visitorDefaults)
-  await initialiseState(initialConfig)
-
-  // 3. Check the config, and render the page with the results.
-  const checkResults = await runChecks()
-  setPrecomputedResults(checkResults)
-  const json = toScriptSafeJson({ ...visitorDefaults, verdict: checkResults })
+  const visitorDefaults = await computeVisitorDefaults()
+  await fillStore(visitorDefaults)
+  const precomputedResults = await runChecks()
+  setPrecomputedResults(precomputedResults)
+  // In the embedded JSON and in HTML attributes, the precomputed results are called the "verdict".
+  const json = toScriptSafeJson({ ...visitorDefaults, verdict: precomputedResults })
   return {
     html: renderPageWithDiagram(),
     embeddedData: { id: visitorDefaultsElementId, json },
-    resultsExpiryDate: computeResultsExpiryDate(configFields.chart),
+    resultsExpiryDate: computeResultsExpiryDate(visitorDefaults.values.chart),
   }
+}
+
+/**
+ * Computes what a new visitor starts with. At first, `initialConfig` has little more than the recommended
+ * chart version. It lacks other fields, such as the overrides of the default starting point.
+ */
+async function computeVisitorDefaults(): Promise<VisitorDefaults> {
+  const configFields = await computeDefaultConfigFields(initialConfig)
+  const valuesFileText = await buildDefaultValuesFile({ ...initialConfig, ...configFields })
+  // These are keys of the embedded JSON. Despite its name, `values` has fields of the config, not Helm
+  // values.
+  return { values: configFields, file: valuesFileText }
 }
 
 async function buildDefaultValuesFile(config: Config): Promise<string> {
   const catalog = await loadCatalog(config.chart)
   if (!catalog) throw new Error(`Chart ${config.chart} is not offered`)
   return buildValuesFileText(config, catalog, config.overrides)
+}
+
+async function fillStore(visitorDefaults: VisitorDefaults): Promise<void> {
+  // `initialConfig` is a variable of another module. This call reassigns it to a config with the visitor's
+  // defaults.
+  await initialiseVisitorDefaults(visitorDefaults)
+  const completedConfig = initialConfig
+  await initialiseState(completedConfig)
 }
 
 async function runChecks(): Promise<PrecomputedResults> {
@@ -88,7 +100,7 @@ function renderPageWithDiagram(): string {
   )
   // The diagram loads lazily, so the page has only an empty slot for it:
   //   <fieldset … data-first-verdict="picture"></fieldset>
-  // The attribute marks an element that shows precomputed check results. We put the diagram into that slot.
+  // We put the diagram into that slot.
   const endOfOpeningTag = 'data-first-verdict="picture">'
   return pageHtml.replace(endOfOpeningTag, () => endOfOpeningTag + renderToString(<Diagram />))
 }

@@ -1,8 +1,6 @@
-import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
-import type { JsonObject } from '../../core/text/json.ts'
-import { isSameJson, read } from '../../core/text/values/tree.ts'
 import type { GitOpsObject } from '../evaluate/traced-cluster.ts'
 import type { InstallerObject } from '../fields/installer-object.ts'
+import { findObjectAfterChange } from './object-after-change.ts'
 import {
   findObstacleInMetadata,
   type RemovalOutcome,
@@ -84,9 +82,6 @@ export function predictOutcomeOfMove(
  * things:
  * 1. The owner of the outermost removed object prunes, which means that it deletes what has left Git.
  * 2. Each removed object passes the deletion on to the object that it has installed.
- *
- * Each obstacle is expressed as the outcome that it would cause, such as `kept`, with the object that is
- * responsible.
  */
 function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null {
   const chain = changes.map(({ oldObject }) => oldObject)
@@ -94,22 +89,27 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
   const outermostObject = chain.at(-1)
   if (!innermostObject || !outermostObject) return null
 
-  // If an object is removed, all objects further inside count as removed too. So the chain splits into a
-  // removed inner part and a remaining outer part.
-  const removedCount = changes.findLastIndex(({ objectInForce }) => objectInForce === null) + 1
-  const [firstRemaining] = changes.slice(removedCount)
-  const remainingOwner = firstRemaining?.objectInForce
-  // If the whole chain is removed, no owner is left that could delete the outermost object.
+  // If an object is removed, all objects further inside count as removed too. For example, if the commit
+  // removes the second of three objects, the first two count as removed, and the third is the remaining
+  // owner.
+  const outermostRemovedIndex = changes.findLastIndex(({ objectInForce }) => objectInForce === null)
+  const removedCount = outermostRemovedIndex + 1
+  const remainingOwner = changes[outermostRemovedIndex + 1]?.objectInForce
+
+  // An obstacle has the form of the outcome that it causes, such as "kept, because of this Kustomization". If
+  // the whole chain is removed, the obstacle is that no owner is left to delete anything.
   const ownerObstacle: RemovalOutcome | null = remainingOwner
     ? findObstacleToPruning(remainingOwner)
     : { kind: 'unowned', decidingObject: outermostObject }
+  const innerObstacles = listObstaclesOfRemovedObjects(chain, removedCount)
+  const allObstacles = ownerObstacle ? [ownerObstacle, ...innerObstacles] : innerObstacles
+  const [firstObstacle] = allObstacles
+  if (!firstObstacle) return { kind: 'uninstalled', decidingObject: innermostObject }
 
-  const obstacles = listObstaclesOfRemovedObjects(chain, removedCount)
-  if (ownerObstacle) obstacles.unshift(ownerObstacle)
-  // Only `kept` stops the deletion for certain. Other obstacles, such as waiting for a manual sync, may only
-  // delay it.
-  const certainObstacle = obstacles.find(({ kind }) => kind === 'kept')
-  return certainObstacle ?? obstacles[0] ?? { kind: 'uninstalled', decidingObject: innermostObject }
+  // Only `kept` stops the deletion for certain, so it wins. Other obstacles, such as waiting for a manual
+  // sync, may only delay the deletion. Among those, we report the first.
+  const certainObstacle = allObstacles.find(({ kind }) => kind === 'kept')
+  return certainObstacle ?? firstObstacle
 }
 
 /**
@@ -119,7 +119,7 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
 function listObstaclesOfRemovedObjects(
   chain: readonly GitOpsObject[],
   removedCount: number,
-): RemovalOutcome[] {
+): readonly RemovalOutcome[] {
   const obstacles: RemovalOutcome[] = []
   for (const [index, object] of chain.slice(0, removedCount).entries()) {
     const ownerIndex = index + 1
@@ -133,65 +133,4 @@ function listObstaclesOfRemovedObjects(
     if (reasonToOrphan) obstacles.push(reasonToOrphan)
   }
   return obstacles
-}
-
-/**
- * Finds an object of a cluster's chain in the new version of the repository. Returns null if it is removed.
- */
-function findObjectAfterChange(
-  object: GitOpsObject,
-  cluster: ClusterSnapshot,
-  oldSnapshot: RepositorySnapshot,
-  newSnapshot: RepositorySnapshot,
-): GitOpsObject | null {
-  // `isInstallerFound` is true if something in the repository installs a cluster, false if nothing does, and
-  // null if we cannot tell.
-  const installedClusters = newSnapshot.clusters.filter(({ isInstallerFound }) => isInstallerFound === true)
-  const clustersWithoutInstaller = newSnapshot.clusters.filter(
-    ({ isInstallerFound }) => isInstallerFound === false,
-  )
-
-  // 1. The object remains if it still installs a cluster. But `clusters/eu` and `clusters/us` may each have
-  //    an object of this name. So we search only the clusters with the same `comparisonKey`, which is the
-  //    outermost file of their chain, such as `clusters/eu/sync.yaml`.
-  const siblingClusters = installedClusters.filter(
-    ({ comparisonKey }) => comparisonKey === cluster.comparisonKey,
-  )
-  const installedObject = findInChains(object, siblingClusters)
-  if (installedObject) return installedObject
-
-  // 2. The object is removed if its file no longer contains it.
-  const newContent = findObjectInSourceFile(object, newSnapshot)
-  if (!newContent) return null
-
-  // 3. The object is also removed if nothing applies its file any more, for example because the file is
-  //    commented out in a kustomization.yaml.
-  if (findInChains(object, clustersWithoutInstaller)) return null
-
-  // 4. The object remains. If it is unchanged in its file, `object` is more exact, because it includes the
-  //    patches of overlays.
-  const oldContent = findObjectInSourceFile(object, oldSnapshot) ?? null
-  return isSameJson(newContent, oldContent)
-    ? object
-    : { ...object, fields: createJsonFieldReader(newContent) }
-}
-
-function findInChains(object: GitOpsObject, clusters: readonly ClusterSnapshot[]): GitOpsObject | undefined {
-  return clusters
-    .flatMap((cluster) => cluster.gitOpsOwners)
-    .find(
-      ({ kind, name, namespace }) =>
-        kind === object.kind && name === object.name && namespace === object.namespace,
-    )
-}
-
-/** Finds an object as its file has it, before any overlay patches it. */
-function findObjectInSourceFile(
-  { file: filePath, kind, name }: GitOpsObject,
-  snapshot: RepositorySnapshot,
-): JsonObject | undefined {
-  const objects = parseKubernetesObjects(snapshot.filesByPath.get(filePath)?.text ?? '')
-  return objects.find(
-    (object) => object['kind'] === kind && read.string(object, ['metadata', 'name']) === name,
-  )
 }

@@ -26,7 +26,7 @@ import { updateSetUps } from './update-set-ups.ts'
 
 /**
  * What is saved for an answer. The names of the fields are stored in links and drafts, so they cannot change:
- * - `plain`: the "written values", which the answer writes by itself, such as etcd without flags.
+ * - `plain`: the "standard values", which the answer gives by itself, such as etcd without flags.
  * - `wanted`: the "user values" of the same settings, such as etcd with the user's flags.
  * - `facts`: what the user had stated about the nodes, the zones and the installer.
  * - `isVerbatim`: whether the set-ups must leave the restored values as they are.
@@ -34,17 +34,19 @@ import { updateSetUps } from './update-set-ups.ts'
 export type SavedValues = Omit<SavedAnswer, 'choice' | 'answer'>
 
 /**
- * Returns what must be saved to get from `writtenConfig`, which has the written values, to `userConfig`,
- * which has the user values.
+ * Returns what must be saved to turn the standard values into the user values again.
+ *
+ * `writtenConfig` is what the answer writes by itself, so it has the standard values. `userConfig` has the
+ * user values.
  */
 export function findValuesToSave(
   { writtenConfig, userConfig }: { readonly writtenConfig: Config; readonly userConfig: Config },
   environment: ActionEnvironment,
 ): SavedValues {
   const changes = diffValues(writtenConfig.overrides, userConfig.overrides)
-  const writtenValues = collectChangedValues(changes, 'before')
+  const standardValues = collectChangedValues(changes, 'before')
   const userValues = collectChangedValues(changes, 'after')
-  let savedValues: SavedValues = { plain: writtenValues, wanted: userValues }
+  let savedValues: SavedValues = { plain: standardValues, wanted: userValues }
 
   const userFacts = pickClusterFacts(userConfig)
   if (!isSameJson(pickClusterFacts(writtenConfig), userFacts))
@@ -70,13 +72,13 @@ interface ConfigsAroundAnswer {
 /**
  * Merges saved values into the config that an answer has just written.
  *
- * Normally, a setting now has the written value that was saved, and simply gets the user value instead. If
- * the setting has a third value, that is a "conflict". The user value then wins only if the third value comes
- * from the answer. If the third value was there before the answer, it may be a later edit by the user, and
- * stays.
+ * For example, the standard value was 3 replicas, and the user value was 5. If the setting is 3 again, it
+ * simply becomes 5. If the setting is now 7, that is a "conflict":
+ * - If the answer has just added the 7, the user value 5 replaces it.
+ * - If the setting was there before the answer, the 7 may be a later edit by the user, and stays.
  */
 export function restoreSavedValues(
-  { plain: writtenValues, wanted: userValues, facts: userFacts, isVerbatim }: SavedValues,
+  { plain: standardValues, wanted: userValues, facts: userFacts, isVerbatim }: SavedValues,
   configsAroundAnswer: ConfigsAroundAnswer,
   environment: ActionEnvironment,
 ): Config {
@@ -97,7 +99,7 @@ export function restoreSavedValues(
       : mayOverwriteListItem(path, itemKey, configsAroundAnswer)
   const overrides = mergeValuesThreeWay({
     current: configAfter.overrides,
-    base: writtenValues,
+    base: standardValues,
     incoming: valuesToRestore,
     mayOverwrite,
   })
@@ -111,8 +113,10 @@ export function restoreSavedValues(
 
 /** Checks whether the user value wins a conflict about a setting. */
 function mayOverwriteSetting(path: Path, userValue: Json | undefined, configBefore: Config): boolean {
-  // The user had removed the written value, but that says nothing against a different value.
-  if (userValue === undefined) return false
+  // For example, the user had deleted the standard value 3, and the setting is now 7. The user never rejected
+  // the 7, so it stays.
+  const wasDeletedByUser = userValue === undefined
+  if (wasDeletedByUser) return false
   const wasAddedByAnswer = !hasSetting(configBefore, path)
   return wasAddedByAnswer
 }

@@ -42,31 +42,47 @@ export function buildFieldEdits(
   const paths = [setting.path, ...resolveMirrorPaths(field, state)]
   if (!lens) return paths.map((path) => buildEdit(path, value))
 
-  // `readWholeSetting` needs the type of a setting, but we know only the paths of the mirrors. So a field
-  // with mirrors edits each override as it is, without default items.
   const hasMirrors = field.listMirroredPaths !== undefined
-  if (hasMirrors) return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
-
-  const newWholeSetting = lens.write(readWholeSetting(setting, state), value)
-  return [buildEdit(setting.path, newWholeSetting)]
+  if (!hasMirrors) {
+    const newWholeSetting = lens.write(readWholeSetting(setting, state), value)
+    return [buildEdit(setting.path, newWholeSetting)]
+  }
+  // To keep the default items of a list, we would have to know whether each mirror is a list or a map. We do
+  // not know that, so the lens works on the user's overrides alone.
+  return applyLensToOverrides(lens, paths, state, value)
 }
 
 /**
- * Returns the edits that give a field with a lens a new value, but never copy the default items of a list.
+ * Returns the edits that give a field with a lens a new value. Unlike `buildFieldEdits`, they never copy the
+ * default items of a list.
  *
- * The summary needs this to reproduce the user's overrides exactly. For example, if the user's list has only
- * one flag, the reproduced list must not gain the default flags.
+ * The page can show a summary of the config, and builds it by entering the user's values again. The result
+ * must equal the user's overrides exactly. For example, a list with only one flag must not gain the default
+ * flags.
  */
 export function buildLensOverrideEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,
   state: FormState,
   value: Json | undefined,
 ): readonly Edit[] {
-  const { lens } = field
   const paths = [field.path.split('.'), ...resolveMirrorPaths(field, state)]
-  // No caller passes a field without a lens, but the type allows it.
-  if (!lens) return paths.map((path) => buildEdit(path, undefined))
-  return paths.map((path) => buildOverridePartEdit(path, lens, state, value))
+  return applyLensToOverrides(field.lens, paths, state, value)
+}
+
+/**
+ * Returns one edit for each path. The lens writes the value into the user's override at that path, and keeps
+ * the rest of the override. Without a lens, there is nothing to write, and the override is unset.
+ */
+function applyLensToOverrides(
+  lens: Lens | undefined,
+  paths: readonly Path[],
+  { config }: FormState,
+  value: Json | undefined,
+): readonly Edit[] {
+  return paths.map((path) => {
+    const oldOverride = getAtPath(config.overrides, path)
+    return buildEdit(path, lens?.write(oldOverride, value))
+  })
 }
 
 function resolveMirrorPaths(
@@ -75,15 +91,6 @@ function resolveMirrorPaths(
 ): readonly Path[] {
   const dottedPaths = listMirroredPaths?.(config, view) ?? []
   return dottedPaths.map((dottedPath) => dottedPath.split('.'))
-}
-
-/**
- * Builds the edit that changes one part of the user's override at `path`, and keeps the rest of that
- * override.
- */
-function buildOverridePartEdit(path: Path, lens: Lens, { config }: FormState, value: Json | undefined): Edit {
-  const oldOverride = getAtPath(config.overrides, path)
-  return buildEdit(path, lens.write(oldOverride, value))
 }
 
 function buildEdit(path: Path, newValue: Json | undefined): Edit {

@@ -22,6 +22,7 @@ import { listDifferingSettingsAndManifests, type SettingOrManifest, buildSetting
 // Summarises a config for a reviewer, in rows:
 // 1. The user's answers to the wizard's questions are read from the values. Each answer gets a row. An answer
 //    that follows from other answers or from the starting point is marked `isImplied`, and is not listed.
+//    A form field below a question can get a row too, which shows its value as YAML.
 // 2. The answers are "replayed": applied again to the starting point. Each setting in which the result
 //    differs from the real values is "unexplained", and gets a row under "Also set".
 // 3. Most steps of the wizard get a "step row" above their answers, which describes the step in a few words.
@@ -55,25 +56,26 @@ export function summariseConfig(
 ): ConfigSummary {
   const environment = { getCatalog, renderManifests: memoizePerObject(renderManifests) }
   const realConfig = withoutSecretsAndUnusedInput(configWithSecrets)
+
   // The answers are read from a neutral config, so that the sender and the recipient of a link see the same
   // summary.
-  const neutralConfig = toNeutralConfig(realConfig)
-  const state = buildFormState(neutralConfig, environment)
-  const values = state.view.minimalOverrides
-  const { defaults } = state.catalog
-
-  const { result: replayedState, rows: replayedRows } = replayAnswers(state, environment)
-  const unexplainedSettings = listDifferingSettingsAndManifests(replayedState.view.minimalOverrides, values)
-  const answerRows = refineAnswerRows(replayedRows, unexplainedSettings)
+  const neutralState = buildFormState(toNeutralConfig(realConfig), environment)
+  const values = neutralState.view.minimalOverrides
+  const { defaults } = neutralState.catalog
+  const replay = replayAnswers(neutralState, environment)
+  const replayedValues = replay.result.view.minimalOverrides
+  const unexplainedSettings = listDifferingSettingsAndManifests(replayedValues, values)
+  const answerRows = refineAnswerRows(replay.rows, unexplainedSettings)
 
   // The rows about the installation describe the real release. But they must name the starting point on which
-  // the answers are based.
-  const installationRows = buildInstallationRows({ ...realConfig, start: state.config.start })
+  // the answers are based, which is that of the neutral config.
+  const nearestStartingPoint = neutralState.config.start
+  const installationRows = buildInstallationRows({ ...realConfig, start: nearestStartingPoint })
   const names = listReleaseNames(realConfig)
   return {
     title: names.join(', '),
     clusterCount: names.length,
-    answers: [...withStepRows(state, answerRows), ...installationRows],
+    answers: [...withStepRows(neutralState, answerRows), ...installationRows],
     unexplainedSettings: unexplainedSettings.map((setting) => buildSettingRow(setting, defaults)),
     values,
     defaults,
@@ -99,7 +101,8 @@ function toNeutralConfig(config: Config): Config {
     release: { ...config.release, isUpgrade: false },
     cluster: { ...config.cluster, previous: null },
   }
-  // The replay generates the file of the starting point itself, so no text is needed here.
+  // `text` would be the values file of the starting point. The summary needs only the choice of the starting
+  // point.
   const startingPoint = { ...findNearestPreset(newClusterConfig), text: '' }
   return { ...newClusterConfig, start: startingPoint }
 }
@@ -151,13 +154,12 @@ function collectListedGroups(rows: readonly SummaryRow[]): ReadonlySet<string> {
   return groups
 }
 
-function shouldListEvenIfImplied(
-  { isCode, summaryOptions = {} }: SummaryRow,
-  listedGroups: ReadonlySet<string>,
-): boolean {
-  // A row that shows YAML belongs to a form field below a question. It has the options of that question, but
-  // they are meant only for the row of the answer.
-  if (isCode) return false
+function shouldListEvenIfImplied(row: SummaryRow, listedGroups: ReadonlySet<string>): boolean {
+  // The options below apply only to the row of an answer. The row of a form field, which shows code, is never
+  // listed because of them.
+  const isRowOfField = row.isCode
+  if (isRowOfField) return false
+  const { summaryOptions = {} } = row
   const { isAlwaysListed, listedWithGroup: group } = summaryOptions
   if (isAlwaysListed) return true
   return group !== undefined && listedGroups.has(group)

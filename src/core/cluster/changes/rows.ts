@@ -3,23 +3,9 @@ import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { migrateValues, type SettingMove } from '../../chart/catalog/migrate.ts'
 import { applyMove } from '../../chart/catalog/moves.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
-import {
-  doPathsOverlap,
-  diffValues,
-  isSameJson,
-  formatPath,
-  getAtPath,
-  isPathPrefix,
-  splitDottedPath,
-} from '../../text/values/tree.ts'
+import { doPathsOverlap, diffValues, isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { type LostProtection, listLostProtections } from './lost-protections.ts'
-import {
-  type ChangeEffect,
-  getEffectGroup,
-  summariseEffect,
-  namespacePrunedEffect,
-  getEffectRank,
-} from './effect.ts'
+import { type ChangeEffect, getEffectGroup, summariseEffect, getEffectRank } from './effect.ts'
 import { type EffectId, type EffectGroup, effectGroups } from './effect-kinds.ts'
 import {
   needsValueCorrection,
@@ -29,17 +15,13 @@ import {
   findUpgradeWorkaround,
 } from './corrections.ts'
 import type { RenderedRelease } from './rendered-release.ts'
-import {
-  formatRedactedSetting,
-  formatOldAndNewValue,
-  findCauseOfEffect,
-  listUserChangedPaths,
-  isSetByUser,
-} from './changed-settings.ts'
+import { formatRedactedSetting, formatOldAndNewValue, isSetByUser } from './changed-settings.ts'
+import { groupEffectsPerSetting, type SettingEffects } from './effects-per-setting.ts'
 import { addVersionNotes, hasEffect } from './version-notes.ts'
 
 // Builds the table that shows a change to a running virtual cluster: one row for each changed setting, with
-// its old and new value and its effects. The row without a path, the "version row", is for the chart version.
+// its old and new value and its effects. One more row, the "version row", has no path. It shows the chart
+// version, and the effects for which we find no causing setting.
 //
 // Each row belongs to the group of its worst effect. From worst to harmless, the groups are:
 // - `take-back`: the change causes damage, so the user should revert it.
@@ -50,7 +32,7 @@ import { addVersionNotes, hasEffect } from './version-notes.ts'
 /** One changed setting and its effects. */
 export interface ChangedValueRow {
   readonly group: EffectGroup
-  /** The setting; null for the vCluster version and everything that only it changes. */
+  /** The setting; null in the version row. */
   readonly path: Path | null
   /** Short values without secrets. */
   readonly before: string
@@ -73,42 +55,39 @@ export interface ChangedDefault extends Pick<ChangedValueRow, 'before' | 'after'
   readonly path: Path
 }
 
-/** A setting (null for the version row), and the effects that its change causes. */
-interface SettingEffects {
-  readonly path: Path | null
-  readonly effects: readonly ChangeEffect[]
-}
-
-/** The effects that belong to the whole change, and therefore to no row. */
+/**
+ * The effects that describe the upgrade as a whole, and are therefore not assigned to a row. A row may still
+ * mention a restart that it learns from these effects.
+ */
 export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
   // The upgrade fails, or may fail:
   'half-applied', // Helm applies only a part of the change.
   'two-control-planes', // The old and the new control plane both keep running.
   'api-down', // The new pods do not start, and the API stays unavailable.
   'rollout-stuck', // The new pods exit, and an old pod still serves the API.
-  // The upgrade works, and these effects say what restarts:
+  // The upgrade works, and these effects say whether and how things restart:
   'api-away', // The API is unavailable for a short time.
   'service-restarts', // Standalone restarts on its only machine.
   'services-restart', // Standalone restarts on one machine after the other.
   'container-replaced', // The Docker driver replaces its container.
   'etcd-away', // etcd is unavailable for a short time.
-  'etcd-perhaps-away',
+  'etcd-perhaps-away', // etcd may be unavailable for a short time.
   'workload-replaced', // Helm creates a new workload for the control plane, and deletes the old one.
-  'rolling', // The pods restart one at a time.
-  'etcd-rolling',
-  'etcd-perhaps-rolling',
+  'rolling', // The pods of the control plane restart one at a time.
+  'etcd-rolling', // The etcd members restart one at a time.
+  'etcd-perhaps-rolling', // The etcd members may restart one at a time.
   'two-syncers', // An old and a new pod run side by side for a moment.
-  'no-restart',
+  'no-restart', // Nothing restarts.
 ])
 
 /**
  * Builds one row per changed setting, the worst first. Defaults that only the version changes share the
- * version row. `effects` are those between the two releases.
+ * version row. `allEffects` are those between the two releases.
  */
 export function buildChangeRows(
   unmigratedOldRelease: RenderedRelease,
   newRelease: RenderedRelease,
-  effects: readonly ChangeEffect[],
+  allEffects: readonly ChangeEffect[],
 ): readonly ChangedValueRow[] {
   // The running values are migrated first, so that a renamed setting does not look like a changed one.
   const moves = listMigratedSettings(unmigratedOldRelease, newRelease)
@@ -117,7 +96,7 @@ export function buildChangeRows(
     overrides: moves.reduce(applyMove, unmigratedOldRelease.overrides),
     effectiveValues: moves.reduce(applyMove, unmigratedOldRelease.effectiveValues),
   }
-  const rows = [...buildRowsWithEffects(oldRelease, newRelease, effects), ...moves.map(buildMigratedRow)]
+  const rows = [...buildRowsWithEffects(oldRelease, newRelease, allEffects), ...moves.map(buildMigratedRow)]
   return rows.toSorted((a, b) => effectGroups.indexOf(a.group) - effectGroups.indexOf(b.group))
 }
 
@@ -125,18 +104,20 @@ export function buildChangeRows(
 function buildRowsWithEffects(
   oldRelease: RenderedRelease,
   newRelease: RenderedRelease,
-  effects: readonly ChangeEffect[],
+  allEffects: readonly ChangeEffect[],
 ): readonly ChangedValueRow[] {
   const isRejectedByHelm = newRelease.helmRejections.length > 0
   const hasHostCluster = !newRelease.deploymentMode
   const losses = hasHostCluster && !isRejectedByHelm ? listLostProtections(oldRelease, newRelease) : []
-  const defaultGroup = hasEffect(effects, 'no-restart') ? 'at-once' : 'restarts'
-  return groupEffectsPerSetting(oldRelease, newRelease, effects).map((setting) => {
+  // A setting without effects of its own takes effect with the restart of the upgrade, if there is one.
+  const defaultGroup = hasEffect(allEffects, 'no-restart') ? 'at-once' : 'restarts'
+  const effectsForRows = allEffects.filter(({ name }) => !effectsOfNoSingleSetting.has(name))
+  return groupEffectsPerSetting(oldRelease, newRelease, effectsForRows).map((setting) => {
     let row = buildRow(oldRelease, newRelease, setting, defaultGroup)
     row = addLoss(row, losses)
-    row = addRestartNote(row, effects)
+    row = addRestartNote(row, allEffects)
     const isVersionRow = !row.path
-    return isVersionRow && !isRejectedByHelm ? addVersionNotes(row, oldRelease, newRelease, effects) : row
+    return isVersionRow && !isRejectedByHelm ? addVersionNotes(row, oldRelease, newRelease, allEffects) : row
   })
 }
 
@@ -182,62 +163,14 @@ export function describeSettingMove(move: SettingMove): string {
   return newNames === oldName ? t`${oldName} has a new format.` : t`${oldName} is now ${newNames}.`
 }
 
-/**
- * Assigns each effect to the setting that causes it. Changed settings without an effect, and a new chart
- * version, get an entry too.
- */
-function groupEffectsPerSetting(
-  oldRelease: RenderedRelease,
-  newRelease: RenderedRelease,
-  allEffects: readonly ChangeEffect[],
-): readonly SettingEffects[] {
-  const entriesByPath = new Map<string, { path: Path | null; effects: ChangeEffect[] }>()
-  const addEntry = (path: Path | null, effects: readonly ChangeEffect[]): void => {
-    const key = path?.join('\n') ?? ''
-    const entry = entriesByPath.get(key) ?? { path, effects: [] }
-    entry.effects.push(...effects)
-    entriesByPath.set(key, entry)
-  }
-
-  const effectsToAssign = allEffects.filter(({ name }) => !effectsOfNoSingleSetting.has(name))
-  const changedPaths = listUserChangedPaths(oldRelease, newRelease)
-  const isNewChart = oldRelease.catalog.chartVersion !== newRelease.catalog.chartVersion
-  const fallbackPath = isNewChart ? null : guessCausingSetting(changedPaths)
-  for (const effect of effectsToAssign) {
-    // This effect arises if the user removes the release's Namespace from Git. No setting causes that, and
-    // the version row is the only row that is not about a setting.
-    if (effect === namespacePrunedEffect) addEntry(null, [effect])
-    else addEntry(findCauseOfEffect(effect, oldRelease, newRelease, changedPaths) ?? fallbackPath, [effect])
-  }
-  // Each effect lists the settings or sections that it concerns. A changed setting outside all of them gets
-  // an entry without effects.
-  const pathsOfEffects = effectsToAssign.flatMap(({ paths }) => paths)
-  for (const path of changedPaths) {
-    const isCoveredByEffect = pathsOfEffects.some((effectPath) => isPathPrefix(effectPath, path))
-    if (!isCoveredByEffect) addEntry(path, [])
-  }
-  if (isNewChart) addEntry(null, [])
-  return [...entriesByPath.values()]
-}
-
-const distroPath = splitDottedPath('controlPlane.distro')
-
-/**
- * Picks a changed setting for effects whose cause is not known. While the chart stays the same, the usual
- * cause is the Kubernetes version, which is set below `controlPlane.distro`.
- */
-function guessCausingSetting(changedPaths: readonly Path[]): Path | null {
-  return changedPaths.find((path) => isPathPrefix(distroPath, path)) ?? changedPaths[0] ?? null
-}
-
 /** @param defaultGroup the group of a setting that has no effects of its own */
 function buildRow(
   oldRelease: RenderedRelease,
   newRelease: RenderedRelease,
-  { path, effects }: SettingEffects,
+  { path, effects: settingEffects }: SettingEffects,
   defaultGroup: EffectGroup,
 ): ChangedValueRow {
-  const [worstEffect, ...otherEffects] = effects.toSorted(
+  const [worstEffect, ...otherEffects] = settingEffects.toSorted(
     (a, b) => getEffectRank(a.name) - getEffectRank(b.name),
   )
   const { before, after } = formatOldAndNewValue(oldRelease, newRelease, path)
@@ -292,15 +225,15 @@ function addLoss(row: ChangedValueRow, losses: readonly LostProtection[]): Chang
  * Describes the restart that follows the manual step of "orphaning": the user deletes a StatefulSet or
  * Service, but leaves the pods running. Returns null if no effect asks for orphaning, or if nothing restarts.
  */
-export function describeRestartAfterOrphaning(effects: readonly ChangeEffect[]): string | null {
-  const needsOrphaning = effects.some(
+export function describeRestartAfterOrphaning(allEffects: readonly ChangeEffect[]): string | null {
+  const needsOrphaning = allEffects.some(
     ({ remedySteps }) => remedySteps.includes('orphan-statefulset') || remedySteps.includes('orphan-service'),
   )
   if (!needsOrphaning) return null
-  if (hasEffect(effects, 'rolling')) {
+  if (hasEffect(allEffects, 'rolling')) {
     return t`The upgrade replaces the control-plane pods, one at a time. New workload pods wait until there is a new leader.`
   }
-  if (!hasEffect(effects, 'api-away')) return null
+  if (!hasEffect(allEffects, 'api-away')) return null
   return `${t`The upgrade replaces the control-plane pods.`} ${summariseEffect('api-away')}`
 }
 
@@ -308,10 +241,10 @@ export function describeRestartAfterOrphaning(effects: readonly ChangeEffect[]):
  * Adds the restart after orphaning to the row of a refused change that the user can make by manual steps. The
  * user would not expect that restart, because the heading of the group `refused` does not mention one.
  */
-function addRestartNote(row: ChangedValueRow, effects: readonly ChangeEffect[]): ChangedValueRow {
+function addRestartNote(row: ChangedValueRow, allEffects: readonly ChangeEffect[]): ChangedValueRow {
   const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
   if (!needsManualSteps) return row
-  const restartNote = describeRestartAfterOrphaning(effects)
+  const restartNote = describeRestartAfterOrphaning(allEffects)
   return restartNote === null
     ? row
     : { ...row, furtherExplanations: [...row.furtherExplanations, restartNote] }

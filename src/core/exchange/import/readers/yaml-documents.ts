@@ -13,19 +13,9 @@ import type { ImportReader, ReaderInput } from './reader.ts'
 // Import readers for values files and Kubernetes objects. Each returns a release, a failure, or null to pass
 // the text on to the next reader. The readers run in the order in which they appear in this file.
 //
-// All readers get the same result from `getParsedYaml`:
-// - The YAML documents are sorted into `kubernetesObjects` and `plainMaps`, which are all other maps.
-// - `releasesInObjects` has a release, or a failure, for each Kubernetes object that installs a chart.
-// - The plain maps with vCluster settings together form one more release.
-// - `selectedRelease` is the release for vCluster among all of these. It is a failure if none can be chosen,
-//   and null if there is no release at all.
-
-const maxUnreadableDocumentNotes = 5
-
-/** Matches a line that starts with a key of a Kubernetes object or of vCluster values, such as `kind:`. */
-const objectOrValuesKeyPattern = /^\s*(?:kind|controlPlane|sync):/m
-/** Matches a word that points to vCluster, such as `vcluster` or `toHost`. */
-const vclusterWordPattern = /v(?:irtual)?cluster|controlPlane|toHost/i
+// A release comes either from a Kubernetes object, such as a HelmRelease, or from "plain maps". Those are the
+// YAML documents that are maps, but not Kubernetes objects. If a text has several releases, the parser
+// selects the one for vCluster.
 
 /** Rejects a text with too many documents. It must run before every reader that calls `getParsedYaml`. */
 export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
@@ -36,23 +26,27 @@ export const rejectTooManyDocuments: ImportReader = ({ getDocuments }) => {
 
 /** Returns the selected release if it comes from the plain maps, as in a values file. */
 export const readPlainValuesRelease: ImportReader = (input) => {
-  const parsedYaml = input.getParsedYaml()
-  // This is `selectedRelease` if that comes from the plain maps, and otherwise null.
-  const release = parsedYaml.selectedPlainValuesRelease
+  const { selectedPlainValuesRelease: release, firstSyntaxFailure, plainMaps } = input.getParsedYaml()
   if (!release) return null
-  if (parsedYaml.firstSyntaxFailure) return parsedYaml.firstSyntaxFailure
-
-  // Helm rejects a values file with a document that is not a map, such as a list. We reject it only if the
-  // caller wants Helm's behaviour.
-  const { plainMaps, parsedDocuments } = parsedYaml
-  const hasNonMapDocument = plainMaps.length < parsedDocuments.length
-  const isWholeTextValuesFile = release.isValuesFile
-  if (isWholeTextValuesFile && hasNonMapDocument && input.options.shouldReadLikeHelm) {
-    const helmFailure = findHelmReadFailure(input.text)
+  if (firstSyntaxFailure) return firstSyntaxFailure
+  // Helm's limits matter only if the caller asks for them, and the whole text would be given to Helm as it
+  // is.
+  if (input.options.shouldReadLikeHelm && release.isValuesFile) {
+    const helmFailure = findNonMapDocumentFailure(input)
     if (helmFailure) return helmFailure
   }
   const releaseDocuments = plainMaps.map(({ document }) => document)
   return addReportOnOtherDocuments(release, releaseDocuments, input)
+}
+
+/** Returns the failure with which Helm rejects a values file that has a document such as a list. */
+function findNonMapDocumentFailure({ text, getParsedYaml }: ReaderInput): ImportFailure | null {
+  const { plainMaps, parsedDocuments } = getParsedYaml()
+  const areAllDocumentsMaps = plainMaps.length >= parsedDocuments.length
+  if (areAllDocumentsMaps) return null
+  const result = readValues(text)
+  if (result.ok) return null
+  return createImportFailure('unreadable', getYamlErrorReason(result), result.line, result.column)
 }
 
 /**
@@ -60,6 +54,7 @@ export const readPlainValuesRelease: ImportReader = (input) => {
  * comes from a Kubernetes object, such as a HelmRelease or a Secret.
  */
 export const readKubernetesObjectRelease: ImportReader = (input) => {
+  // This is null if the text has no release at all, and a failure if none of its releases can be selected.
   const releaseOrFailure = input.getParsedYaml().selectedRelease
   if (!releaseOrFailure) return null
   if (releaseOrFailure.ok)
@@ -89,17 +84,13 @@ export const readFileWithoutKnownSettings: ImportReader = ({
   const hasSingleKey = Object.keys(plainMaps[0]?.object ?? {}).length === 1
   const isChartNamed = options.chart !== undefined
   if (!hasSingleKey && !isChartNamed) return null
-  const wholeFile = { documents: getDocuments(), plainMaps, canBeValuesFile }
-  // No map has a known setting by which we could select it. So all maps are merged, as Helm does it.
-  const selectedMaps = wholeFile.plainMaps
-  return mergeMapsIntoRelease(text, wholeFile, selectedMaps)
+  // The merge takes a description of the text, and a selection of its maps. Usually, the maps with vCluster
+  // settings are selected. Here no map has any, so all maps are merged, as Helm does it.
+  const textDescription = { documents: getDocuments(), plainMaps, canBeValuesFile }
+  return mergeMapsIntoRelease(text, textDescription, plainMaps)
 }
 
-function findHelmReadFailure(text: string): ImportFailure | null {
-  const result = readValues(text)
-  if (result.ok) return null
-  return createImportFailure('unreadable', getYamlErrorReason(result), result.line, result.column)
-}
+const maxUnreadableDocumentNotes = 5
 
 /** Returns the release with the names of the unused documents, and with notes about the unreadable ones. */
 function addReportOnOtherDocuments(
@@ -126,6 +117,7 @@ function listUnusedDocuments(
   if (release.kind === 'config-secret') return []
 
   const parsedYaml = input.getParsedYaml()
+  // `releasesInObjects` has a release, or a failure, for each Kubernetes object that installs a chart.
   const readableReleases = parsedYaml.releasesInObjects.filter((result) => result.ok)
   // The documents of other virtual clusters count as used, because each of them is imported separately.
   const vclusterReleases = readableReleases.filter(({ chart }) => isVclusterChart(chart.name ?? ''))
@@ -155,6 +147,11 @@ function listUnreadableFailures(input: ReaderInput): readonly ImportFailure[] {
     failures.unshift(syntaxFailure)
   return failures.filter(({ reason }) => reason === 'unreadable')
 }
+
+/** Matches a line that starts with a key of a Kubernetes object or of vCluster values, such as `kind:`. */
+const objectOrValuesKeyPattern = /^\s*(?:kind|controlPlane|sync):/m
+/** Matches a word that points to vCluster, such as `vcluster` or `toHost`. */
+const vclusterWordPattern = /v(?:irtual)?cluster|controlPlane|toHost/i
 
 function isInVclusterDocument(failure: ImportFailure, documents: readonly SourceDocument[]): boolean {
   const documentText = documents.findLast(({ linesBefore }) => linesBefore < failure.line)?.text ?? ''
