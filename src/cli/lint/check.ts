@@ -26,7 +26,13 @@ import type { CheckedConfiguration } from './report-findings.ts'
 // a scan of the files and folders on the command line has found the release. The scan describes each release
 // as a `LintTarget`.
 
-/** The options of `lint` for one release, plus what the scan has found out about the release. */
+/**
+ * The options of `lint` for one release, plus what the scan has found out about the release. Three fields are
+ * named after their options:
+ * - `file` (`--file`): the list of values files.
+ * - `release` (`--release`): selects one release, if a file installs several.
+ * - `cluster` (`--cluster`): the list of files with host facts.
+ */
 export interface LintRequest
   extends
     LintInput,
@@ -44,7 +50,9 @@ export interface LintRequest
   readonly loadHostFacts: HostFactsLoader
 }
 
-/** The inherited fields are what the report needs, such as the findings. The others are for `--fix`. */
+/**
+ * The result for one release. It extends the input of the report, such as the verdict, by what `--fix` needs.
+ */
 export interface LintedRelease extends CheckedConfiguration {
   readonly loadedRelease: LoadedRelease
   /** Null if the values cannot be read. */
@@ -59,7 +67,6 @@ export async function checkTarget(
 ): Promise<LintedRelease> {
   const targetRequest: LintRequest = {
     ...request,
-    // These two fields stand for the options `--file` and `--release`.
     file: [target.filePath],
     release: target.releaseIdInFile,
     // The scan has already imported the release, from several files of a repository or from a single file. It
@@ -89,24 +96,24 @@ function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
 }
 
 /** Reads one release, and finds its problems with the rules and defaults of its team. */
-export async function checkConfiguration(request: LintRequest, io: ReadingIo): Promise<LintedRelease> {
+export async function checkConfiguration(givenRequest: LintRequest, io: ReadingIo): Promise<LintedRelease> {
   // 1. Load the team's file, the release, and the host facts.
-  const teamFile = await loadTeamFile(io, request, request.file?.[0])
-  const requestWithDefaults = addTeamDefaults(request, 'lint', teamFile)
-  const loadedRelease = await loadRelease(io, requestWithDefaults, defaultConfig.release)
-  printInformationalRemarks(io, loadedRelease, requestWithDefaults)
-  // The option `--cluster` names the files with the host facts.
-  const { cluster: hostFactFiles, file: valuesFiles, failOn } = requestWithDefaults
-  const hostFacts = await requestWithDefaults.loadHostFacts(hostFactFiles, valuesFiles)
+  const teamFile = await loadTeamFile(io, givenRequest, givenRequest.file?.[0])
+  const request = addTeamDefaults(givenRequest, 'lint', teamFile)
+  const loadedRelease = await loadRelease(io, request, defaultConfig.release)
+  printInformationalRemarks(io, loadedRelease, request)
+  const { cluster: hostFactFiles, file: valuesFiles, failOn } = request
+  const hostFacts = await request.loadHostFacts(hostFactFiles, valuesFiles)
 
   // 2. Run the rules. They run on a `Config`, to which `checkValues` adds the imported values.
   const configWithoutValues = confirmNameIfGiven(
-    buildConfigWithoutValues(requestWithDefaults, loadedRelease, hostFacts),
+    buildConfigWithoutValues(request, loadedRelease, hostFacts),
     loadedRelease,
   )
   const checkInputs = {
     ...collectTeamAndFiles(request, loadedRelease, teamFile),
-    assumedNames: chooseAssumedNamesToHide(loadedRelease, { hasHostFacts: Boolean(hostFacts) }),
+    // Says whether the findings must hide the namespace, or also the name, because we have only assumed it.
+    assumedNames: chooseAssumedPartsToHide(loadedRelease, { hasHostFacts: Boolean(hostFacts) }),
   }
   const { importResult, chart } = loadedRelease
   const verdict = checkValues(importResult, configWithoutValues, chart, checkInputs)
@@ -197,11 +204,11 @@ function confirmNameIfGiven(
 }
 
 /**
- * Chooses the assumed names to hide in findings, or null for none. If the user gives no namespace, we assume
- * the default one. A printed command with that namespace could reach another virtual cluster, so it shows a
- * placeholder instead.
+ * Chooses which parts of the release to hide in findings, or null for none. If the user gives no namespace,
+ * we assume the default one. A printed command with that namespace could reach another virtual cluster, so it
+ * shows a placeholder instead.
  */
-function chooseAssumedNamesToHide(
+function chooseAssumedPartsToHide(
   { defaultedFields }: LoadedRelease,
   { hasHostFacts }: { readonly hasHostFacts: boolean },
 ): AssumedReleaseNames {

@@ -15,7 +15,8 @@ import type { FindingFilterOptions } from './report-findings.ts'
 
 // Runs `lint --fix`. A "target" is one virtual cluster to check. There are two ways to fix a target:
 // - If its values are in one file, the fixed file is printed, or saved with `--write`.
-// - If a repository builds its values, as with Flux or Kustomize, the files of the repository are edited.
+// - Otherwise, a tool such as Flux or Kustomize builds its values from several files of a folder. That folder
+//   is the target's `repository`, and its files are edited.
 
 interface FixOptions extends ReportOptions, FindingFilterOptions {
   /** Whether files are saved, instead of printing the values. */
@@ -101,8 +102,8 @@ async function saveAllFixes(
 
   const ioWithoutReport = { ...io, out: () => Promise.resolve() }
   for (const target of foundTargets.targets) {
-    const isInRepository = target.repository && target.cluster
-    if (isInRepository) continue
+    const isAlreadyFixed = target.repository !== undefined
+    if (isAlreadyFixed) continue
     const fileRequest = buildSingleFileRequest(target, foundTargets, request)
     exitCodes.push(await fixRequestedFile(fileRequest, options, ioWithoutReport))
   }
@@ -124,6 +125,7 @@ async function collectRepositoryFixes(
   // `valuesSources` are the objects from which a target may take values, such as ConfigMaps.
   const requestWithSources = { ...request, valuesSources: foundTargets.valuesSources }
   for (const target of foundTargets.targets) {
+    // A target with a repository always has `cluster` too, which holds its label.
     const { repository, cluster } = target
     if (!repository || !cluster) continue
     const lintedRelease = await checkTarget(target, requestWithSources, io)
@@ -154,7 +156,7 @@ function buildSingleFileRequest(
     file: [target.filePath],
     // A file can install several virtual clusters. The ID selects one of them.
     release: target.releaseIdInFile,
-    // This has what other files of the folder say about the target, such as its name in an install script.
+    // The release as the search for targets has imported it, with the name and chart version found there.
     releaseFromSingleFile: target.releaseFromSingleFile,
     folderFiles: target.folderFiles,
     valuesSources: foundTargets.valuesSources,

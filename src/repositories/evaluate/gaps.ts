@@ -37,9 +37,10 @@ export function findRelevantGaps(
   const relevantGaps: RepositoryGap[] = []
   for (const gap of gaps) {
     if (isMarkDisproved(gap, index)) continue
-    const { isRelevant: isLinkedToCluster, affectedPaths } = assessGap(gap, index)
-    const shouldKeep = isLinkedToCluster || gap.isAboutVcluster || usesVclusterFile(gap, index)
-    if (shouldKeep) relevantGaps.push(completeGap(gap, affectedPaths, index))
+    // The assessment follows the references to and from the gap's file.
+    const assessment = assessGap(gap, index)
+    const shouldKeep = assessment.isRelevant || gap.isAboutVcluster || usesVclusterFile(gap, index)
+    if (shouldKeep) relevantGaps.push(completeGap(gap, assessment.affectedPaths, index))
   }
   return relevantGaps
 }
@@ -81,6 +82,8 @@ function usesVclusterFile(
 
 /**
  * Returns the gap with all files that belong to it in `usedFiles`, and with a corrected `isOurLimitation`.
+ * @param affectedPaths the files and folders that cannot be evaluated because of the gap, such as a broken
+ *   file and the kustomization that includes it. All files that they refer to belong to the gap.
  */
 function completeGap(
   gap: RepositoryGap,
@@ -99,10 +102,11 @@ function completeGap(
 
 /** Checks whether a gap is about a folder that should be in this repository, but is not. */
 function isMissingFolderOfOwnRepository(gap: RepositoryGap, index: RepositoryReferenceIndex): boolean {
-  // Only a gap about a missing folder says in which repository the folder should be.
-  const urlOfNoRepository = '?'
-  const url = gap.expectedRepositoryUrl ?? urlOfNoRepository
-  // The index knows this repository's URL only in the form of a YAML field, such as
-  // `repoURL: https://example.com/fleet`.
+  // A gap about a missing folder has the URL of the repository that should contain the folder. Any other gap
+  // has no URL, and gets an invalid one here, so that the result is false.
+  const invalidUrl = '?'
+  const url = gap.expectedRepositoryUrl ?? invalidUrl
+  // The index has learned the URL of this repository from YAML fields such as
+  // `repoURL: https://example.com/fleet`, and compares whole fields.
   return index.isOwnRepoUrlField(`repoURL:${url}`)
 }

@@ -32,8 +32,8 @@ import type { Fleet } from '../../core/index.ts'
 // The user can have secrets moved into the "secrets folder", which Git ignores. Some installers split the
 // secrets off into a file of their own there. With other installers, all files move into that folder.
 //
-// The guides are built from two inputs. The `request` has the config as it is in the form. The `fileInput`
-// has the config that goes into the files, in which secrets may be hidden.
+// The guides are built from two inputs. The `request` has the user's choices, and the config as it is in the
+// form. The `fileInput` has the config that goes into the files, in which secrets may be hidden.
 
 /** Files, and how to install them. */
 export interface InstallGuide {
@@ -77,14 +77,12 @@ export function buildSingleClusterGuide(
   if (isRunning) return guideWithoutSteps
 
   const downloadFormat = getDownloadFormat(request.installerId)
-  // The steps treat the files as secret, unless the secrets were split off into a file of their own.
-  const areSecretsInMainFiles = doValuesHaveSecrets && !hasSplitOffSecrets(fileInput, files)
   const stepInput = {
     ...view,
     config,
     chart: catalog,
     files: listFilesToInstall(files),
-    hasSecrets: areSecretsInMainFiles,
+    hasSecrets: doValuesHaveSecrets && doSecretsStayInMainFiles(fileInput, files),
     setUps,
   }
   // An installer such as Flux has the values in its own files.
@@ -104,11 +102,15 @@ export function buildSingleClusterGuide(
   return { ...guideWithoutSteps, steps, valuesFileReason: delivery.reasonForFile }
 }
 
-function hasSplitOffSecrets(fileInput: DownloadInput, files: readonly DownloadFile[]): boolean {
-  // `secrets` lists the settings to move into the secrets folder. It is null if the user wants none moved.
-  if (fileInput.secrets === null) return false
-  const areAllFilesInSecretsFolder = files.every(({ name }) => isInSecretsFolder(name))
-  return !areAllFilesInSecretsFolder
+/**
+ * Checks whether the secrets stay with the other values, so that the steps must treat the main files as
+ * secret.
+ */
+function doSecretsStayInMainFiles(fileInput: DownloadInput, files: readonly DownloadFile[]): boolean {
+  // `secrets` lists the settings to move into the secrets folder.
+  const areNoSecretsMoved = fileInput.secrets === null
+  const areWholeFilesMoved = files.every(({ name }) => isInSecretsFolder(name))
+  return areNoSecretsMoved || areWholeFilesMoved
 }
 
 /**
@@ -132,10 +134,8 @@ export function buildFleetGuide(
   operations: ConfigOperations,
 ): InstallGuide {
   const { config, catalog, view, secrets } = fileInput
-  const madeUpConfig = operations.performAction(config, {
-    type: 'edit',
-    patch: { release: madeUpRelease },
-  })
+  // Renaming the release makes the form update the settings that contain its name.
+  const madeUpConfig = operations.performAction(config, { type: 'edit', patch: { release: madeUpRelease } })
   const fleetResult = buildFleetOutput(findFleetSupport(request.installerId), {
     fleet,
     config,
@@ -147,7 +147,7 @@ export function buildFleetGuide(
   if (!fleetResult.ok) return buildFailedGuide(fleetResult.message)
 
   const { output } = fleetResult
-  const memberSteps = buildMadeUpMemberSteps(fleet, { ...request, config: madeUpConfig, catalog }, operations)
+  const memberSteps = buildMadeUpMemberSteps({ config: madeUpConfig, catalog }, fleet, request, operations)
   return {
     ...buildFilesOnlyGuide(listFleetFiles(fleet, output, request)),
     steps: buildFleetInstallSteps(fleet, output, memberSteps, request.shell),
@@ -175,19 +175,19 @@ function hasListOfNames(fleet: Fleet): boolean {
  * the installation, and replaces the installation itself.
  */
 function buildMadeUpMemberSteps(
+  { config: madeUpConfig, catalog }: Pick<DownloadInput, 'config' | 'catalog'>,
   fleet: Fleet,
-  request: DeliveryRequest,
+  { installerId, shell }: DeliveryRequest,
   operations: ConfigOperations,
 ): readonly InstallStep[] {
-  const { config, catalog, shell } = request
-  // In the values, the user can write `each-vcluster` for the name of a member. Replace that with the made-up
-  // name.
-  const memberConfig = { ...config, overrides: insertMadeUpName(config.overrides) }
+  // In the values, the user can write `each-vcluster` for the name of a member. `buildFleetOutput` replaces
+  // that word in the files. For the steps, we must replace it here.
+  const config = { ...madeUpConfig, overrides: insertMadeUpName(madeUpConfig.overrides) }
   const mayOverwriteExistingRelease =
-    hasListOfNames(fleet) && !findFleetSupport(request.installerId)?.failsIfReleaseExists
+    hasListOfNames(fleet) && !findFleetSupport(installerId)?.failsIfReleaseExists
   const stepInput = {
-    ...operations.deriveView(memberConfig),
-    config: memberConfig,
+    ...operations.deriveView(config),
+    config,
     chart: catalog,
     files: ['values.yaml'],
     hasSecrets: false,
@@ -199,7 +199,7 @@ function buildMadeUpMemberSteps(
   const commonSteps = buildInstallSteps(getDownloadFormat('helm'), stepInput, shell)
   // Only the steps that register the virtual cluster with Argo CD or Flux depend on the installer.
   const registrationSteps = buildGitOpsRegistrationSteps(
-    getDownloadFormat(request.installerId).writeClusterRegistration,
+    getDownloadFormat(installerId).writeClusterRegistration,
     stepInput,
     shell,
   )

@@ -6,18 +6,23 @@ import { harmlessAnnotations } from './harmless-keys.ts'
 import { doesNameSuggestSecret } from './names.ts'
 
 // Helps to tell which Helm values are safe, which means that they cannot be secrets. A caller starts at
-// `getRootPlace` and descends key by key, as in `controlPlane`, `statefulSet`, `resources`. Each step gives a
-// "place": what the chart's schemas and the Kubernetes types say about that path, or null if the user could
-// have put any text there.
+// `getRootPlace` and descends key by key. Each step gives a "place": what we know about that path.
+//
+// For example, `controlPlane.statefulSet.resources.limits.cpu` gives a place that expects a quantity such as
+// `500m`. In contrast, `controlPlane.statefulSet.env` gives null, because the user could have put any text
+// there.
 
 /**
- * A place in the values that only recognised keys lead to: keys from a chart's schema or from Kubernetes, or
+ * What we know about a path whose keys we all recognise: keys from a chart's schema or from Kubernetes, or
  * names of labels and objects.
  */
 export interface KnownPlace {
-  /** The nearest key that is not a list index. It is empty at the root. */
+  /** The last key of the path, not counting list indexes. It is empty at the root. */
   readonly key: string
-  /** This place in the merged schemas of all chart versions. It is unset if they do not reach this deep. */
+  /**
+   * The node of the path in the "schema tree", which has the settings of all chart versions. It is unset if
+   * the tree does not reach this deep.
+   */
   readonly schemaNode?: PathTreeNode<unknown> | undefined
   /**
    * The type of the value, such as `Toleration`. It is set within the settings that the chart passes to
@@ -36,17 +41,78 @@ export interface KnownPlace {
   readonly isUserKey?: boolean
 }
 
-/** In the tree of the schemas, this child stands for any key that the user chooses. */
+/** In the schema tree, this child stands for any key that the user chooses. */
 const anyKey = '*'
-/** In the tree of the schemas, this child stands for the items of a list. */
+/** In the schema tree, this child stands for the items of a list. */
 const listItemKey = '[]'
 
-/**
- * The Kubernetes types of the settings that the schemas leave open, by `key` or by `parent.key`. Each is a
- * "type text": the name of a type in Go's notation, in which `[]Volume` is a list of volumes. Parsing a type
- * text gives a `KubernetesType`, which has the type texts of its fields or items.
- */
-const kubernetesTypesByKey = new Map(
+let rootPlaceCache: KnownPlace | undefined
+
+export function getRootPlace(): KnownPlace {
+  rootPlaceCache ??= { key: '', schemaNode: buildSchemaTree() }
+  return rootPlaceCache
+}
+
+function buildSchemaTree(): PathTreeNode<unknown> {
+  // This table says which chart versions have each setting. Only its keys are needed here: the dotted paths
+  // of all settings.
+  const settingPaths = Object.keys(lifetimesBySettingPath)
+  // The tree stores a value with each path, which we never read.
+  const unusedValue = true
+  return buildPathTree(settingPaths.map((path) => [path, unusedValue]))
+}
+
+/** These settings count as free text as a whole, although the schema has keys below them. */
+const freeTextKeys = toWordSet('env extraEnv helm patches')
+/** These are the fields of a reference to a Gateway, which has no type in Kubernetes itself. */
+const gatewayReferenceKeys = toWordSet('name namespace port sectionName')
+
+/** Descends from a map to one of its keys. Returns null if the key or its value could be any text. */
+export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
+  // A key that is literally `*` or `[]` must not be mistaken for the wildcard of the schemas.
+  const looksLikeWildcard = key === anyKey || key === listItemKey
+  if (freeTextKeys.has(key) || looksLikeWildcard) return null
+  const schemaNode = parent.schemaNode?.children.get(key)
+  const kubernetesType = findKubernetesType(parent, key)
+  if (schemaNode || kubernetesType) {
+    return {
+      key,
+      schemaNode,
+      kubernetesType,
+      safeValuePattern: findLabelFieldPattern(parent.key, key),
+    }
+  }
+  const isGatewayReferenceField = parent.key === 'parentRefs' && gatewayReferenceKeys.has(key)
+  if (isGatewayReferenceField) return { key }
+  return findPlaceOutsideSchema(parent, key)
+}
+
+/** Descends from a list to its items. */
+export function getItemPlace(list: KnownPlace): KnownPlace {
+  return {
+    key: list.key,
+    safeValuePattern: list.safeValuePattern,
+    schemaNode: list.schemaNode?.children.get(listItemKey),
+    kubernetesType: findItemType(list),
+  }
+}
+
+export function areKeysFixedBySchema(place: KnownPlace): boolean {
+  const children = place.schemaNode?.children
+  if (!children || children.size === 0) return false
+  return !children.has(anyKey) && !children.has(listItemKey)
+}
+
+/** Checks whether any chart version has a setting with this path. */
+export function isKnownSetting(dottedPath: string): boolean {
+  return Object.hasOwn(lifetimesBySettingPath, dottedPath)
+}
+
+// A "type text" is the name of a Kubernetes type in Go's notation, in which `[]Volume` is a list of volumes.
+// Parsing a type text gives a `KubernetesType`, which has the type texts of its own fields or items.
+
+/** The type texts of the settings that the chart passes to Kubernetes, by `key` or by `parent.key`. */
+const typeTextsBySettingKey = new Map(
   Object.entries({
     addVolumes: '[]Volume',
     affinity: 'Affinity',
@@ -70,86 +136,33 @@ const kubernetesTypesByKey = new Map(
   }),
 )
 
-/** These settings count as free text as a whole, although the schema has keys below them. */
-const freeTextKeys = toWordSet('env extraEnv helm patches')
-const resourceMapKeys = toWordSet('default defaultRequest limits max min quota requests')
-const labelMapKeys = toWordSet(
-  'extraLabels labels matchLabels namespaceLabels nodeLabels nodeSelector selector',
-)
-/** The items of these lists have the key and the values of a label. */
-const labelListKeys = toWordSet(
-  'matchExpressions matchFields nodeTypeSelector requirements taints tolerations',
-)
-/** These are the fields of a reference to a Gateway, which has no type in Kubernetes itself. */
-const gatewayReferenceKeys = toWordSet('name namespace port sectionName')
-
-/** Matches the keys of quotas and resources, such as `requests.cpu`, `pods` and `count/secrets`. */
-const resourceNamePattern =
-  /^(?:(?:requests\.|limits\.)?(?:cpu|memory|storage|ephemeral-storage|hugepages-\d+[MG]i|(?:nvidia|amd)\.com\/gpu)|services(?:\.nodeports|\.loadbalancers)?|pods|secrets|configmaps|endpoints|persistentvolumeclaims|count\/[a-z0-9.-]{1,253})$/
-
-let rootPlaceCache: KnownPlace | undefined
-
-export function getRootPlace(): KnownPlace {
-  if (!rootPlaceCache) {
-    // The keys of this table are the dotted paths of the settings of all chart versions.
-    const settingPaths = Object.keys(lifetimesBySettingPath)
-    rootPlaceCache = { key: '', schemaNode: buildPathTree(settingPaths.map((path) => [path, true])) }
-  }
-  return rootPlaceCache
-}
-
-/** Descends from a map to one of its keys. Returns null if the key or its value could be any text. */
-export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
-  // A key that is literally `*` or `[]` must not be mistaken for the wildcard of the schemas.
-  const looksLikeWildcard = key === anyKey || key === listItemKey
-  if (freeTextKeys.has(key) || looksLikeWildcard) return null
-  const schemaNode = parent.schemaNode?.children.get(key)
-  const typeText = findKubernetesTypeText(parent, key)
-  if (schemaNode || typeText) {
-    return {
-      key,
-      schemaNode,
-      kubernetesType: typeText ? parseKubernetesType(typeText) : undefined,
-      safeValuePattern: findLabelFieldPattern(parent.key, key),
-    }
-  }
-  const isGatewayReferenceField = parent.key === 'parentRefs' && gatewayReferenceKeys.has(key)
-  if (isGatewayReferenceField) return { key }
-  return findPlaceOutsideSchema(parent, key)
-}
-
-/** Descends from a list to its items. */
-export function getItemPlace(list: KnownPlace): KnownPlace {
-  const listType = list.kubernetesType
-  return {
-    key: list.key,
-    safeValuePattern: list.safeValuePattern,
-    schemaNode: list.schemaNode?.children.get(listItemKey),
-    kubernetesType: listType?.name === '[]' ? parseKubernetesType(listType.itemTypeText) : undefined,
-  }
-}
-
-export function areKeysFixedBySchema(place: KnownPlace): boolean {
-  const children = place.schemaNode?.children
-  if (!children || children.size === 0) return false
-  return !children.has(anyKey) && !children.has(listItemKey)
-}
-
-/** Checks whether any chart version has a setting with this path. */
-export function isKnownSetting(dottedPath: string): boolean {
-  return Object.hasOwn(lifetimesBySettingPath, dottedPath)
+function findKubernetesType(parent: KnownPlace, key: string): KubernetesType | undefined {
+  const typeText = findTypeText(parent, key)
+  return typeText ? parseKubernetesType(typeText) : undefined
 }
 
 /**
- * Returns the type of a field within a Kubernetes type, or of a setting that the chart passes to Kubernetes.
+ * Returns the type text of a field within a Kubernetes type, or of a setting that the chart passes to
+ * Kubernetes.
  */
-function findKubernetesTypeText(parent: KnownPlace, key: string): string | undefined {
+function findTypeText(parent: KnownPlace, key: string): string | undefined {
   const typeTextsByField = parent.kubernetesType?.fieldTypeTexts ?? {}
   if (Object.hasOwn(typeTextsByField, key)) return typeTextsByField[key]
   const isChartSetting = parent.schemaNode?.children.has(key)
   if (!isChartSetting) return undefined
-  return kubernetesTypesByKey.get(`${parent.key}.${key}`) ?? kubernetesTypesByKey.get(key)
+  return typeTextsBySettingKey.get(`${parent.key}.${key}`) ?? typeTextsBySettingKey.get(key)
 }
+
+function findItemType({ kubernetesType }: KnownPlace): KubernetesType | undefined {
+  // Every list type has the name `[]`.
+  const isListType = kubernetesType?.name === '[]'
+  return isListType ? parseKubernetesType(kubernetesType.itemTypeText) : undefined
+}
+
+/** Lists whose items refer to a label or taint, as in `tolerations: [{ key: gpu, value: a100 }]`. */
+const labelListKeys = toWordSet(
+  'matchExpressions matchFields nodeTypeSelector requirements taints tolerations',
+)
 
 /**
  * Returns the pattern for a safe value of a field such as `key` or `value` in a list such as `tolerations`.
@@ -162,6 +175,13 @@ function findLabelFieldPattern(parentKey: string, key: string): RegExp | undefin
   if (key === 'value' || key === 'values') return safeValuePatterns.machineType
   return undefined
 }
+
+/** Maps from resources to quantities, as in `limits: { cpu: 500m }`. */
+const resourceMapKeys = toWordSet('default defaultRequest limits max min quota requests')
+
+/** Matches the keys of quotas and resources, such as `requests.cpu`, `pods` and `count/secrets`. */
+const resourceNamePattern =
+  /^(?:(?:requests\.|limits\.)?(?:cpu|memory|storage|ephemeral-storage|hugepages-\d+[MG]i|(?:nvidia|amd)\.com\/gpu)|services(?:\.nodeports|\.loadbalancers)?|pods|secrets|configmaps|endpoints|persistentvolumeclaims|count\/[a-z0-9.-]{1,253})$/
 
 /**
  * Returns the place of a key that no schema names, if the key is typical of its parent map, such as `cpu` in
@@ -194,6 +214,10 @@ function findUserKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
   }
   return null
 }
+
+const labelMapKeys = toWordSet(
+  'extraLabels labels matchLabels namespaceLabels nodeLabels nodeSelector selector',
+)
 
 /** A `selector` can also be a structure with fixed keys, instead of a map of labels. */
 function isLabelMap(place: KnownPlace): boolean {

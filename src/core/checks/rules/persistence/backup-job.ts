@@ -82,18 +82,23 @@ function checkBackupJob(context: RuleContext): readonly RawFinding[] {
     return [{ paths: [manifestsPath], severity: 'warning', message }]
   }
   const job = { settings, manifest: listHostManifestTexts(values).find(isBackupJob) ?? '' }
-  // Wizard 1.1.0 wrote "trial restore jobs", which verify each snapshot by restoring it. That needs the
-  // program etcdutl, which not every image of etcd contains. Later jobs need only etcdctl.
-  const imageFindings = isBackupJobWithTrialRestore(job.manifest)
-    ? checkTrialRestoreJob(context, job)
-    : checkImageIsKnown(values, job)
   return [
     ...checkBucket(values),
     ...checkFluxSubstitution(context, job),
-    ...imageFindings,
+    ...checkJobVersion(context, job),
     ...checkSchedule(values),
     ...checkKeepCount(values),
   ]
+}
+
+/**
+ * Runs the check that fits the version of the job. Wizard 1.1.0 wrote "trial restore jobs", which verify each
+ * snapshot by restoring it. That needs the program etcdutl, which not every image of etcd contains. Later
+ * jobs need only etcdctl.
+ */
+function checkJobVersion(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
+  if (isBackupJobWithTrialRestore(job.manifest)) return checkTrialRestoreJob(context, job)
+  return checkImageIsKnown(context.values, job)
 }
 
 function checkBucket(values: JsonObject): readonly RawFinding[] {
@@ -136,9 +141,6 @@ function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readon
     const message = t`Flux's postBuild replaces the shell variables of this backup job, so no backup reaches the bucket. Newer versions of Flux reject the whole Kustomization instead.`
     return [attachFix({ paths: [manifestsPath], message }, substitutionFix)]
   }
-  // If Flux has a required source of variables, we substitute the variables ourselves when we read the
-  // folder, so `isSubstituted` is true. But we skip an optional source that the folder lacks. The real
-  // cluster may well have that source, so the risk deserves a warning.
   const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
   const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
   return [attachFix(buildPossibleFailureFinding(severity, message), substitutionFix)]
@@ -153,6 +155,10 @@ function canInstallerSubstituteVariables({ cluster }: RuleContext): boolean {
 /**
  * Checks whether a Flux Kustomization takes variables from an optional ConfigMap or Secret, and no
  * HelmRelease opts out of the substitution.
+ *
+ * When we read a folder, we imitate the substitution of Flux, and so we normally see the damage. But we skip
+ * an optional ConfigMap or Secret that the folder lacks. The real cluster may well have that object, so the
+ * damage is then likely although we do not see it.
  */
 function hasOptionalFluxVariables({ findObjectsInFolder }: RuleContext): boolean {
   if (!findObjectsInFolder) return false
