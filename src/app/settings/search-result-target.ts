@@ -16,10 +16,8 @@ import { isFormLocationShown } from '../base/state/visible-entries.ts'
 // There are three kinds of results:
 // - A setting, such as `sync.toHost.ingresses.enabled`.
 // - A section of settings, such as `sync.toHost.ingresses`. Its "switch" is its setting `enabled`.
-// - A part of a setting, such as one flag in a list of arguments. A "lens field" edits such a part.
-//
-// A result has its path in two forms: `path` is a list of keys, and `pathText` is the dotted text. For a part
-// of a setting, both contain the element ID of the lens field instead.
+// - A "lens field": a form field that edits only a part of a setting, such as one flag in a list of
+//   arguments.
 
 interface SearchResultTarget {
   /** It is null if no step shows a field for the result. */
@@ -28,8 +26,9 @@ interface SearchResultTarget {
   readonly settingPath: Path
 }
 
-/** Returns the lens field of a result that is a part of a setting. Returns undefined for any other result. */
+/** Returns the lens field that a result stands for. Returns undefined for a setting or a section. */
 export function findLensField(result: SearchEntry): FieldEntry | undefined {
+  // One flag in a list has no path in the values. So the search uses the field's element ID as its path.
   return lensFieldsByElementId.get(result.pathText)?.entry
 }
 
@@ -37,6 +36,7 @@ export function findSearchResultTarget(result: SearchEntry, formState: FormState
   const visibleLocation = listCandidateLocations(result).find(
     (location) => !isInSkippedStep(location, formState) && isFormLocationShown(location, formState),
   )
+  // "All settings" has no lens fields, so it opens the whole setting of which a lens field edits a part.
   const wholeSettingPath = findLensField(result)?.path.split('.')
   return { formLocation: visibleLocation ?? null, settingPath: wholeSettingPath ?? result.path }
 }
@@ -45,33 +45,38 @@ export function findSearchResultTarget(result: SearchEntry, formState: FormState
 function listCandidateLocations(result: SearchEntry): readonly FormLocation[] {
   // The selected chart version does not have the setting, so no field shows it.
   if (result.onlyInOtherVersions) return []
-  const isPartOfSetting = findLensField(result) !== undefined
-  return isPartOfSetting ? listLensFieldLocations(result) : listSettingLocations(result)
+
+  // These fields edit the result itself. If there are none, they edit a path above or below the result.
+  const nearestLocations = findFormLocations(result.path)
+  if (findLensField(result)) return addRevealingQuestions(nearestLocations)
+  const hasSwitch = result.editedPath.length > result.path.length
+  return hasSwitch ? listSectionLocations(result, nearestLocations) : nearestLocations
 }
 
-function listLensFieldLocations(result: SearchEntry): readonly FormLocation[] {
-  // This lookup accepts an element ID as well as the path of a setting.
-  const fieldLocations = findFormLocations(result.path)
-  // While a field such as "Bucket URL" is hidden, the result leads to the question that reveals it, such as
-  // "Backups".
+/**
+ * Appends the questions that reveal the fields. For example, while the field "Bucket URL" is hidden, the
+ * result leads to the question "Backups".
+ */
+function addRevealingQuestions(fieldLocations: readonly FormLocation[]): readonly FormLocation[] {
   return [...fieldLocations, ...fieldLocations.flatMap(listRelatedQuestionLocations)]
 }
 
-/** Lists the fields for a result that is a setting or a section. */
-function listSettingLocations(result: SearchEntry): readonly FormLocation[] {
-  // These fields edit the result itself. If there are none, they edit a path above or below the result.
-  const nearestLocations = findFormLocations(result.path)
-  // `editedPath` is the switch of a section. For a result without a switch, both lists are the same.
-  const switchLocations = findFormLocations(result.editedPath)
+/** Lists the fields for a section that has a switch. `editedPath` is the path of that switch. */
+function listSectionLocations(
+  section: SearchEntry,
+  nearestLocations: readonly FormLocation[],
+): readonly FormLocation[] {
+  const switchLocations = findFormLocations(section.editedPath)
 
-  // The element ID (`anchor`) of an ordinary field is the dotted path that the field edits.
-  const hasOwnField = nearestLocations[0]?.anchor === result.pathText
-  // The list of results shows the title of the step that edits the switch, if there is such a step.
-  const showsStepOfSwitch = result.stepTitle !== null
-  // A click must lead to the step that the list shows. Only a field for the whole section takes priority,
-  // because that field can do more than the switch.
-  if (showsStepOfSwitch && !hasOwnField) return switchLocations
-  return [...nearestLocations, ...switchLocations]
+  // A field for the whole section comes first, because that field can do more than the switch. The element ID
+  // (`anchor`) of such a field is the dotted path of the section.
+  const hasFieldForWholeSection = nearestLocations[0]?.anchor === section.pathText
+  if (hasFieldForWholeSection) return [...nearestLocations, ...switchLocations]
+
+  // If a step edits the switch, the search shows the title of that step next to the result. A click must then
+  // lead to that step, and to no other.
+  const isSwitchEditedInStep = section.stepTitle !== null
+  return isSwitchEditedInStep ? switchLocations : [...nearestLocations, ...switchLocations]
 }
 
 /** Standalone and Docker have no host cluster, so the steps that need one are skipped. */

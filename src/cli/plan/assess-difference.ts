@@ -6,15 +6,7 @@ import {
   namespacePrunedEffect,
   releaseReplacedEffect,
   buildChangeRows,
-  type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
-import { defaultConfig, type Path } from '../../core/index.ts'
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import {
-  collectFindingsForReport,
-  type PlanReportWarning,
-  renderReleaseWithGivenPatchVersion,
-} from '../../core/operate/plan/plan.ts'
 import {
   addInstallerEffects,
   type ClusterDifference,
@@ -24,9 +16,8 @@ import {
   describeReplacement,
   type UnknownReason,
 } from '../../repositories/index.ts'
-import { loadBuiltInChart } from '../built-in-charts.ts'
-import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
 import { describeRemoval } from './removal-title.ts'
+import { renderChange, type RenderedChange, renderSingleRelease } from './render-change.ts'
 import { formatIdentityChange, adviseKeepingIdentity } from './replacement.ts'
 import { formatWarning } from './report.ts'
 import type { AffectedCluster } from './repositories-report.ts'
@@ -36,14 +27,10 @@ import type { AffectedCluster } from './repositories-report.ts'
 //
 // A `ClusterDifference` has a snapshot of the virtual cluster `before` and `after` the change. One of them is
 // null if the cluster is added or removed. `latestSnapshot` is `after`, or `before` for a removed cluster.
-
-interface RenderedChange {
-  readonly oldRendering: RenderedRelease
-  readonly newRendering: RenderedRelease
-  /** The paths of values that have errors only after the change. */
-  readonly invalidPaths: readonly Path[]
-  readonly warnings: readonly PlanReportWarning[]
-}
+//
+// A change has two kinds of effects. "Release effects" follow from the rendered objects, such as a restart.
+// "Installer effects" follow from the changed fields of the installer, such as `spec.upgrade.force` in a
+// HelmRelease. `installerReport` lists those fields.
 
 const titlesByUnknownReason: Readonly<Record<UnknownReason, string>> = {
   'old-state': 'Unknown: the old state cannot be evaluated completely',
@@ -119,29 +106,34 @@ function assessAdditionOrRemoval(difference: ClusterDifference): AffectedCluster
   return { ...assessment, change: 'added', title }
 }
 
-/** Returns a title for the worst change of the installer's fields, or null if there is no title for it. */
-function findTitleOfAnyInstallerChange({ installerReport }: ClusterDifference): string | null {
-  const skipsHarmlessChange = false
-  return findInstallerHeadline(installerReport, skipsHarmlessChange)
-}
-
-/** Does the same, but also returns null if the change is harmless. */
-function findTitleOfHarmfulInstallerChange({ installerReport }: ClusterDifference): string | null {
-  const skipsHarmlessChange = true
-  return findInstallerHeadline(installerReport, skipsHarmlessChange)
-}
-
 /** Without the chart, only the fields of the installer can be compared. */
 function assessUpdateWithUnknownChart(difference: ClusterDifference): AffectedCluster {
-  const installerEffects = listInstallerFieldEffects(difference.installerReport)
-  const installerTitle = findTitleOfHarmfulInstallerChange(difference)
+  // The release effects are unknown, so they may be harmful.
+  const installerTitle = findInstallerTitle(difference, { mayReleaseBeHarmed: true })
   return {
     ...createEmptyAssessment(difference),
-    change: getUpdateKind(installerEffects),
+    change: getUpdateKind(difference),
     mayHaveUnknownEffects: true,
-    effects: installerEffects,
+    effects: listInstallerFieldEffects(difference.installerReport),
     title: installerTitle ?? 'Unknown: its chart version is not known here',
   }
+}
+
+/**
+ * Returns a title for the worst change of the installer's fields, or null if there is no title for it. If the
+ * release may be harmed, a harmless change gets no title, because that title would hide the harm.
+ */
+function findInstallerTitle(
+  { installerReport }: ClusterDifference,
+  { mayReleaseBeHarmed }: { readonly mayReleaseBeHarmed: boolean },
+): string | null {
+  return findInstallerHeadline(installerReport, mayReleaseBeHarmed)
+}
+
+/** A changed field of the installer can uninstall the release, although its files are still there. */
+function getUpdateKind({ installerReport }: ClusterDifference): 'removed' | 'changed' {
+  const installerEffects = listInstallerFieldEffects(installerReport)
+  return installerEffects.some(({ name }) => name === 'release-uninstalled') ? 'removed' : 'changed'
 }
 
 /** Compares the installer's fields and the rendered objects of a release that keeps its identity. */
@@ -153,19 +145,21 @@ function assessUpdate(
   if (difference.losesNamespace) releaseEffects.unshift(namespacePrunedEffect)
   const rows = buildChangeRows(oldRendering, newRendering, releaseEffects)
   const allEffects = addInstallerEffects(releaseEffects, difference.installerReport)
-  const title = chooseUpdateTitle(difference, { allEffects, releaseEffects, rows })
 
-  const notes = listUnknownTitles(difference).filter((unknownTitle) => unknownTitle !== title)
+  // If something is unknown, the title says so, unless a harmful effect is certain anyway.
+  const unknownTitles = listUnknownTitles(difference)
+  const unknownTitle = hasHarmfulEffect(allEffects) ? undefined : unknownTitles[0]
+  const title = unknownTitle ?? chooseTitleOfKnownEffects(difference, releaseEffects, rows)
+
+  const notes = unknownTitles.filter((otherTitle) => otherTitle !== title)
   // `isInstallerFound` is null if we cannot tell, which needs no note.
   if (difference.latestSnapshot.isInstallerFound === false)
     notes.push('We did not find what installs it. The effects apply if it runs.')
   notes.push(...warnings.map(formatWarning))
 
-  const installerEffects = listInstallerFieldEffects(difference.installerReport)
-  const change = getUpdateKind(installerEffects)
   return {
     ...createEmptyAssessment(difference),
-    change,
+    change: getUpdateKind(difference),
     effects: allEffects,
     changedValues: rows,
     notes,
@@ -173,32 +167,19 @@ function assessUpdate(
   }
 }
 
-function chooseUpdateTitle(
+function chooseTitleOfKnownEffects(
   difference: ClusterDifference,
-  update: {
-    readonly allEffects: readonly ChangeEffect[]
-    /** All effects except those of the installer's fields. */
-    readonly releaseEffects: readonly ChangeEffect[]
-    readonly rows: readonly ChangedValueRow[]
-  },
+  releaseEffects: readonly ChangeEffect[],
+  rows: readonly ChangedValueRow[],
 ): string {
-  // If something is unknown, the title says so, unless a harmful effect is certain anyway.
-  const [unknownTitle] = listUnknownTitles(difference)
-  if (unknownTitle !== undefined && !hasHarmfulEffect(update.allEffects)) return unknownTitle
-  // A harmless change of the installer must not hide a harmful effect on the release.
-  const installerTitle = hasHarmfulEffect(update.releaseEffects)
-    ? findTitleOfHarmfulInstallerChange(difference)
-    : findTitleOfAnyInstallerChange(difference)
-  return installerTitle ?? buildChangeHeadline(update.rows, update.releaseEffects).title
+  const installerTitle = findInstallerTitle(difference, {
+    mayReleaseBeHarmed: hasHarmfulEffect(releaseEffects),
+  })
+  return installerTitle ?? buildChangeHeadline(rows, releaseEffects).title
 }
 
 function hasHarmfulEffect(effects: readonly ChangeEffect[]): boolean {
   return effects.some(({ severity }) => severity === 'error')
-}
-
-/** A changed field of the installer can uninstall the release, although its files are still there. */
-function getUpdateKind(installerEffects: readonly ChangeEffect[]): 'removed' | 'changed' {
-  return installerEffects.some(({ name }) => name === 'release-uninstalled') ? 'removed' : 'changed'
 }
 
 function createEmptyAssessment(difference: ClusterDifference): Omit<AffectedCluster, 'change' | 'title'> {
@@ -210,72 +191,4 @@ function createEmptyAssessment(difference: ClusterDifference): Omit<AffectedClus
 
 function listUnknownTitles(difference: ClusterDifference): readonly string[] {
   return difference.unknownReasons.map((reason) => titlesByUnknownReason[reason])
-}
-
-/**
- * Renders a single release, by using it as both sides of a change. Returns null if its chart is not available
- * or rejects its values.
- */
-async function renderSingleRelease(
-  release: ImportedRelease,
-  fallbackChartVersion: string | undefined,
-): Promise<RenderedRelease | null> {
-  const renderedChange = await renderChange(release, release, fallbackChartVersion)
-  if (!renderedChange) return null
-  const isAcceptedByChart = renderedChange.oldRendering.helmRejections.length === 0
-  return isAcceptedByChart ? renderedChange.oldRendering : null
-}
-
-/**
- * Renders the values before and after the change, each with its chart. Returns null if a chart version is not
- * available. A release without a version takes the version of the other release.
- */
-async function renderChange(
-  oldRelease: ImportedRelease,
-  newRelease: ImportedRelease,
-  fallbackChartVersion: string | undefined,
-): Promise<RenderedChange | null> {
-  const oldVersion = getChartVersion(oldRelease)
-  const newVersion = getChartVersion(newRelease)
-  // This version is used if neither release has one. `targetMinor` is then a version that fits the values.
-  const assumedVersion = fallbackChartVersion ?? oldRelease.targetMinor
-  const oldChart = await loadBuiltInChart(oldVersion ?? newVersion ?? assumedVersion)
-  const newChart = await loadBuiltInChart(newVersion ?? oldVersion ?? assumedVersion)
-  if (!oldChart || !newChart) return null
-
-  const configForRendering = {
-    ...defaultConfig,
-    release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
-  }
-  const oldRendering = renderReleaseWithGivenPatchVersion(
-    configForRendering,
-    oldChart,
-    oldRelease.values,
-    nodeJsEncodings,
-  )
-  const newRendering = renderReleaseWithGivenPatchVersion(
-    configForRendering,
-    newChart,
-    newRelease.values,
-    nodeJsEncodings,
-  )
-  // Lint both renderings, to find the errors and warnings that the change adds. The linter takes the values
-  // from each rendering, and all else, including the release name, from the default config.
-  const newAndOldChart = { ...newChart, runningChart: oldChart }
-  const { errors, warnings } = collectFindingsForReport(
-    {
-      config: defaultConfig,
-      runningRelease: oldRendering,
-      chart: newAndOldChart,
-      getLintEnvironment: createCliDeriveOptions,
-    },
-    newRendering,
-  )
-  // The first path of a finding is its most relevant one.
-  const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
-  return { oldRendering, newRendering, warnings, invalidPaths }
-}
-
-function getChartVersion({ exactChartVersion, declaredChart }: ImportedRelease): string | undefined {
-  return exactChartVersion ?? declaredChart?.minor
 }

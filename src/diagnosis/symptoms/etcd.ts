@@ -5,7 +5,13 @@ import { componentOutsideVcluster, settingEquals } from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
 // The known messages that appear when etcd fails or its clients cannot use it, each with its possible causes
-// and their repair. The type `Symptom` documents the fields.
+// and their repair. These fields need an explanation:
+// - `rankedAs`: the stage at which such a failure typically occurs. If a log shows several symptoms, the one
+//   of the earliest stage is taken as the cause of the others.
+// - `onlyFromSources`: the symptom counts only in log lines of these programs.
+// - `likelyFromSources`, `supportingPatterns`: a line of these programs, or a match in the pasted text, makes
+//   a cause more likely.
+// - `etcdMemberProcedure`: the step takes its commands from this procedure of the runbook.
 //
 // The diagnosis replaces these placeholders:
 // - `$VC` and `$NS`: the name and namespace of the virtual cluster
@@ -31,11 +37,11 @@ const replaceMemberSteps: readonly RepairStep[] = [
   },
 ]
 
-/** This cause applies only to Standalone. It needs no evidence other than the error message. */
+/** This cause applies only to Standalone. */
 const staleMembersCause = standaloneCauses.staleEtcdMembersAfterRestore
 
-/** The same cause, but it is listed only if the pasted text also mentions a restore. */
-const staleMembersCauseIfRestoreMentioned = markLikelyAfterRestore(staleMembersCause)
+/** The same cause, which also takes the mention of a restore in the pasted text as evidence. */
+const staleMembersCauseWithRestoreEvidence = markLikelyAfterRestore(staleMembersCause)
 
 /**
  * Patterns for the field `proofPatternForRepairCommands` of a cause. The repair commands that change
@@ -59,24 +65,20 @@ const severalMembersPattern = combineAlternatives([
 ])
 
 /**
- * Wraps a pattern so that it keeps its first match and never backtracks. Other languages write this as
- * `(?>…)`. JavaScript has no such syntax, so this is the usual substitute.
+ * Matches a log in which etcd reports two different peers as unhealthy. A report is a line such as `prober
+ * detected unhealthy status … "remote-peer-id":"8e9e05c5"`.
  */
-function buildAtomicGroup(source: string): string {
-  return String.raw`(?=(?<atomicMatch>${source}))\k<atomicMatch>`
-}
-
-/** Matches all text up to etcd's first report of an unhealthy peer, and captures the ID of that peer. */
-const upToFirstReport = String.raw`[^]*?unhealthy status.*?"remote-peer-id":"(?<firstPeerId>\w+)"`
-
-/** Matches all text up to a report whose ID differs from the captured one. */
-const upToReportOfOtherPeer = String.raw`[^]*unhealthy status.*"remote-peer-id":"(?!\k<firstPeerId>")`
-
-/**
- * Matches a log in which etcd reports two different peers as unhealthy. The atomic group makes sure that only
- * the first report is compared with the later ones. Comparing every pair would take quadratic time.
- */
-const twoUnhealthyPeersPattern = new RegExp(`^${buildAtomicGroup(upToFirstReport)}${upToReportOfOtherPeer}`)
+const twoUnhealthyPeersPattern = new RegExp(
+  [
+    // 1. Look ahead to the end of the first report, and remember its peer. JavaScript never retries a
+    //    lookahead with a later report. Comparing every pair of reports would take quadratic time.
+    String.raw`^(?=(?<upToFirstReport>[^]*?unhealthy status.*?"remote-peer-id":"(?<firstPeerId>\w+)"))`,
+    // 2. A lookahead does not move forward, so now skip the text that it has seen.
+    String.raw`\k<upToFirstReport>`,
+    // 3. Find a later report whose peer is not the remembered one.
+    String.raw`[^]*unhealthy status.*"remote-peer-id":"(?!\k<firstPeerId>")`,
+  ].join(''),
+)
 
 const maxAddressLength = 60
 
@@ -149,7 +151,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Do not delete the volumes of the other members: they hold the only copy.',
         steps: replaceMemberSteps,
       },
-      staleMembersCauseIfRestoreMentioned,
+      staleMembersCauseWithRestoreEvidence,
     ],
   },
   // Source: etcd rafthttp.
@@ -334,7 +336,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Do not delete volume claims of etcd.',
         steps: [{ text: 'Set the number of etcd members back to the old value.', editsValuesFile: true }],
       },
-      staleMembersCauseIfRestoreMentioned,
+      staleMembersCauseWithRestoreEvidence,
     ],
   },
   // Source: etcd.
@@ -375,7 +377,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         warningText: 'Delete nothing before a majority is healthy.',
         steps: replaceMemberSteps,
       },
-      staleMembersCauseIfRestoreMentioned,
+      staleMembersCauseWithRestoreEvidence,
     ],
   },
   // Source: vcluster-docs, corporate-proxy.

@@ -28,9 +28,6 @@ import {
 // when the chart is renamed. A change has two sides, `before` and `after`. The `definition` of each side
 // holds its Flux objects, with the HelmRelease first.
 //
-// The user may give a plain values file for one side, instead of Flux objects. The Flux objects are then
-// assumed not to change: an `InstallerComparison` has the very same `definition` object on both sides.
-//
 // Sources: fluxcd/helm-controller 1.6, internal/action/verify.go and upgrade.go, and
 // internal/reconcile/atomic_release.go; kustomize-controller 1.9.
 
@@ -46,6 +43,14 @@ export function reportDangerousFluxFields(comparison: InstallerComparison): read
 
 /** Matches the `-k8s` of `vcluster-k8s`. Before 0.20, there was one chart for each distribution. */
 const distroSuffixPattern = /(?<=\bvcluster(?:-pro)?)-(?:k8s|k0s|eks)$/
+
+/** Turns the chart of one distribution into today's chart: `loft/vcluster-k8s` becomes `loft/vcluster`. */
+const dropDistroSuffix = (chartAddress: string): string => chartAddress.replace(distroSuffixPattern, '')
+
+/** Checks whether two addresses differ only in that the new one lacks the suffix of the distribution. */
+export function isChartRenamed(oldAddress: string, newAddress: string): boolean {
+  return oldAddress !== newAddress && dropDistroSuffix(oldAddress) === newAddress
+}
 
 /** The field that names the vCluster chart. */
 interface ChartField extends FluxField {
@@ -64,14 +69,13 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   if (!oldField || !newField) return null
 
   const oldAddress = oldField.chartAddress
-  const hasOneDefinition = before.definition === after.definition
-  // With only one definition, we do not see the new address. But no supported chart has a name like
+  // Without the new Flux objects, we do not see the new address. But no supported chart has a name like
   // `vcluster-k8s`, so the user will have to drop that suffix in order to upgrade.
-  const mustInferNewAddress = hasOneDefinition && triggersHelmUpgrade(comparison)
-  const newAddress = mustInferNewAddress ? oldAddress.replace(distroSuffixPattern, '') : newField.chartAddress
+  const mustInferNewAddress = hasFluxObjectsForOneSideOnly(comparison) && triggersHelmUpgrade(comparison)
+  const newAddress = mustInferNewAddress ? dropDistroSuffix(oldAddress) : newField.chartAddress
 
   if (!doesChartNameChange(oldAddress, newAddress)) return null
-  const verdict = judgeRename(oldAddress, newAddress, after.definition)
+  const verdict = judgeNewChartName(oldAddress, newAddress, after.definition)
   if (!verdict) return null
   return reportFluxField({
     field: newField,
@@ -80,6 +84,14 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
     newText: getBaseName(newAddress),
     verdict,
   })
+}
+
+/**
+ * The user may give a plain values file for one side, instead of Flux objects. That side then borrows the
+ * `definition` of the other side, so both sides have the very same object.
+ */
+function hasFluxObjectsForOneSideOnly({ before, after }: InstallerComparison): boolean {
+  return before.definition === after.definition
 }
 
 function findChartField({ objects }: InstallerDefinition): ChartField | null {
@@ -124,27 +136,21 @@ function doesChartNameChange(oldAddress: string, newAddress: string): boolean {
   return oldName !== newName
 }
 
-function judgeRename(
+/** Returns null if this file cannot judge the new name. */
+function judgeNewChartName(
   oldAddress: string,
   newAddress: string,
   definition: InstallerDefinition,
 ): Verdict | null {
   const strategy = readHelmReleaseField(definition, ['spec', 'upgrade', 'chartNameChangeStrategy'])
   if (strategy !== 'InPlaceUpdate') return createEffectVerdict('chart-renamed')
-  // The release stays. But only dropping the suffix is known to be harmless, so any other rename gets no
-  // verdict.
-  if (!isChartRenamed(oldAddress, newAddress)) return null
+  // Flux keeps the release. That is known to be harmless only if the new name just drops the suffix of the
+  // distribution. Any other new name is left to the general comparison of the installer's fields.
+  const isKnownToBeHarmless = isChartRenamed(oldAddress, newAddress)
+  if (!isKnownToBeHarmless) return null
   return createHarmlessVerdict(
     t`With InPlaceUpdate, helm-controller 1.6 keeps the release. Older versions uninstall it.`,
   )
-}
-
-/**
- * Checks whether the chart of one distribution becomes today's chart, as `loft/vcluster-k8s` becomes
- * `loft/vcluster`.
- */
-export function isChartRenamed(oldAddress: string, newAddress: string): boolean {
-  return oldAddress !== newAddress && oldAddress.replace(distroSuffixPattern, '') === newAddress
 }
 
 const remediationPath = ['spec', 'upgrade', 'remediation']
@@ -224,8 +230,7 @@ function preservesValues({ tool, objects }: InstallerDefinition): boolean {
  * merged over the old ones.
  */
 export function mergeValuesThatFluxPreserves(before: ReleaseSide, after: ReleaseSide): JsonObject {
-  // Outside an `InstallerComparison`, a side that is a plain values file has no definition. The definition of
-  // the other side then applies.
+  // Other files also call this function with a side that has not borrowed a definition yet.
   const definition = after.definition ?? before.definition
   return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values
 }

@@ -10,7 +10,14 @@ import type { InstallerDetails } from '../../core/index.ts'
 // - `valuesFiles`: the values files, for an installer whose command takes them, such as Helm.
 // - `fileName`: the file that defines the installation, such as that of an Argo CD Application.
 // - `isAutomatic`: whether the installer syncs or rolls back on its own.
-// - `areInputsKnown`: whether we know everything that the command needs, so that the plan may print it.
+// - `areInputsKnown`: whether we know everything that the command needs. True lets the plan print the
+//   command, and false forbids that. Without this field, the plan prints a command only if it takes nothing
+//   but values files, as `helm upgrade` does.
+//
+// A `tracedCluster` is a virtual cluster that was found by evaluating a repository. Its "start file" is the
+// outermost file that leads to it. The field `startFileAndRemoteHost` has the path of that file, such as
+// `apps/lab.yaml`. If an owner installs into a remote host cluster, the name of that host cluster follows:
+// `apps/lab.yaml production`.
 //
 // With Flux or Argo CD, a virtual cluster has a chain of "owners": the objects that install it. The nearest
 // owner is its HelmRelease or Application. Each further owner applies the one before.
@@ -53,8 +60,10 @@ function deriveFromSingleFile(
 ): Partial<InstallerDetails> {
   if (isValuesFile) return { valuesFiles: [file.name], fileName: file.name }
   if (!installer) return {}
-  // The file is not a values file, so it is of no use to a command such as `helm upgrade`.
-  return getInstallerOperations(installer).takesValuesFile ? {} : { fileName: file.name }
+  // The file defines the installation, as a script or an Application does. A command such as `kubectl apply`
+  // can take that file. A command that takes values files, such as `helm upgrade`, cannot.
+  const canCommandTakeFile = !getInstallerOperations(installer).takesValuesFile
+  return canCommandTakeFile ? { fileName: file.name } : {}
 }
 
 function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<InstallerDetails> {
@@ -83,9 +92,7 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
 function findStartFilePath(cluster: TracedClusterWithFiles): string {
   const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (outermostOwner) return outermostOwner.file
-  // `startFileAndRemoteHost` is a path such as `apps/lab.yaml`. If an owner installs into a remote host
-  // cluster, the name of that cluster follows: `apps/lab.yaml production`. Here there is no owner, so the
-  // text is just the path.
+  // Without an owner, there is no remote host cluster, so `startFileAndRemoteHost` is just a path.
   return cluster.comparisonKey ?? cluster.file
 }
 
@@ -116,9 +123,9 @@ const variableOrHelmPlaceholderPattern = /\$\{|\.(?:Values|Release)\b/
 function isAppliedAsWritten(cluster: TracedClusterWithFiles): boolean {
   const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (!outermostOwner) return false
-  // The installation must start in the owner's own file, because a kustomization that lists the file may
-  // change it. The host cluster must not be remote, because we would then know no kubectl context for the
-  // cluster of Argo CD.
+  // The comparison fails in two cases, and `kubectl apply` is wrong in both:
+  // - The start file is another file, such as a kustomization, which may change the owner's file.
+  // - A remote host cluster follows the path. We then know no kubectl context for the cluster of Argo CD.
   const startsInOwnerFileWithoutRemoteHost = cluster.comparisonKey === outermostOwner.file
   if (!startsInOwnerFileWithoutRemoteHost) return false
   // kubectl would put an object without a namespace into the namespace of the current context.

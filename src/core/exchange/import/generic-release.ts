@@ -28,6 +28,9 @@ import { buildRelease, type ValueLayers } from './value-layers.ts'
 //
 // These tools describe a release in a map that names the chart, such as
 // `{ name: dev, chart: loft/vcluster, values: … }`. This file calls it a "release map".
+//
+// The argument `mapInDocument` is any map together with its place: `object` is the map, and `path` leads to
+// it. `documentValue` is the whole parsed document, and `document` has the text of that document.
 
 type ReleaseResult = FoundRelease | ImportFailure
 
@@ -77,8 +80,12 @@ function readReleaseMap(
   mapInDocument: ObjectInDocument,
   allObjects: readonly JsonObject[],
 ): ReleaseResult | null {
-  const { object: writtenMap, documentValue } = mapInDocument
-  const releaseMap = applyHelmfileInheritance(writtenMap, documentValue)
+  const { documentValue } = mapInDocument
+  // In a Helmfile, a release can inherit fields from a template. Without inherited fields, the result is the
+  // very same object.
+  const releaseMap = applyHelmfileInheritance(mapInDocument.object, documentValue)
+  const hasInheritedFields = releaseMap !== mapInDocument.object
+
   const chart = findVclusterChart(releaseMap)
   if (!chart) return null
   const namespace = readNamespace(releaseMap, documentValue)
@@ -86,8 +93,6 @@ function readReleaseMap(
   const isRelease = releaseValues.hasValuesFields || hasInstallationFields(releaseMap)
   if (!isRelease) return null
 
-  // `applyHelmfileInheritance` returns the same object if nothing is inherited.
-  const hasInheritedFields = releaseMap !== writtenMap
   const name = readReleaseName(releaseMap, mapInDocument)
   return buildRelease(mapInDocument, {
     layers: hasInheritedFields ? detachFromDocument(releaseValues.layers, releaseMap) : releaseValues.layers,
@@ -95,14 +100,17 @@ function readReleaseMap(
     title: name ? t`Release ${name} of the chart ${chart.name}` : t`A release of the chart ${chart.name}`,
     chart: { ...chart, versionSource: t`the version next to the chart` },
     release: toNameAndNamespace(name, namespace),
-    ...getKustomizeInstallerField(mapInDocument),
+    // Kustomize runs Helm only to render the chart.
+    ...(isKustomizeChart(mapInDocument) && { installer: { tool: 'helm', isRendered: true } }),
     notes: [
       ...releaseValues.notes,
       ...listLaterOverrideNotes(documentValue),
       ...listManifestPatchNotes(releaseMap),
     ],
     valuesSourceObjects: releaseValues.valuesSourceObjects,
-    ...getHelmfileInputsField(mapInDocument, releaseValues),
+    ...(isHelmfile(documentValue) && {
+      unmergedInputs: describeHelmfileInputs(mapInDocument, releaseValues),
+    }),
   })
 }
 
@@ -118,17 +126,10 @@ function detachFromDocument(layers: ValueLayers, releaseMap: JsonObject): ValueL
   return { ...layers, mainValuesSource: { decodedValues } }
 }
 
-/**
- * Kustomize runs Helm only to render the chart, so the installer is recorded as Helm with `isRendered`. The
- * result is empty for other tools.
- */
-function getKustomizeInstallerField({
-  path,
-  documentValue,
-}: ObjectInDocument): Pick<FoundRelease, 'installer'> {
-  const isKustomize =
+function isKustomizeChart({ path, documentValue }: ObjectInDocument): boolean {
+  return (
     path[0] === 'helmCharts' || readNonEmptyText(documentValue, ['kind']) === 'HelmChartInflationGenerator'
-  return isKustomize ? { installer: { tool: 'helm', isRendered: true } } : {}
+  )
 }
 
 function isHelmfile(documentValue: Json): boolean {
@@ -136,26 +137,20 @@ function isHelmfile(documentValue: Json): boolean {
 }
 
 /**
- * Records what Helmfile passes to Helm before Helm merges it, and on which lines the release is written. The
- * result is empty for other tools.
+ * Records what Helmfile passes to Helm before Helm merges it, and on which lines the release is written. A
+ * caller that has the values files of the release can then repeat the merge with those files.
  */
-function getHelmfileInputsField(
+function describeHelmfileInputs(
   mapInDocument: ObjectInDocument,
   releaseValues: ReturnType<typeof readReleaseFields>,
-): Pick<FoundRelease, 'unmergedInputs'> {
-  if (!isHelmfile(mapInDocument.documentValue)) return {}
+): NonNullable<FoundRelease['unmergedInputs']> {
   const { firstLine, lastLine } = findKeyLineSpan(mapInDocument)
-  return {
-    unmergedInputs: {
-      firstLine,
-      lastLine,
-      // Helmfile leaves the installation to Helm.
-      tool: 'helm',
-      // Each item of Helmfile's `values` list is one layer of values, which overrides the items before it.
-      layers: releaseValues.valuesListItems ?? [],
-      setOptions: releaseValues.layers.setOptions ?? [],
-    },
-  }
+  const { setOptions = [] } = releaseValues.layers
+  // Helmfile's `values` is a list of files and maps, such as `[base.yaml, { sync: … }]`. Each item is a layer
+  // that overrides the items before it.
+  const filesAndMaps = releaseValues.valuesListItems ?? []
+  // Helmfile leaves the installation to Helm.
+  return { firstLine, lastLine, tool: 'helm', layers: filesAndMaps, setOptions }
 }
 
 /** Returns the lines, from 0, of the first and the last key of a map. */

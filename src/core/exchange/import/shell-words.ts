@@ -1,13 +1,12 @@
-// Reads a shell command without running anything. Each step uses the next one where it needs it:
+import { replaceExpansions, replaceQuotingSegments, wordPartSource } from './shell-word-parts.ts'
+
+// Reads a shell command without running anything, in two stages:
 // 1. `readShellWords` splits the command into words, which still have their quotes.
-// 2. `expandShellArguments` turns one word into the arguments that the program gets.
-// 3. `unquoteShellWord` removes the quotes of a word.
-// 4. `expandShellVariables` fills in the variables of a text.
-//
-// A value that is only known at run time becomes a placeholder, `${NAME}`.
+// 2. `expandShellArguments` turns each word into the arguments that the program gets. It removes the quotes
+//    and fills in the variables. A value that is only known at run time becomes a placeholder, `${NAME}`.
 //
 // Commands also come from Makefiles, PowerShell, batch files and CI workflows, so their syntax is accepted
-// too. Some of these tools fill in "template tags", such as `${{ env.NAME }}`, before the shell runs.
+// too.
 
 /** Words of a command as they are written, with their quotes. */
 export interface RawWords {
@@ -23,28 +22,8 @@ export interface RawWords {
   readonly missingBackslashOffset: number | null
 }
 
-/**
- * The sources of the regular expressions for the parts of a word, in the order in which they are tried. The
- * limits on length keep an unclosed part from swallowing the rest of the text.
- */
-const wordPartSources = {
-  /** `{{ name }}` or `${{ env.NAME }}`. */
-  templateTag: /\$?\{\{[^\r\n]{0,500}?\}\}/.source,
-  doubleQuoted: /"(?:\\.|[^"\\])*"/.source,
-  singleQuoted: /'[^']*'/.source,
-  escapedCharacter: /\\[^\r\n]/.source,
-  /** `$(command)`, with one level of nesting. */
-  commandSubstitution: /\$\((?:[^()\n]|\([^()\n]*\))*\)/.source,
-  /** `${NAME}`, with one level of nesting. */
-  bracedVariable: /\$\{(?:[^{}\n]|\{[^{}\n]*\})*\}/.source,
-  /** `<name>`, which guides use for something that the reader fills in. */
-  guidePlaceholder: /<[A-Za-z][\w .-]{0,60}(?<! )>/.source,
-  backtickCommand: /`[^`\s][^`\n]{0,200}`/.source,
-  plainCharacter: /[^\s"'\\;&|<>()`]/.source,
-}
-
 /** Matches one word, such as `--set=name="$(whoami)"`. */
-export const shellWordPattern = new RegExp(`(?:${Object.values(wordPartSources).join('|')})+`, 'sy')
+export const shellWordPattern = new RegExp(`(?:${wordPartSource})+`, 'sy')
 
 /** Matches a redirection with its destination, such as `> out.yaml` or `2>&1`. */
 const outputRedirectionPattern = /(?:\d|&)?>>?(?:&[\d-]|[ \t]*[^\s(;&|]+)/y
@@ -158,15 +137,24 @@ export function expandShellArguments(text: string, findVariable: ShellVariableLo
   return words.map((word) => unquoteShellWord(word, () => undefined))
 }
 
-/** Matches `(text)`, with one level of nesting. */
-const parenthesesSource = /\((?:[^()\n]|\([^()\n]*\))*\)/.source
+/** Removes the quotes of a word and expands its variables: `"$NAME"-'$a'` becomes `demo-$a`. */
+export const unquoteShellWord = (text: string, findVariable: ShellVariableLookup): string =>
+  replaceQuotingSegments(replaceScriptFolderCommands(text), ({ quoting, content }) => {
+    if (quoting === 'backslash') return content
+    // A CI tool fills in `${{ env.NAME }}` before the shell runs, so single quotes do not protect such a tag.
+    if (quoting === 'single-quotes') return fillCiTemplateVariables(content, findVariable)
+    return expandShellVariables(content, findVariable)
+  })
 
 /**
- * Matches a command that prints the folder of the script, or one above it: `$(dirname "$0")`,
- * `$(cd … && pwd)`. The lookahead checks the name of the command, and the rest matches the whole `$(…)`.
+ * Matches a command that prints the folder of the script, or a folder above it, such as `$(dirname "$0")` or
+ * `$(cd … && pwd)`.
  */
 const scriptFolderCommandPattern = new RegExp(
-  String.raw`(?=\$\( ?(?:dirname|cd|git rev-parse) )\$\((?:[^()\n]|${parenthesesSource}){1,200}\)`,
+  [
+    String.raw`(?=\$\( ?(?:dirname|cd|git rev-parse) )`, // checks the name of the command
+    String.raw`\$\((?:[^()\n]|\((?:[^()\n]|\([^()\n]*\))*\)){1,200}\)`, // `$(…)`, with two levels of nesting
+  ].join(''),
   'g',
 )
 
@@ -179,50 +167,12 @@ export const scriptFolderPlaceholder = '${script_dir}'
 export const replaceScriptFolderCommands = (text: string): string =>
   text.replaceAll(scriptFolderCommandPattern, () => scriptFolderPlaceholder)
 
-/**
- * Matches a stretch of a word with one kind of quoting: `"a"`, `'a'`, `\a`, or text without quotes. A part
- * such as `${NAME:-"a"}` is matched as a whole, so that the quotes inside the part do not end the stretch.
- */
-const quotingSegmentPattern = new RegExp(
-  [
-    String.raw`"(?<doubleQuoted>(?:\\.|${wordPartSources.bracedVariable}|[^"\\])*)"`,
-    "'(?<singleQuoted>[^']*)'",
-    String.raw`\\(?<escapedCharacter>.)`,
-    String.raw`(?<unquoted>(?:${wordPartSources.templateTag}|${wordPartSources.bracedVariable}|${wordPartSources.commandSubstitution}|[^"'\\])+)`,
-  ].join('|'),
-  'gs',
-)
-
-type NamedGroups = Readonly<Record<string, string | undefined>>
-
-/** Like `replaceAll`, but passes the named groups of each match as one object. */
-function replaceByGroups(
-  text: string,
-  pattern: RegExp,
-  replace: (groups: NamedGroups, match: string) => string,
-): string {
-  // `replaceAll` passes the named groups as the last argument of its callback.
-  return text.replaceAll(pattern, (match, ...details: unknown[]) =>
-    replace(details.at(-1) as NamedGroups, match),
-  )
-}
-
-/** Removes the quotes of a word and expands its variables: `"$NAME"-'$a'` becomes `demo-$a`. */
-export const unquoteShellWord = (text: string, findVariable: ShellVariableLookup): string =>
-  replaceByGroups(replaceScriptFolderCommands(text), quotingSegmentPattern, (groups) => {
-    const { doubleQuoted, singleQuoted, escapedCharacter, unquoted } = groups
-    // Template tags are filled in before the shell runs, so single quotes do not protect them.
-    if (singleQuoted !== undefined) return fillCiTemplateVariables(singleQuoted, findVariable)
-    if (escapedCharacter !== undefined) return escapedCharacter
-    return expandShellVariables(doubleQuoted ?? unquoted ?? '', findVariable)
-  })
-
 /** Matches `${{ env.NAME }}`, `{{ name }}` and `{{.NAME}}`, and captures the name. */
 const ciTemplateVariablePattern = /\$?\{\{ *(?:env\.|variables\.|\.)?([\w-]+) *\}\}/g
 
 /**
- * Fills in the template variables of GitHub Actions, Ansible, Task and just: `${{ env.NAME }}`, `{{ name }}`,
- * `{{.NAME}}`.
+ * Fills in the template variables of GitHub Actions, Ansible, Task and just. An unknown variable stays as it
+ * is.
  */
 export const fillCiTemplateVariables = (text: string, findVariable: ShellVariableLookup): string =>
   text.replaceAll(ciTemplateVariablePattern, (match, name: string) => {
@@ -230,67 +180,42 @@ export const fillCiTemplateVariables = (text: string, findVariable: ShellVariabl
     return variable?.isSetBeforeShellRuns ? variable.text : match
   })
 
-/** Matches the additional dollar sign that a Makefile needs, as in `$$(whoami)` or `$${NAME}`. */
-const optionalMakefileDollar = /\$?/.source
-/** Matches the `$` of `$NAME`, or the `$$` of `$$NAME` in a Makefile. */
-const variablePrefix = /\$(?:\$(?=[A-Za-z]))?/.source
-/** Matches the `env:` in PowerShell's `$env:NAME`. */
-const optionalPowerShellScope = /(?:env:)?/.source
-
-/** Matches what a shell expands. */
-const expansionPattern = new RegExp(
-  [
-    /\\(?<escapedCharacter>["\\`$])/.source,
-    /\$\{\{.{0,500}?\}\}/.source, // `${{ tag }}`, which stays as it is.
-    `${optionalMakefileDollar}(?<substitution>${wordPartSources.commandSubstitution})`, // `$(whoami)`
-    `${optionalMakefileDollar}(?<bracedVariable>${wordPartSources.bracedVariable})`, // `${NAME}`
-    variablePrefix + optionalPowerShellScope + /(?<variableName>[A-Za-z_]\w*|[\d@*])/.source, // `$NAME`, `$1`
-    /%(?<batchVariableName>[A-Z_][A-Z\d_]{2,})%/.source, // `%NAME%` in a batch file.
-    /`(?<backtickText>[^`]{1,200})`/.source, // A command in backticks.
-  ].join('|'),
-  'g',
-)
+/** Creates a placeholder for text that is only known when the script runs: `whoami` becomes `${whoami}`. */
+export const createShellPlaceholder = (source: string): string =>
+  `\${${source.replaceAll(/[{}`]/g, '').replaceAll(/\s+/g, ' ')}}`
 
 /**
- * Fills in variables and their defaults (`${NAME:-default}`, `${NAME:=default}`). Unknown variables and the
- * output of commands become placeholders: `${NAME}`.
+ * Fills in the variables of a text. Unknown variables and the output of commands become placeholders.
  *
- * Set `isFileContent` for text that a script writes to a file, such as a here-document. There, `\"` and
- * backticks stay as they are.
+ * Set `isFileContent` for text that a script writes to a file, such as a here-document.
  */
 export const expandShellVariables = (
   text: string,
   findVariable: ShellVariableLookup,
   { isFileContent = false } = {},
 ): string =>
-  replaceByGroups(fillCiTemplateVariables(text, findVariable), expansionPattern, (groups, match) => {
-    const { escapedCharacter, substitution, bracedVariable, variableName, batchVariableName, backtickText } =
-      groups
-    if (backtickText !== undefined) {
-      if (!isFileContent) return createShellPlaceholder(backtickText)
-      // In a file, backticks are rarely a command: comments use them, and so do Traefik's routing rules.
-      const expandedText = expandShellVariables(backtickText, findVariable, { isFileContent })
-      return `\`${expandedText}\``
-    }
-    if (escapedCharacter !== undefined) {
-      const keepsBackslash = isFileContent && escapedCharacter === '"'
-      return keepsBackslash ? match : escapedCharacter
-    }
-    if (bracedVariable !== undefined)
-      return expandBracedVariable(removeBrackets(bracedVariable), findVariable)
-    if (substitution !== undefined) return expandSubstitution(removeBrackets(substitution), findVariable)
-    const name = variableName ?? batchVariableName
-    if (name !== undefined) return findVariable(name)?.text ?? createShellPlaceholder(name)
-    // Only `${{ tag }}` is left, which stays as it is.
-    return match
+  replaceExpansions(fillCiTemplateVariables(text, findVariable), ({ kind, content }) => {
+    if (kind === 'plain-variable') return findVariable(content)?.text ?? createShellPlaceholder(content)
+    if (kind === 'escaped-character') return expandEscapedCharacter(content, isFileContent)
+    if (kind === 'backticks') return expandBackticks(content, findVariable, isFileContent)
+    if (kind === 'substitution') return expandSubstitution(content, findVariable)
+    return expandBracedVariable(content, findVariable)
   })
 
-/** Returns the content of `$(…)` or `${…}`. */
-const removeBrackets = (expansion: string): string => expansion.slice(2, -1)
+/** Expands the character after a backslash. In a file, `\"` keeps its backslash. */
+function expandEscapedCharacter(character: string, isFileContent: boolean): string {
+  const keepsBackslash = isFileContent && character === '"'
+  return keepsBackslash ? `\\${character}` : character
+}
 
-/** Creates a placeholder for text that is only known when the script runs: `whoami` becomes `${whoami}`. */
-export const createShellPlaceholder = (source: string): string =>
-  `\${${source.replaceAll(/[{}`]/g, '').replaceAll(/\s+/g, ' ')}}`
+/** Expands the text between two backticks, which is normally a command. */
+function expandBackticks(content: string, findVariable: ShellVariableLookup, isFileContent: boolean): string {
+  if (!isFileContent) return createShellPlaceholder(content)
+  // In a file, backticks are rarely a command: comments use them, and so do Traefik's routing rules. So the
+  // backticks stay, and only the variables between them are filled in.
+  const expandedContent = expandShellVariables(content, findVariable, { isFileContent })
+  return `\`${expandedContent}\``
+}
 
 /**
  * Expands the content of `$(…)`, which is a variable in Make and in Azure Pipelines, and a command in a
@@ -308,7 +233,6 @@ function expandSubstitution(content: string, findVariable: ShellVariableLookup):
 
 /** Matches `NAME`, `NAME:-default` or `NAME##prefix`. The colon before `-`, `=` and `?` is optional. */
 const parameterPattern = /^(?<name>\w+)(?:(?<operator>:?[-=?]|##?|%%?)(?<operand>.*))?$/
-const quotedTextPattern = /^(?<quote>["'])(?<content>.*)\k<quote>$/
 
 /** Expands the content of `${...}`. Source: POSIX, Shell Command Language, 2.6.2. */
 function expandBracedVariable(expression: string, findVariable: ShellVariableLookup): string {
@@ -329,6 +253,8 @@ function expandBracedVariable(expression: string, findVariable: ShellVariableLoo
   if (operator.startsWith('#')) return value.startsWith(operand) ? value.slice(operand.length) : value
   return value.endsWith(operand) ? value.slice(0, value.length - operand.length) : value
 }
+
+const quotedTextPattern = /^(?<quote>["'])(?<content>.*)\k<quote>$/
 
 /** Expands the default in `${NAME:-default}`, for a variable that is not set. */
 function expandDefault(name: string, defaultText: string, findVariable: ShellVariableLookup): string {

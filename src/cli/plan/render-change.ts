@@ -1,0 +1,95 @@
+import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
+import { defaultConfig, type LoadedChart, type Path } from '../../core/index.ts'
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import {
+  collectFindingsForReport,
+  type PlanReportWarning,
+  renderReleaseWithGivenPatchVersion,
+} from '../../core/operate/plan/plan.ts'
+import { loadBuiltInChart } from '../built-in-charts.ts'
+import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
+
+// Renders a release before and after a change, and finds the errors and warnings that the change adds.
+
+export interface RenderedChange {
+  readonly oldRendering: RenderedRelease
+  readonly newRendering: RenderedRelease
+  /** The paths of values that have errors only after the change. */
+  readonly invalidPaths: readonly Path[]
+  readonly warnings: readonly PlanReportWarning[]
+}
+
+/**
+ * Renders the old and the new values, each with its chart. Returns null if a chart version is not available.
+ */
+export async function renderChange(
+  oldRelease: ImportedRelease,
+  newRelease: ImportedRelease,
+  fallbackChartVersion: string | undefined,
+): Promise<RenderedChange | null> {
+  const oldVersion = getChartVersion(oldRelease)
+  const newVersion = getChartVersion(newRelease)
+  // A release without a version takes the version of the other release. If neither release has a version, one
+  // is assumed. `targetMinor` is then a version that fits the values.
+  const assumedVersion = fallbackChartVersion ?? oldRelease.targetMinor
+  const oldChart = await loadBuiltInChart(oldVersion ?? newVersion ?? assumedVersion)
+  const newChart = await loadBuiltInChart(newVersion ?? oldVersion ?? assumedVersion)
+  if (!oldChart || !newChart) return null
+
+  const config = {
+    ...defaultConfig,
+    release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
+  }
+  const oldRendering = renderReleaseWithGivenPatchVersion(
+    config,
+    oldChart,
+    oldRelease.values,
+    nodeJsEncodings,
+  )
+  const newRendering = renderReleaseWithGivenPatchVersion(
+    config,
+    newChart,
+    newRelease.values,
+    nodeJsEncodings,
+  )
+  const { invalidPaths, warnings } = lintChange(oldRendering, oldChart, newRendering, newChart)
+  return { oldRendering, newRendering, warnings, invalidPaths }
+}
+
+function getChartVersion({ exactChartVersion, declaredChart }: ImportedRelease): string | undefined {
+  return exactChartVersion ?? declaredChart?.minor
+}
+
+/** Lints the values of both renderings, and keeps the findings that only the new rendering has. */
+function lintChange(
+  oldRendering: RenderedRelease,
+  oldChart: LoadedChart,
+  newRendering: RenderedRelease,
+  newChart: LoadedChart,
+): Pick<RenderedChange, 'invalidPaths' | 'warnings'> {
+  const lintInput = {
+    config: defaultConfig,
+    runningRelease: oldRendering,
+    // The linter expects the chart of the running release as a property of the new chart.
+    chart: { ...newChart, runningChart: oldChart },
+    getLintEnvironment: createCliDeriveOptions,
+  }
+  const { errors, warnings } = collectFindingsForReport(lintInput, newRendering)
+  // The first path of a finding is its most relevant one.
+  const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
+  return { invalidPaths, warnings }
+}
+
+/**
+ * Renders a single release, by using it as both sides of a change. Returns null if its chart is not available
+ * or rejects its values.
+ */
+export async function renderSingleRelease(
+  release: ImportedRelease,
+  fallbackChartVersion: string | undefined,
+): Promise<RenderedRelease | null> {
+  const renderedChange = await renderChange(release, release, fallbackChartVersion)
+  if (!renderedChange) return null
+  const isAcceptedByChart = renderedChange.oldRendering.helmRejections.length === 0
+  return isAcceptedByChart ? renderedChange.oldRendering : null
+}
