@@ -1,64 +1,35 @@
-import {
-  isChartPackageId,
-  type Json,
-  type JsonObject,
-  chartMinorsNewestFirst,
-  type Config,
-} from '../core/index.ts'
+import type { JsonObject, Config } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
-import { loadBuiltInOrPackagedChart } from './base/loading/chart-version.ts'
 import { initialiseVisitorDefaults } from './base/loading/visitor-defaults.ts'
-import { isLinkFragment, parseLegacyViewHash } from './base/routing/link-fragment.ts'
+import { isLinkFragment } from './base/routing/link-fragment.ts'
 import { readFragment, readSavedHistoryEntry, navigate, replaceUrlFragment } from './base/routing/route.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { notify } from './base/state/notices.ts'
 import { setRestoredConfigInfo } from './base/state/restored-config.ts'
 import { openOutputTab } from './base/state/output-view.ts'
-import {
-  buildDraftUrlStorageKey,
-  buildDraftStorageKey,
-  draftStorageKeyPrefix,
-  readLocalStorage,
-  listLocalStorageKeys,
-} from './base/state/storage.ts'
+import { draftStorageKeyPrefix, listLocalStorageKeys } from './base/state/storage.ts'
 import { loadRulesAndTemplates, waitForState } from './base/state/store.ts'
-import { readTabState } from './base/state/tab-state.ts'
 import { startSavingDrafts } from './drafts/save-drafts.ts'
 import { identifyTab } from './drafts/tab-identity.ts'
 import { startSavingTabState } from './drafts/autosave.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
 import { initialConfig } from './base/state/initial-config.ts'
+import {
+  chooseSessionStart,
+  findExternalLink,
+  rewriteLegacyLink,
+  type SessionStart,
+} from './session-start.ts'
 
-// Decides which configuration the page starts with. A configuration can come from three places:
-// - The "tab state", which a browser tab saves to survive a reload. It also has the steps for Undo.
-// - A "draft" in local storage, which is saved under the ID of a tab and outlives that tab.
-// - A share link in the URL fragment.
+// Starts the page with the user's earlier work or a share link, and keeps saving the work in three places:
+// - The "tab state", which a browser tab saves to survive a reload.
+// - A "draft" in local storage, which outlives the browser tab.
+// - A share link in the URL. If that link is opened again in the same browser, we show its draft instead.
 //
-// While the user works, the page itself writes a share link into the URL. With each URL that it writes, the
-// page saves the current view and output tab in the browser's history entry. So a link without a saved
-// history entry is an "external link": the user has opened or pasted it.
-
-/** What the page starts with. */
-interface SessionStart {
-  /** The user's own configuration; null if there is none. */
-  readonly userConfig: Config | null
-  /**
-   * Where `userConfig` was found: in the state that the tab saved, or in the draft that belongs to the link
-   * in the URL. It is unset for any other origin.
-   */
-  readonly source?: 'tab-state' | 'draft-of-link'
-  readonly undoStack?: readonly Config[]
-  /** The invalid text that form fields had before the reload, by field name. */
-  readonly invalidInputs?: JsonObject
-  /** The fragment of a share link to show instead of `userConfig`. */
-  readonly linkToShow: string | null
-}
-
-type TabState = NonNullable<ReturnType<typeof readTabState>>
-
-/** The code that reads drafts is loaded only if there is something to read. */
-const importDraftsModule = () => import('./base/state/drafts.ts')
+// With each URL that it writes, the page saves an entry in the browser's history. The entry has the route,
+// such as `findings`, in its field `view`, and the selected tab of the output pane in its field `tab`. A link
+// without such an entry is "external": the user has opened or pasted it.
 
 /**
  * Fills the store with the configuration to start with. From then on, saves each change and mirrors it in the
@@ -78,7 +49,7 @@ export async function startSession(): Promise<() => void> {
   startSavingDrafts({ tabId, isNewerThanDraft: isReloaded && showsUserConfig, signal: sessionEnd.signal })
 
   if (start.linkToShow !== null) {
-    await openLinkAndKeepView(start.linkToShow)
+    await openLinkAndKeepRoute(start.linkToShow)
   } else if (start.source === 'draft-of-link') {
     markLinkAsWrittenByThisTab()
     notify({ tone: 'info', text: t`Opened your draft for this address. Drafts leave out detected secrets.` })
@@ -93,94 +64,6 @@ export async function startSession(): Promise<() => void> {
   return () => sessionEnd.abort()
 }
 
-/** Chooses the configuration and the link to start with. */
-async function chooseSessionStart(previousTabId: string): Promise<SessionStart> {
-  const tabState = readTabState()
-  rewriteLegacyLink()
-  const externalLink = findExternalLink()
-  const fragment = readFragment()
-  // The tab state has no config if the user has changed nothing.
-  const hasTabConfig = tabState?.config !== undefined
-  const tabConfig = hasTabConfig ? await loadTabConfig(tabState.config) : null
-
-  // 1. An external link comes first, because the user has just opened it. Any work in this tab is kept.
-  if (externalLink !== null) {
-    if (tabConfig) return { userConfig: tabConfig, linkToShow: externalLink }
-    return startWithLinkOrItsDraft(externalLink)
-  }
-
-  // 2. The tab state, unless its config cannot be loaded.
-  const hasLoadingFailed = hasTabConfig && tabConfig === null
-  if (tabState !== null && !hasLoadingFailed) {
-    // The tab state remembers a share link that the user was viewing and had not edited. That link is shown
-    // again, unless the user has removed the fragment from the URL.
-    const linkToShow = fragment === '' ? null : tabState.uneditedLinkFragment
-    return restoreTabState(tabState, tabConfig, linkToShow)
-  }
-
-  // 3. The draft of this tab.
-  const draftConfig = await loadDraftConfig(previousTabId)
-  if (draftConfig) return { userConfig: draftConfig, linkToShow: null }
-
-  // 4. A link that this tab wrote comes last, because it contains only a part of the configuration.
-  if (isLinkFragment(fragment)) return startWithLinkOrItsDraft(fragment)
-  return { userConfig: null, linkToShow: null }
-}
-
-/** Starts with the draft that belongs to a link. Without such a draft, starts with the link itself. */
-async function startWithLinkOrItsDraft(link: string): Promise<SessionStart> {
-  const draftConfig = await loadDraftOfLink(link)
-  if (draftConfig) return { userConfig: draftConfig, linkToShow: null, source: 'draft-of-link' }
-  return { userConfig: null, linkToShow: link }
-}
-
-async function restoreTabState(
-  tabState: TabState,
-  userConfig: Config | null,
-  linkToShow: string | null,
-): Promise<SessionStart> {
-  const undoConfigs = await Promise.all(tabState.undoSteps.map(loadTabConfig))
-  return {
-    userConfig,
-    undoStack: undoConfigs.filter((config) => config !== null),
-    invalidInputs: tabState.invalidInputs,
-    linkToShow,
-    source: 'tab-state',
-  }
-}
-
-async function loadTabConfig(storedConfig: Json): Promise<Config | null> {
-  const { readTabConfig } = await importDraftsModule()
-  return keepIfChartAvailable(readTabConfig(storedConfig))
-}
-
-async function loadDraftConfig(draftId: string): Promise<Config | null> {
-  if (readLocalStorage(buildDraftStorageKey(draftId)) === null) return null
-  const { loadDraft } = await importDraftsModule()
-  return keepIfChartAvailable(loadDraft(draftId)?.config)
-}
-
-/** Loads the latest draft for which this browser wrote the given link into the URL. */
-async function loadDraftOfLink(link: string): Promise<Config | null> {
-  const isDraftOfLink = (id: string): boolean => readLocalStorage(buildDraftUrlStorageKey(id)) === link
-  const draftIds = listLocalStorageKeys(draftStorageKeyPrefix).map((key) =>
-    key.slice(draftStorageKeyPrefix.length),
-  )
-  if (!draftIds.some(isDraftOfLink)) return null
-  const { listRecentDrafts } = await importDraftsModule()
-  const draft = listRecentDrafts().find(({ id }) => isDraftOfLink(id))
-  return keepIfChartAvailable(draft?.config)
-}
-
-/** Returns the configuration if its chart is built in, or is a package that can be loaded; otherwise null. */
-async function keepIfChartAvailable(config: Config | null | undefined): Promise<Config | null> {
-  if (!config) return null
-  if (chartMinorsNewestFirst.includes(config.chart)) return config
-  if (!isChartPackageId(config.chart)) return null
-  const loadedChart = await loadBuiltInOrPackagedChart(config.chart)
-  return loadedChart ? config : null
-}
-
 async function initialiseStore({ userConfig, undoStack = [] }: SessionStart): Promise<void> {
   await initialiseVisitorDefaults()
   const resumedWork = userConfig ? { savedAtMs: await findLastSavedTime(userConfig) } : null
@@ -190,27 +73,33 @@ async function initialiseStore({ userConfig, undoStack = [] }: SessionStart): Pr
 
 /** Returns when the draft with the same release name was saved; null if there is none. */
 async function findLastSavedTime({ release }: Config): Promise<number | null> {
-  const { listRecentDrafts } = await importDraftsModule()
+  // The code that reads drafts is loaded only when it is needed.
+  const { listRecentDrafts } = await import('./base/state/drafts.ts')
   const draft = listRecentDrafts().find(({ config }) => config.release.name === release.name)
   return draft?.savedAtMs ?? null
 }
 
 /**
- * Opens a link, and keeps the view that the URL names. For example, the user may have opened a link, gone on
+ * Opens a link, and keeps the route that the URL names. For example, the user may have opened a link, gone on
  * to `#findings`, and then reloaded the page.
  */
-async function openLinkAndKeepView(link: string): Promise<void> {
+async function openLinkAndKeepRoute(link: string): Promise<void> {
   // Opening the link changes the URL, so the fragment is read first.
   const oldFragment = readFragment()
   await importAndOpenLink(link)
-  const didUrlNameView = !isLinkFragment(oldFragment)
-  if (didUrlNameView) replaceUrlFragment(oldFragment, { view: oldFragment, tab: 'values' })
+  const wasFragmentRoute = !isLinkFragment(oldFragment)
+  if (wasFragmentRoute) replaceUrlFragment(oldFragment, buildHistoryEntry(oldFragment))
+}
+
+/** Builds a history entry for a route, with the values file selected in the output pane. */
+function buildHistoryEntry(route: string) {
+  return { view: route, tab: 'values' } as const
 }
 
 /** Saves a history entry for the current URL, so that its link no longer counts as external. */
 function markLinkAsWrittenByThisTab(): void {
-  // The empty view stands for the first step.
-  const historyEntry = readSavedHistoryEntry() ?? { view: '', tab: 'values' }
+  const routeOfFirstStep = ''
+  const historyEntry = readSavedHistoryEntry() ?? buildHistoryEntry(routeOfFirstStep)
   replaceUrlFragment(readFragment(), historyEntry)
 }
 
@@ -247,7 +136,7 @@ async function openPastedLink(): Promise<void> {
   const link = findExternalLink()
   if (link === null) return
   await importAndOpenLink(link)
-  // Opening the link has set the view without an event, so the router must be told.
+  // Opening the link has set the route without an event, so the router must be told.
   window.dispatchEvent(new Event('hashchange'))
   await loadRulesAndTemplates()
 }
@@ -255,18 +144,4 @@ async function openPastedLink(): Promise<void> {
 async function importAndOpenLink(link: string): Promise<void> {
   const { openLink } = await import('./open-link.ts')
   await openLink(link)
-}
-
-/** Changes a link of an earlier version in the URL, such as `#view=2.abc`, to the current form `#2.abc`. */
-function rewriteLegacyLink(): void {
-  const link = parseLegacyViewHash(location.hash)
-  if (link !== null) history.replaceState(null, '', `#${link}`)
-}
-
-/** Returns the share link in the URL; null if there is none, or if this tab wrote it. */
-function findExternalLink(): string | null {
-  const fragment = readFragment()
-  if (!isLinkFragment(fragment)) return null
-  const isWrittenByThisTab = readSavedHistoryEntry() !== null
-  return isWrittenByThisTab ? null : fragment
 }

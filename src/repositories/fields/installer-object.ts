@@ -1,7 +1,8 @@
 import type { Path } from '../../core/text/json.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
 import type { FileLine, TracedValue, TracedMap } from '../evaluate/traced.ts'
-import type { FieldRole, FieldRoleSpec, FieldTable } from './tables/field-table.ts'
+import type { FieldRole, FieldTable } from './tables/field-table.ts'
+import { type FieldNode, type LeafField, walkLeaves } from './walk-fields.ts'
 
 // Describes what installs a release, in a form that is the same for Flux, Argo CD, Terraform and Helmfile, so
 // that two versions of a repository can be compared.
@@ -9,17 +10,8 @@ import type { FieldRole, FieldRoleSpec, FieldTable } from './tables/field-table.
 // The "release object", such as a HelmRelease, defines the release. An "owner", such as a Flux Kustomization,
 // applies, generates or calls the release object or another owner.
 //
-// A table gives each field of these objects a role. This file lists the fields whose role calls for a
-// comparison:
-// - `version`, `policy` and `host`: the field decides the chart version, the handling of removals and syncs,
-//   or the host cluster.
-// - `origin`: the field points to content that we cannot see, as a repository URL does.
-// - `unchecked`: we know nothing about the effect of a change.
-//
-// The other roles need no comparison:
-// - `harmless`: the field cannot affect a running release.
-// - `input`: the release's name or values are computed from the field, and are compared instead.
-// - `folder-input`: like `input`, but the field refers to other files, which must have been evaluated.
+// A table gives each field of these objects a role, such as `version` for the field that decides the chart
+// version. This file lists the fields whose role calls for a comparison.
 
 /** An object, block or section that takes part in installing a release. */
 export interface InstallerObject {
@@ -63,7 +55,7 @@ export interface InstallerDefinition {
   readonly isWholeFolderEvaluated: boolean
   /** The addresses that Terraform's `moved` blocks rename. */
   readonly movedAddresses?: readonly string[]
-  /** The name that the user knows for a file in `content`. */
+  /** Turns the file path in the location of a field into the file name that the user knows. */
   readonly getFileName: (path: string) => string
 }
 
@@ -115,103 +107,21 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
   return fields
 }
 
-/** A value in an object, with what the object's table says about it. */
-interface FieldNode {
-  readonly value: TracedValue
-  /** A role, a function that chooses the role, or a table for the fields below it. */
-  readonly roleSpec: FieldRoleSpec
-  readonly path: Path
-  readonly pathWithoutIndexes: Path
-  readonly isOptionOrFinalizer: boolean
-}
-
-function isTable(roleSpec: FieldRoleSpec): roleSpec is FieldTable {
-  return typeof roleSpec === 'object'
-}
-
-/** Descends as far as the tables go, and yields the fields that are set. */
-function* walkLeaves(node: FieldNode): Generator<FieldNode> {
-  if (isUnset(node.value)) return
-  const children = isTable(node.roleSpec) ? listChildren(node, node.roleSpec) : null
-  if (children === null) {
-    yield node
-    return
-  }
-  for (const child of children) yield* walkLeaves(child)
-}
-
-function isUnset(value: TracedValue): boolean {
-  if (value.kind === 'list') return value.items.length === 0
-  return value.kind === 'scalar' && (value.value ?? '') === ''
-}
-
-/** Returns the role of a field, or null if it needs no comparison. */
+/** Returns the role of a field, or null if the field needs no comparison. */
 function resolveRole(
-  { roleSpec, value, pathWithoutIndexes }: FieldNode,
+  { roleSpec, value, pathWithoutIndexes }: LeafField,
   definition: InstallerDefinition,
 ): InstallerField['role'] | null {
-  // A table expects fields below this value, but the value has none.
-  if (isTable(roleSpec)) return 'unchecked'
   const fieldName = pathWithoutIndexes.at(-1) ?? ''
   const role = typeof roleSpec === 'function' ? roleSpec(value, fieldName) : roleSpec
-  // If the other files were not evaluated, we cannot see their content.
+  // The field cannot affect a running release.
+  if (role === 'harmless') return null
+  // The release's name or values are computed from the field, and those results are compared instead.
+  if (role === 'input') return null
+  // The field refers to other files. If we have evaluated them, their results are compared instead. Otherwise
+  // the field points to content that we cannot see, as a repository URL does. The role for that is `origin`.
   if (role === 'folder-input') return definition.isWholeFolderEvaluated ? null : 'origin'
-  return role === 'input' || role === 'harmless' ? null : role
-}
-
-/**
- * Lists the entries of a map, the items of a list, or the options in a text. Returns null for a text without
- * options.
- */
-function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[] | null {
-  const { value } = parent
-  if (value.kind === 'map')
-    return [...value.entries].map(([key, child]) => createChild(parent, table, key, child))
-  if (value.kind === 'list') return value.items.map((item, index) => createListItem(parent, item, index))
-
-  // A text such as `Prune=false,Replace=true` is treated like the map `{Prune: false, Replace: true}`.
-  const children: FieldNode[] = []
-  for (const text of String(value.value).split(',')) {
-    const option = parseOption(text.trim())
-    if (!option) return null
-    const child = createChild(parent, table, option.name, { ...value, value: option.setting })
-    children.push({ ...child, isOptionOrFinalizer: true })
-  }
-  return children
-}
-
-function createChild(parent: FieldNode, table: FieldTable, key: string, value: TracedValue): FieldNode {
-  return {
-    value,
-    // The entry `*` of a table stands for all keys that the table does not list.
-    roleSpec: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
-    path: [...parent.path, key],
-    pathWithoutIndexes: [...parent.pathWithoutIndexes, key],
-    isOptionOrFinalizer: false,
-  }
-}
-
-/** The table of a list applies to each of its items, so an item keeps the `roleSpec` of the list. */
-function createListItem(list: FieldNode, item: TracedValue, index: number): FieldNode {
-  // A text gets no index, so that `syncOptions: [Replace=true]` ends up with the path `syncOptions.Replace`.
-  const path = item.kind === 'scalar' ? list.path : [...list.path, String(index)]
-  return { ...list, value: item, path, isOptionOrFinalizer: false }
-}
-
-/** Matches a capitalised option, such as `Replace=true`. */
-const optionPattern = /^(?<name>[A-Z]\w*)=(?<setting>.*)/
-
-/** Matches a finalizer, such as `resources-finalizer.argocd.argoproj.io/background`. */
-const finalizerPattern = /^[\w.-]+\.(?:io|com|sh)(?:\/[\w-]+)?$/
-
-/**
- * Parses an option or a finalizer. Any other text gives null: it may be secret, so it must not become the
- * name of a field.
- */
-function parseOption(text: string): { readonly name: string; readonly setting: string } | null {
-  const { name, setting = '' } = optionPattern.exec(text)?.groups ?? {}
-  if (name !== undefined) return { name, setting }
-  return finalizerPattern.test(text) ? { name: text, setting: text } : null
+  return role
 }
 
 /**

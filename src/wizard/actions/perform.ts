@@ -52,12 +52,13 @@ export function performAction(config: Config, action: Action, environment: Actio
  * production after a switch to SQLite.
  */
 function settlePurpose(oldConfig: Config, newConfig: Config, action: Action, patch: ConfigPatch): Config {
-  // `start` records where the values came from. A patch sets it only when the user opens a file.
+  // A patch sets `start`, the origin of the values, only when the user opens a file.
   const opensFile = Boolean(patch.start)
   const purposeInPatch = patch.cluster?.intent
   const isPurposeStated = opensFile || Boolean(purposeInPatch) || action.type === 'team'
   if (isPurposeStated) return markPurposeAsUserChosen(newConfig)
 
+  // Without a patch, an answer can still change `start` in the config: it can select another starting point.
   const isStartingPointAnswer = action.type === 'answer' && action.question === presetQuestion.id
   const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== oldConfig.start.presetId
   return preventPurposeSideEffect(oldConfig, newConfig, { hasNewStartingPoint })
@@ -116,34 +117,9 @@ function startFromTeamValues(
   return changeAnswer(config, questionWithTeamAnswer, 'team', environment)
 }
 
-/** Applies the answer that the user has picked. Two special cases come before the normal one. */
-function handleAnswer(config: Config, action: AnswerAction, environment: ActionEnvironment): Config {
-  // Special case 1: the answer also answers other questions. For example, choosing EKS also switches from
-  // Standalone to a host cluster. Only the questions that actions name by an ID can do that.
-  if (typeof action.question === 'string') {
-    const { applyCombinedAnswer } = getQuestionById(action.question)
-    if (applyCombinedAnswer) return applyCombinedAnswer(config, action.answer, environment)
-  }
-
-  const { question, answer } = resolveQuestionAndAnswer(config, action)
-  const formState = buildFormState(config, environment)
-  // Special case 2: the user has edited the settings of the current answer, and now picks that answer again.
-  // The answer does not change, so the question only writes its settings once more.
-  const isRepeatingOutdatedAnswer =
-    question.isAnswerOutdated?.(formState) && question.read(formState) === answer
-  if (isRepeatingOutdatedAnswer) {
-    const rewrittenConfig = question.applyAnswer(formState, answer, environment)
-    return updateSetUps(config, rewrittenConfig, environment)
-  }
-
-  // Normal case: change the answer. The "rebase" matters only if the user goes back to an earlier answer. As
-  // in Git, the answers given since then are undone first, and given again afterwards.
-  return changeAnswerWithRebase(config, question, answer, environment)
-}
-
 /**
- * Returns the question of an action and its answer. The action has either the ID of the question, or its
- * entry in a wizard step.
+ * Returns the question of an action and its answer. For a general question, such as the chart version, the
+ * action has the ID. For a question that a step of the form defines, the action has that definition itself.
  *
  * A question may delegate to another one. For example, the questions about the distribution and about the
  * chart version delegate to one question about both, where the answer `k3s` becomes `k3s@0.32`.
@@ -152,12 +128,37 @@ function resolveQuestionAndAnswer(
   config: Config,
   action: AnswerAction,
 ): { readonly question: Question; readonly answer: string } {
-  const { question: idOrEntry, answer } = action
-  if (typeof idOrEntry !== 'string') return { question: buildQuestionFromEntry(idOrEntry), answer }
-  const question = getQuestionById(idOrEntry)
+  const { question: idOrDefinition, answer } = action
+  if (typeof idOrDefinition !== 'string') return { question: buildQuestionFromEntry(idOrDefinition), answer }
+  const question = getQuestionById(idOrDefinition)
   const { delegation } = question
   if (!delegation) return { question, answer }
   return { question: delegation.targetQuestion, answer: delegation.toTargetAnswer(config, answer) }
+}
+
+/** Applies the answer that the user has picked. There are three cases. */
+function handleAnswer(config: Config, action: AnswerAction, environment: ActionEnvironment): Config {
+  // 1. The answer also answers other questions. For example, choosing EKS also switches from Standalone to a
+  //    host cluster. Only general questions can do that, and they do all the work themselves.
+  if (typeof action.question === 'string') {
+    const { applyCombinedAnswer } = getQuestionById(action.question)
+    if (applyCombinedAnswer) return applyCombinedAnswer(config, action.answer, environment)
+  }
+
+  // 2. The user has edited the settings of the current answer, and now picks that answer again. The answer
+  //    does not change, so the question only writes its settings once more.
+  const { question, answer } = resolveQuestionAndAnswer(config, action)
+  const formState = buildFormState(config, environment)
+  const isRepeatingOutdatedAnswer =
+    question.isAnswerOutdated?.(formState) && question.read(formState) === answer
+  if (isRepeatingOutdatedAnswer) {
+    const rewrittenConfig = question.applyAnswer(formState, answer, environment)
+    return updateSetUps(config, rewrittenConfig, environment)
+  }
+
+  // 3. The answer changes, which is the normal case. The "rebase" lets the user take an answer back without a
+  //    trace: turning A on, turning B on, and turning A off again gives the same values as turning on only B.
+  return changeAnswerWithRebase(config, question, answer, environment)
 }
 
 /**
@@ -172,13 +173,12 @@ function handleFieldInput(
   const formState = buildFormState(config, environment)
   const edits = action.edits(formState)
   const toggle = findToggleAffectingQuestions(edits, formState)
-  if (toggle)
-    return changeAnswerWithRebase(
-      config,
-      buildSettingQuestion(toggle.path),
-      String(toggle.newValue),
-      environment,
-    )
+  if (toggle) {
+    // The setting is wrapped as a question with the answers `true` and `false`.
+    const question = buildSettingQuestion(toggle.path)
+    const answer = String(toggle.newValue)
+    return changeAnswerWithRebase(config, question, answer, environment)
+  }
 
   // Rendering the manifests is too slow for a keystroke, so the set-ups get none.
   const environmentWithoutManifests = { ...environment, renderManifests: () => [] }

@@ -6,6 +6,7 @@ import {
 } from '../../text/values/manifest-text.ts'
 import { read } from '../../text/values/tree.ts'
 import { type AlertDefinition, alertDefinitions } from './alert-definitions.ts'
+import { alertVariableLines } from './alert-variables.ts'
 
 // Generates a PrometheusRule with the alerts for one virtual cluster, and reads and edits its settings. The
 // manifest is a Helm template, so that it adapts to the release name, the backing store and the replicas.
@@ -32,73 +33,6 @@ const labelsPath = ['metadata', 'labels']
  */
 const periodPattern = /(?<assignment>\{\{-?\s*\$backupPeriod\s*:=\s*)(?<seconds>\d+)/
 
-/** The lines of the Helm template that define short names for the release and its backing store. */
-const storeVariableLines = [
-  '{{- $name := .Release.Name }}',
-  '{{- $ns := .Release.Namespace }}',
-  '{{- $cp := .Values.controlPlane }}',
-  '{{- $store := $cp.backingStore }}',
-  '{{- $deployed := $store.etcd.deploy.enabled }}',
-  // `$pods` is the `statefulSet` section of the pods that hold the data: the control plane, or deployed etcd.
-  '{{- $pods := $cp.statefulSet }}',
-  '{{- if $deployed }}{{ $pods = $store.etcd.deploy.statefulSet }}{{ end }}',
-  '{{- $hasEtcd := or (and $deployed $pods.enabled) $store.etcd.embedded.enabled }}',
-  '{{- $members := int $pods.highAvailability.replicas }}',
-  '{{- $quorum := add1 (div $members 2) }}',
-]
-
-// The later lines of the template use these variables under longer names.
-/** Whether the backing store is deployed etcd. */
-const isEtcdDeployed = '$deployed'
-/** The settings of the pods that hold the data. */
-const dataPods = '$pods'
-
-/**
- * The flags of embedded etcd, unless etcd is deployed. Helm's `or` returns its first argument that is set. So
- * with deployed etcd, the result is `true`, which contains no flags.
- */
-const embeddedEtcdFlagsIfInUse = `(or ${isEtcdDeployed} $store.etcd.embedded.extraArgs)`
-
-/** The steps of a Helm pipeline that finds etcd's size limit in its environment variables and flags. */
-const sizeLimitPipeline = [
-  // Write all places that can set the limit into one text.
-  `list ${dataPods}.env ${dataPods}.extraArgs ${embeddedEtcdFlagsIfInUse}`,
-  'toJson',
-  'lower',
-  // Take the text up to the last `--quota-backend-bytes` or `ETCD_QUOTA_BACKEND_BYTES`, then its number.
-  'regexFind ".*quota.backend.bytes[^0-9]{1,11}[0-9]+"',
-  'regexFind "[1-9][0-9]*$"',
-  // The default of etcd is 2 GiB.
-  'default "2147483648"',
-]
-
-const persistence = `${dataPods}.persistence`
-const isPersistenceOff = `and (eq (toString ${persistence}.volumeClaim.enabled) "false") (not ${persistence}.volumeClaimTemplates)`
-const isStoreExternal = 'or $store.database.external.enabled ($store.etcd.external).enabled'
-
-/**
- * The lines that define `$claims`, a pattern for the names of the volume claims that hold the data. An empty
- * pattern means that there are no such claims. The first line sets the usual pattern, and each later line
- * replaces it in one special case.
- */
-const claimVariableLines = [
-  // The chart's own claims have names such as `data-team-a-etcd-0`.
-  '{{- $claims := print "data-" $name "(-etcd)?-[0-9]+" }}',
-  `{{- if ${isPersistenceOff} }}{{ $claims = "" }}{{ end }}`,
-  // If the user provides a data volume, its claim counts. Not every kind of volume has a claim.
-  `{{- range ${persistence}.dataVolume }}{{ $claims = (.persistentVolumeClaim).claimName }}{{ end }}`,
-  `{{- if ${isStoreExternal} }}{{ $claims = "" }}{{ end }}`,
-]
-
-/** The lines of the Helm template that define all variables which the alerts use. */
-const variableLines = [
-  ...storeVariableLines,
-  `{{- $sizeLimit := ${sizeLimitPipeline.join(' | ')} }}`,
-  ...claimVariableLines,
-  // In these cases, CoreDNS does not run as the usual pods in the host namespace. `$cp` is the control plane.
-  '{{- $dnsElsewhere := or $cp.coredns.embedded $cp.coredns.overwriteManifests (.Values.privateNodes).enabled (.Values.sync.toHost.namespaces).enabled (.Values.experimental.multiNamespaceMode).enabled }}',
-]
-
 export function buildAlertRulesManifest({ labels, backupPeriod }: AlertSettings): string {
   const rules = Object.entries(alertDefinitions).map(([name, alert]) => formatAlertRule(name, alert))
   return `apiVersion: monitoring.coreos.com/v1
@@ -111,7 +45,7 @@ spec:
   {{- /* The longest gap between two backups
   in seconds. Change it with the schedule. */}}
   {{- $backupPeriod := ${backupPeriod} }}
-  ${variableLines.join('\n  ')}
+  ${alertVariableLines.join('\n  ')}
   groups:
   - name: vcluster
     rules:

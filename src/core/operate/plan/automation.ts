@@ -15,6 +15,7 @@ import { type PlanInput, type PlannedUpgrade, type PlanStep, getInstallerForComm
 // roll back automatically. This file builds the steps of an upgrade plan that pause this automation, so that
 // it does not interfere with the upgrade, and that resume it afterwards.
 
+/** The name of the setting that turns an installer's automation on, and the steps that change or check it. */
 type AutomationControls = NonNullable<ReturnType<typeof getInstallerOperations>['automaticRollbackOrSync']>
 
 export interface PauseAndResumeSteps {
@@ -24,10 +25,10 @@ export interface PauseAndResumeSteps {
   readonly resumeStep: PlanStep | null
 }
 
-/** Returns what the installer does by itself. */
-function getAutomationKind(controls: AutomationControls): 'argo-cd-syncs' | 'rollbacks' {
-  // Syncing is all that Argo CD does by itself, so it is the one installer that this setting pauses entirely.
-  return controls.turningOffPausesInstaller ? 'argo-cd-syncs' : 'rollbacks'
+/** Checks whether the automation is Argo CD's automatic sync. Otherwise it is automatic rollbacks. */
+function isArgoCdSync(controls: AutomationControls): boolean {
+  // Only the controls of Argo CD have this flag.
+  return controls.turningOffPausesInstaller === true
 }
 
 /**
@@ -39,11 +40,12 @@ export function buildPauseAndResumeSteps(
   upgrades: readonly PlannedUpgrade[],
   steps: readonly PlanStep[],
 ): PauseAndResumeSteps | null {
+  // This is `input.installer`, with placeholders for the names that we do not know.
   const installer = getInstallerForCommands(input)
   const controls = getInstallerOperations(installer).automaticRollbackOrSync
   if (!controls) return null
   const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
-  const wouldSyncUndoStep = getAutomationKind(controls) === 'argo-cd-syncs' && steps.some(isStepUndoneBySync)
+  const wouldSyncUndoStep = isArgoCdSync(controls) && steps.some(isStepUndoneBySync)
   const needsPause = hasIrreversibleUpgrade || wouldSyncUndoStep
   if (!needsPause) return null
   if (hasFileWithoutAutomation(input)) return buildVerifyOnlySteps(controls, installer)
@@ -69,12 +71,12 @@ function isStepUndoneBySync({ blocks }: PlanStep): boolean {
 }
 
 /** Checks whether the user's file is known, and has neither automatic syncs nor automatic rollbacks. */
-function hasFileWithoutAutomation({ hasInstallerFile, installer }: PlanInput): boolean {
-  return hasInstallerFile === true && !installer.isAutomatic
+function hasFileWithoutAutomation(input: PlanInput): boolean {
+  return input.hasInstallerFile === true && !input.installer.isAutomatic
 }
 
 function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const isAboutRollbacks = getAutomationKind(controls) === 'rollbacks'
+  const isAboutRollbacks = !isArgoCdSync(controls)
   const blocks: RunbookBlock[] = []
   // Without the user's file, we do not know whether automatic rollbacks are on at all.
   const canBeSkipped = isAboutRollbacks && !input.hasInstallerFile
@@ -85,7 +87,7 @@ function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanSte
 }
 
 function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const isAboutRollbacks = getAutomationKind(controls) === 'rollbacks'
+  const isAboutRollbacks = !isArgoCdSync(controls)
   const title = isAboutRollbacks ? t`Turn on automatic rollbacks again` : t`Turn on automatic syncs again`
   // An installer without a step of its own only needs its setting back in the user's file.
   const installerStep = controls.buildTurnOnStep?.(getInstallerForCommands(input))
@@ -145,17 +147,19 @@ export function keepArgoCdPaused<Step extends PlanStep>(
  */
 function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | null {
   const installer = getInstallerForCommands(input)
-  const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
-  const isArgoCd = controls !== undefined && getAutomationKind(controls) === 'argo-cd-syncs'
-  if (!isArgoCd || !pauseAndResume) return null
+  const operations = getInstallerOperations(installer)
+  const controls = operations.automaticRollbackOrSync
+  if (controls === undefined || !isArgoCdSync(controls)) return null
+  // The first pause of the plan comes from `controls`, and also tells the user to keep the pause in their
+  // files. A repetition needs only the commands. We take them from `pauseAndResume`, which pauses an
+  // installer for a repair.
+  const { pauseAndResume } = operations
+  if (!pauseAndResume) return null
   if (hasFileWithoutAutomation(input) && controls.buildVerifyOffStep) {
     return convertInstallerStepsToBlocks([controls.buildVerifyOffStep(installer)])
   }
-  // The plan's first pause also tells the user to keep the pause in their files. A repetition needs only the
-  // commands, so it uses the installer's short pause step.
-  const shortPauseStep = pauseAndResume.pause(installer)
   const text = t`The applied file may have turned automatic syncs on. Pause again:`
-  return convertInstallerStepsToBlocks([{ ...shortPauseStep, text }])
+  return convertInstallerStepsToBlocks([{ ...pauseAndResume.pause(installer), text }])
 }
 
 /**

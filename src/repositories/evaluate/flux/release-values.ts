@@ -32,9 +32,7 @@ import type { ObjectStore } from './object-store.ts'
 // Merges the `values` of a Flux HelmRelease with the ConfigMaps and Secrets in its `valuesFrom`.
 //
 // We cannot read a text that is encrypted or absent from the repository. Such a text, or such a part of a
-// text, is replaced by a placeholder like `${Secret db, key values.yaml}`. The traced text is then marked
-// with the field `encryptedText`, which holds the ciphertext. An absent text has the mark too, with an empty
-// ciphertext.
+// text, is "masked": it is replaced by a placeholder like `${Secret db, key values.yaml}`.
 
 type MergedValues = Pick<
   TracedCluster,
@@ -49,18 +47,21 @@ interface MergeState {
   readonly gitOpsValuesFiles: string[]
 }
 
-const noCiphertext = ''
-
-/** Checks whether the text, or at least a part of it, was replaced by a placeholder. */
-function hasUnreadablePart(referencedText: TracedString): boolean {
+/** Checks whether we have masked the text, or a part of it. */
+function isMasked(referencedText: TracedString): boolean {
+  // Masking always sets this field: to the ciphertext, or to an empty string if the text is absent.
   return referencedText.encryptedText !== undefined
+}
+
+/** Returns null if nothing in the text is encrypted. */
+function getCiphertext({ encryptedText }: TracedString): string | null {
+  return encryptedText || null
 }
 
 const singlePlaceholderPattern = /^\$\{[^}]*\}$/
 
-/** Checks whether the text is one placeholder and nothing else. */
-function isWhollyUnreadable(referencedText: TracedString): boolean {
-  return hasUnreadablePart(referencedText) && singlePlaceholderPattern.test(referencedText.value)
+function isWhollyMasked(referencedText: TracedString): boolean {
+  return isMasked(referencedText) && singlePlaceholderPattern.test(referencedText.value)
 }
 
 /** Returns the merged values, and lists the ConfigMaps and Secrets that we cannot read. */
@@ -101,11 +102,11 @@ function mergeReferences(
 ): void {
   for (const reference of references) {
     const referencedText = readReferencedText(reference, release, store)
-    // Our reports hide values if `hasValuesFromSecret` is set. To be safe, every reference to a Secret sets
-    // it. Only a Secret that was replaced by a placeholder does not, because a report then shows just the
-    // placeholder.
-    const isReplacedByPlaceholder = referencedText !== null && hasUnreadablePart(referencedText)
-    if (reference.kind === 'Secret' && !isReplacedByPlaceholder) state.hasValuesFromSecret = true
+    // Our reports hide values if `hasValuesFromSecret` is set. A masked Secret does not need that, because
+    // reports show placeholders for its secret parts. To be safe, any other Secret sets it, even a missing
+    // optional one.
+    const isTextMasked = referencedText !== null && isMasked(referencedText)
+    if (reference.kind === 'Secret' && !isTextMasked) state.hasValuesFromSecret = true
     if (referencedText) mergeReferencedText(state, reference, referencedText, repository)
   }
 }
@@ -126,13 +127,12 @@ function readReferencedText(
   const referencedText = object && readTracedDataKey(object, reference.key)
   if (referencedText) {
     // An encrypted text cannot be edited, so its location is the entry that refers to it.
-    return isWhollyUnreadable(referencedText)
-      ? { ...referencedText, location: entryLocation }
-      : referencedText
+    return isWhollyMasked(referencedText) ? { ...referencedText, location: entryLocation } : referencedText
   }
   // An ExternalSecret gets its keys from another system, so even an optional key may exist.
   const isFilledExternally = object !== undefined && isExternalSecret(object)
   if (reference.isOptional && !isFilledExternally) return null
+  const noCiphertext = ''
   return createUnreadableTextPlaceholder(
     formatKeyReference(reference, reference.key),
     noCiphertext,
@@ -169,8 +169,7 @@ function mergeReferencedText(
     state.values = mergeTraced(state.values, parsedValues)
   } else {
     const name = formatKeyReference(reference, reference.key)
-    // The list has null if there is no ciphertext, as for an absent or invalid text.
-    state.unreadableValues.push({ name, encryptedText: referencedText.encryptedText || null })
+    state.unreadableValues.push({ name, encryptedText: getCiphertext(referencedText) })
   }
 }
 
@@ -179,7 +178,7 @@ function mergeReferencedText(
  * gap, and gives null too.
  */
 function parseValuesText(referencedText: TracedString, repository: Repository): TracedMap | null {
-  if (isWhollyUnreadable(referencedText)) return null
+  if (isWhollyMasked(referencedText)) return null
   const result = parseEmbeddedValues(referencedText)
   if (result.ok) return replaceEncryptedValues(result.values, referencedText.encryptedText)
   repository.reportGap({ ...result.location, reason: t`The values are not valid: ${result.message}` })
@@ -193,7 +192,9 @@ function setAtTargetPath(
   { targetPath, isLiteral }: { readonly targetPath: string; readonly isLiteral: boolean },
 ): TracedMap {
   // `--set` splits a text at its commas, which would break a placeholder such as `${Secret db, key url}`.
-  const isTakenVerbatim = isLiteral || containsPlaceholder(referencedText)
+  // Even a text that we have not masked can contain one, if it uses a Flux variable whose value is masked.
+  const isTakenVerbatim =
+    isLiteral || isMasked(referencedText) || hasEncryptedPlaceholder(referencedText.value)
   const setOption = buildTargetPathOption(targetPath, referencedText.value, isTakenVerbatim)
   let values = baseValues
   for (const { pathSegments, value } of parseSetOption(setOption.text, setOption.kind).assignments) {
@@ -203,12 +204,6 @@ function setAtTargetPath(
     values = setInTracedMap(values, pathSegments, tracedValue)
   }
   return values
-}
-
-function containsPlaceholder(text: TracedString): boolean {
-  if (hasUnreadablePart(text)) return true
-  // A Flux variable can bring a placeholder into a text that has no mark, so the characters are searched too.
-  return hasEncryptedPlaceholder(text.value)
 }
 
 /**

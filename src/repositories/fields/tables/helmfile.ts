@@ -9,17 +9,17 @@ import {
 // Gives each field of a Helmfile a role, which says how an upgrade plan treats the field:
 // - `input`, `version`: we compute the release's values or chart version from the field, and compare the
 //   result.
-// - `origin`: the field says where the chart or the files come from. After a change, they may be other ones.
+// - `origin`: the field says where the chart or the files come from. We cannot see their content, so the plan
+//   reports that a change has an unknown effect.
 // - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
 // - `policy`: the field decides whether something is removed, so a change is mentioned.
 // - `host`: the field selects the host cluster.
 // - `harmless`: the field is ignored.
 // - `unchecked`: we do not analyse the field, and the plan lists it under "Not checked". This is the default.
 //
-// A role can depend on the value of the field:
-// - `harmlessIfFalse` gives `harmless` for false, and otherwise `unchecked`.
-// - `harmlessOnlyFor(['Error'])` gives `harmless` for the value `Error`, and otherwise `unchecked`.
-// - `roleUnlessPlaceholder(role)` gives `origin` instead of `role` if another tool fills in the value.
+// A role can depend on the value of the field. Some fields are harmless only while they are false, or have
+// one of the listed values. With any other value, such a field is `unchecked`, unless a second argument gives
+// it another role.
 
 const harmlessIfFalseElseOrigin = harmlessIfOneOfElse(['false'], 'origin')
 
@@ -69,6 +69,7 @@ const helmDefaultsFields: FieldTable = {
 const releaseFields: FieldTable = {
   ...helmDefaultsFields,
   ...assignRoleToFields('input', ['set', 'setString', 'setTemplate', 'values']),
+  // If another tool fills in the version, we cannot compute it, and the role is `origin` instead.
   version: roleUnlessPlaceholder('version'),
   // If we know both the old and the new name, a change is reported as a replaced release, and no fields are
   // compared. So the role of `name` matters only if a name is unknown. The same holds for `namespace`.
