@@ -1,31 +1,18 @@
 import { t, translate } from '../i18n/index.ts'
-import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
-import {
-  adaptSettingPathsInText,
-  preferControlPlaneSettings,
-  isInDisabledSection,
-  mentionsInapplicableSetting,
-} from './adapt-setting.ts'
-import { buildCommandContext, resolveNamesForCause } from './build-command-context.ts'
+import { adaptSettingPathsInText } from './adapt-setting.ts'
+import { assessCause, type CauseAssessment } from './assess-cause.ts'
 import type { ProblemInvestigation } from './case.ts'
-import {
-  type AllowedRepairSteps,
-  type CauseInvestigation,
-  couldBeAnyCluster,
-  isCauseProven,
-  keepStepsSafeWithoutProof,
-} from './cause-proof.ts'
-import { type ValuesFileFacts, listSettingsOfCause } from './causes/file-facts.ts'
+import type { ValuesFileFacts } from './causes/file-facts.ts'
 import type { LikelyCause } from './causes/likely-causes.ts'
-import { buildCommandForInstallation, type CommandContext } from './command-context.ts'
+import { buildCommandForInstallation } from './command-context.ts'
 import { fillNamePlaceholders } from './command-placeholders.ts'
-import { type FailedNode, findFailedNode, hasUnreadyReplica, buildWhatIfStep } from './node-failure.ts'
+import { type FailedNode, buildWhatIfStep } from './node-failure.ts'
 import { listRemarksOnCause } from './notes.ts'
-import { buildSettingAtFault, type SettingAtFault } from './setting.ts'
+import type { SettingAtFault } from './setting.ts'
 import { buildRepairSteps, type PrintedRepairStep } from './steps.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
 import { releaseNamePlaceholderPattern } from './template-words.ts'
-import { doesCauseAssumeVcluster, hasVclusterTerms } from './vcluster-assumptions.ts'
+import { hasVclusterTerms } from './vcluster-assumptions.ts'
 
 // The symptom tables list the possible causes of each known error. This file turns one such cause into the
 // answer that the user sees: its title, the setting behind it, a command that confirms it, and the repair
@@ -44,8 +31,8 @@ export interface CauseAnswer {
   readonly id: string
   readonly title: string
   /**
-   * Whether something besides the error message speaks for this cause, such as another line or the values.
-   * Otherwise, the cause is only probable.
+   * "Shown" means shown by evidence, not displayed. Something besides the error message speaks for this
+   * cause, such as another line or the values. Otherwise, the cause is only probable.
    */
   readonly isShown: boolean
   /** The cause assumes a virtual cluster, although nothing in the pasted text belongs to one. */
@@ -87,22 +74,6 @@ export interface AnswerCondition {
   readonly includesCheck: boolean
 }
 
-/** The decisions about a cause from which the parts of its answer are written. */
-interface CauseAssessment {
-  /** The entry in the symptom tables. */
-  readonly cause: CauseInvestigation['cause']
-  /** The known error, and its `subject`: the object that the error is about. */
-  readonly problem: CauseInvestigation['problemDetails']['problem']
-  readonly fileFacts: ValuesFileFacts
-  readonly setting: SettingAtFault | null
-  readonly commandContext: CommandContext
-  readonly allowedSteps: AllowedRepairSteps
-  readonly isVirtualClusterAssumed: boolean
-  readonly failedNode: FailedNode | null
-  /** A pod of a highly available control plane or etcd is not ready. */
-  readonly isReplicaDown: boolean
-}
-
 /**
  * Builds the answer for one possible cause of a problem.
  * @param investigation the problem, its virtual cluster, and the user's input
@@ -113,6 +84,7 @@ export function buildCauseAnswer(
   investigation: ProblemInvestigation,
   fileFacts: ValuesFileFacts,
 ): CauseAnswer {
+  // The assessment finds the setting at fault, and decides which repair steps the user may be given.
   const assessment = assessCause({ ...investigation, cause, fileFacts })
   const { problem, isVirtualClusterAssumed, failedNode, commandContext, allowedSteps } = assessment
   const condition = isVirtualClusterAssumed ? buildCondition(assessment) : null
@@ -132,80 +104,6 @@ export function buildCauseAnswer(
     notes: listRemarksOnCause(cause, limitsOfAnswer, commandContext.names, investigation),
     failedNode,
   }
-}
-
-function assessCause(investigation: CauseInvestigation): CauseAssessment {
-  const { cause, problemDetails, fileFacts } = investigation
-  const mayBeAnyCluster = couldBeAnyCluster(investigation)
-  const setting = findCauseSetting(investigation)
-  const names = resolveNamesForCause(investigation, {
-    settingValue: setting?.value ?? null,
-    isUnrelatedToVcluster: mayBeAnyCluster,
-  })
-  // Repair steps that change a cluster need more than a hint: both the cause and the affected virtual cluster
-  // must be certain. Without that proof, only the safe steps are offered.
-  const isProven = !mayBeAnyCluster && isCauseProven(investigation, names)
-  const steps = listApplicableSteps(investigation)
-  const allowedSteps = isProven
-    ? { steps, hasWithheldSteps: false }
-    : keepStepsSafeWithoutProof(steps, investigation.diagnosedCluster)
-  return {
-    cause,
-    problem: problemDetails.problem,
-    fileFacts,
-    setting,
-    commandContext: buildCommandContext(investigation, { names, isProven }),
-    allowedSteps,
-    isVirtualClusterAssumed: mayBeAnyCluster && doesCauseAssumeVcluster(cause),
-    failedNode: findFailedNode(investigation),
-    isReplicaDown: hasUnreadyReplica(investigation),
-  }
-}
-
-/**
- * Finds the setting behind a cause. It takes the first of these that exists:
- * 1. A setting of the cause that the user's file sets.
- * 2. The setting in the error message.
- * 3. The first setting of the cause, but only if the cause blames settings (`suspectSettingPaths`). A cause
- *    may also list settings only to test whether it applies.
- */
-function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | null {
-  const { cause, problemDetails, diagnosedCluster, referenceData, fileFacts } = investigation
-  // No setting is to blame if the faulty object certainly belongs to something else.
-  if (diagnosedCluster.isObjectOutsideVcluster) return null
-  const { values } = fileFacts
-  const candidatePaths = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
-  const pathSetInFile = candidatePaths.find((path) => values && getAtPath(values, path) !== undefined)
-  const hasSuspectSettings = (cause.suspectSettingPaths ?? []).length > 0
-  const fallbackPath = hasSuspectSettings ? candidatePaths[0] : undefined
-  const settingPath = pathSetInFile ?? problemDetails.settingPath ?? fallbackPath
-  return settingPath ? buildSettingAtFault(settingPath, values, referenceData.findSettingVersions) : null
-}
-
-/** Lists the dotted paths of the cause's settings that configure the faulty component. */
-function listApplicableSettings({ cause, problemDetails, fileFacts }: CauseInvestigation): readonly string[] {
-  const faultyComponent = problemDetails.problem.subject.role
-  const paths = preferControlPlaneSettings(listSettingsOfCause(cause), faultyComponent)
-  // Causes usually name settings of the control plane. If etcd is faulty, for example, each path is replaced
-  // by etcd's equivalent, or by null if there is no equivalent.
-  const componentPaths = paths.map((path) => fileFacts.adaptPathToComponent(path))
-  return componentPaths
-    .filter((path) => path !== null)
-    .filter((path) => !isInDisabledSection(path, fileFacts.effectiveValues))
-}
-
-/**
- * Lists the repair steps of the cause. For a workload, it leaves out steps about the settings of other
- * components.
- */
-function listApplicableSteps({
-  cause,
-  problemDetails,
-  fileFacts,
-}: CauseInvestigation): readonly RepairStep[] {
-  const steps = cause.steps ?? []
-  if (problemDetails.problem.subject.role !== 'workload') return steps
-  return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.adaptPathToComponent))
 }
 
 /**

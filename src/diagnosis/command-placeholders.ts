@@ -19,17 +19,20 @@ const placeholderNames = [
   // The pod with the fault, whichever component it belongs to.
   'POD',
 
-  // A repair of the control plane or of etcd works on one "member": a pod of that component's StatefulSet.
-  // The member's name. This is the faulty pod if that is a member, and otherwise pod 0, such as `team-a-0`.
+  // A repair of the control plane or of etcd works on one pod of that component, the "member". It is the
+  // faulty pod if that belongs to the component, and otherwise pod 0. The name of the member, such as
+  // `team-a-0` or `team-a-etcd-1`.
   'MEMBER',
-  // The member's StatefulSet.
+  // The StatefulSet of the member, such as `team-a` or `team-a-etcd`.
   'STS',
-  // The member's volume claim.
+  // The volume claim of the member.
   'PVC',
 
-  // For commands with etcdctl: the StatefulSet that runs etcd.
+  // The next two placeholders are for commands with etcdctl. They always refer to etcd, whichever pod the
+  // member is. The StatefulSet that runs etcd: `team-a-etcd` for deployed etcd, or `team-a` for embedded
+  // etcd.
   'ETCD',
-  // For commands with etcdctl: the URLs of all pods of `$ETCD`, separated by commas.
+  // The URLs of all pods of etcd, separated by commas. etcdctl takes them as `--endpoints`.
   'MEMBERS',
 
   // The node with the fault, or the node of the pod with the fault.
@@ -82,6 +85,9 @@ export interface PlaceholderSources {
   readonly hasEmbeddedEtcd?: boolean
 }
 
+/** The size of the smallest highly available etcd. */
+const minEtcdPodCount = 3
+
 /**
  * Returns the value of each placeholder. An unknown or malformed name becomes a word in capitals, such as
  * `NAMESPACE`. No object can have such a name, so a command that is run unedited changes nothing.
@@ -96,12 +102,15 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
   const memberStatefulSet = getStatefulSetName(memberName)
   const volumeClaims = listVolumeClaims(memberStatefulSet, sources)
   const etcdStatefulSet = sources.hasEmbeddedEtcd ? releaseName : `${releaseName}-etcd`
+  // We count the pods of etcd by the member's volume claims, one for each pod. That is right if the fault is
+  // in etcd, because the member is then a pod of etcd. Only the commands for such a fault use `$MEMBERS`.
+  const etcdPodCount = Math.max(minEtcdPodCount, volumeClaims.length)
   return {
     NS: namespace,
     VC: releaseName,
     POD: findSubjectPodName(subject, releaseName) ?? 'POD',
     MEMBER: memberName,
-    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, estimateEtcdPodCount(volumeClaims)),
+    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, etcdPodCount),
     ETCD: etcdStatefulSet,
     STS: memberStatefulSet,
     PVC: getClaimName(memberName),
@@ -147,17 +156,6 @@ function getStatefulSetName(podName: string): string {
 
 function getClaimName(podName: string): string {
   return `data-${podName}`
-}
-
-/** The size of the smallest highly available etcd. */
-const minEtcdPodCount = 3
-
-/**
- * Estimates the number of etcd's pods. The number is only shown for a fault between the pods of a highly
- * available etcd. The member is then a pod of etcd, so its StatefulSet has one claim for each of those pods.
- */
-function estimateEtcdPodCount(claimsOfMemberStatefulSet: readonly string[]): number {
-  return Math.max(minEtcdPodCount, claimsOfMemberStatefulSet.length)
 }
 
 function formatEtcdUrls(statefulSet: string, namespace: string, podCount: number): string {

@@ -19,9 +19,9 @@ import {
 // files. An installation is a command or block that installs one release, such as `helm install` or a
 // `helm_release` resource. In this file, "script" also stands for a workflow or a Helmfile.
 //
-// Another step of reading a repository imports each YAML and Terraform file on its own. A file is
-// "self-contained" if that step already finds its installations completely. For example, a workflow with
-// inline values is self-contained, but a workflow that names a values file is not.
+// The importer for single files (import-single-files.ts) also reads each YAML and Terraform file, but without
+// the files around it. A file is "self-contained" if that is enough to find its installations completely. For
+// example, a workflow with inline values is self-contained, but a workflow that names a values file is not.
 
 /** An installation, with its location in the repository. */
 export interface LocatedInstallation {
@@ -102,7 +102,7 @@ function findNonTerraformInstallations(
     const installationsOfFile = findScriptInstallations(filePath, text, textsByFilePath)
     // A shell script is never self-contained, because it is neither YAML nor Terraform.
     const isSelfContainedYaml =
-      yamlExtensionPattern.test(filePath) && installationsOfFile.every(hasAllValuesInScript)
+      yamlExtensionPattern.test(filePath) && installationsOfFile.every(isReadableFromSingleFile)
     if (shouldIncludeSelfContained || !isSelfContainedYaml) installations.push(...installationsOfFile)
   }
   return installations
@@ -125,11 +125,13 @@ function findScriptInstallations(
   return installations
 }
 
-function hasAllValuesInScript({ parsedInstallation }: LocatedInstallation): boolean {
+function isReadableFromSingleFile({ parsedInstallation }: LocatedInstallation): boolean {
   if (usesValuesFiles(parsedInstallation)) return false
   if (parsedInstallation.kind !== 'command') return true
-  // `valuesOrigin` is the place in the script where the values are written, such as a here-document.
-  return parsedInstallation.valuesOrigin !== null
+  // A command counts only if its values are written as YAML in the script, such as in a here-document.
+  // `--set` options alone are not enough.
+  const hasInlineYaml = parsedInstallation.valuesOrigin !== null
+  return hasInlineYaml
 }
 
 // README files
@@ -175,38 +177,39 @@ function findTerraformInstallations(
   if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
 
   const modulesByFolder = groupFilesIntoModules(terraformFiles)
-  const calledInstallations = listLocalModuleCalls(modulesByFolder).flatMap((call) =>
+  const called = listLocalModuleCalls(modulesByFolder).flatMap((call) =>
     listInstallationsOfCall(call, textsByFilePath),
   )
-  // A call involves two blocks: the block that installs the release, and the `module` block that makes the
-  // call. Neither may be listed again. The `module` block would be, because it looks like an installation if
-  // it has a `chart` argument.
-  const spansInCalls = calledInstallations.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan])
-  const spanKeysInCalls = new Set(spansInCalls.map(formatSpanKey))
-  const uncalledInstallations = [...modulesByFolder.values()]
-    .flatMap((module) => listInstallationsOfModule(module, {}, textsByFilePath))
-    .filter(({ span }) => !spanKeysInCalls.has(formatSpanKey(span)))
-  const keptUncalledInstallations = shouldIncludeSelfContained
-    ? uncalledInstallations
-    : omitSelfContainedFiles(uncalledInstallations, spansInCalls)
-  return [...calledInstallations, ...keptUncalledInstallations].map(addEmptyLoopNote)
+  // Two blocks take part in a call: the block that installs the release, and the `module` block that makes
+  // the call.
+  const blocksOfCalls = called.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan])
+  const uncalled = listUncalledInstallations([...modulesByFolder.values()], blocksOfCalls, textsByFilePath)
+  if (shouldIncludeSelfContained) return [...called, ...uncalled].map(addEmptyLoopNote)
+
+  // A file needs its module if it takes part in a call, or if one of its installations does. All other files
+  // are self-contained.
+  const blocksNeedingModule = [...blocksOfCalls, ...uncalled.filter(needsWholeModule).map(({ span }) => span)]
+  const filesNeedingModule = new Set(blocksNeedingModule.map(({ filePath }) => filePath))
+  return [...called, ...uncalled.filter(({ span }) => filesNeedingModule.has(span.filePath))].map(
+    addEmptyLoopNote,
+  )
 }
 
-const formatSpanKey = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
+const formatBlockId = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
 
 /**
- * Leaves out the installations in self-contained files. A Terraform file is self-contained unless it takes
- * part in a module call, or one of its installations needs the whole module.
+ * Lists the installations of all modules, except those in `blocksOfCalls`. That also excludes each `module`
+ * block of a call, which looks like an installation if it has a `chart` argument.
  */
-function omitSelfContainedFiles(
-  installations: readonly LocatedInstallation[],
-  spansInCalls: readonly FileSpan[],
+function listUncalledInstallations(
+  modules: readonly TerraformModule[],
+  blocksOfCalls: readonly FileSpan[],
+  textsByFilePath: ReadonlyMap<string, string>,
 ): readonly LocatedInstallation[] {
-  const filePathsToKeep = new Set(spansInCalls.map(({ filePath }) => filePath))
-  for (const installation of installations) {
-    if (needsWholeModule(installation)) filePathsToKeep.add(installation.span.filePath)
-  }
-  return installations.filter(({ span }) => filePathsToKeep.has(span.filePath))
+  const excludedBlockIds = new Set(blocksOfCalls.map(formatBlockId))
+  return modules
+    .flatMap((module) => listInstallationsOfModule(module, {}, textsByFilePath))
+    .filter(({ span }) => !excludedBlockIds.has(formatBlockId(span)))
 }
 
 function needsWholeModule({ parsedInstallation, span }: LocatedInstallation): boolean {

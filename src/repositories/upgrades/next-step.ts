@@ -5,23 +5,23 @@ import { getCatalogOfExactVersion, chartMinorsNewestFirst } from '../../core/cha
 import {
   migrateRunningOverrides,
   isEtcdTooOld,
-  buildKubernetesVersionEdit,
   describeSettingMove,
   buildPreviousRelease,
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
 import { type InstallerDetails, type Config, defaultConfig } from '../../core/config.ts'
 import { renderReleaseForComparison, type LoadedChart } from '../../core/derive.ts'
-import { compareMinors, isMinorAtLeast, parseMinorNumber } from '../../core/text/formats/minor.ts'
+import { compareMinors, isMinorAtLeast } from '../../core/text/formats/minor.ts'
 import type { ChartRenderEncoders } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import type { JsonObject, Path } from '../../core/text/json.ts'
+import type { JsonObject } from '../../core/text/json.ts'
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
 import { resolveInstaller } from '../../core/cluster/assumptions/assume.ts'
-import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
+import { formatPath } from '../../core/text/values/tree.ts'
 import { memoize } from '../evaluate/memoize.ts'
+import { firstMinorWithoutK3s, listLaterUpgradeNotes, usesDistro } from './later-upgrade-notes.ts'
 import {
   type Blocker,
   listCorrectionBlockers,
@@ -31,6 +31,8 @@ import {
 
 // Finds the next safe upgrade of one virtual cluster, for the upgrade table. It renders the running release,
 // chooses the chart to upgrade to, migrates the values to that chart, and lists what blocks the upgrade.
+//
+// A "blocker" is something that must happen before the upgrade, such as a change to the values.
 //
 // For each minor version, the wizard bundles the chart of one patch release, such as 0.36.1. The charts of
 // the other patch releases, such as 0.36.0 or 0.36.4, are derived from that bundled chart.
@@ -45,7 +47,7 @@ export interface NextUpgrade {
   readonly version: string
   /** The values after the upgrade. */
   readonly values: JsonObject
-  /** The number of changes to the values. */
+  /** The number of blockers that change the values, such as a moved setting. */
   readonly fixCount: number
   /** The number of upgrades by one minor version that remain after this upgrade. */
   readonly laterUpgradeCount: number
@@ -75,18 +77,11 @@ interface ReleaseToUpgrade {
    * files.
    */
   readonly installerOverrides?: Partial<InstallerDetails>
-  /** The name and namespace of the release. */
+  /** The name and namespace under which the chart is installed. */
   readonly release: Config['release']
 }
 
 const loadChart = memoize(loadChartOfMinor)
-
-const k3sEnabledPath: Path = ['controlPlane', 'distro', 'k3s', 'enabled']
-const k0sEnabledPath: Path = ['controlPlane', 'distro', 'k0s', 'enabled']
-const k8sTagPath: Path = ['controlPlane', 'distro', 'k8s', 'image', 'tag']
-
-const firstMinorWithoutK3s = '0.33'
-const firstMinorWithoutK0s = '0.26'
 
 interface UpgradeContext extends ReleaseToUpgrade {
   /** The chart that the wizard bundles for the running minor version, such as 0.36.1. */
@@ -95,6 +90,8 @@ interface UpgradeContext extends ReleaseToUpgrade {
   readonly installedChart: LoadedChart
   /** The encoders that rendering the chart needs. */
   readonly codec: ChartRenderEncoders | undefined
+  /** Renders a chart with some values, under the name and namespace of this virtual cluster. */
+  readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** What `installedChart` renders for the values in the repository. */
   readonly runningRelease: RenderedRelease
 }
@@ -125,7 +122,16 @@ export async function findUpgradeOutlook(
   const bundledChart = await loadChart(chartMinor)
   if (!bundledChart) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: [] }
   const installedChart = selectPatchVersion(bundledChart, exactChartVersion ?? undefined)
-  const runningRelease = renderRelease({ release: nameAndNamespace, codec }, installedChart, values)
+  const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => {
+    const config: Config = {
+      ...defaultConfig,
+      release: nameAndNamespace,
+      chart: chart.catalog.minor,
+      overrides,
+    }
+    return renderReleaseForComparison(config, chart, codec)
+  }
+  const runningRelease = render(installedChart, values)
   const [rejection] = runningRelease.helmRejections
   if (rejection) {
     const blocker = {
@@ -136,12 +142,25 @@ export async function findUpgradeOutlook(
     return { blockers: [blocker], nextUpgrade: null, laterUpgradeNotes: [] }
   }
 
-  const context: UpgradeContext = { ...releaseToUpgrade, bundledChart, installedChart, codec, runningRelease }
+  const context: UpgradeContext = {
+    ...releaseToUpgrade,
+    bundledChart,
+    installedChart,
+    codec,
+    render,
+    runningRelease,
+  }
   const newerMinorsNewestFirst = chartMinorsNewestFirst.filter(
     (minor) => compareMinors(minor, chartMinor) > 0 && compareMinors(minor, latestMinor) <= 0,
   )
   const upgrade = await chooseUpgrade(context, newerMinorsNewestFirst)
-  const laterUpgradeNotes = await listLaterUpgradeNotes(context, upgrade, newerMinorsNewestFirst)
+  const laterUpgradeNotes = listLaterUpgradeNotes({
+    runningRelease,
+    runningMinor: chartMinor,
+    newerMinors: newerMinorsNewestFirst,
+    latestChart: (await loadChart(newerMinorsNewestFirst[0] ?? chartMinor)) ?? bundledChart,
+    isK3sConvertedNext: upgrade?.kind === 'convert',
+  })
   if (!upgrade) return { blockers: [], nextUpgrade: null, laterUpgradeNotes }
   return { ...planUpgrade(context, upgrade), laterUpgradeNotes }
 }
@@ -153,18 +172,6 @@ export async function findUpgradeOutlook(
 function selectPatchVersion(chart: LoadedChart, version: string | undefined): LoadedChart {
   return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, version) }
 }
-
-function renderRelease(
-  { release, codec }: Pick<UpgradeContext, 'release' | 'codec'>,
-  chart: LoadedChart,
-  overrides: JsonObject,
-): RenderedRelease {
-  const config: Config = { ...defaultConfig, release, chart: chart.catalog.minor, overrides }
-  return renderReleaseForComparison(config, chart, codec)
-}
-
-const usesK3s = ({ effectiveValues }: RenderedRelease): boolean =>
-  getAtPath(effectiveValues, k3sEnabledPath) === true
 
 /** Chooses the next upgrade. Returns null if there is no newer version, or if its chart cannot be loaded. */
 async function chooseUpgrade(
@@ -179,7 +186,7 @@ async function chooseUpgrade(
   const nextMinorRemovesK3s =
     !isMinorAtLeast(context.chartMinor, firstMinorWithoutK3s) &&
     isMinorAtLeast(nextMinor, firstMinorWithoutK3s)
-  if (nextMinorRemovesK3s && usesK3s(context.runningRelease)) {
+  if (nextMinorRemovesK3s && usesDistro(context.runningRelease, 'k3s')) {
     return { kind: 'convert', chart: context.installedChart, laterUpgradeCount: newerMinorCount }
   }
   if (!nextChart) return null
@@ -208,7 +215,7 @@ function needsPatchForEtcd(context: UpgradeContext, nextChart: LoadedChart): boo
   const { bundledChart, runningRelease, importedRelease } = context
   if (!hasNewerChartVersion(bundledChart, runningRelease)) return false
   const { values } = migrateToChart(importedRelease.values, nextChart)
-  return isEtcdTooOld(runningRelease, renderRelease(context, nextChart, values))
+  return isEtcdTooOld(runningRelease, context.render(nextChart, values))
 }
 
 function hasNewerChartVersion(
@@ -218,52 +225,6 @@ function hasNewerChartVersion(
   const candidateVersion = parseVersion(candidate.catalog.chartVersion)
   const referenceVersion = parseVersion(reference.catalog.chartVersion)
   return compareVersions(candidateVersion, referenceVersion) > 0
-}
-
-/** Lists what the user will have to do after the next upgrade, on the way to the latest version. */
-async function listLaterUpgradeNotes(
-  { chartMinor, bundledChart, runningRelease }: UpgradeContext,
-  upgrade: ChosenUpgrade | null,
-  newerMinorsNewestFirst: readonly string[],
-): Promise<readonly string[]> {
-  const notes: string[] = []
-  const keepsK3s = usesK3s(runningRelease) && upgrade?.kind !== 'convert'
-  if (keepsK3s && newerMinorsNewestFirst.some((minor) => isMinorAtLeast(minor, firstMinorWithoutK3s))) {
-    notes.push(t`On 0.32, k3s must be converted to k8s, because 0.33 removes it. This cannot be undone.`)
-  }
-  const usesK0s = getAtPath(runningRelease.effectiveValues, k0sEnabledPath) === true
-  if (usesK0s && !isMinorAtLeast(chartMinor, firstMinorWithoutK0s)) {
-    notes.push(
-      t`0.26 removes k0s, which cannot be converted. Create a second virtual cluster, and migrate the workloads.`,
-    )
-  }
-  const latestChart = (await loadChart(newerMinorsNewestFirst[0] ?? chartMinor)) ?? bundledChart
-  return [...notes, ...listPinnedKubernetesNotes(runningRelease, latestChart)]
-}
-
-/**
- * Returns a note if the values pin a Kubernetes version that is older than the default of the given chart,
- * because upgrading the chart will not change it.
- */
-function listPinnedKubernetesNotes(
-  runningRelease: RenderedRelease,
-  { catalog }: LoadedChart,
-): readonly string[] {
-  // Which setting pins the version depends on the distribution and the chart. An edit of the version has the
-  // path of that setting, whatever tag it writes.
-  const { path: versionPath } = buildKubernetesVersionEdit(runningRelease, '')
-  const pinnedKubeMinor = readKubeMinor(runningRelease.overrides, versionPath)
-  const defaultKubeMinor = readKubeMinor(catalog.defaults, k8sTagPath)
-  if (!pinnedKubeMinor || !defaultKubeMinor || pinnedKubeMinor >= defaultKubeMinor) return []
-  return [
-    t`The values keep Kubernetes at 1.${pinnedKubeMinor}, but chart ${catalog.minor} comes with 1.${defaultKubeMinor}. Upgrade it one minor version at a time.`,
-  ]
-}
-
-/** Returns 33 for the image tag `v1.33.4`. */
-function readKubeMinor(values: JsonObject, imageTagPath: Path): number | null {
-  const imageTag = getAtPath(values, imageTagPath)
-  return parseMinorNumber(typeof imageTag === 'string' ? imageTag : null)
 }
 
 /** Migrates the values for the chosen upgrade, builds its plan, and collects the blockers from both. */
@@ -285,7 +246,7 @@ function planUpgrade(
   const correctionBlockers = areAllValuesReadable ? listCorrectionBlockers(plan) : []
   const errorBlockers = areAllValuesReadable ? listErrorBlockers(plan, runningRelease) : []
   // `plan.to` is the new release with the plan's corrections.
-  const newRelease = areAllValuesReadable ? plan.to : renderRelease(context, chart, migration.values)
+  const newRelease = areAllValuesReadable ? plan.to : context.render(chart, migration.values)
 
   const valueChangeBlockers = [...migration.blockers, ...correctionBlockers]
   return {
@@ -303,13 +264,19 @@ function planUpgrade(
   }
 }
 
+/**
+ * Removes the k3s settings from the values. The running chart, 0.32, then converts the virtual cluster to
+ * k8s.
+ */
 function convertK3sValues(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
   const blocker = {
     title: t`k3s is removed in 0.33`,
     text: t`Convert k3s to k8s before the upgrade to 0.33. This cannot be undone.`,
     needsDecision: true,
   }
-  return { values: migrateRunningOverrides(runningValues, catalog).values, blockers: [blocker] }
+  // Unlike `migrateValues`, this function also drops `controlPlane.distro.k3s`.
+  const { values } = migrateRunningOverrides(runningValues, catalog)
+  return { values, blockers: [blocker] }
 }
 
 /** Migrates values to a later chart. Each moved or removed setting becomes a blocker. */
@@ -335,20 +302,27 @@ function buildUpgradePlan(
   { kind, chart }: ChosenUpgrade,
   newValues: JsonObject,
 ): Plan {
-  const { importedRelease, chartMinor, release, installerOverrides, bundledChart, codec, runningRelease } =
-    context
+  const {
+    importedRelease,
+    chartMinor,
+    release: nameAndNamespace,
+    installerOverrides,
+    bundledChart,
+    codec,
+    runningRelease,
+  } = context
   const assumedInstaller = resolveInstaller({
-    release,
+    release: nameAndNamespace,
     cluster: {
       ...defaultConfig.cluster,
-      previous: buildPreviousRelease(importedRelease, chartMinor, release),
+      previous: buildPreviousRelease(importedRelease, chartMinor, nameAndNamespace),
     },
     overrides: importedRelease.values,
   })
   return buildPlan({
-    config: { ...defaultConfig, release, chart: chart.catalog.minor },
+    config: { ...defaultConfig, release: nameAndNamespace, chart: chart.catalog.minor },
     runningRelease,
-    newRelease: renderRelease(context, chart, newValues),
+    newRelease: context.render(chart, newValues),
     // If the minor version changes, the plan needs the chart of the running minor version too.
     chart: kind === 'minor' ? { ...chart, runningChart: bundledChart } : chart,
     codec,

@@ -46,11 +46,16 @@ export interface RepairedInput {
  * as a dependency.
  */
 export interface VclusterInText {
-  /** The release as it is in the text, with all values of a wrapper chart. */
+  /**
+   * The release as it is in the text, with all values of a wrapper chart. Notes about the whole text need it.
+   */
   readonly outerRelease: FoundRelease
   /** vCluster's part of the values of a wrapper chart; null if there is no wrapper. */
   readonly subchart: SubchartValues | null
-  /** The same release with only vCluster's values. Without a wrapper, it is `outerRelease`. */
+  /**
+   * A copy of `outerRelease` in which the values, their YAML and their positions are narrowed to vCluster's
+   * part. All other fields, such as the chart, still describe the wrapper.
+   */
   readonly release: FoundRelease
   readonly chartVersion: ChartVersionInText
 }
@@ -128,8 +133,7 @@ function buildChartAndNameFields(
 > {
   const { vcluster, overrides, knownSettings } = context
   const { supportedMinor, unsupportedRangeMinor } = vcluster.chartVersion
-  const { chart } = vcluster.release
-  const nameAndNamespace = vcluster.release.release
+  const { chart, release: nameAndNamespace } = vcluster.outerRelease
   return {
     declaredChart:
       supportedMinor === null ? null : { minor: supportedMinor, versionSource: chart.versionSource },
@@ -196,15 +200,13 @@ function buildValuesFileFields({
   input,
   vcluster,
 }: ImportContext): Pick<ImportedRelease, 'isValuesFile' | 'syntaxDefects'> {
-  // The input is either a values file, or something else, such as a script or a HelmRelease.
-  const isValuesFileOfAnyChart = vcluster.release.isValuesFile
-  if (!isValuesFileOfAnyChart) return { isValuesFile: false, syntaxDefects: [] }
-  // The result is stricter: the values file of a wrapper chart cannot be passed to the vCluster chart.
-  const isValuesFileOfVclusterChart = vcluster.subchart === null
-  return {
-    isValuesFile: isValuesFileOfVclusterChart,
-    syntaxDefects: [...input.pasteProblems, ...input.helmYamlProblems],
-  }
+  // The input may be a values file, or something else, such as a script or a HelmRelease.
+  if (!vcluster.outerRelease.isValuesFile) return { isValuesFile: false, syntaxDefects: [] }
+  const syntaxDefects = [...input.pasteProblems, ...input.helmYamlProblems]
+  // In the result, `isValuesFile` promises that the file can be passed to the vCluster chart. The values file
+  // of a wrapper chart cannot.
+  const hasWrapper = vcluster.subchart !== null
+  return { isValuesFile: !hasWrapper, syntaxDefects }
 }
 
 async function collectNotes(context: ImportContext): Promise<readonly ImportNote[]> {

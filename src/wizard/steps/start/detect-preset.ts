@@ -19,8 +19,11 @@ import {
 // access".
 
 /**
- * Sets `config.start` to the selection that the header comment of the user's file records, or else to a
- * guess.
+ * Stores the selection from which the config began in `config.start`. The header comment of the user's file
+ * may record the selection. Otherwise, it is guessed.
+ *
+ * `config.start` also gets the "baseline": the file as it was before the user edited it. A config without a
+ * file, such as one from a link, gets the baseline as its file too, for the sake of the comments in it.
  */
 export function withDetectedPreset(config: Config): Config {
   const userText = config.text
@@ -29,19 +32,20 @@ export function withDetectedPreset(config: Config): Config {
   const selection = header ? parseSelection(header.origin) : guessSelection(config)
   if (!selection) return config
 
-  // The baseline is the file before any edit. The user's edits are the differences from it.
+  const baselineText = recreateBaseline(config, selection)
+  const hasFile = userText !== ''
+  return { ...config, text: hasFile ? userText : baselineText, start: { ...selection, text: baselineText } }
+}
+
+function recreateBaseline(config: Config, selection: StartingPointSelection): string {
+  const userText = config.text
   const generatedText = generateStartingPointFile(selection, config, {
     store: readStoreId(config.overrides),
   }).text
-  // The wizard did not wrap comments up to its version 1.1. Such a file is unedited, so it is its own
-  // baseline.
-  const isUnedited = unwrapComments(generatedText) === unwrapComments(userText)
-  const baselineText = isUnedited ? userText : generatedText
-  const start = { ...selection, text: baselineText }
-
-  // Values that came without a file get the baseline as their file, for the sake of its comments.
-  const hasFile = userText !== ''
-  return { ...config, text: hasFile ? userText : baselineText, start }
+  // Up to version 1.1, the wizard did not wrap long comments. If the user's file differs from the generated
+  // one only in that wrapping, the user has not edited it. It is then its own baseline.
+  const differsOnlyInWrapping = unwrapComments(generatedText) === unwrapComments(userText)
+  return differsOnlyInWrapping ? userText : generatedText
 }
 
 /**

@@ -15,10 +15,11 @@ import { type InstallStep, createInstallStep } from './install-step.ts'
 interface HostRequirements {
   readonly config: Pick<Config, 'cluster' | 'release' | 'confirmedChecks'>
   readonly manifests: readonly Manifest[]
+  /** The host checks that the user must run by hand, because the known host facts do not confirm them. */
   readonly manualHostChecks: readonly HostCheck[]
   /**
-   * Set only for a fleet, if its installer would overwrite an existing release. In this file, it only changes
-   * a text: for a fleet, the user must repeat a check for the name of each member.
+   * Only a fleet sets this field. This file uses it only to recognise a fleet, whose members each have their
+   * own name.
    */
   readonly mayOverwriteExistingRelease?: boolean
 }

@@ -1,0 +1,117 @@
+import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
+import {
+  isInDisabledSection,
+  mentionsInapplicableSetting,
+  preferControlPlaneSettings,
+} from './adapt-setting.ts'
+import { buildCommandContext, resolveNamesForCause } from './build-command-context.ts'
+import {
+  type AllowedRepairSteps,
+  type CauseInvestigation,
+  couldBeAnyCluster,
+  isCauseProven,
+  keepStepsSafeWithoutProof,
+} from './cause-proof.ts'
+import { type ValuesFileFacts, listSettingsOfCause } from './causes/file-facts.ts'
+import type { CommandContext } from './command-context.ts'
+import { type FailedNode, findFailedNode, hasUnreadyReplica } from './node-failure.ts'
+import { buildSettingAtFault, type SettingAtFault } from './setting.ts'
+import type { RepairStep } from './symptoms/symptom.ts'
+import { doesCauseAssumeVcluster } from './vcluster-assumptions.ts'
+
+// The symptom tables list the possible causes of each known error. For one such cause, this file decides
+// which setting is at fault, and which repair steps the user may be given.
+//
+// The input is an "investigation": the cause, the error (`problemDetails`), the virtual cluster
+// (`diagnosedCluster`), and what the user's values file says (`fileFacts`).
+
+/** The decisions about a cause from which the parts of its answer are written. */
+export interface CauseAssessment {
+  /** The entry in the symptom tables. */
+  readonly cause: CauseInvestigation['cause']
+  /** The known error, and its `subject`: the object that the error is about. */
+  readonly problem: CauseInvestigation['problemDetails']['problem']
+  readonly fileFacts: ValuesFileFacts
+  readonly setting: SettingAtFault | null
+  readonly commandContext: CommandContext
+  readonly allowedSteps: AllowedRepairSteps
+  /** The cause speaks of vCluster, although the pasted text could come from any Kubernetes cluster. */
+  readonly isVirtualClusterAssumed: boolean
+  readonly failedNode: FailedNode | null
+  /** A pod of a highly available control plane or etcd is not ready. */
+  readonly isReplicaDown: boolean
+}
+
+export function assessCause(investigation: CauseInvestigation): CauseAssessment {
+  const { cause, problemDetails, fileFacts } = investigation
+  const mayBeAnyCluster = couldBeAnyCluster(investigation)
+  const setting = findCauseSetting(investigation)
+  const names = resolveNamesForCause(investigation, {
+    settingValue: setting?.value ?? null,
+    isUnrelatedToVcluster: mayBeAnyCluster,
+  })
+  // Repair steps that change a cluster need more than a hint: both the cause and the affected virtual cluster
+  // must be certain. Without that proof, only the safe steps are offered.
+  const isProven = !mayBeAnyCluster && isCauseProven(investigation, names)
+  const steps = listApplicableSteps(investigation)
+  const allowedSteps = isProven
+    ? { steps, hasWithheldSteps: false }
+    : keepStepsSafeWithoutProof(steps, investigation.diagnosedCluster)
+  return {
+    cause,
+    problem: problemDetails.problem,
+    fileFacts,
+    setting,
+    commandContext: buildCommandContext(investigation, { names, isProven }),
+    allowedSteps,
+    isVirtualClusterAssumed: mayBeAnyCluster && doesCauseAssumeVcluster(cause),
+    failedNode: findFailedNode(investigation),
+    isReplicaDown: hasUnreadyReplica(investigation),
+  }
+}
+
+/**
+ * Finds the setting behind a cause. A cause lists the settings that it suspects, followed by settings that
+ * only tell whether it applies. The result is the first of these that exists:
+ * 1. A listed setting that the user's file sets.
+ * 2. The setting in the error message.
+ * 3. The first listed setting, unless the cause suspects no setting at all.
+ */
+function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | null {
+  const { cause, problemDetails, diagnosedCluster, referenceData, fileFacts } = investigation
+  // No setting is to blame if the faulty object certainly belongs to something else.
+  if (diagnosedCluster.isObjectOutsideVcluster) return null
+  const { values } = fileFacts
+  const listedPaths = listApplicableSettings(investigation).map((path) => splitDottedPath(path))
+  const pathSetInFile = listedPaths.find((path) => values && getAtPath(values, path) !== undefined)
+  const hasSuspectSettings = (cause.suspectSettingPaths ?? []).length > 0
+  const fallbackPath = hasSuspectSettings ? listedPaths[0] : undefined
+  const settingPath = pathSetInFile ?? problemDetails.settingPath ?? fallbackPath
+  return settingPath ? buildSettingAtFault(settingPath, values, referenceData.findSettingVersions) : null
+}
+
+/** Lists the dotted paths of the cause's settings that configure the faulty component. */
+function listApplicableSettings({ cause, problemDetails, fileFacts }: CauseInvestigation): readonly string[] {
+  const faultyComponent = problemDetails.problem.subject.role
+  const paths = preferControlPlaneSettings(listSettingsOfCause(cause), faultyComponent)
+  // Causes usually name settings of the control plane. If etcd is faulty, for example, each path is replaced
+  // by etcd's equivalent, or by null if there is no equivalent.
+  const componentPaths = paths.map((path) => fileFacts.adaptPathToComponent(path))
+  return componentPaths
+    .filter((path) => path !== null)
+    .filter((path) => !isInDisabledSection(path, fileFacts.effectiveValues))
+}
+
+/**
+ * Lists the repair steps of the cause. The faulty object may be a "workload": a pod of a tenant. Most
+ * settings below `controlPlane` do not affect such a pod, so the steps that name them are left out.
+ */
+function listApplicableSteps({
+  cause,
+  problemDetails,
+  fileFacts,
+}: CauseInvestigation): readonly RepairStep[] {
+  const steps = cause.steps ?? []
+  if (problemDetails.problem.subject.role !== 'workload') return steps
+  return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.adaptPathToComponent))
+}
