@@ -88,37 +88,47 @@ export function runDiagnosis(
 
 async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<DiagnosisReport> {
   const teamFile = await loadTeamFile(io, request, request.file?.[0])
-  // `loadedRelease` has the values files, their chart, and the result of their import, which may be a
-  // failure.
-  const loadedRelease = await loadOptionalRelease(request, io)
+  const valuesFiles = await loadValuesFiles(request, io)
   const pastedFile = await readPathOrText(io, request.text)
   if (pastedFile.encoding === null) throw new UsageError(`${pastedFile.name} is not a text file`)
 
-  // `importedRelease` is the content of the values files. It is null unless their import has succeeded.
-  const importedRelease =
-    loadedRelease && printRemarksAndGetRelease(io, loadedRelease.inputFiles, loadedRelease.importResult)
-  const input = buildDiagnosisInput(pastedFile.text, request, loadedRelease, importedRelease)
+  const valuesContent = valuesFiles && getContentAndPrintProblems(valuesFiles, io)
+  const input = buildDiagnosisInput(pastedFile.text, request, valuesFiles, valuesContent)
   const diagnosis = await diagnoseWithHostFacts(input, request, io)
   return {
     diagnosis,
     input,
     inputFileName: pastedFile.name,
-    lookUpSetting: createSettingLookup(loadedRelease, teamFile),
+    lookUpSetting: createSettingLookup(valuesFiles, teamFile),
   }
 }
 
-/** Returns null if the user gave no values file. */
-async function loadOptionalRelease(request: DiagnoseRequest, io: ReadingIo): Promise<LoadedRelease | null> {
-  const valuesFiles = request.file
-  if (!valuesFiles) return null
-  if (request.text === '-' && valuesFiles.includes('-')) {
+/**
+ * Returns the user's values files with their chart, and the result of importing them. Returns null if the
+ * user gave no file.
+ */
+async function loadValuesFiles(request: DiagnoseRequest, io: ReadingIo): Promise<LoadedRelease | null> {
+  if (!request.file) return null
+  if (request.text === '-' && request.file.includes('-')) {
     throw new UsageError('standard input can be the text or the values file, not both')
   }
   // The release gets no default name or namespace, because the pasted text may supply them.
   const noDefaultNames = { name: '', namespace: '' }
-  // A comment at the top of a values file can state the chart version. `ignoresHeader` skips that comment,
-  // because an outdated version would rule out true causes and appear in the commands that we suggest.
-  return loadRelease(io, { ...request, ignoresHeader: true }, noDefaultNames)
+  // A header comment at the top of a values file can state the chart version. We ignore that comment, because
+  // an outdated version would rule out true causes and appear in the commands that we suggest.
+  const loadOptions = { ...request, ignoresHeader: true }
+  return loadRelease(io, loadOptions, noDefaultNames)
+}
+
+/**
+ * Returns what the values files contain, or null if their import has failed. It prints the reason for a
+ * failure, or else remarks on the files, such as a duplicate key.
+ */
+function getContentAndPrintProblems(
+  { inputFiles, importResult }: LoadedRelease,
+  io: ReadingIo,
+): ImportedRelease | null {
+  return printRemarksAndGetRelease(io, inputFiles, importResult)
 }
 
 /** Diagnoses the text, and adds the pods that are not ready according to the files of `--cluster`. */
@@ -154,45 +164,45 @@ async function diagnoseWithHostFacts(
 function buildDiagnosisInput(
   text: string,
   request: DiagnoseRequest,
-  loadedRelease: LoadedRelease | null,
-  importedRelease: ImportedRelease | null,
+  valuesFiles: LoadedRelease | null,
+  valuesContent: ImportedRelease | null,
 ): DiagnosisInput {
-  const { name, namespace } = loadedRelease ? getExplicitReleaseNames(loadedRelease) : request
-  const chartVersion = importedRelease?.exactChartVersion
+  const { name, namespace } = valuesFiles ? getExplicitReleaseNames(valuesFiles) : request
+  const chartVersion = valuesContent?.exactChartVersion
   const input: DiagnosisInput = {
     text,
-    values: importedRelease?.values ?? null,
-    valuesFileNames: loadedRelease?.inputFiles.map((file) => file.name) ?? [],
+    values: valuesContent?.values ?? null,
+    valuesFileNames: valuesFiles?.inputFiles.map((file) => file.name) ?? [],
     // An empty name or namespace is left out, so that the pasted text can supply it.
     release: { ...(name && { name }), ...(namespace && { namespace }) },
     ...(chartVersion && { chartVersion }),
-    installer: resolveInstallerDetails(request, importedRelease),
+    installer: resolveInstallerDetails(request, valuesContent),
   }
-  if (!loadedRelease || !importedRelease) return input
+  if (!valuesFiles || !valuesContent) return input
   return {
     ...input,
-    valuesAnalysis: renderAsNewInstallation(loadedRelease.chart, importedRelease.values),
-    buildRunbook: createRunbookBuilder(loadedRelease.chart, importedRelease.values),
+    valuesAnalysis: renderAsNewInstallation(valuesFiles.chart, valuesContent.values),
+    buildRunbook: createRunbookBuilder(valuesFiles.chart, valuesContent.values),
   }
 }
 
 /** Returns the installer that `--installer` or the values file names, with what the file reveals about it. */
 function resolveInstallerDetails(
   request: DiagnoseRequest,
-  importedRelease: ImportedRelease | null,
+  valuesContent: ImportedRelease | null,
 ): DiagnosisInstaller {
-  const namedInstaller = chooseInstaller(request.installer, importedRelease?.installer ?? null)
+  const namedInstaller = chooseInstaller(request.installer, valuesContent?.installer ?? null)
   // An installer such as Helmfile can pass more to Helm than the values that we have read.
-  const hasUnknownInputs = importedRelease?.hasUnknownInputs
+  const hasUnknownInputs = valuesContent?.hasUnknownInputs
   // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
-  const wrapperKey = importedRelease?.wrapperKey
+  const wrapperKey = valuesContent?.wrapperKey
   if (!hasUnknownInputs && wrapperKey === undefined) return namedInstaller
 
   // These details need an installer to belong to. If none is named, we assume Helm.
-  const { tool, ...namedDetails } = namedInstaller ?? { tool: 'helm' as const }
+  const tool = namedInstaller?.tool ?? 'helm'
   return {
     tool,
-    ...namedDetails,
+    ...namedInstaller,
     ...(hasUnknownInputs && { areInputsKnown: false }),
     ...(wrapperKey !== undefined && { wrapper: wrapperKey }),
   }
@@ -240,18 +250,18 @@ function createRunbookBuilder(
  * fix. `lint` runs only once, at the first lookup.
  */
 function createSettingLookup(
-  loadedRelease: LoadedRelease | null,
+  valuesFiles: LoadedRelease | null,
   teamFile: TeamFile | null,
 ): DiagnosisReport['lookUpSetting'] {
-  if (!loadedRelease?.importResult.ok)
+  if (!valuesFiles?.importResult.ok)
     return (): SettingInValuesFile => ({ fileAndLine: null, findingTitles: [], fixTitle: null })
-  const { importResult, inputFiles } = loadedRelease
+  const { importResult, inputFiles } = valuesFiles
   let allFindings: readonly Finding[] | null = null
   return ({ path }: SettingAtFault, ruleId: string | null): SettingInValuesFile => {
     const location = importResult.locateValue(path)
     // If the setting is not in the file, the location is that of its nearest parent, so fewer keys are found.
     const isSetInFile = location?.foundKeyCount === path.length
-    allFindings ??= lintAsUpgrade(loadedRelease, teamFile)
+    allFindings ??= lintAsUpgrade(valuesFiles, teamFile)
     const settingFindings = allFindings.filter(({ paths }) =>
       paths.some((findingPath) => isPathPrefix(path, findingPath)),
     )
@@ -264,10 +274,10 @@ function createSettingLookup(
 }
 
 /** Finds what `lint --upgrade` would, so that the findings and fixes suit a release that exists already. */
-function lintAsUpgrade(loadedRelease: LoadedRelease, teamFile: TeamFile | null): readonly Finding[] {
-  const { importResult, inputFiles, chart } = loadedRelease
+function lintAsUpgrade(valuesFiles: LoadedRelease, teamFile: TeamFile | null): readonly Finding[] {
+  const { importResult, inputFiles, chart } = valuesFiles
   const options = addTeamDefaults({ upgrade: true }, 'diagnose', teamFile)
-  const configWithoutValues = buildConfigWithoutValues(options, loadedRelease)
+  const configWithoutValues = buildConfigWithoutValues(options, valuesFiles)
   const team = teamFile?.team ?? null
   return checkValues(importResult, configWithoutValues, chart, { files: inputFiles, team }).findings
 }

@@ -26,6 +26,8 @@ import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
 // The `fieldRoles` of an object say what a change of each field means. The `pairingKey` of an object finds
 // its counterpart after the change.
 
+const applicationTemplatePath = ['spec', 'template']
+
 /**
  * Converts the objects of a release in an evaluated repository. Objects of unsupported kinds are left out.
  * @param appliedObjects the release's own object, followed by its owners, the nearest first
@@ -40,8 +42,6 @@ export function convertToInstallerObjects(
     ...owners.flatMap((owner) => convertWithSources(owner, { isOwner: true })),
   ]
 }
-
-const applicationTemplatePath = ['spec', 'template']
 
 /**
  * Converts a HelmRelease, Application or ApplicationSet that is read without its repository.
@@ -59,35 +59,38 @@ export function readInstallerObjectsInDocument(
   const objectStore = new ObjectStore()
   for (const otherObject of otherObjects) objectStore.add(otherObject)
 
-  const owners: TracedMap[] = []
-  const releaseObjects: InstallerObject[] = []
   const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, applicationTemplatePath) : null
-  if (template) {
-    // The template stands for the Application that it generates, and gets that Application's pairing key. The
-    // ApplicationSet is the owner of the Application.
-    const identity = { kind: 'ApplicationSet', name: getName(object), pairingKey: 'Application' }
-    releaseObjects.push(
-      ...splitApplication({
-        identity,
-        content: template,
-        contentPath: applicationTemplatePath,
-        isOwner: false,
-      }),
-    )
-    owners.push(object)
-  } else {
-    const sources = listFluxSourceChain(object, objectStore)
-    releaseObjects.push(...convertWithSources({ object, sources }, { isOwner: false }))
-  }
+  const convertedObjects = template
+    ? convertApplicationSet(object, template)
+    : convertWithSources({ object, sources: listFluxSourceChain(object, objectStore) }, { isOwner: false })
 
-  // If the object is embedded in a document such as a ResourceSet, that document is an owner too.
+  // If the object is embedded in a document such as a ResourceSet, that document is an owner.
   const isEmbedded = objectPath.length > 0
-  if (isEmbedded && isTracedMap(document) && isSupportedKind(document)) owners.push(document)
-  // Without the repository, we do not look up the Flux sources of owners.
-  const ownerObjects = owners.flatMap((owner) =>
-    convertWithSources({ object: owner, sources: [] }, { isOwner: true }),
-  )
-  return [...releaseObjects, ...ownerObjects]
+  if (isEmbedded && isTracedMap(document) && isSupportedKind(document))
+    return [...convertedObjects, ...convertOwner(document)]
+  return convertedObjects
+}
+
+/**
+ * An ApplicationSet generates an Application from its template, so it plays two roles. Its template is the
+ * release's own object, and the ApplicationSet as a whole is the owner.
+ */
+function convertApplicationSet(applicationSet: TracedMap, template: TracedMap): readonly InstallerObject[] {
+  // The template is shown under the kind and name of the ApplicationSet. But it is paired like an
+  // Application, so that it can be compared with an Application on the other side of the change.
+  const identity = { kind: 'ApplicationSet', name: getName(applicationSet), pairingKey: 'Application' }
+  const templateAndSources = splitApplication({
+    identity,
+    content: template,
+    contentPath: applicationTemplatePath,
+    isOwner: false,
+  })
+  return [...templateAndSources, ...convertOwner(applicationSet)]
+}
+
+/** Converts an owner that is read without its repository. We do not look up its Flux sources then. */
+function convertOwner(owner: TracedMap): readonly InstallerObject[] {
+  return convertWithSources({ object: owner, sources: [] }, { isOwner: true })
 }
 
 /** Returns an object, followed by its Argo CD sources or Flux sources. */
@@ -133,8 +136,11 @@ function listChainedFluxSources(
     if (!fieldRoles) break
     // Each source is named by the object before it in the chain, in a field such as `spec.sourceRef`.
     const referrer = convertedSources.at(-1) ?? chainStart
-    const referrerPairingKey = referrer.pairingKey
-    const dottedReferencePath = findSourceReferenceField(referrer.content)?.join('.') ?? ''
+    const referringField = {
+      // The pairing key identifies the referrer, and the dotted path identifies its field.
+      key: referrer.pairingKey,
+      field: findSourceReferenceField(referrer.content)?.join('.') ?? '',
+    }
     // For a HelmRelease, the HelmChart gets the key `HelmRelease chart`, and the repository
     // `HelmRelease source`.
     const keySuffix = kind === 'HelmChart' ? 'chart' : 'source'
@@ -144,7 +150,7 @@ function listChainedFluxSources(
       pairingKey: `${chainStart.pairingKey} ${keySuffix}`,
       fieldRoles,
       content: source,
-      referringField: { key: referrerPairingKey, field: dottedReferencePath },
+      referringField,
     })
   }
   return convertedSources

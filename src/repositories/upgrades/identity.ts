@@ -24,7 +24,7 @@ export interface ReleaseIdentity {
   readonly objectNamespace?: string | undefined
   /** The namespace in which Flux keeps Helm's records of the release. */
   readonly storageNamespace?: string | undefined
-  /** The host cluster of an Application, by address or name. */
+  /** The host cluster to which Argo CD deploys, by address or name. */
   readonly destination?: string | undefined
 }
 
@@ -33,7 +33,9 @@ type IdentityField = Exclude<keyof ReleaseIdentity, 'tool'>
 /** A field of the identity that differs. */
 export interface IdentityChange {
   readonly field: IdentityField
-  /** Null stands for the namespace of a HelmRelease, if no file states that namespace. */
+  /**
+   * For null, see `compareFluxIdentities`. It means "the namespace of the HelmRelease, whichever that is".
+   */
   readonly before: string | null
   readonly after: string | null
 }
@@ -135,16 +137,16 @@ function normaliseDestination(identity: ReleaseIdentity): ReleaseIdentity {
 }
 
 /**
- * With Flux, a missing `namespace` or `storageNamespace` is not unknown: it defaults to the namespace of the
- * HelmRelease. Source: docs/spec/v2/helmreleases.md of fluxcd/helm-controller.
+ * Compares two releases of Flux. With Flux, a missing `namespace` or `storageNamespace` is not unknown: it
+ * defaults to the namespace of the HelmRelease. Source: docs/spec/v2/helmreleases.md of
+ * fluxcd/helm-controller.
  */
 function compareFluxIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
-  // If only one version of the file states the namespace of the HelmRelease, we assume it for both. If
-  // neither does, null stands for that namespace. Null differs from every stated namespace.
+  // If only one side states the namespace of the HelmRelease, we assume it for both sides. If neither side
+  // does, we use null for that namespace. Unlike undefined, null takes part in the comparison. So adding
+  // `targetNamespace: shop` counts as a change from null to `shop`.
   const assumedObjectNamespace = from.objectNamespace ?? to.objectNamespace ?? null
   const fillInDefaults = (identity: ReleaseIdentity): FieldValues => {
-    // A HelmRelease that is deployed to Argo CD's own cluster only gets its destination normalised.
-    if (identity.destination === argoLocalCluster.address) return normaliseDestination(identity)
     const objectNamespace = identity.objectNamespace ?? assumedObjectNamespace
     return {
       ...identity,

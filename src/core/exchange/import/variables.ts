@@ -12,7 +12,8 @@ import {
 // Tracks the variables of a script, Makefile, Dockerfile or pipeline without running it.
 //
 // Indentation stands in for control flow. A "block" is a run of lines with at least the same indentation,
-// such as the body of an `if`. An assignment certainly applies until its block ends.
+// such as the body of an `if`. An assignment certainly applies until its block ends. After that, the variable
+// is known only if all of its assignments give it the same value.
 //
 // A `ShellVariable` is the value of a variable. It has a `text`, and for an array also the items in `words`.
 // Most values are set by the shell. A value has `isSetBeforeShellRuns` if a tool such as Make or GitHub
@@ -92,10 +93,12 @@ function findApplicableAssignment(
   const previousAssignment = assignments[earlierCount - 1]
   const nextAssignment = assignments[earlierCount]
 
-  if (previousAssignment && lineIndex < previousAssignment.block.lineIndexBelow) return previousAssignment
+  const isInBlockOfPrevious = previousAssignment && lineIndex < previousAssignment.block.lineIndexBelow
+  if (isInBlockOfPrevious) return previousAssignment
 
-  // A variable that a tool sets also applies in the earlier lines of its block, and in the line that opens
-  // the block. For example, the `env:` of a pipeline step may stand below its `run:`.
+  // A variable that a tool sets also applies in the earlier lines of its block. For example, the `env:` of a
+  // pipeline step may stand below its `run:`. The line just above the block opens the block, so that line
+  // counts too.
   const isNextSetByTool = nextAssignment?.value?.isSetBeforeShellRuns
   if (isNextSetByTool && lineIndex >= nextAssignment.block.lineIndexAbove) return nextAssignment
 
@@ -141,6 +144,13 @@ function isInBranch(
 /** Matches a value that starts with an argument of the script: `${1}` or `${OPTARG}`. */
 const scriptArgumentPattern = /^\$\{(?:\d|OPTARG)/
 
+/**
+ * Records an assignment that the script may skip. There are four forms:
+ * 1. `-n) NAME=$2`: an argument of the script overrides the earlier value.
+ * 2. `if [ -z "$NAME" ]; then NAME=b; fi`: a default applies if there is no value yet.
+ * 3. `NAME+=b`: the earlier value is extended.
+ * 4. `NAME=b`: the earlier value is replaced.
+ */
 function recordInBranch(
   history: VariableHistory,
   assignment: ParsedAssignment,
@@ -148,12 +158,10 @@ function recordInBranch(
   previousAssignment: RecordedAssignment,
 ): void {
   const { name, isAppended } = assignment
-  // `-n) NAME=$2` lets an argument of the script override the earlier value. We do not know the arguments, so
-  // the earlier value stays.
+  // 1. We do not know the arguments, so the earlier value stays.
   if (!isAppended && scriptArgumentPattern.test(assignment.value.text)) return
 
-  // A branch after `if [ -z "$NAME" ]` sets a default if there is no value yet. The default outlasts the
-  // branch, so it gets the block of the previous assignment.
+  // 2. The default outlasts the branch, so it gets the block of the previous assignment.
   if (isNearEmptinessTest(history.scriptText, line, name)) {
     const hasValueAlready = Boolean(previousAssignment.value?.text)
     if (hasValueAlready) return
@@ -162,12 +170,14 @@ function recordInBranch(
     return
   }
 
+  // 3. The result is used after the branch too, where we cannot know whether the branch has run.
   if (isAppended) {
     recordAddition(history, assignment, line, { isUncertain: true })
     return
   }
-  // An indented branch has a block of its own, in which the new value is certain. `test && NAME=b` has none,
-  // so in the following lines the variable can have the old or the new value.
+
+  // 4. An indented branch has a block of its own, in which the new value is certain. `test && NAME=b` has no
+  //    such block, so in the following lines the variable can have the old or the new value.
   recordNewValue(history, assignment, line, { isUncertain: assignment.followsCondition === true })
 }
 
@@ -214,7 +224,10 @@ function recordAddition(
   })
 }
 
-/** Returns the result of `+=`. An addition that is uncertain becomes a placeholder. */
+/**
+ * Returns the result of `+=`. An uncertain addition is wrapped in `${…}`, like every text that only the
+ * running script knows. For example, an uncertain `+=" --wait"` turns `--debug` into `--debug ${--wait}`.
+ */
 function appendToVariable(
   oldValue: ShellVariable,
   addition: ShellVariable,

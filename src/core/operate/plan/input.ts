@@ -15,12 +15,9 @@ import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 
 // The types that all parts of an upgrade plan share, and helpers that read the plan's input.
 //
-// A plan leads through "states". A state is a chart version with its values and rendered objects, and has the
-// type `RenderedRelease`. The first state is `runningRelease`, the last is `newRelease`, and intermediate
-// versions may lie between them.
-//
-// All states are installed under the same "names": the name and namespace in `config.release`, whose type is
-// `Release`.
+// A plan leads through "states". A state is the release at one point of the plan: a chart version with its
+// values and rendered objects. Its type is `RenderedRelease`. The first state is `runningRelease`, the last
+// is `newRelease`, and intermediate versions may lie between them.
 
 /** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
@@ -86,10 +83,7 @@ export interface PlanInput {
   readonly config: Config
   readonly runningRelease: RenderedRelease
   readonly newRelease: RenderedRelease
-  /**
-   * The chart of the new state. The charts of the other states are in its `runningChart` and
-   * `intermediateCharts`.
-   */
+  /** The chart of the new state. It also carries the older charts that the other states need. */
   readonly chart: LoadedChart
   readonly installer: InstallerDetails
   /** Optional encoders, such as for base64, that render the chart faster than the built-in ones. */
@@ -112,8 +106,9 @@ export interface PlanInput {
    */
   readonly migrationMessages?: readonly string[]
   /**
-   * Damage that the new files would cause apart from the chart and its values. If there is any, the plan has
-   * no commands.
+   * Damage that the new files would cause even if the chart and values are fine. For example, the files no
+   * longer have the Namespace, so Flux would delete it. If there is any such damage, the plan has no
+   * commands.
    */
   readonly harmfulFileEffects?: readonly ChangeEffect[]
   /** Returns the instructions with which the user gets the files that the plan adds. */
@@ -161,9 +156,11 @@ export function findChartOfState(
 }
 
 /**
- * Renders a new state from a chart and values. The state has exactly the chart version of `chart.catalog`:
- * for example 0.36.1, even while 0.36.0 runs. The state inherits the deployment mode of the running state,
- * because `overrides` may not show that mode.
+ * Renders a state from a chart and values. The other render functions in this file build on this one.
+ *
+ * The state has exactly the chart version of `chart.catalog`: for example 0.36.1, even while 0.36.0 runs. The
+ * state inherits the deployment mode of the running state, because `overrides` may not show that mode.
+ * @param names the name and namespace of the release
  */
 export const renderChartForPlan = (
   { config, codec, runningRelease }: PlanInput,
@@ -182,11 +179,14 @@ export const renderWithOverrides = (
   overrides: JsonObject,
 ): RenderedRelease => renderChartForPlan(input, findChartOfState(input, state), overrides)
 
+/** The name and namespace of the release as printed commands show them. */
+type PrintedNames = Release
+
 /**
  * Returns the names for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could
  * reach another virtual cluster.
  */
-export function getReleaseForCommands({ config, assumedReleaseFields = [] }: PlanInput): Release {
+export function getReleaseForCommands({ config, assumedReleaseFields = [] }: PlanInput): PrintedNames {
   const { release } = config
   return {
     ...release,

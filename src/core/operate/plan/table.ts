@@ -16,15 +16,18 @@ import type { MergeableStep, UpgradeWithCommands } from './upgrade-steps.ts'
 // helm upgrade … --version $VERSION
 // ```
 //
-// Each upgrade has one "main step", which performs it. That step has an `upgradeWithCommands`: the upgrade,
-// and a function that builds its commands with any given shell variables. The procedure is:
+// Each upgrade has one "main step", which performs it. Only a main step carries its upgrade, together with a
+// function that builds its commands with any given shell variables. The procedure is:
 // 1. `chooseVariablesByKind` decides which variables the upgrades need. There are two kinds of upgrades:
 //    those of the `chart`, and those of only `kubernetes`.
-// 2. `groupIntoTables` replaces the main steps with tables.
-// 3. `buildTableStep` turns each table into one step of the plan.
+// 2. `groupIntoTables` replaces the main steps with tables. The result is a list of "entries".
+// 3. `buildTableStep` turns each table back into a single step.
 
-/** An entry of the displayed plan. Entries are numbered from 1, and the user sees each as a step. */
-type StepOrTable = MergeableStep | Table
+/**
+ * An entry is a table, or one of the original steps. Each entry becomes one numbered step of the displayed
+ * plan.
+ */
+type Entry = MergeableStep | Table
 
 /** Has only the kinds of upgrades that are shown as a table. */
 type VariablesByKind = ReadonlyMap<TableKind, CommandVariables>
@@ -45,7 +48,7 @@ export function mergeUpgradesIntoTables(
   })
 }
 
-function isTable(entry: StepOrTable): entry is Table {
+function isTable(entry: Entry): entry is Table {
   return 'rows' in entry
 }
 
@@ -115,8 +118,8 @@ function serializeCommands(blocks: readonly RunbookBlock[]): string {
 function groupIntoTables(
   steps: readonly MergeableStep[],
   variablesByKind: VariablesByKind,
-): readonly StepOrTable[] {
-  const entries: StepOrTable[] = []
+): readonly Entry[] {
+  const entries: Entry[] = []
   for (const step of steps) {
     const rowData = findTableRowData(step, variablesByKind)
     if (!rowData) {
@@ -147,7 +150,7 @@ function findTableRowData(
  * Removes the last entry if it is a backup with the same commands as an earlier step. Returns the number of
  * that earlier step, so that a row can say "Repeat step 2." instead. Returns null if nothing is removed.
  */
-function removeRepeatedBackupAtEnd(entries: StepOrTable[]): number | null {
+function removeRepeatedBackupAtEnd(entries: Entry[]): number | null {
   const lastEntry = entries.at(-1)
   if (!lastEntry || isTable(lastEntry) || !lastEntry.isBackup) return null
   // A backup without commands would match any other step without commands.
@@ -161,7 +164,7 @@ function removeRepeatedBackupAtEnd(entries: StepOrTable[]): number | null {
  * Adds the rows of a table to the last entry if that is a table with the same kind and commands. Otherwise,
  * appends the table.
  */
-function appendOrMergeTable(entries: StepOrTable[], table: Table): void {
+function appendOrMergeTable(entries: Entry[], table: Table): void {
   const lastEntry = entries.at(-1)
   const fitsLastTable =
     lastEntry &&
@@ -176,10 +179,7 @@ function appendOrMergeTable(entries: StepOrTable[], table: Table): void {
  * Returns the number, from 1, of the first entry that has the same commands as `blocks`; null if there is
  * none.
  */
-function findIdenticalStepNumber(
-  entries: readonly StepOrTable[],
-  blocks: readonly RunbookBlock[],
-): number | null {
+function findIdenticalStepNumber(entries: readonly Entry[], blocks: readonly RunbookBlock[]): number | null {
   const commandsText = serializeCommands(blocks)
   const index = entries.findIndex((entry) => serializeCommands(entry.blocks) === commandsText)
   return index < 0 ? null : index + 1

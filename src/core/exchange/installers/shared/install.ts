@@ -24,13 +24,12 @@ import type { DownloadFormat } from './target.ts'
 // Puts together the instructions for installing a virtual cluster from one download format, such as the files
 // for Helm or Flux, or plain manifests. The instructions are a list of steps, each with a title and commands.
 
-/**
- * The virtual cluster to install. Its inherited field `delivery` says how a command such as `helm install`
- * gets the values: from a file, or as a text on its standard input. There is no `delivery` if the values are
- * part of a manifest, such as a HelmRelease.
- */
-export interface InstallRequest extends FilesToInstall, Pick<InstallContext, 'chart'> {
+/** The virtual cluster to install, with its downloaded files and rendered objects. */
+export interface InstallRequest extends FilesToInstall {
+  /** `config.chart` is the minor version of the chart, such as `0.36`. */
   readonly config: InstallContext['config'] & Pick<Config, 'chart' | 'confirmedChecks'>
+  /** The chart as the commands name it: a version of the public chart, or the details of a chart package. */
+  readonly chart: InstallContext['chart']
   readonly effectiveValues: JsonObject
   /** What the host cluster must have. */
   readonly manualHostChecks: readonly HostCheck[]
@@ -97,15 +96,20 @@ export function buildInstallSteps(
   ]
 }
 
-// Usually the installer creates the namespace of the release. But an object in the namespace may be needed
-// before the installation. If that is an object of the user (`mustCreateNamespaceFirst`), the preparation
-// steps create the namespace. Otherwise, if it is the Secret of the licence, the licence step does.
-
-function isLicenceSecretInNamespace(
+/**
+ * Decides who creates the namespace of the release. Usually the installer does. But if an object in the
+ * namespace must exist before the installation, the first step that creates such an object also creates the
+ * namespace.
+ */
+function chooseNamespaceCreator(
+  request: InstallRequest,
   platformConnection: PlatformConnection | null,
-  { config }: InstallRequest,
-): boolean {
-  return platformConnection?.secret?.namespace === config.release.namespace
+): 'prepareSteps' | 'licenceStep' | 'installer' {
+  // The prepare steps create objects of the user.
+  if (mustCreateNamespaceFirst(request)) return 'prepareSteps'
+  // The licence step may create a Secret.
+  const isSecretInNamespace = platformConnection?.secret?.namespace === request.config.release.namespace
+  return isSecretInNamespace ? 'licenceStep' : 'installer'
 }
 
 /** Returns the step that connects the virtual cluster to vCluster Platform, which provides the licence. */
@@ -117,11 +121,11 @@ function buildLicenceStep(
   const { title, reason, note } = platformConnection
   const { namespace, isUpgrade } = request.config.release
   const commands = platformConnection.commands.map(({ text }) => text)
-  const doesNamespaceExist = isUpgrade || mustCreateNamespaceFirst(request)
-  if (isLicenceSecretInNamespace(platformConnection, request) && !doesNamespaceExist) {
+  if (!isUpgrade && chooseNamespaceCreator(request, platformConnection) === 'licenceStep') {
     commands.unshift(formatCommandText('kubectl create namespace', namespace))
   }
-  // `result` normally says what the user should see. Here it says which features need the licence.
+  // Other steps show their expected result. In the same spot, this step shows which features need the
+  // licence.
   return createInstallStep({ id: 'licence', title, result: reason, note }, commands, shell)
 }
 
@@ -130,10 +134,11 @@ function buildInstallContext(
   request: InstallRequest,
   platformConnection: PlatformConnection | null,
 ): InstallContext {
-  const isCreatedByEarlierStep =
-    mustCreateNamespaceFirst(request) || isLicenceSecretInNamespace(platformConnection, request)
-  const context = { ...request, isNamespaceCreated: isCreatedByEarlierStep }
-  // The options are `--values values.yaml`, for example.
+  const isNamespaceCreated = chooseNamespaceCreator(request, platformConnection) !== 'installer'
+  const context = { ...request, isNamespaceCreated }
+  // `delivery` says how a command such as `helm install` gets the values, for example with the options
+  // `--values values.yaml`. There is no `delivery` if the values are part of a manifest, such as a
+  // HelmRelease.
   return request.delivery ? { ...context, valuesOptions: request.delivery.options } : context
 }
 
@@ -159,20 +164,19 @@ function buildStandaloneOrDockerSteps(
   request: InstallRequest,
   shell: Shell,
 ): readonly InstallStep[] {
-  // Standalone is installed on a server, so its installer has a command that saves the values there. Docker
-  // runs on the user's computer, and has no such command.
+  // Docker runs on the user's computer. Its commands always read a values file, because every upgrade needs
+  // the file again.
+  if (installer.deploymentMode === 'docker') return buildStepsWithValuesFile(installer, request, shell)
+
+  // Standalone runs on a Linux server, so its commands always use a POSIX shell. The user may have chosen to
+  // paste the values there, instead of copying a file to the server.
   const { saveValuesOnServerCommand } = installer
-  const isDocker = !saveValuesOnServerCommand
-  // The commands for Docker always read a values file, because every upgrade needs the file again.
-  if (isDocker) return buildStepsWithValuesFile(installer, request, shell)
-
-  // The commands for Standalone run on a Linux server, so they always use a POSIX shell. The user may have
-  // chosen to paste the values there, instead of copying a file to the server.
   const valuesToPaste = request.delivery?.stdinText
-  if (!valuesToPaste) return buildStepsWithValuesFile(installer, request, 'posix')
+  if (!valuesToPaste || !saveValuesOnServerCommand)
+    return buildStepsWithValuesFile(installer, request, 'posix')
 
-  const noValuesFile = null
-  const steps = buildHostlessInstallSteps(installer, request.config, request.chart, noValuesFile)
+  // The install step first saves the pasted values on the server, so its other commands need no values file.
+  const steps = buildHostlessInstallSteps(installer, request.config, request.chart, /* valuesFile */ null)
   return steps.map(({ commands, ...step }): InstallStep => {
     const script =
       step.id === 'install'
