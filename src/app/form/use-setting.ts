@@ -18,8 +18,9 @@ import { buildSettingFieldName, createUnmountedSettingField } from './setting-fi
 // - The "content" is what the control holds, such as a text.
 // - The "value" is what the config stores for that content. Valid content is stored at each keystroke.
 // - A "codec" converts between the two: `toContent` gives the content, and `contentParser` gives the value.
-// - The form keeps what the user has typed, and validates it. `discardInput` makes the form forget that
-//   input, so that the control shows the value from the config again.
+// - The "form" keeps and validates what the user has typed into all controls of the page. It knows each
+//   control as a "field". `discardInput` makes the form forget the input of a field, so that the control
+//   shows the value from the config again.
 //
 // Because each keystroke is stored, the value from before the edit is remembered. It comes back in two cases:
 // - The content becomes invalid. Typing `50 GB` stores `50` on the way, and that `50` must not stay.
@@ -37,12 +38,13 @@ interface SettingInput<Content> {
   readonly onReset: () => void
 }
 
+/** The setting that a control edits. */
 interface EditedSetting {
   /** What the chart says about the setting, such as its path and type. */
   readonly setting: ChartSetting
   /**
-   * How the form presents the setting. If it has a "lens", it edits only a part of the value, such as one
-   * flag in a list.
+   * The entry for the setting in a step of the wizard, with its title. If the entry has a "lens", the control
+   * edits only a part of the value, such as one flag in a list.
    */
   readonly entry: FieldEntry
 }
@@ -85,10 +87,12 @@ export function useSettingInput<Content>(
     // A control may change without a focus event.
     if (isShowingConfigValue) rememberValueBeforeEdit()
     storeContent(newContent)
-    // Suppose that the values file has the invalid `50 GB`, and the user deletes the `B` and types it again.
-    // The config then has `50 GB` again. The form must not keep that text as input that could not be stored.
+    // The values file itself may have an invalid value. If the user edits that value and then restores it,
+    // the content is invalid, but equals the config again. The form would report it as unsaved input, so it
+    // must forget the input.
     const isBackAtOriginal = newContent === toContent(valueBeforeEditRef.current)
-    if (isBackAtOriginal && findFirstIssue(contentParser, newContent)) discardInput(fieldDefinition.name)
+    const isInvalidOriginal = isBackAtOriginal && Boolean(findFirstIssue(contentParser, newContent))
+    if (isInvalidOriginal) discardInput(fieldDefinition.name)
   }
 
   function onReset(): void {
@@ -147,11 +151,13 @@ function useFieldDefinition<Content>(
     return meansTheSame ? originalValue : newValue
   }
 
+  // The page lists all fields with invalid input, even after the user has left their step. This part of the
+  // definition serves that list, so it works while the control is unmounted.
+  const partForErrorList = createUnmountedSettingField(name, buildFieldPath(editedSetting), stepId)
   return {
-    // Invalid input is still listed after the user has left the step and the control is unmounted. So the
-    // definition starts with the members that work without a control.
-    ...createUnmountedSettingField(name, buildFieldPath(editedSetting), stepId),
+    ...partForErrorList,
     title: () => entry.title,
+    // The form validates the content with this Zod schema.
     schema: contentParser,
     read: (state) => readField(entry, setting, state),
     write: (value) => buildSetActionIfChanged(editedSetting, keepOriginalSpelling(value)),

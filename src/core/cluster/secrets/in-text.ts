@@ -19,15 +19,19 @@ import { findOutermostBraces } from './outermost-braces.ts'
 import { outlineStructure } from './outline-structure.ts'
 import type { PositionedNode } from './text-node.ts'
 
-// Finds the secrets in a document, such as a values file or a log, so that they can be redacted. The document
-// is parsed as YAML or JSON where possible, because a key such as `password` reveals that its value is a
-// secret. A scalar may contain another document, which is searched in the same way.
+// Finds the secrets in a document, such as a values file or a log, so that they can be redacted. The search
+// has three levels:
+// 1. `findSecretsInDocument` parses the document as YAML or JSON, because a key such as `password` reveals
+//    that its value is a secret.
+// 2. `searchScalar` decides from the place of a scalar whether to hide it as a whole, or to look inside.
+// 3. `findSecretsInScalarText` looks inside. The text may be another document, which goes back to level 1.
+//    `depth` counts the documents around the current one.
 //
+// - The `name` of a scalar is the nearest key, flag or variable that names it.
 // - A scalar is "marked as secret" if its place in the document, such as the key `password`, says that it is
 //   one. Its `secretReason` is then not null.
 // - A scalar is "bare" if it is neither quoted, nor a block after `|` or `>`.
 // - A search "as plain text" ignores the structure of the document.
-// - `depth` counts the documents around the current one.
 // - A function that takes a `document` returns offsets in that document.
 
 /** A scalar whose node knows its position in the document. */
@@ -125,26 +129,31 @@ function searchKey(document: string, key: OffsetRange): SecretSpan[] {
 /** Finds the secrets in one scalar of a document. */
 function searchScalar(document: string, scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
   const { node, text, secretReason } = scalar
-  const searchInside = (): readonly SecretSpan[] =>
-    searchScalarOfAnyStyle(document, scalar, (value) =>
-      findSecretsInScalarText({ ...scalar, text: value }, depth),
-    )
-
   const isMarkedAsSecret = secretReason !== null
   if (!isMarkedAsSecret) {
     // An alias (`*name`) has the offsets of its anchored value, which is searched where it is defined.
-    return node.isAlias ? [] : searchInside()
+    return node.isAlias ? [] : lookInsideScalar(document, scalar, depth)
   }
 
   const isLiteral = couldBeLiteralSecret(text)
   const isFalseAlarm = isProse(scalar) || (isLiteral && isHarmlessJsonNumber(scalar))
   if (isFalseAlarm) return []
   // A literal is hidden as a whole. A variable or template such as `${PASSWORD}` only provides the secret
-  // later, so we search inside it.
-  const valueSpans = isLiteral ? [coverWholeValue(node, secretReason)] : searchInside()
-  // The comment after a secret often names the previous secret: `password: abc # was Tr0ub4dor`.
+  // later, so we look inside it.
+  const valueSpans = isLiteral
+    ? [coverWholeValue(node, secretReason)]
+    : lookInsideScalar(document, scalar, depth)
+  // A node ends before its closing quote, if it has one.
   const offsetAfterScalar = node.end + node.quote.length
+  // The comment after a secret often names the previous secret: `password: abc # was Tr0ub4dor`.
   return [...valueSpans, ...findTrailingCommentSecrets(document, offsetAfterScalar, secretReason)]
+}
+
+/** Searches the text of a scalar after its escape sequences or its indentation have been removed. */
+function lookInsideScalar(document: string, scalar: DocumentScalar, depth: number): readonly SecretSpan[] {
+  return searchScalarOfAnyStyle(document, scalar, (text) =>
+    findSecretsInScalarText({ ...scalar, text }, depth),
+  )
 }
 
 /** Matches a word that is typical of English sentences, such as `the` or `not`. */
@@ -183,17 +192,16 @@ function coverWholeValue(node: PositionedNode, reason: SecretReason): SecretSpan
 }
 
 /**
- * Finds the secrets in the value of a scalar: the whole value, a part of a URL or connection string, or
- * secrets in a document embedded in the value. The returned offsets count from the start of `text`.
- *
- * Helm values that are already parsed have no document, and are searched with this function alone. That is
- * why it recognises a literal secret, although `searchScalar` does that too.
+ * Finds the secrets in the text of a scalar: the whole text, a part of a URL or connection string, or secrets
+ * in an embedded document. The returned offsets count from the start of `text`.
  */
 export function findSecretsInScalarText(
   { text, name, secretReason }: ClassifiedScalar<unknown>,
   depth = 0,
 ): readonly SecretSpan[] {
   const isMarkedAsSecret = secretReason !== null
+  // Other files call this function directly, for Helm values that are already parsed. A literal secret has
+  // not been hidden yet in that case.
   if (isMarkedAsSecret && couldBeLiteralSecret(text))
     return [{ start: 0, end: text.length, reason: secretReason }]
   // A template is not a secret itself, but a string within it can be.

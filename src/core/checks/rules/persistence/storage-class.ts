@@ -18,10 +18,10 @@ import { formatComponentName } from '../../engine/wording.ts'
 // such as EKS.
 
 /**
- * The storage class that a volume claim really gets. We use three of its fields:
- * - `classSetting` has the path of the setting in the values, and the name of the class.
- * - `storageKind` is the storage behind the class, such as `hdd`. Null means unknown.
- * - `isSure` is false if the storage kind is only a weak guess from the name of the class.
+ * The storage class that a volume claim really gets. It has:
+ * - the setting that chooses the class, with its `path` in the values and the `className`
+ * - the kind of storage behind the class, such as `hdd`, or null if that is unknown
+ * - `isSure`, which is false if that kind is only a weak guess from the name of the class
  */
 type EffectiveClass = ReturnType<typeof resolveEffectiveStorageClasses>[number]
 
@@ -208,7 +208,7 @@ export const storageClassRules: readonly Rule[] = [
       if (canRelyOnDefaultClass(context)) return []
       return listStorageClassSettings(context)
         .filter(({ className }) => className === '')
-        .map((claimClass) => reportUnsetClass(context, claimClass))
+        .map((classSetting) => reportUnsetClass(context, classSetting))
     },
     examples: {
       bad: [
@@ -258,6 +258,7 @@ function mayBeStandardHardDisk(context: RuleContext, { kind, claimClass }: Effec
 }
 
 function holdsEtcdData({ topology }: RuleContext, { claimSettings }: StorageClassSetting): boolean {
+  // `claimSettings` describes the whole volume claim to which the storage class setting belongs.
   return claimSettings.componentName === 'etcd' || topology.store === 'embedded-etcd'
 }
 
@@ -265,11 +266,12 @@ function reportHardDisk(context: RuleContext, effectiveClass: EffectiveClass): R
   const { claimClass, isSure } = effectiveClass
   const { className } = claimClass
   const owner = formatClaimOwner(claimClass)
-  // The advice is a sentence such as " Use fast.", or empty if no better class of the host cluster is known.
-  const message = isSure
-    ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.` +
-      formatUseHostClassSuffix(context, className)
+  // This is a sentence such as " Use fast.", or empty if no better class of the host cluster is known.
+  const advice = isSure ? formatUseHostClassSuffix(context, className) : ''
+  const verdict = isSure
+    ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.`
     : t`Judging by its name, ${className} may use hard disks, which are too slow for ${owner}.`
+  const message = verdict + advice
   const finding = { paths: [claimClass.path], message, ...buildHardDiskFixField(context, claimClass) }
   return holdsEtcdData(context, claimClass)
     ? finding
@@ -286,21 +288,21 @@ function reportHardDisk(context: RuleContext, effectiveClass: EffectiveClass): R
  */
 function buildHardDiskFixField(
   context: RuleContext,
-  claimClass: StorageClassSetting,
+  classSetting: StorageClassSetting,
 ): Pick<RawFinding, 'fix'> {
   const { platform } = context.cluster
   const isSpecificPlatform = platform !== null && platform !== 'other'
   const areAvailableClassesKnown = Boolean(context.host?.storageClasses) || isSpecificPlatform
-  if (areAvailableClassesKnown) return suggestBetterClass(claimClass, context)
+  if (areAvailableClassesKnown) return suggestBetterClass(classSetting, context)
 
-  const ssdClassName = findSsdAlternative(claimClass.className)
+  const ssdClassName = findSsdAlternative(classSetting.className)
   if (ssdClassName !== undefined) {
-    return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(claimClass.path, ssdClassName)) }
+    return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(classSetting.path, ssdClassName)) }
   }
 
-  if (platform === 'other') return suggestBetterClass(claimClass, context)
+  if (platform === 'other') return suggestBetterClass(classSetting, context)
 
-  return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(claimClass.path)) }
+  return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(classSetting.path)) }
 }
 
 function reportFileStorage(context: RuleContext, effectiveClass: EffectiveClass): RawFinding {
@@ -330,13 +332,13 @@ function canRelyOnDefaultClass({ cluster: { platform } }: RuleContext): boolean 
   return !isKnownToLackDefault
 }
 
-function reportUnsetClass(context: RuleContext, claimClass: StorageClassSetting): RawFinding {
+function reportUnsetClass(context: RuleContext, classSetting: StorageClassSetting): RawFinding {
   const finding = {
-    paths: [claimClass.path],
-    message: t`Unless the host cluster has a default class, ${formatClaimOwner(claimClass)} will stay Pending.`,
+    paths: [classSetting.path],
+    message: t`Unless the host cluster has a default class, ${formatClaimOwner(classSetting)} will stay Pending.`,
   }
   if (context.cluster.platform === null) return { ...finding, missingFact: 'platform' }
-  return { ...finding, ...suggestBetterClass(claimClass, context) }
+  return { ...finding, ...suggestBetterClass(classSetting, context) }
 }
 
 /** Returns "etcd" or "the control plane". */

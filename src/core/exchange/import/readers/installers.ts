@@ -1,4 +1,4 @@
-import { isObject, type JsonObject } from '../../../text/json.ts'
+import { isObject } from '../../../text/json.ts'
 import { chooseRelease } from '../choose-release.ts'
 import { findReleaseInExcerpt } from '../excerpt.ts'
 import { findReleasesInDocument } from '../generic-release.ts'
@@ -68,9 +68,16 @@ function hasFoundReleases(result: ReaderResult): boolean {
 function readUnknownToolFile(documents: readonly ParsedDocument[], input: ReaderInput): ReaderResult | null {
   const objectsInFile = documents.map(({ value }) => value).filter(isObject)
   const objectsInAllFiles = [...objectsInFile, ...(input.options.objectsFromOtherFiles ?? [])]
-  const results = documents.flatMap((document) =>
-    readUnknownToolDocument(document, objectsInFile, objectsInAllFiles),
-  )
+  const results = documents.flatMap((document) => {
+    // A release may take its values from another object, such as a ConfigMap. For an unknown tool, that
+    // object must be in the same file.
+    const genericResults = findReleasesInDocument(document, objectsInFile)
+    if (genericResults.some(hasMoreThanChartName)) return genericResults
+    // The document may instead be an excerpt of a known object, such as the `spec` of a HelmRelease. Like a
+    // complete HelmRelease, an excerpt can also refer to objects in other files.
+    const releaseInExcerpt = findReleaseInExcerpt(document, objectsInAllFiles)
+    return releaseInExcerpt ? [releaseInExcerpt] : genericResults
+  })
   const releases = results.filter((result) => result.ok)
   if (releases.length > 0) {
     const selection = chooseRelease(releases, input.knownSettings, input.options)
@@ -79,26 +86,8 @@ function readUnknownToolFile(documents: readonly ParsedDocument[], input: Reader
   return results.find((result) => !result.ok) ?? null
 }
 
-/**
- * Finds the releases in one YAML document. A release may take its values from another object, such as a
- * ConfigMap. The two lists of objects are the places where such an object is looked up.
- */
-function readUnknownToolDocument(
-  document: ParsedDocument,
-  objectsInFile: readonly JsonObject[],
-  objectsInAllFiles: readonly JsonObject[],
-): readonly ReaderResult[] {
-  const results = findReleasesInDocument(document, objectsInFile)
-  if (results.some(hasValuesOrMessage)) return results
-  // The search found nothing, or only the name of the chart. The document may be an excerpt of a known
-  // object, such as the `spec` of a HelmRelease. Like a complete HelmRelease, an excerpt can refer to objects
-  // in other files.
-  const releaseInExcerpt = findReleaseInExcerpt(document, objectsInAllFiles)
-  return releaseInExcerpt ? [releaseInExcerpt] : results
-}
-
-/** Checks whether a result has values, or a message for the user: a failure or a note. */
-function hasValuesOrMessage(result: ReaderResult): boolean {
+/** Checks whether a search has found more than the mere name of the chart: values, a note or a failure. */
+function hasMoreThanChartName(result: ReaderResult): boolean {
   return !result.ok || result.notes.length > 0 || Object.keys(result.values).length > 0
 }
 
@@ -107,12 +96,13 @@ function hasValuesOrMessage(result: ReaderResult): boolean {
  * the key `deploy`, which the chart has too.
  */
 export const readInstructionsResemblingValues: ImportReader = (input) => {
-  const parsedYaml = input.getParsedYaml()
-  // This is set only if the YAML parsing took the text for a values file.
-  const supposedValues = parsedYaml.selectedPlainValuesRelease?.values
-  if (!supposedValues) return null
+  const { selectedPlainValuesRelease: supposedValuesFile, firstSyntaxFailure } = input.getParsedYaml()
+  // This is null unless one YAML document of the text was taken for a values file.
+  if (!supposedValuesFile) return null
+  // The text can have further documents. If one of them is not valid YAML, the text may be a script or guide.
+  const areAllDocumentsValid = firstSyntaxFailure === null
   const isRealValuesFile =
-    parsedYaml.firstSyntaxFailure === null && hasMostlyKnownKeys(supposedValues, input.knownSettings)
+    areAllDocumentsValid && hasMostlyKnownKeys(supposedValuesFile.values, input.knownSettings)
   if (isRealValuesFile) return null
   const result = readInstallInstructions(input)
   return result && hasFoundReleases(result) ? result : null
