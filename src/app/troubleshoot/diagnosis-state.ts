@@ -14,6 +14,9 @@ import { buildDiagnosisInput, type EnteredNames } from './diagnosis-input.ts'
 // The state and actions of the Troubleshoot page. The user pastes a text or chooses a symptom, and a worker
 // diagnoses it. If the text has a recognised error message, the page shows its possible causes one by one. To
 // narrow down the causes, the user can add an "output": what a further command has printed.
+//
+// Some messages only follow from another fault. For such a message, the page shows no causes, and asks at
+// once for an output that reveals the other fault.
 
 /**
  * A recognised message. The fields `answers`, `also` and `conflict` come from the published format of a
@@ -26,10 +29,17 @@ export interface ExplainedMessage extends DiagnosedMessage {
   /** A note that the open values file is about another cluster; null if it is not. */
   readonly conflict: string | null
   /**
-   * Some messages only follow from another fault. This command then shows that fault. It is null for all
-   * other messages.
+   * If the message only follows from another fault, this command reveals that fault. Otherwise it is null.
    */
   readonly next: string | null
+}
+
+function getCauses(message: ExplainedMessage): ExplainedMessage['answers'] {
+  return message.answers
+}
+
+function followsFromOtherFault(message: ExplainedMessage): boolean {
+  return message.next !== null
 }
 
 /** Why a text was not diagnosed. */
@@ -47,8 +57,8 @@ interface InputError {
 type DiagnosisResult = ExplainedMessage | HealthyDiagnosis | InconclusiveDiagnosis | InputError
 
 /**
- * Converts the reply of the worker to a result for the page. The worker sorts its replies by whether it knows
- * the cause. The page sorts them by whether there is a message to show.
+ * Converts the reply of the worker to a result for the page. Every reply with a recognised message becomes
+ * `found`.
  */
 function toDiagnosisResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
   // The worker knows the possible causes of a message.
@@ -56,7 +66,7 @@ function toDiagnosisResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
     const { recognizedMessage, also, conflict } = diagnosis
     return { ...recognizedMessage, kind: 'found', also, conflict, next: null }
   }
-  // The worker does not know the cause, but has a message that only follows from another fault.
+  // The worker's reply is inconclusive, but has a message that only follows from another fault.
   if (diagnosis.kind === 'unknown' && diagnosis.recognizedMessage) {
     const { recognizedMessage, also, conflict } = diagnosis
     return { ...recognizedMessage, kind: 'found', also, conflict, next: diagnosis.next }
@@ -257,10 +267,9 @@ async function diagnose(
 function buildResultUpdate(result: DiagnosisResult, text: string): StateUpdate {
   const resetState: StateUpdate = { ...emptyResultState, text, resultCount: getState().resultCount + 1 }
   if (result.kind === 'found') {
-    const followsFromOtherFault = result.next !== null
     return {
       ...resetState,
-      stage: followsFromOtherFault ? 'more' : 'answer',
+      stage: followsFromOtherFault(result) ? 'more' : 'answer',
       recognisedMessage: result,
       textWithMessage: text,
     }
@@ -276,9 +285,8 @@ function buildResultUpdate(result: DiagnosisResult, text: string): StateUpdate {
  */
 function buildCauseUpdate(causeIndex: number): StateUpdate {
   const { recognisedMessage: message, resultCount } = getState()
-  const causes = message?.answers ?? []
-  const followsFromOtherFault = message !== null && message.next !== null
-  const canShowCause = causes[causeIndex] !== undefined && !followsFromOtherFault
+  const causes = message ? getCauses(message) : []
+  const canShowCause = message !== null && !followsFromOtherFault(message) && causes[causeIndex] !== undefined
   return {
     stage: canShowCause ? 'answer' : 'more',
     causeIndex: Math.min(causeIndex, causes.length),
@@ -302,10 +310,11 @@ async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | nul
   const isSameMessage = oldMessage !== null && hasSameFirstCause(result, oldMessage)
   if (!isSameMessage) return showResult
 
-  // 2. If a cause is on screen, the output may prove it. So that cause stays, possibly with more steps.
+  // 2. If a cause is on screen, the user has added the output to check that cause. So the page stays on it.
   if (stage === 'answer')
     return { ...showResult, causeIndex: findSameCauseIndex(result, oldMessage, causeIndex) }
 
+  // From here on, no cause is on screen: the page has been asking for another output.
   // 3. A result has only one main message, so the old message may hide a new one in the output. Diagnose the
   //    output alone. The page still keeps the whole text, to which later outputs are added.
   const resultOfOutputAlone = await diagnose(output, { symptomId: chosenSymptomId })
@@ -316,13 +325,14 @@ async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | nul
     return { ...buildResultUpdate(resultOfOutputAlone, wholeText), textWithMessage: output, chosenSymptomId }
   }
 
-  // 4. The output has nothing new, so move on to the next cause of the old message.
+  // 4. The output has nothing new. Show the next cause if there is one to show, and otherwise ask for another
+  //    output again.
   return { ...buildCauseUpdate(causeIndex + 1), text: wholeText }
 }
 
 /** Two results with the same first cause count as the same message. */
 function hasSameFirstCause(result: DiagnosisResult, message: ExplainedMessage): boolean {
-  return result.kind === 'found' && result.answers[0].id === message.answers[0].id
+  return result.kind === 'found' && getCauses(result)[0].id === getCauses(message)[0].id
 }
 
 /** Returns the index, in a new result, of the cause that was shown before; 0 if it is no longer there. */
@@ -332,10 +342,8 @@ function findSameCauseIndex(
   oldCauseIndex: number,
 ): number {
   if (result.kind !== 'found') return 0
-  const { answers: oldCauses } = oldMessage
-  const { answers: newCauses } = result
-  const causeId = oldCauses[oldCauseIndex]?.id
-  const newCauseIndex = newCauses.findIndex(({ id }) => id === causeId)
+  const causeId = getCauses(oldMessage)[oldCauseIndex]?.id
+  const newCauseIndex = getCauses(result).findIndex(({ id }) => id === causeId)
   return Math.max(newCauseIndex, 0)
 }
 
@@ -348,10 +356,10 @@ async function refreshMessage(
   if (!result) return null
   if (result.kind !== 'found') return keepShownResult
   const { causeIndex } = getState()
-  const isCauseShown = causeIndex < oldMessage.answers.length
+  const hasPassedLastCause = causeIndex >= getCauses(oldMessage).length
   return {
     recognisedMessage: result,
-    causeIndex: isCauseShown ? findSameCauseIndex(result, oldMessage, causeIndex) : causeIndex,
+    causeIndex: hasPassedLastCause ? causeIndex : findSameCauseIndex(result, oldMessage, causeIndex),
   }
 }
 

@@ -17,41 +17,41 @@ import type { NamedText } from '../command.ts'
 // Turns the files of a folder into the list of virtual clusters that `lint` checks, and reports the parts of
 // the folder that `lint` cannot check.
 
-/** One virtual cluster to check. The optional fields come in the three groups below. */
-export interface LintTarget
-  extends Partial<FoundInFolder>, Partial<ReadFromSingleFile>, Partial<EvaluatedAcrossFiles> {
+/**
+ * One virtual cluster to check. A file that the user has named, or a broken file, needs none of the three
+ * groups of fields below. A virtual cluster that was found in a folder has group 1, and either group 2 or
+ * group 3.
+ */
+export interface LintTarget {
   /** The file that defines the virtual cluster. */
   readonly filePath: string
   /** Selects the virtual cluster, if the file installs several. */
   readonly releaseIdInFile?: string
-}
 
-/** What is known about every virtual cluster that was found in a folder. */
-interface FoundInFolder {
+  // Group 1: for every virtual cluster in a folder.
   /** All files of the folder. */
-  readonly folderFiles: readonly NamedFile[] | undefined
+  readonly folderFiles?: readonly NamedFile[] | undefined
   /** The content of the defining file, so that a file with many virtual clusters is read only once. */
-  readonly alreadyReadFile: NamedText | undefined
+  readonly alreadyReadFile?: NamedText | undefined
   /** The label of the virtual cluster, and whether anything in the folder installs it. */
-  readonly cluster: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
-}
+  readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
 
-/** For a virtual cluster whose values all come from one file. */
-interface ReadFromSingleFile {
+  // Group 2: if all values come from one file.
   /** The release name and chart version may come from another file, such as a script with `helm install`. */
-  readonly releaseFromSingleFile: ImportedRelease
-}
+  readonly releaseFromSingleFile?: ImportedRelease
 
-/**
- * For a virtual cluster that was put together from several files, as Flux, Argo CD or Kustomize would do it.
- */
-interface EvaluatedAcrossFiles {
-  /** The files that contribute values. */
-  readonly repositoryValuesFiles: readonly NamedFile[]
+  // Group 3: if the folder was evaluated as a repository, the way Flux, Argo CD or Kustomize would do it.
+  /** Those files of the folder that contribute values. */
+  readonly repositoryValuesFiles?: readonly NamedFile[]
   /** The release with the merged values of those files. */
-  readonly releaseFromRepository: ImportedRelease
-  /** For finding a value in the folder's `files`: `traced` has the file and line of each value. */
-  readonly repository: { readonly traced: EvaluatedCluster; readonly files: readonly NamedFile[] }
+  readonly releaseFromRepository?: ImportedRelease
+  /** Everything that is needed to find the place where a value is set. */
+  readonly repository?: {
+    /** The result of the evaluation, in which each value knows its file and line. */
+    readonly traced: EvaluatedCluster
+    /** The same list as `folderFiles`. */
+    readonly files: readonly NamedFile[]
+  }
 }
 
 export interface LintTargets {
@@ -132,6 +132,8 @@ async function isBrokenByItself({ file, isGap }: ImportProblem): Promise<boolean
   // Import it as if the user had named it on the command line.
   const importResult = await importIfAboutVcluster(file, { isNamedByUser: true })
   if (importResult === null || importResult.ok) return false
+  // That import also fails if the file installs several releases, because it expects one. Such a file is
+  // fine.
   const hasSeveralReleases = importResult.reason === 'several'
   return !hasSeveralReleases
 }

@@ -15,10 +15,14 @@ import {
 } from './form.ts'
 
 // Hooks that connect a control, such as a text input, to the form of the page and to its value in the config.
-
 //
-// The "input" of a field is what the user has typed. The form holds the input, and valid input is also
-// written to the config. Invalid input stays in the form even after the control has left the screen.
+// The "input" of a field is what the user has typed, or null if they have typed nothing. The form holds the
+// input, and valid input is also written to the config. Invalid input stays in the form even after the
+// control has left the screen. To "discard" input means that the control shows the value from the config
+// again.
+//
+// One field can have two controls, such as a YAML box and a table. The box holds a string, and the table
+// holds an array. So input fits a control only if it has the same `typeof` as the content of that control.
 
 /**
  * What a control needs to show and edit a field. `Content` is what it holds, such as a text or rows of cells.
@@ -51,8 +55,6 @@ export function useField<Content, Value extends Json | undefined>(
   })
   const configValue = useDeepEqualSelector(read)
   const configContent = useMemo(() => toContent(configValue), [toContent, configValue])
-  // One field can have two controls, such as a YAML box and a table. The box holds a string, and the table
-  // holds an array. Input from the box does not fit the table, and we recognise that by its `typeof`.
   const contentTypeName = typeof configContent
   const hasUserInput = controller.value !== null && typeof controller.value === contentTypeName
   useEffect(() => {
@@ -91,18 +93,21 @@ export function useTextField<Value extends Json>(field: FormField<string, Value>
   return { ...control, onBlur }
 }
 
-/** Registers a control that appears on screen, and checks the input that is left from its last appearance. */
+/** Registers a control that appears on screen, and checks any input that is left from earlier. */
 function handleMount(name: string, contentTypeName: string): void {
   mountedFieldNames.add(name)
+  // Without input, there is nothing to discard, so the result of this test does not matter.
   const doesInputFitControl = typeof pageForm.getValues(name) === contentTypeName
   if (!doesInputFitControl) discardInput(name)
   else if (pageForm.getFieldState(name).invalid) void discardInputIfNowValid(name)
 }
 
 /**
- * Validates rejected input again, and discards the input if it passes now. That can happen because the
- * validation of a field can depend on other settings, which may have changed. The field would then show the
- * input without an error, although the input never reached the config.
+ * Discards input that was rejected earlier, but passes the validation now. That can happen because the
+ * validation of a field can depend on other settings, which may have changed.
+ *
+ * Such input has never reached the config. If we kept it, the field would show it without an error, and the
+ * user would believe that it is in effect.
  */
 async function discardInputIfNowValid(name: string): Promise<void> {
   const isValid = await pageForm.trigger(name)
@@ -111,9 +116,11 @@ async function discardInputIfNowValid(name: string): Promise<void> {
 
 function handleUnmount(name: string): void {
   mountedFieldNames.delete(name)
-  // Valid input counts as outdated once its control is off screen, because the config has the value.
+  // The field is no longer in `mountedFieldNames`, so this call discards its valid input. The config has that
+  // value already.
   discardOutdatedInputs()
-  // The page shows a list of all revealed errors. That list reminds the user of invalid input off screen.
+  // Invalid input stays. Revealing its error adds it to the page's list of errors, which reminds the user of
+  // it.
   revealInputError(name)
 }
 

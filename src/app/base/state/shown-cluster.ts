@@ -23,22 +23,22 @@ export const showFleetMember = (memberName: string): void => useSelectedName.set
 
 /** Like `useWizard`, but selects from the state of the member that is shown. */
 export function useShownMemberState<Selected>(
-  defaultSelection: DefaultFleetView,
+  defaultContent: DefaultFleetView,
   select: (state: WizardState) => Selected,
 ): Selected {
-  const memberName = useShownMemberName(defaultSelection)
+  const memberName = useShownMemberName(defaultContent)
   return useWizard((state) => select(buildMemberState(state, memberName)))
 }
 
 /** The name of the member that is shown; empty if the page shows the config itself. */
-export function useShownMemberName(defaultSelection: DefaultFleetView): string {
+export function useShownMemberName(defaultContent: DefaultFleetView): string {
   const selectedName = useSelectedName()
-  return useWizard((state) => resolveShownName(state, selectedName, defaultSelection))
+  return useWizard((state) => resolveShownName(state, selectedName, defaultContent))
 }
 
-export function getShownMemberState(defaultSelection: DefaultFleetView): WizardState {
+export function getShownMemberState(defaultContent: DefaultFleetView): WizardState {
   const state = getWizardState()
-  const memberName = resolveShownName(state, useSelectedName.getState(), defaultSelection)
+  const memberName = resolveShownName(state, useSelectedName.getState(), defaultContent)
   return buildMemberState(state, memberName)
 }
 
@@ -81,16 +81,21 @@ function deriveMemberState(state: WizardState, memberName: string): WizardState 
 
 /** Builds the config of one member, with the values that the generated files give that member. */
 function buildMemberConfig(fleetConfig: Config, memberName: string): Config {
-  // Some values contain the name of the release, such as a label selector. They get the member's name in two
-  // steps. First, rename the release to a made-up name, as if the user had done that in the form. The form
-  // then updates everything that depends on the name.
+  // Some values contain the name of the release, such as a label selector, and must get the member's name.
+  // The files of a fleet are generated in the following two steps. We take the same steps, so that the result
+  // matches those files.
+  // 1. Rename the release to a made-up name that no value contains by chance, as if the user had done that in
+  //    the form. The form then updates everything that depends on the name, in the overrides and in
+  //    `cluster`.
   const renamedConfig = computeConfigAfterAction(
     { type: 'edit', patch: { release: madeUpRelease } },
     fleetConfig,
   )
-  // Second, replace the made-up name with the member's name.
+  // 2. Replace the made-up name with the member's name.
   const overrides = buildFleetMemberValues(renamedConfig.overrides, memberName)
   const release = { ...renamedConfig.release, name: memberName, namespace: addVclusterPrefix(memberName) }
+  // `invalidText` is invalid YAML that the user is typing. It belongs to the fleet's file, and not to the
+  // member.
   return { ...fleetConfig, cluster: renamedConfig.cluster, release, invalidText: null, overrides }
 }
 
@@ -102,10 +107,10 @@ function removeFleet(config: Config): Config {
 function resolveShownName(
   { config, areOutputsReady }: WizardState,
   selectedName: string,
-  defaultSelection: DefaultFleetView,
+  defaultContent: DefaultFleetView,
 ): string {
   const memberNames = areOutputsReady ? listFleetNames(config) : []
   if (memberNames.includes(selectedName)) return selectedName
-  if (defaultSelection === 'first-member') return memberNames[0] ?? noMember
+  if (defaultContent === 'first-member') return memberNames[0] ?? noMember
   return noMember
 }

@@ -41,6 +41,8 @@ export default function SharedSummary(): React.JSX.Element | null {
   const isNarrowScreen = useIsNarrowScreen()
   if (!link) return null
   const userDraft = link.userDraftOfSameRelease
+  // The user can edit the configuration of the link. The first edit turns it into a copy that is the user's
+  // own.
   const isUnedited = findUneditedLink(config) !== null
   return (
     <div className={styles['page']}>
@@ -79,8 +81,7 @@ interface OmissionNoticesProps {
 /**
  * Shows up to two texts about what the link lacks:
  * - If the user has a draft with secrets, whether those secrets are kept.
- * - The notice that the page wrote when it opened the link. That notice can have three topics: missing
- *   secrets, the chart version, and values that the address bar leaves out.
+ * - The notice that the page wrote when it opened the link, for example that secrets are missing.
  */
 function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Element {
   const { notice, userDraftOfSameRelease: userDraft, isIncomplete } = link
@@ -102,15 +103,17 @@ function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Elem
 }
 
 /**
- * Checks that the notice has no topic besides missing secrets. A notice does not record its topics, so we
- * check whether the link gives a reason for either of the other two.
+ * Checks whether it is safe to assume that the notice is only about missing secrets. A notice is just a text
+ * with a tone, so we rule out every situation in which it may say more.
  */
 function isNoticeOnlyAboutSecrets(link: ReceivedLink, linkConfig: Config): boolean {
-  // A chart that cannot be loaded gives the tone `error`, whereas missing secrets give the tone `info`.
-  const isMereInformation = link.notice?.tone === 'info'
-  const mayMentionChartVersion = link.userDraftOfSameRelease?.chart !== linkConfig.chart
-  const mentionsLeftOutValues = link.isIncomplete
-  return isMereInformation && !mayMentionChartVersion && !mentionsLeftOutValues
+  // A notice with another tone reports an error, such as a chart package that cannot be loaded.
+  if (link.notice?.tone !== 'info') return false
+  // The notice may say that the link was opened with another chart version. That matters if the user's draft
+  // does not have that version.
+  if (link.userDraftOfSameRelease?.chart !== linkConfig.chart) return false
+  // For an incomplete link, the notice also names the values that are left out.
+  return !link.isIncomplete
 }
 
 /**

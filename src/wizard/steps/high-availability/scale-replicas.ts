@@ -34,6 +34,9 @@ import { computeAddedContainerLimits } from '../isolation/policies.ts'
 
 // Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail. A component with
 // several replicas also gets the settings of "the preset", which here is always "Highly available".
+//
+// The config does not store how many nodes may fail. The form computes that number from the replica counts:
+// it is the number of failures that the weakest component survives.
 
 interface ComponentSize {
   readonly component: PodComponentId
@@ -89,8 +92,9 @@ function countControlPlaneReplicas(state: FormState, toleratedFailures: number):
   const minReplicas = toleratedFailures + 1
   if (toleratedFailures !== 1) return minReplicas
 
-  // For one failure, we prefer the preset's 3 pods to the minimum of 2. But if the control plane is the only
-  // component, 3 pods would turn the user's answer "one failure" into "two failures".
+  // For one failure, we prefer the preset's 3 pods to the minimum of 2. These 3 pods survive two failures,
+  // but the form still shows "one" as long as etcd or CoreDNS is weaker. Without such a component, it would
+  // show "two".
   return isControlPlaneOnlyComponentOnHost(state) ? minReplicas : presetControlPlaneReplicas
 }
 
@@ -106,6 +110,7 @@ function scaleToOnePod(config: Config, size: ComponentSize, environment: ActionE
   return setReplicaCount(applyPatch(config, { overrides }), size, environment)
 }
 
+/** Adds the preset's values, sets the replica count, and makes sure that the pods run on different nodes. */
 function scaleToSeveralPods(config: Config, size: ComponentSize, environment: ActionEnvironment): Config {
   const overrides = mergeOverridesWithPreset(config, size.component, environment)
   const scaledConfig = setReplicaCount(applyPatch(config, { overrides }), size, environment)
@@ -146,26 +151,16 @@ function mergeOverridesWithPreset(
   const spreadAnswer = hasSeveralPods ? nodeSpreadQuestions[component].read(state) : null
   if (spreadAnswer === requiredSpreadAnswer) return config.overrides
 
-  // If the pods only prefer different nodes, turn that rule into a requirement first. Otherwise, the preset
-  // would add its required rule beside the preferred one.
+  // The preset has a rule about different nodes too. If the pods have a weaker form of that rule, the merge
+  // would leave both rules side by side. So the weaker rule is made a requirement before the merge.
   const prefersDifferentNodes = spreadAnswer === preferredSpreadAnswer
   const { overrides } = prefersDifferentNodes ? requireDifferentNodes(config, component, environment) : config
 
-  return mergePresetBelowUserValues(overrides, buildPresetValues(component, config), state)
-}
-
-/** Merges the preset's values into the overrides, without replacing anything that the user has set. */
-function mergePresetBelowUserValues(
-  overrides: JsonObject,
-  presetValues: JsonObject,
-  state: FormState,
-): JsonObject {
-  // Not all overrides come from the user. If there is a LimitRange, the wizard adds container limits itself.
-  const limitsAddedByWizard = computeAddedContainerLimits(state)
-  const userValues = withoutSettings(overrides, limitsAddedByWizard)
-  // Lay the preset over the overrides, and then put the user's values back. Starting from the overrides keeps
-  // the order of their keys.
-  return mergeValuesInOrder([overrides, presetValues, userValues])
+  // If there is a LimitRange, the overrides also contain container limits that the wizard has added. The
+  // preset may replace those limits, but nothing that the user has set.
+  const userValues = withoutSettings(overrides, computeAddedContainerLimits(state))
+  // Later values win. Starting from `overrides` keeps the order of their keys.
+  return mergeValuesInOrder([overrides, buildPresetValues(component, config), userValues])
 }
 
 /** Removes from `values` every setting that `settingsToRemove` has. */

@@ -41,34 +41,56 @@ export interface DownloadFacts extends Omit<FileHeader, 'platform' | 'origin'> {
   readonly platform: Platform | null
 }
 
-/** How much of the editor's text has changed. Empty and repeated lines do not count. */
-interface TextChange {
-  /** Typing changes one line at a time, so a larger change was pasted. */
-  readonly isPasted: boolean
-  /** More of the old lines were removed than kept. */
-  readonly isMostlyNew: boolean
-  /** One of the first lines is not in the old text. In a download, these lines identify the file. */
-  readonly hasNewFirstLines: boolean
-}
-
 /**
  * Returns the patch for a change of the editor's text to `newText`. Pasted text may count as opening another
  * file.
- * @param lastValidText the values file of the config, which the editor shows unless it holds invalid YAML
+ *
+ * While the editor holds invalid YAML, that text is in `config.invalidText`. Otherwise the editor holds
+ * `lastValidText`.
  */
 export function buildEditorChangePatch(config: Config, newText: string, lastValidText: string): ConfigPatch {
   const oldText = config.invalidText ?? lastValidText
-  const { isPasted, isMostlyNew, hasNewFirstLines } = classifyTextChange(oldText, newText)
-  const isDownload = isPasted && parseDownloadComments(newText) !== null
-  const isAnotherFile = isPasted && (isMostlyNew || (isDownload && hasNewFirstLines))
-  // The user can still edit the form while the editor holds invalid YAML. If `invalidText` is set,
-  // `buildTypedTextPatch` carries those edits over into the new text. Another file must not inherit them.
-  const baseConfig = isAnotherFile ? { ...config, invalidText: null } : config
-  const textPatch = buildTypedTextPatch(baseConfig, newText, lastValidText)
-  if (!isPasted) return textPatch
-  // We cannot be sure that a small paste belongs to the same file, so we forget the passwords to be safe.
-  if (!isAnotherFile) return { ...textPatch, ...forgetPasswordsPatch }
+  const change = classifyTextChange(oldText, newText)
+  if (change === 'another-file') return buildPastedFilePatch(config, newText, lastValidText)
 
+  const textPatch = buildTypedTextPatch(config, newText, lastValidText)
+  // We cannot be sure that a small paste belongs to the same file, so we forget the passwords to be safe.
+  return change === 'small-paste' ? { ...textPatch, ...forgetPasswordsPatch } : textPatch
+}
+
+/** This many lines at the top of a download identify the file. */
+const identifyingLineCount = 4
+
+/**
+ * Guesses how the user has changed the text, by comparing its lines. Empty and repeated lines do not count.
+ */
+function classifyTextChange(oldText: string, newText: string): 'typing' | 'small-paste' | 'another-file' {
+  const oldLines = collectNonEmptyLines(oldText)
+  const newLines = collectNonEmptyLines(newText)
+  const keptLineCount = [...oldLines].filter((line) => newLines.has(line)).length
+  const removedLineCount = oldLines.size - keptLineCount
+  const addedLineCount = newLines.size - keptLineCount
+
+  // Typing changes one line at a time.
+  if (keptLineCount > 0 && removedLineCount <= 1 && addedLineCount <= 1) return 'typing'
+
+  const isMostlyNew = newLines.size > 1 && (keptLineCount === 0 || removedLineCount > keptLineCount)
+  if (isMostlyNew) return 'another-file'
+
+  // Two downloads can have most lines in common, so they are told apart by their first lines.
+  const isDownload = parseDownloadComments(newText) !== null
+  const hasNewFirstLines = [...newLines].slice(0, identifyingLineCount).some((line) => !oldLines.has(line))
+  return isDownload && hasNewFirstLines ? 'another-file' : 'small-paste'
+}
+
+function collectNonEmptyLines(text: string): ReadonlySet<string> {
+  return new Set(text.split('\n').filter((line) => line.trim() !== ''))
+}
+
+function buildPastedFilePatch(config: Config, newText: string, lastValidText: string): ConfigPatch {
+  // Text that follows invalid YAML normally counts as its repair, and is merged with the current values.
+  // Another file must replace those values instead, so the invalid YAML is dropped first.
+  const textPatch = buildTypedTextPatch({ ...config, invalidText: null }, newText, lastValidText)
   // An installed virtual cluster keeps its chart version and name, whatever the comments of the file say.
   const isInstalled = Boolean(config.cluster.previous)
   if (isInstalled) return completeOpenFilePatch(config, textPatch)
@@ -88,6 +110,7 @@ export function completeOpenFilePatch(config: Config, filePatch: ConfigPatch): C
   const isInstalled = Boolean(openedConfig.cluster.previous)
   const isInvalidYaml = openedConfig.invalidText !== null
   if (isInstalled || isInvalidYaml) return patch
+  // `text` is the file as it is. Only an empty file is replaced, by the text of the detected starting point.
   const { start: detectedStartingPoint, text } = withDetectedPreset(openedConfig)
   return { ...patch, start: detectedStartingPoint, text }
 }
@@ -117,28 +140,6 @@ function parseOldDownload(text: string): DownloadFacts | null {
   // The name stays empty if the selectors have none.
   const { name } = inferReleaseNameFromSelectors(parseValuesOrEmpty(text), { name: '', namespace: '' })
   return { version, platform, zones: null, name, namespace: '' }
-}
-
-/** This many lines count as the first lines of a text. */
-const identifyingLineCount = 4
-
-function classifyTextChange(oldText: string, newText: string): TextChange {
-  const oldLines = collectNonEmptyLines(oldText)
-  const newLines = collectNonEmptyLines(newText)
-  const keptLineCount = [...oldLines].filter((line) => newLines.has(line)).length
-  const removedLineCount = oldLines.size - keptLineCount
-  const addedLineCount = newLines.size - keptLineCount
-  const keepsNoLine = keptLineCount === 0
-  const newFirstLines = [...newLines].slice(0, identifyingLineCount)
-  return {
-    isPasted: keepsNoLine || removedLineCount > 1 || addedLineCount > 1,
-    isMostlyNew: newLines.size > 1 && (keepsNoLine || removedLineCount > keptLineCount),
-    hasNewFirstLines: newFirstLines.some((line) => !oldLines.has(line)),
-  }
-}
-
-function collectNonEmptyLines(text: string): ReadonlySet<string> {
-  return new Set(text.split('\n').filter((line) => line.trim() !== ''))
 }
 
 /** Returns the patch that takes the chart version, the name and the namespace from a download. */
