@@ -73,6 +73,7 @@ export function startSavingDrafts({ tabId, isNewerThanDraft, signal }: DraftSavi
   activeSaving = saving
   loadWriterAndSave(saving)
   saveAfterEdits(() => saveDraftIfChanged(saving), signal)
+  // After an edit, the page replaces the fragment of its URL with one that contains the new config.
   const unsubscribe = subscribeToReplacedFragment((urlFragment) => {
     // The new fragment is only recorded for a draft that is up to date, so the draft is saved first.
     saveDraftIfChanged(saving)
@@ -111,11 +112,12 @@ function loadWriterAndSave(saving: SavingState): void {
 
 function saveDraftIfChanged(saving: SavingState): void {
   const { config } = getWizardState()
-  // We remember the config of a link, because `findUneditedLink` forgets it as soon as the user opens another
-  // link. Until that other link has loaded, the page still shows the old config, which must not be saved.
-  if (findUneditedLink(config)) saving.uneditedLinkConfig = config
-  const isUneditedLink = config === saving.uneditedLinkConfig
-  if (isUneditedLink || isInDraft(saving, config)) return
+  // `findUneditedLink` knows only the latest received link. Suppose that the page shows link A, and the user
+  // opens link B. While B loads, the page still has the config of A, which must not be saved. So we remember
+  // that config ourselves.
+  const isConfigOfLatestLink = findUneditedLink(config) !== null
+  if (isConfigOfLatestLink) saving.uneditedLinkConfig = config
+  if (config === saving.uneditedLinkConfig || isInDraft(saving, config)) return
   if (saving.signal.aborted || !saving.writeDraft) return
 
   // The tab state is saved first, so that a reload never restores something older than the draft.
@@ -132,10 +134,13 @@ function saveDraftIfChanged(saving: SavingState): void {
  */
 function recordDraftUrlFragment(saving: SavingState, urlFragment: string): void {
   const { config } = getWizardState()
+  // A fragment either contains a config, in the same format as a link, or it only names a step of the wizard.
   const fragmentContainsConfig = isLinkFragment(urlFragment)
   if (!fragmentContainsConfig || !isInDraft(saving, config)) return
-  // The fragment of a received link describes the work of the sender, and not the draft.
-  if (findUneditedLink(config)) return
+  // While a received link is unedited, the URL keeps the sender's fragment, which does not describe the
+  // draft.
+  const hasSenderFragment = findUneditedLink(config) !== null
+  if (hasSenderFragment) return
   const doesDraftExist = readLocalStorage(buildDraftStorageKey(saving.draftId)) !== null
   if (doesDraftExist) writeLocalStorage(buildDraftUrlStorageKey(saving.draftId), urlFragment)
 }

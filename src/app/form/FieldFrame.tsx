@@ -20,10 +20,12 @@ import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
 // The frame around every form control: its label, help, licence tag and feedback. The feedback is the
 // control's error, its findings and its requirements for the host cluster.
 //
-// A field either has a row of the form to itself (`RowLayout`), or is a cell in a row that it shares with
-// other fields (`CellLayout`). There are two kinds of cell:
-// - A cell under column headings shows only its control.
-// - An "inline" cell has no heading above it, so it also shows its label and help.
+// A field either has a row of the form to itself (`RowLayout`), or is a "cell" in a row that it shares with
+// other fields (`CellLayout`). A cell is too narrow for feedback, so that goes below the row. There are two
+// kinds of cell:
+// - An "inline" cell stands in a row without headings. It shows its own label and help.
+// - A cell of a table stands under a column heading, so only screen readers get its label. Its help appears
+//   below the table while it has the focus.
 
 /** A valid text that is offered in place of an invalid one, such as `50Gi` for `50 GB`. */
 export interface SuggestedFix {
@@ -74,7 +76,7 @@ interface LayoutProps {
 }
 
 export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
-  const { tableCell } = use(FieldLayoutContext)
+  const { tableCell: cell } = use(FieldLayoutContext)
   const findings = useFieldFindings(field.anchors)
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(field.path, catalog.minor)?.tier)
   const [isFocusInside, setFocusInside] = useState(false)
@@ -85,7 +87,7 @@ export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
   const hasFocus = isFocusInside && isLastFocusedField
   const containerProps = buildContainerProps(field, findings, setFocusInside)
   const layoutProps: LayoutProps = { field, containerProps, findings, licenceTier, hasFocus }
-  return tableCell ? <CellLayout {...layoutProps} cell={tableCell} /> : <RowLayout {...layoutProps} />
+  return cell ? <CellLayout {...layoutProps} cell={cell} /> : <RowLayout {...layoutProps} />
 }
 
 function buildContainerProps(
@@ -124,7 +126,8 @@ function RowLayout({
   hasFocus,
 }: LayoutProps): React.JSX.Element {
   const ids = buildFieldIds(field.id)
-  const { note: answerNote } = use(FieldLayoutContext)
+  // The step can give a field a note on what its current value leads to.
+  const { note } = use(FieldLayoutContext)
   const isAllSettingsView = useIsAllSettingsView()
   // In the view of all settings, the buttons are always shown, beside the setting's path. In the form, they
   // are shown only while the field has the focus.
@@ -137,7 +140,7 @@ function RowLayout({
       actions={hasFocus && !isAllSettingsView && actionButtons}
       titleId={ids.title}
       htmlFor={field.hasSeveralInputs ? undefined : field.id}
-      note={buildRowHelp(field, licenceTier, answerNote)}
+      note={buildRowHelp(field, licenceTier, note)}
       noteId={ids.help}
       wide={field.isFullWidth}
       below={
@@ -159,20 +162,18 @@ function RowLayout({
   )
 }
 
-/**
- * Extends the help text by the paid tier, a note on what the current answer leads to, and the running value.
- */
+/** Extends the help text by the paid tier, the note from the step, and the running value. */
 function buildRowHelp(
   field: FieldFrameProps,
   licenceTier: LicenceTier | undefined,
-  answerNote: string | null,
+  note: string | null,
 ): string {
   const sentences: (string | null)[] = [field.help]
   // The tier is named only once for each feature, at its switch.
   const isFeatureSwitch = field.path.at(-1) === 'enabled'
   if (isFeatureSwitch && licenceTier && licenceTier !== 'free') sentences.push(describeTier(licenceTier))
-  const wouldRepeatHelp = answerNote === field.help
-  if (!wouldRepeatHelp) sentences.push(answerNote)
+  const wouldRepeatHelp = note === field.help
+  if (!wouldRepeatHelp) sentences.push(note)
   if (field.runningValue) sentences.push(t`Before this change: ${field.runningValue}.`)
   return sentences.filter(Boolean).join(' ')
 }
@@ -181,22 +182,18 @@ interface CellLayoutProps extends LayoutProps {
   readonly cell: FieldCell
 }
 
-/** Lays out a field that shares its row. A cell is too narrow for feedback, so that goes below the row. */
 function CellLayout(props: CellLayoutProps): React.JSX.Element {
   const { field, findings, cell } = props
   const feedback = <FieldFeedback field={field} findings={findings} />
-  const fitsInCell = cell.isInline || !field.isTextArea
-  if (fitsInCell) {
-    return (
-      <CellContent
-        {...props}
-        isLabelVisible={Boolean(cell.isInline)}
-        feedback={renderBelowRow(cell, feedback)}
-      />
-    )
-  }
+  // An inline cell: only the feedback moves below the row.
+  if (cell.isInline)
+    return <CellContent {...props} isLabelVisible feedback={renderBelowRow(cell, feedback)} />
+  // A cell of a table: the same, but the column heading serves as its label.
+  if (!field.isTextArea)
+    return <CellContent {...props} isLabelVisible={false} feedback={renderBelowRow(cell, feedback)} />
 
-  // The whole field goes below the row, where it needs a label of its own.
+  // A text area does not fit into a table. The whole field moves below the row, with its label and its
+  // feedback.
   const wholeField = (
     <CellContent {...props} isLabelVisible feedback={<div className={styles['messages']}>{feedback}</div>} />
   )
@@ -208,9 +205,9 @@ function CellLayout(props: CellLayoutProps): React.JSX.Element {
   )
 }
 
-/** Renders content into the full-width element below the row of a cell, which usually holds findings. */
-function renderBelowRow({ findingsContainer }: FieldCell, content: React.ReactNode): React.ReactNode {
-  return findingsContainer && createPortal(content, findingsContainer)
+/** Renders content into the full-width element below the row of a cell. */
+function renderBelowRow(cell: FieldCell, content: React.ReactNode): React.ReactNode {
+  return cell.findingsContainer && createPortal(content, cell.findingsContainer)
 }
 
 interface CellContentProps extends CellLayoutProps {
@@ -280,7 +277,8 @@ function FieldFeedback({ field, findings }: Pick<LayoutProps, 'field' | 'finding
   const { error, suggestedFix } = field
   const ids = buildFieldIds(field.id)
   const isAllSettingsView = useIsAllSettingsView()
-  const { tableCell } = use(FieldLayoutContext)
+  // The errors of all cells in a row appear together, so each names its field.
+  const isCell = use(FieldLayoutContext).tableCell !== null
   return (
     <>
       {field.hostRequirements && !isAllSettingsView && (
@@ -290,7 +288,7 @@ function FieldFeedback({ field, findings }: Pick<LayoutProps, 'field' | 'finding
         <div className={styles['problem']}>
           <p id={ids.error} role="alert" className={styles['error']}>
             <Icon name="error" size={14} />
-            <span>{tableCell ? `${field.title}: ${error}` : error}</span>
+            <span>{isCell ? `${field.title}: ${error}` : error}</span>
           </p>
           {suggestedFix && (
             <Button size="small" onClick={() => runKeepingFocus(suggestedFix.apply)}>

@@ -85,26 +85,19 @@ type ChangeSides = Pick<
  * @throws UsageError
  */
 export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promise<LoadedChange | null> {
-  const userOptions = await normaliseChartOptions(io, input)
-  const firstNewFilePath = userOptions.to?.[0]
-  const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
-  const team = teamFile?.team ?? null
-  const options = addTeamDefaults(userOptions, 'plan', teamFile)
+  const { options, team, explicitChartVersion } = await completeOptions(io, input)
 
   const sides = await readSides(io, options)
   if (!sides) return null
-  const { runningSide, newSideWithSetFlags } = sides
+  const { runningSide, newSideAsWritten, newSideWithSetFlags } = sides
 
+  // Legacy values are converted for the oldest chart with the current format. Otherwise, `--from-chart` may
+  // give the running version.
+  const runningChartVersion = sides.hasLegacyRunningValues ? oldestNonLegacyMinor : options.fromChart
   // The user's own `--chart` wins. Next comes a version in the new files, and last the team's default.
-  const newChartVersion = userOptions.chart ?? getSupportedVersion(newSideWithSetFlags) ?? options.chart
-  const optionsWithVersions: PlanChangeOptions = {
-    ...options,
-    chart: newChartVersion,
-    // Legacy values are converted for the oldest chart with the current format.
-    ...(sides.hasLegacyRunningValues && { fromChart: oldestNonLegacyMinor }),
-  }
+  const newChartVersion = explicitChartVersion ?? getSupportedVersion(newSideWithSetFlags) ?? options.chart
   const { runningChart, newChart } = await loadSideCharts(
-    optionsWithVersions,
+    { fromChart: runningChartVersion, chart: newChartVersion },
     runningSide,
     newSideWithSetFlags,
   )
@@ -135,9 +128,31 @@ export async function loadChange(io: ReadingIo, input: PlanChangeOptions): Promi
     charts: { runningChart, newChart },
     ...environment,
     runningRelease,
-    unreadableValuesNotes: listUnreadableValuesNotes(sides),
+    unreadableValuesNotes: [
+      ...listUnreadableValuesNotes('--from', runningSide, runningSide.sources),
+      ...listUnreadableValuesNotes('--to', newSideWithSetFlags, newSideAsWritten.sources),
+    ],
     newChartSupport: getChartSupport(newChart, newSideWithSetFlags),
-    assumed: listAssumedFacts(optionsWithVersions, runningSide, newSideWithSetFlags),
+    assumed: listAssumedFacts(
+      { ...options, fromChart: runningChartVersion },
+      runningSide,
+      newSideWithSetFlags,
+    ),
+  }
+}
+
+/**
+ * Adds the defaults in the team's file to the options. `explicitChartVersion` is the `--chart` that the user
+ * has typed.
+ */
+async function completeOptions(io: ReadingIo, input: PlanChangeOptions) {
+  const userOptions = await normaliseChartOptions(io, input)
+  const firstNewFilePath = userOptions.to?.[0]
+  const teamFile = await loadTeamFile(io, userOptions, firstNewFilePath)
+  return {
+    options: addTeamDefaults(userOptions, 'plan', teamFile),
+    team: teamFile?.team ?? null,
+    explicitChartVersion: userOptions.chart,
   }
 }
 
@@ -154,20 +169,30 @@ async function readSides(io: ReadingIo, options: PlanChangeOptions): Promise<Cha
     runningInput.runningSide,
     importedNewSide,
   )
-  // If another chart wraps vCluster, `--set` could name paths in that wrapper. In a plan, it always names
-  // paths in the values of vCluster.
-  const withoutWrapperChart = { vclusterPath: [], wrapperValues: {} }
-  const { imported: newSideWithSetFlags } = await applyHelmSetOptions(io, options, {
-    imported: newSide,
-    ...withoutWrapperChart,
-  })
   return {
     runningSide,
     hasLegacyRunningValues: runningInput.hasLegacyValues,
     newSideAsWritten: newSide,
-    newSideWithSetFlags,
+    newSideWithSetFlags: await applySetFlags(io, options, newSide),
     versionsFromComments,
   }
+}
+
+/** Returns a side with the values from `--set` and its variants. */
+async function applySetFlags(
+  io: ReadingIo,
+  options: PlanChangeOptions,
+  side: PlanSide,
+): Promise<ImportedRelease> {
+  // `applyHelmSetOptions` also supports a chart that wraps vCluster. In a plan, `--set` always names paths in
+  // the values of vCluster. So we say that those values are at the top (an empty path), and that a wrapper
+  // has no values.
+  const result = await applyHelmSetOptions(io, options, {
+    imported: side,
+    vclusterPath: [],
+    wrapperValues: {},
+  })
+  return result.imported
 }
 
 function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportStatus | null {
@@ -177,25 +202,22 @@ function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportS
   })
 }
 
-function listUnreadableValuesNotes(sides: ChangeSides): readonly string[] {
-  // A `--set` option may supply a value that the files leave out. So the files are compared with the final
-  // values.
-  const newFilesWithFinalValues = { ...sides.newSideWithSetFlags, sources: sides.newSideAsWritten.sources }
-  return [
-    ...listUnreadableValuesOfSide('--from', sides.runningSide),
-    ...listUnreadableValuesOfSide('--to', newFilesWithFinalValues),
-  ]
-}
-
 /**
  * Returns a note for each set of values that a side only refers to. The change may then have more effects
  * than the plan finds.
+ * @param option `--from` or `--to`
  */
-function listUnreadableValuesOfSide(option: string, { notes, sources, values }: PlanSide): readonly string[] {
+function listUnreadableValuesNotes(
+  option: string,
+  { notes, values }: ImportedRelease,
+  files: PlanSide['sources'],
+): readonly string[] {
   // These notes say that whole sets of values are missing, such as a referenced ConfigMap.
   const missingValuesNotes = notes.filter(({ mayHideAnySetting }) => mayHideAnySetting)
   const messages = missingValuesNotes.map(({ message }) => message)
-  for (const { name, text } of sources) {
+  for (const { name, text } of files) {
+    // A comment in the file may list settings that were moved to a second file, because they are secret. We
+    // report those that the values lack, even after `--set`.
     const settings = listPathsLeftInSecretsFile(text, values).map(formatPath).join(', ')
     if (settings !== '')
       messages.push(

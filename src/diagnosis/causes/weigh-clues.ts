@@ -66,7 +66,7 @@ export function weighClues(cause: Cause, details: ProblemDetails, fileFacts: Val
   const extraScore = clues.includes('patternsFoundInText') ? extraScoresByPatternStrength[patternStrength] : 0
   return {
     score: clues.reduce((sum, clue) => sum + scoresByClue[clue], extraScore),
-    hasSupportingEvidence: isSupportedByClues(cause, clues, fileFacts),
+    hasSupportingEvidence: isSupportedByClues(cause, clues),
     hasMissingPatternsPenalty,
   }
 }
@@ -150,19 +150,19 @@ function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clu
 }
 
 /**
- * Compares the conditions of a cause with the user's overrides. The chart defaults are no clue, because every
- * installation has them.
+ * Compares the user's overrides with all conditions of a cause: its `requiredConditions` and its
+ * `supportingConditions`. The chart defaults are no clue, because every installation has them.
  */
 function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
   // The conditions usually name settings of the control plane. If etcd is faulty, for example, they are
   // changed to the same settings of etcd.
-  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
-  if (!fileFacts.values || conditions.length === 0) return null
-  if (meetsSettingConditions(conditions, fileFacts.values)) return 'valuesMeetConditions'
-  // A cause has two kinds of conditions. Its `requiredConditions` serve to rule it out, and bring no penalty
-  // here. Only a cause with `supportingConditions` is penalised.
-  const { supportingConditions = [] } = cause
-  return supportingConditions.length > 0 ? 'valuesMissConditions' : null
+  const allConditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
+  if (!fileFacts.values || allConditions.length === 0) return null
+  if (meetsSettingConditions(allConditions, fileFacts.values)) return 'valuesMeetConditions'
+  // Some condition is not met. A cause with only required conditions gets no penalty, because those serve to
+  // rule it out. Any other cause gets the penalty, whichever condition has failed.
+  const hasOnlyRequiredConditions = (cause.supportingConditions ?? []).length === 0
+  return hasOnlyRequiredConditions ? null : 'valuesMissConditions'
 }
 
 function findDefectClue(cause: Cause, { chartVersion }: ValuesFileFacts): Clue | null {
@@ -181,11 +181,13 @@ function findPermissionClue(cause: Cause, { isDeniedPermissionRendered }: Values
 }
 
 /** Checks whether something besides the error message speaks for the cause. */
-function isSupportedByClues(cause: Cause, clues: readonly Clue[], fileFacts: ValuesFileFacts): boolean {
-  // The cause requires that a failed DNS lookup came from inside a cluster, or from outside. A lookup from
-  // the other side would have ruled it out, so the origin counts as evidence.
+function isSupportedByClues(cause: Cause, clues: readonly Clue[]): boolean {
+  // Some causes are only for a failed DNS lookup from inside a cluster, or only for one from outside. A
+  // lookup from the other side rules such a cause out. So one that is left always counts as supported.
   if (cause.dnsLookupOrigin !== undefined) return true
-  if (findPermissionClue(cause, fileFacts) === 'permissionUnknown') return false
+  // The cause rests on whether the chart grants a permission. While that is unknown, no other clue can show
+  // the cause.
+  if (clues.includes('permissionUnknown')) return false
   // `causeFitsAnyCluster` raises the rank of a cause, but does not show that the cause has occurred.
   return clues.some((clue) => scoresByClue[clue] > 0 && clue !== 'causeFitsAnyCluster')
 }

@@ -2,13 +2,8 @@ import type { FilePatch, Plan, PlanInput } from '../../core/operate/plan/plan.ts
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ChangedFile } from '../upgrades/markdown.ts'
-import {
-  describeOtherChangedReleases,
-  restoreByteOrderMark,
-  listManualInstructions,
-} from './describe-edits.ts'
-import { type ClusterUpgradePlan, listDesiredStates } from './desired-states.ts'
-import { suggestFilesForSettings } from './draft-edits.ts'
+import { describeOtherChangedReleases } from './describe-edits.ts'
+import type { ClusterUpgradePlan } from './desired-states.ts'
 import {
   createGitPatch,
   createPastedFileReplacement,
@@ -17,17 +12,16 @@ import {
   formatPatchNameSuffix,
   type PatchWithUsage,
 } from './downloadable-patch.ts'
-import { analyseFileSharing } from './file-sharing.ts'
 import type { ClusterSource } from './find-source.ts'
 import { mergeOrderedLists } from './merge-steps.ts'
-import { isUnsafeFileName } from './values-places.ts'
 import {
-  listClustersInFiles,
-  createEditTasks,
-  type BlockedEditTask,
-  type DesiredClusterState,
-  computeEditedFiles,
-} from './write-back.ts'
+  canBecomePatch,
+  changesOnlyComments,
+  draftUpgrade,
+  isBlockedBySharedFile,
+  listUpgradeInstructions,
+  type UpgradeDraft,
+} from './upgrade-draft.ts'
 
 // The plan of a change consists of upgrades, which are applied in turn. Each upgrade may change the chart
 // version, the values or both. Optional upgrades come last: the change is complete without them.
@@ -102,10 +96,13 @@ export async function writeUpgrades(
   }
   let needsManualEdits = false
   for (const upgrade of upgrades) {
-    const draft = await draftUpgrade(upgrade, progress.patchedFiles, context)
+    const draft = await draftUpgrade(upgrade.id, progress.patchedFiles, {
+      clusterPlans,
+      originalFiles: request.files,
+    })
     if (!canBecomePatch(draft)) needsManualEdits = true
-    if (needsManualEdits) await addManualInstructions(progress, draft, context)
-    else await addPatch(progress, draft, context)
+    if (needsManualEdits) await addManualInstructions(progress, upgrade, draft, context)
+    else await addPatch(progress, upgrade, draft, context)
   }
 
   const { howToApplyByUpgradeId, patches, manualInstructions, requiredChangeByFileName } = progress
@@ -113,92 +110,32 @@ export async function writeUpgrades(
   return { editByUpgradeId: howToApplyByUpgradeId, patches, manualInstructions, files }
 }
 
-/** The result of editing a copy of the files for one upgrade. */
-interface UpgradeDraft {
-  readonly upgrade: Upgrade
-  readonly desiredStates: readonly DesiredClusterState[]
-  readonly allFilesBefore: readonly NamedFile[]
-  readonly allFilesAfter: readonly NamedFile[]
-  readonly changedFiles: readonly ChangedFile[]
-  /** A task is the edit of one virtual cluster. It is blocked if it cannot be written into the files. */
-  readonly blockedTasks: readonly BlockedEditTask[]
-  /**
-   * The labels of other releases that the edit also changes. This is allowed only for releases that no
-   * installer deploys.
-   */
-  readonly otherChangedReleases: readonly string[]
-}
-
-async function draftUpgrade(
-  upgrade: Upgrade,
-  allFilesBefore: readonly NamedFile[],
-  { request, clusterPlans }: WriteContext,
-): Promise<UpgradeDraft> {
-  const desiredStates = await listDesiredStates(upgrade.id, allFilesBefore, clusterPlans)
-  const result = await computeEditedFiles(allFilesBefore, desiredStates)
-  return {
-    upgrade,
-    desiredStates,
-    allFilesBefore,
-    allFilesAfter: result.files,
-    changedFiles: result.changedFiles.map((file) => restoreByteOrderMark(file, request.files)),
-    blockedTasks: result.blockedClusterEdits,
-    otherChangedReleases: result.otherChangedReleases,
-  }
-}
-
-function canBecomePatch({ blockedTasks, changedFiles }: UpgradeDraft): boolean {
-  return blockedTasks.length === 0 && !changedFiles.some(({ name }) => isUnsafeFileName(name))
-}
-
 async function addManualInstructions(
   progress: WriteProgress,
+  upgrade: Upgrade,
   draft: UpgradeDraft,
   context: WriteContext,
 ): Promise<void> {
   const instructions = await listUpgradeInstructions(draft)
-  if (context.canIncludeRelatives && draft.blockedTasks.some(isBlockedBySharedFile)) {
+  if (context.canIncludeRelatives && isBlockedBySharedFile(draft)) {
     // "The others" are the relatives. "Apply" is a step of the wizard, and its choice "All" includes the
     // relatives.
     instructions.push(t`To change the others too, choose All at the top of Apply.`)
   }
-  progress.howToApplyByUpgradeId.set(draft.upgrade.id, describeManualEdit(instructions))
+  progress.howToApplyByUpgradeId.set(upgrade.id, describeManualEdit(instructions))
   // Only the instructions of the last required upgrade are kept. For example, the files are at 0.34, and the
   // upgrades to 0.35 and 0.36 are both manual. Nothing has patched the files in between, so the instructions
   // for 0.36 lead all the way from 0.34.
-  if (!draft.upgrade.isOptional) progress.manualInstructions = instructions
+  if (!upgrade.isOptional) progress.manualInstructions = instructions
 }
 
-/**
- * Lists the instructions to make one whole upgrade by hand. They also cover the tasks that are not blocked.
- */
-async function listUpgradeInstructions({
-  allFilesBefore,
-  desiredStates,
-  blockedTasks,
-}: UpgradeDraft): Promise<string[]> {
-  const clusters = await listClustersInFiles(allFilesBefore)
-  const tasks = await createEditTasks(clusters, desiredStates)
-  const sharing = analyseFileSharing(clusters, tasks)
-  const instructions = tasks.flatMap((task) => {
-    const blockedTask = blockedTasks.find(({ cluster }) => cluster === task.cluster)
-    if (blockedTask) return listManualInstructions(blockedTask)
-    return listManualInstructions({
-      ...task,
-      obstacles: [],
-      suggestedFiles: suggestFilesForSettings(task, sharing),
-    })
-  })
-  return [...new Set(instructions)]
-}
-
-/** Checks whether the edit would have to change a file that other virtual clusters use too. */
-function isBlockedBySharedFile({ obstacles }: BlockedEditTask): boolean {
-  return obstacles.some(({ reason }) => reason === 'shared')
-}
-
-async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: WriteContext): Promise<void> {
-  const { upgrade, changedFiles, otherChangedReleases } = draft
+async function addPatch(
+  progress: WriteProgress,
+  upgrade: Upgrade,
+  draft: UpgradeDraft,
+  context: WriteContext,
+): Promise<void> {
+  const { changedFiles, otherChangedReleases } = draft
   if (changedFiles.length === 0) return
   // A values file names its chart version in a comment at the top, so an upgrade may change nothing but that
   // comment. Such an upgrade gets no patch, because the next patch updates the comment too. The last required
@@ -208,7 +145,8 @@ async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: W
   const isLastRequiredUpgrade = upgrade === context.upgrades.findLast(({ isOptional }) => !isOptional)
   if (isCommentOnly && !isLastRequiredUpgrade) return
 
-  const { patch, howToApply } = createPatch(draft, progress.patches.length + 1, context)
+  const { patch, howToApply } = createPatch(upgrade, changedFiles, progress.patches.length + 1, context)
+  // The edit may also change releases outside the plan, if they use the same file.
   const warning =
     otherChangedReleases.length > 0 ? describeOtherChangedReleases(otherChangedReleases) : undefined
   progress.howToApplyByUpgradeId.set(upgrade.id, { ...howToApply, warning, isCommentOnly })
@@ -217,33 +155,9 @@ async function addPatch(progress: WriteProgress, draft: UpgradeDraft, context: W
   progress.patchedFiles = draft.allFilesAfter
 }
 
-/**
- * Checks whether an upgrade changes nothing but comments. The values are compared too, because a line that
- * begins with # may be part of a text, such as a Corefile.
- */
-async function changesOnlyComments({
-  allFilesBefore,
-  desiredStates,
-  changedFiles,
-}: UpgradeDraft): Promise<boolean> {
-  const changesOtherLines = changedFiles.some(
-    ({ before, after }) => removeCommentLines(before) !== removeCommentLines(after),
-  )
-  if (changesOtherLines) return false
-  const clusters = await listClustersInFiles(allFilesBefore)
-  const tasks = await createEditTasks(clusters, desiredStates)
-  return tasks.every(({ changes }) => changes.length === 0)
-}
-
-/** Matches a whole line that begins with `#`. */
-const commentLinePattern = /^\s*#.*\r?\n?/gm
-
-function removeCommentLines(text: string): string {
-  return text.replaceAll(commentLinePattern, '')
-}
-
 function createPatch(
-  { upgrade, changedFiles }: UpgradeDraft,
+  upgrade: Upgrade,
+  changedFiles: readonly ChangedFile[],
   patchNumber: number,
   { request, clusterPlans, upgrades }: WriteContext,
 ): PatchWithUsage {

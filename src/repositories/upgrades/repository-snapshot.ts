@@ -115,8 +115,11 @@ export async function createRepositorySnapshot({
   const batches = []
   for await (const batch of importClustersInBatches(files)) batches.push(batch)
   const clusters = batches.flatMap((batch) => batch.clusters)
-  const importProblems = batches.flatMap((batch) => batch.importProblems)
-  const relevantProblems = importProblems.filter(mayHideCluster)
+  // Only problems that may make us miss a virtual cluster matter. One in a template that nothing installs is
+  // harmless.
+  const importProblems = batches
+    .flatMap((batch) => batch.importProblems)
+    .filter((problem) => !isHarmless(problem))
 
   const textsByFilePath = new Map(files.map((file) => [getRelativePath(file), file.text]))
   const context: RepositoryContext = {
@@ -127,18 +130,14 @@ export async function createRepositorySnapshot({
   }
   return {
     clusters: clusters.map((cluster) => createClusterSnapshot(cluster, context)),
-    importProblems: relevantProblems,
+    importProblems,
     filesByPath: new Map(files.map((file) => [getRelativePath(file), file])),
     getRelativePath,
   }
 }
 
-/**
- * A problem may make us miss a virtual cluster, unless it is in a file that nothing installs, such as a
- * template.
- */
-function mayHideCluster(problem: ImportProblem): boolean {
-  return problem.hidesNoCluster !== true
+function isHarmless(problem: ImportProblem): boolean {
+  return problem.hidesNoCluster === true
 }
 
 function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryContext): ClusterSnapshot {
@@ -214,9 +213,7 @@ function selectUnevaluatedInputs(
   cluster: ImportedCluster,
   context: RepositoryContext,
 ): readonly UnevaluatedInputs[] {
-  // Only scripts and Terraform modules have unevaluated inputs. For Flux or Argo CD, no inputs match this
-  // path.
-  const startFilePath = context.getRelativePath(getStartFile(cluster))
+  const startFilePath = context.getRelativePath(getScriptOrModuleFile(cluster))
   const releaseName = cluster.importedRelease.release.name
   const inputsOfFile = context.unevaluatedInputs.filter((inputs) => inputs.filePath === startFilePath)
   const inputsOfRelease = inputsOfFile.filter((inputs) => inputs.releaseName === releaseName)
@@ -224,13 +221,15 @@ function selectUnevaluatedInputs(
   return inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile
 }
 
-/** Returns the file in which the installation of a cluster starts, such as a script or a Terraform module. */
-function getStartFile({ file, tracedCluster }: ImportedCluster): NamedFile {
+/**
+ * Returns the script or Terraform file in which the installation of a cluster starts. For Flux and Argo CD,
+ * the result is of no use, and matches no unevaluated inputs.
+ */
+function getScriptOrModuleFile({ file, tracedCluster }: ImportedCluster): NamedFile {
   if (!tracedCluster) return file
-  // The comparison key is the path of that file. Only Flux and Argo CD may append a host cluster to the path,
-  // and the caller finds no inputs for those tools anyway.
-  const filePath = tracedCluster.comparisonKey ?? tracedCluster.file
-  return tracedCluster.getFile(filePath)
+  // For a script or module, the comparison key is exactly the path of that file. For a key that is no path,
+  // `getFile` returns an empty file.
+  return tracedCluster.getFile(tracedCluster.comparisonKey ?? tracedCluster.file)
 }
 
 /**
@@ -241,18 +240,16 @@ function isNamespacePrunable(
   { tracedCluster, importedRelease }: ImportedCluster,
   { isPrunableByNamespace }: RepositoryContext,
 ): boolean | undefined {
+  // The trace has found the Namespace among the objects that are applied.
   const appliedNamespaceObject = tracedCluster?.namespaceObject
   if (appliedNamespaceObject) return isNamespaceObjectPrunable(appliedNamespaceObject)
+
+  // Otherwise we can only guess, and we do so only for Flux, which may apply a Namespace from any file.
   if (importedRelease.installer?.tool !== 'flux') return undefined
-
-  // We have not seen Flux apply a Namespace. What that means depends on whether we know what Flux applies. We
-  // know it if the HelmRelease, which is the first owner, has a further owner such as a Kustomization.
-  const ownerCount = tracedCluster?.gitOpsOwners?.length ?? 0
-  const knowsWhatFluxApplies = ownerCount > 1
-  // Then Flux really applies no Namespace, even if an unused file has one.
-  if (knowsWhatFluxApplies) return undefined
-
-  // Otherwise, Flux may apply any file, so a Namespace in any file counts.
+  // The first owner is the HelmRelease, and the second is the Kustomization that applies it. If we know that
+  // Kustomization, the trace has seen all that Flux applies, so there is no Namespace.
+  const kustomization = tracedCluster?.gitOpsOwners?.[1]
+  if (kustomization) return undefined
   return isPrunableByNamespace.get(importedRelease.release.namespace ?? '')
 }
 

@@ -52,35 +52,42 @@ export function explainNonJsonValue(value: unknown): string {
   return isInfiniteOrNan ? 'infinity and not-a-number have no JSON form' : noError
 }
 
-/** A map while js-yaml adds its entries. */
+/**
+ * A map while js-yaml adds its entries.
+ *
+ * js-yaml does not say when a merge (`<<`) starts or ends. But it calls `has` before each merged key, and
+ * never before an ordinary key. For `{<<: [{a: 1}, {a: 2}], b: 3}`, the calls are:
+ * 1. `has('a')`: a merge starts. The answer is false, because this merge has not added `a`.
+ * 2. `addPair('a', 1)`: the key was announced by `has`, so it belongs to the merge.
+ * 3. `has('a')`: the answer is now true, so js-yaml skips `a: 2`.
+ * 4. `addPair('b', 3)`: the key was not announced, so the merge has ended.
+ */
 interface MapBuilder {
   readonly map: Record<string, unknown>
-  /** The keys that the current merge (`<<`) has added so far. It is null outside of a merge. */
+  /** The keys that the current merge has added so far. It is null outside of a merge. */
   keysOfCurrentMerge: Set<string> | null
-  /** The key that the current merge is about to add. */
-  upcomingMergedKey: string | null
+  /** The key of the last call of `has`. It is null after `addPair`. */
+  announcedKey: string | null
 }
 
 /**
  * Returns js-yaml's options for maps that behave as in go-yaml 2.4 with its conversion to JSON. Keys become
- * strings, and null, lists and maps are not valid keys. The two arguments supply the error messages.
+ * strings, and null, lists and maps are not valid keys.
  *
  * Each entry overwrites an earlier entry with the same key, even if it comes from a merge:
- * `{a: 1, <<: {a: 2}}` gives `{a: 2}`. The only exception is within one merge, where the first map wins:
- * `{<<: [{a: 1}, {a: 2}]}` gives `{a: 1}`.
+ * `{a: 1, <<: {a: 2}}` gives `{a: 2}`. The only exception is within one merge, where the first map wins.
+ * @param explainInvalidKey returns the error message for a key that is not valid
+ * @param validateValue checks each value, and returns an error message or an empty string
  */
 export function createJsonMapOptions(
   explainInvalidKey: (key: unknown) => string,
-  explainInvalidValue: (value: unknown) => string,
+  validateValue: (value: unknown) => string,
 ): MappingTagOptions<MapBuilder, Record<string, unknown>> {
   return {
-    create: () => ({ map: {}, keysOfCurrentMerge: null, upcomingMergedKey: null }),
-    // js-yaml calls `has` before each merged key, and never before an ordinary key. It skips the key if the
-    // answer is true. This call is the only sign that the next `addPair` belongs to a merge, so we note the
-    // key.
+    create: () => ({ map: {}, keysOfCurrentMerge: null, announcedKey: null }),
     has: (builder, rawKey) => {
       const key = stringifyKey(rawKey)
-      builder.upcomingMergedKey = key
+      builder.announcedKey = key
       builder.keysOfCurrentMerge ??= new Set()
       return key !== null && builder.keysOfCurrentMerge.has(key)
     },
@@ -89,12 +96,11 @@ export function createJsonMapOptions(
       if (key === null) return explainInvalidKey(rawKey)
       setOwnProperty(builder.map, key, value)
 
-      const isMergedKey = key === builder.upcomingMergedKey
-      builder.upcomingMergedKey = null
-      // A merged key continues the current merge. An ordinary key ends it.
-      if (isMergedKey) builder.keysOfCurrentMerge?.add(key)
+      const belongsToMerge = key === builder.announcedKey
+      builder.announcedKey = null
+      if (belongsToMerge) builder.keysOfCurrentMerge?.add(key)
       else builder.keysOfCurrentMerge = null
-      return explainInvalidValue(value)
+      return validateValue(value)
     },
     keys: (map) => Object.keys(map),
     get: (map, rawKey) => map[stringifyKey(rawKey) ?? ''],
