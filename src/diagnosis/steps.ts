@@ -1,7 +1,7 @@
 import { getInstallerOperations } from '../core/exchange/installers/index.ts'
 import { standaloneDataFolder } from '../core/exchange/installers/standalone/commands.ts'
 import { isGitOps } from '../core/exchange/installers/tools.ts'
-import { isUndoneByGitOps, type InstallerStep } from '../core/exchange/installers/shared/operations.ts'
+import { isUndoneByGitOps } from '../core/exchange/installers/shared/operations.ts'
 import { t, translate } from '../i18n/index.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
@@ -39,6 +39,8 @@ interface RepairContext extends CommandContext {
   readonly installerOperations: ReturnType<typeof getInstallerOperations>
   /** Whether Flux or Argo CD would undo a command of the repair steps. */
   readonly needsGitOpsPause: boolean
+  /** Whether the repair gets instructions that apply changed values with the installer. */
+  readonly hasApplyInstructions: boolean
 }
 
 /**
@@ -51,7 +53,7 @@ export function buildRepairSteps(
 ): readonly PrintedRepairStep[] {
   const repairContext = buildRepairContext(steps, commandContext)
   const instructions = insertVersionLookup(expandSteps(steps, repairContext), repairContext)
-  return wrapInGitOpsPause(instructions, steps, repairContext).map(formatInstruction)
+  return wrapInGitOpsPause(instructions, repairContext).map(formatInstruction)
 }
 
 function buildRepairContext(steps: readonly RepairStep[], commandContext: CommandContext): RepairContext {
@@ -63,29 +65,11 @@ function buildRepairContext(steps: readonly RepairStep[], commandContext: Comman
   const needsGitOpsPause = templates.some((template) =>
     isUndoneByGitOps(buildCommandForInstallation(template, commandContext)),
   )
-  return { ...commandContext, installerOperations, needsGitOpsPause }
-}
-
-/**
- * Turns all steps into instructions. If a step edits the values and no step applies them, this adds the
- * instructions that apply the values. Applying changes the cluster, so it is added only if the cause is
- * proven.
- */
-function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext): readonly Instruction[] {
-  const applyInstructions = buildApplyInstructions(repairContext)
-  const expand = (step: RepairStep): readonly Instruction[] =>
-    expandStep(step, applyInstructions, repairContext)
-  const hasUnappliedEdit = steps.some(editsValues) && !steps.some(appliesValues)
-  if (!hasUnappliedEdit || !repairContext.isCauseProven) return steps.flatMap(expand)
-
-  const indexAfterLastEdit = steps.findLastIndex(editsValues) + 1
-  const instructionsUpToEdit = steps.slice(0, indexAfterLastEdit).flatMap(expand)
-  const laterInstructions = steps.slice(indexAfterLastEdit).flatMap(expand)
-  // The values are normally applied right after the edit. But if later steps have commands, those prepare the
-  // cluster for the new values, and must run first.
-  const hasPreparingCommands = laterInstructions.some(({ commands }) => commands.length > 0)
-  if (hasPreparingCommands) return [...instructionsUpToEdit, ...laterInstructions, ...applyInstructions]
-  return [...instructionsUpToEdit, ...applyInstructions, ...laterInstructions]
+  // Applying values changes the cluster. So a step that only edits the values file is followed by that change
+  // only if the cause is proven.
+  const hasEditToApply = commandContext.isCauseProven && steps.some(editsValues)
+  const hasApplyInstructions = hasEditToApply || steps.some(appliesValues)
+  return { ...commandContext, installerOperations, needsGitOpsPause, hasApplyInstructions }
 }
 
 function editsValues(step: RepairStep): boolean {
@@ -99,13 +83,34 @@ function appliesValues({ commands = [] }: RepairStep): boolean {
   return commands.includes(applyValuesPseudoCommand)
 }
 
+/**
+ * Turns all steps into instructions. If the values must be applied and no step does that, this adds the
+ * instructions that apply them.
+ */
+function expandSteps(steps: readonly RepairStep[], repairContext: RepairContext): readonly Instruction[] {
+  const applyInstructions = buildApplyInstructions(repairContext)
+  const expand = (step: RepairStep): readonly Instruction[] =>
+    expandStep(step, applyInstructions, repairContext)
+  const mustAddApplyInstructions = repairContext.hasApplyInstructions && !steps.some(appliesValues)
+  if (!mustAddApplyInstructions) return steps.flatMap(expand)
+
+  const indexAfterLastEdit = steps.findLastIndex(editsValues) + 1
+  const instructionsUpToEdit = steps.slice(0, indexAfterLastEdit).flatMap(expand)
+  const laterInstructions = steps.slice(indexAfterLastEdit).flatMap(expand)
+  // The values are normally applied right after the edit. But if later steps have commands, those commands
+  // prepare the cluster for the new values, and must run first.
+  const hasPreparingCommands = laterInstructions.some(({ commands }) => commands.length > 0)
+  if (hasPreparingCommands) return [...instructionsUpToEdit, ...laterInstructions, ...applyInstructions]
+  return [...instructionsUpToEdit, ...applyInstructions, ...laterInstructions]
+}
+
 /** Returns the instructions that apply changed values with the user's installer. */
 function buildApplyInstructions(repairContext: RepairContext): readonly Instruction[] {
   if (shouldOnlyCommit(repairContext)) return [{ text: t`Commit the changed values.`, commands: [] }]
   const { installer, names, installerOperations, needsGitOpsPause } = repairContext
   const [firstValuesFile, ...overridingValuesFiles] = repairContext.valuesFileNames
   // `names` has the values of the placeholders in the templates, such as `$VC` for the release name.
-  const installerSteps = installerOperations.apply({
+  const installerInstructions = installerOperations.apply({
     installer,
     release: { name: names.VC, namespace: names.NS },
     chart: names.VERSION,
@@ -113,7 +118,15 @@ function buildApplyInstructions(repairContext: RepairContext): readonly Instruct
     overridingValuesFiles,
     isPaused: needsGitOpsPause,
   })
-  return installerSteps.map(convertInstallerStep)
+  return installerInstructions.map(appendNoteToText)
+}
+
+/**
+ * An instruction from the installer's operations may have a separate note. This makes the note part of the
+ * text.
+ */
+function appendNoteToText({ text, commands, note }: Instruction & { readonly note?: string }): Instruction {
+  return { text: note === undefined ? text : `${endSentence(text)} ${note}`, commands }
 }
 
 /** Checks whether the user should only commit the values, without running commands for Flux or Argo CD. */
@@ -142,9 +155,10 @@ function expandStep(
   const stepText = fillNamePlaceholders(translate(step.text), commandContext.names)
   const [firstApplyInstruction, ...laterApplyInstructions] = applyInstructions
   if (firstApplyInstruction && appliesValues(step)) {
-    // The text of the step replaces the text of the first instruction. With Flux or Argo CD, both texts are
-    // kept, because the instruction says what to do by hand, such as "Commit the changed values."
-    const text = isGitOps(commandContext.installer) ? `${stepText} ${firstApplyInstruction.text}` : stepText
+    // Flux and Argo CD need manual work, such as "Commit the changed values." That sentence is appended to
+    // `stepText`. For other installers, `stepText` and the command say enough.
+    const needsManualWork = isGitOps(commandContext.installer)
+    const text = needsManualWork ? `${stepText} ${firstApplyInstruction.text}` : stepText
     return [{ text, commands: firstApplyInstruction.commands }, ...laterApplyInstructions]
   }
   // A procedure of the runbook may change the cluster, so it is printed only for a proven cause.
@@ -222,22 +236,15 @@ function installsChart({ programCalls }: PrintedCommand): boolean {
 /** Adds instructions that pause and later resume Flux or Argo CD, if that installer would undo the repair. */
 function wrapInGitOpsPause(
   instructions: readonly Instruction[],
-  steps: readonly RepairStep[],
-  { needsGitOpsPause, installerOperations, installer }: RepairContext,
+  { needsGitOpsPause, hasApplyInstructions, installerOperations, installer }: RepairContext,
 ): readonly Instruction[] {
   const { pauseAndResume } = installerOperations
   if (!needsGitOpsPause || !pauseAndResume) return instructions
-  const pause = convertInstallerStep(pauseAndResume.pause(installer))
-  // The instructions that apply changed values also resume the installer. A repair that changes the values
-  // always has those instructions here, because only a proven cause can need a pause.
-  const changesValues = steps.some(appliesValues) || steps.some(editsValues)
-  if (changesValues) return [pause, ...instructions]
-  return [pause, ...instructions, convertInstallerStep(pauseAndResume.resume(installer))]
-}
-
-/** Converts what the installer's operations return, such as the commands to apply values or to pause. */
-function convertInstallerStep({ text, commands, note }: InstallerStep): Instruction {
-  return { text: note === undefined ? text : `${endSentence(text)} ${note}`, commands }
+  const pause = appendNoteToText(pauseAndResume.pause(installer))
+  // The instructions that apply the values also resume a paused installer.
+  if (hasApplyInstructions) return [pause, ...instructions]
+  const resume = appendNoteToText(pauseAndResume.resume(installer))
+  return [pause, ...instructions, resume]
 }
 
 function formatInstruction({ commands, ...textAndRunbook }: Instruction): PrintedRepairStep {

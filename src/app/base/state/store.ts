@@ -28,8 +28,8 @@ export {
 } from './wizard-state.ts'
 
 /**
- * Returns the state to render. A store reports null instead of its state while React prerenders or hydrates
- * the page.
+ * Returns the state to render. A store reports null instead of its state until the page has started, and
+ * while React prerenders or hydrates the page.
  */
 function resolveState(storedState: WizardState | null): WizardState {
   if (storedState !== null) return storedState
@@ -57,26 +57,31 @@ export function useValuesText(): string {
   return wizardStore((state) => selectValuesText(resolveState(state)))
 }
 
-// A component renders again whenever it gets a new object, even if the content is the same. The following
-// functions prevent that: they reuse the earlier object as long as its JSON text is the same.
-
 /**
- * Parses a JSON text again only if it has changed. Accepts undefined, which is what
- * `JSON.stringify(undefined)` returns.
+ * Parses a JSON text, and returns the same object for as long as the text stays the same. Accepts undefined,
+ * which is what `JSON.stringify(undefined)` returns.
  */
 const useParsedJson = (text: string | undefined): unknown =>
   useMemo((): unknown => (text === undefined ? undefined : JSON.parse(text)), [text])
 
-/** Reuses a small value that does not come from a selector, such as a prop. */
+/**
+ * Returns a copy of a small value, such as a prop. The copy stays the same object until the content of the
+ * value changes.
+ */
 export const useStableValue = <Value>(value: Value): Value => useParsedJson(JSON.stringify(value)) as Value
 
-/** Like `useWizard`, but for a selector that builds a small new object or list. */
+/**
+ * Like `useWizard`, but the selector may build a small new object or list. The component renders again only
+ * if the content of that result changes.
+ */
 export const useDeepEqualSelector = <Selected>(select: (state: WizardState) => Selected): Selected =>
   useParsedJson(useWizard((state) => JSON.stringify(select(state)))) as Selected
 
 /**
- * Wraps a selector that builds a new object, so that several components can share it. The selector then runs
- * only once per state, and all components get the same object.
+ * Adds a cache to an expensive selector. The cached selector runs only once per state, however many
+ * components use it.
+ *
+ * This is not a hook. Call it once, outside any component, and pass the result to a hook such as `useWizard`.
  */
 export function createDeepEqualSelector<Selected>(
   select: (state: WizardState) => Selected,
@@ -87,10 +92,12 @@ export function createDeepEqualSelector<Selected>(
     // Another component may already have asked about this state.
     const cachedResult = resultsByState.get(state)
     if (cachedResult) return cachedResult.value
-    // The state is new. If its result has the same content as the last result, the last result is reused.
+
     const value = select(state)
     const json = JSON.stringify(value)
-    lastResult = lastResult?.json === json ? lastResult : { json, value }
+    // If the content has not changed, the last result is kept. A new object would make the components render
+    // again.
+    if (lastResult?.json !== json) lastResult = { json, value }
     resultsByState.set(state, lastResult)
     return lastResult.value
   }
@@ -98,7 +105,7 @@ export function createDeepEqualSelector<Selected>(
 
 /**
  * Like `useWizard`, but React updates the result with a low priority, after the typed text, its errors and
- * the values file. The selector is called at every render, so it should come from `createSharedSelector`.
+ * the values file. The selector is called at every render, so an expensive selector needs a cache.
  */
 export const useDeferredSelector = <Selected>(select: (state: WizardState) => Selected): Selected =>
   select(useDeferredValue(useWizard((state) => state)))

@@ -5,6 +5,9 @@ import { type SecretSpan, findSecretsInJoinedParts, shiftSpans } from './spans.t
 // Finds the secrets in a text that may contain diffs or Markdown quotes, such as a bug report. A "block" is a
 // diff or a quote. Each of its lines starts with a mark: `+`, `-`, a space or `>`. The marks hide the
 // structure of the YAML, so a block is searched without its marks.
+//
+// A block is often only a guess, because the lines of plain YAML can start with a space or `-` too. A guessed
+// block is therefore searched a second time, with its marks, as part of the plain text around it.
 
 interface MarkedLine {
   readonly mark: string
@@ -16,32 +19,20 @@ interface Block extends OffsetRange {
   readonly lines: readonly MarkedLine[]
   /** False for a quote. */
   readonly isDiff: boolean
-  /**
-   * Whether the marks may really be part of plain YAML, whose lines can start with a space or `-` too. We
-   * rule that out only if the line above the block mentions a diff.
-   */
-  readonly mayBePlainText: boolean
+  /** False if the block is only a guess. */
+  readonly isCertain: boolean
 }
 
-/**
- * Searches each block without its marks, and the plain text around the blocks as it is. A block that may be
- * plain text is searched in both ways.
- */
 export function findSecretsInAnyText(text: string): readonly SecretSpan[] {
-  const spanLists: (readonly SecretSpan[])[] = []
-  let plainTextStart = 0
-  for (const block of findBlocks(text)) {
-    spanLists.push(block.isDiff ? searchBothDiffSides(text, block.lines) : searchLines(text, block.lines))
-    const interruptsPlainText = !block.mayBePlainText
-    if (interruptsPlainText) {
-      // Search the plain text up to the block. The next piece of plain text starts after the block.
-      spanLists.push(searchRange(text, { start: plainTextStart, end: block.start }))
-      plainTextStart = block.end
-    }
-  }
-  const lastPlainText = { start: plainTextStart, end: text.length }
-  spanLists.push(searchRange(text, lastPlainText))
-  return spanLists.flat()
+  const blocks = findBlocks(text)
+  const secretsInBlocks = blocks.flatMap(({ isDiff, lines }) =>
+    isDiff ? searchBothDiffSides(text, lines) : searchLines(text, lines),
+  )
+  // The plain text is everything but the certain blocks, so it includes the guessed blocks.
+  const certainBlocks = blocks.filter(({ isCertain }) => isCertain)
+  const plainTextRanges = listRangesOutsideBlocks(text, certainBlocks)
+  const secretsInPlainText = plainTextRanges.flatMap((range) => searchRange(text, range))
+  return [...secretsInBlocks, ...secretsInPlainText]
 }
 
 /**
@@ -52,17 +43,23 @@ const diffLinesPattern = /(?:^(?!\+\+\+ |--- )[ +-].*(?:\r?\n|$)){1,5000}/
 const quoteLinesPattern = /(?:^>.*(?:\r?\n|$)){1,5000}/
 /** A block has at most 5000 lines, which bounds the work for one match. Further lines form the next block. */
 const markedLinesPattern = new RegExp(`${diffLinesPattern.source}|${quoteLinesPattern.source}`, 'gm')
+const addedLinePattern = /^\+/m
 
-/** The line above a block is looked for in this many characters before the block. */
-const maxLineAboveLength = 200
-
+/**
+ * Finds the blocks. A run of marked lines is a block if it has one of these signs, which plain YAML lacks:
+ * - A diff header stands above the lines.
+ * - A line starts with `+`.
+ * - The lines start with `>`.
+ *
+ * A block is certain only if the line above it says that a diff follows.
+ */
 function findBlocks(text: string): readonly Block[] {
   const blocks: Block[] = []
   for (const match of text.matchAll(markedLinesPattern)) {
     const [blockText] = match
     const start = match.index
-    const textBefore = text.slice(Math.max(0, start - maxLineAboveLength), start)
-    const isDiff = looksLikeDiff(blockText, textBefore)
+    const lineAbove = classifyLineAbove(text, start)
+    const isDiff = lineAbove === 'diff-header' || addedLinePattern.test(blockText)
     const isQuote = blockText.startsWith('>')
     if (!isDiff && !isQuote) continue
     blocks.push({
@@ -70,35 +67,24 @@ function findBlocks(text: string): readonly Block[] {
       end: start + blockText.length,
       lines: splitMarkedLines(blockText, start),
       isDiff,
-      mayBePlainText: !doesLastLineMentionDiff(textBefore),
+      isCertain: lineAbove === 'diff-header' || lineAbove === 'mentions-diff',
     })
   }
   return blocks
 }
 
-const addedLinePattern = /^\+/m
-/**
- * Matches a text whose last line is a hunk header (`@@ -1 +1 @@`), or a code fence for the language `diff`.
- */
+/** The line above a block is looked for in this many characters before the block. */
+const maxLineAboveLength = 200
+/** Matches a last line that is a hunk header (`@@ -1 +1 @@`), or a code fence for the language `diff`. */
 const diffHeaderPattern = /(?:^|\n)(?:@@.*|`+diff)\r?\n$/
-
-/**
- * Checks whether marked lines have a sign of a diff that indented YAML lacks: an added line, or a diff
- * header.
- */
-function looksLikeDiff(blockText: string, textBefore: string): boolean {
-  return addedLinePattern.test(blockText) || diffHeaderPattern.test(textBefore)
-}
-
+/** Matches a last line that merely contains `@@` or ends in `diff`, such as the command `$ git diff`. */
 const diffMentionPattern = /(?:@@.*|diff)\r?\n$/
 
-/**
- * Checks whether the last line of a text contains `@@` or ends in `diff`. This accepts more than a diff
- * header, such as the command `$ git diff`. Such a line is too weak to make the lines below it a diff, but it
- * confirms lines that already look like one.
- */
-function doesLastLineMentionDiff(text: string): boolean {
-  return diffMentionPattern.test(text)
+function classifyLineAbove(text: string, blockStart: number): 'diff-header' | 'mentions-diff' | 'other' {
+  const textBefore = text.slice(Math.max(0, blockStart - maxLineAboveLength), blockStart)
+  if (diffHeaderPattern.test(textBefore)) return 'diff-header'
+  if (diffMentionPattern.test(textBefore)) return 'mentions-diff'
+  return 'other'
 }
 
 const linePattern = /.+(?:\r?\n|$)/gm
@@ -121,6 +107,17 @@ function searchBothDiffSides(text: string, lines: readonly MarkedLine[]): readon
 function searchLines(text: string, lines: readonly MarkedLine[]): readonly SecretSpan[] {
   const contents = lines.map(({ content }) => content)
   return findSecretsInJoinedParts(text, contents, findSecretsInDocument)
+}
+
+/** Returns the ranges before, between and after the blocks. */
+function listRangesOutsideBlocks(text: string, blocks: readonly Block[]): readonly OffsetRange[] {
+  const ranges: OffsetRange[] = []
+  let start = 0
+  for (const block of blocks) {
+    ranges.push({ start, end: block.start })
+    start = block.end
+  }
+  return [...ranges, { start, end: text.length }]
 }
 
 function searchRange(text: string, { start, end }: OffsetRange): readonly SecretSpan[] {

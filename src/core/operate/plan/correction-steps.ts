@@ -15,7 +15,7 @@ import { findErrorsNotInRunningRelease } from './findings.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
 // The first steps of an upgrade plan, in which the user corrects the new values before anything changes in
-// the cluster. A plan may pass through intermediate chart versions. Its last upgrade is the one to the new
+// the cluster. A plan may pass through intermediate chart versions. Its "main upgrade" is the one to the new
 // values.
 //
 // Two kinds of problem are corrected:
@@ -25,7 +25,7 @@ import { formatPlanEdit } from './upgrades.ts'
 export interface CorrectedValues {
   /** One step for each correction. */
   readonly correctionSteps: readonly PlanStep[]
-  /** The result of the corrections for the last upgrade: its new `release`, and the `effects` that remain. */
+  /** The result of the corrections for the main upgrade: its new `release`, and the `effects` that remain. */
   readonly lastUpgrade: CorrectedRelease
   /** The version errors that no correction removes. */
   readonly remainingErrors: readonly Finding[]
@@ -138,31 +138,45 @@ export function buildMigrationSteps(
   return [{ id: 'change-file', title, blocks }]
 }
 
+/** An upgrade to the new values as the user wrote them, without any correction. */
+interface UncorrectedUpgrade {
+  readonly from: RenderedRelease
+  readonly to: RenderedRelease
+}
+
 /**
- * Returns the step that asks the user to fix the errors in the new values by hand, or an empty list if that
- * step is not needed.
+ * Returns the step that asks the user to fix errors by hand. The list is empty if that step is not needed.
+ * @param errors the errors of the uncorrected new values
  */
 export function buildInvalidValuesSteps(
-  uncorrectedUpgrade: { readonly from: RenderedRelease; readonly to: RenderedRelease },
+  uncorrectedUpgrade: UncorrectedUpgrade,
   errors: readonly Finding[],
   correctionSteps: readonly PlanStep[],
 ): readonly PlanStep[] {
-  const correctedPaths = correctionSteps.flatMap(({ edits = [] }) => edits.map(({ path }) => path))
-  const isCorrected = (error: Finding): boolean =>
-    error.paths.some((path) => correctedPaths.some((correctedPath) => isPathPrefix(correctedPath, path)))
-  const errorsToFixByHand = errors.filter((error) => !isCorrected(error))
+  const errorsToFixByHand = errors.filter((error) => !isCorrectedByAnyStep(error, correctionSteps))
   if (errorsToFixByHand.length === 0) return []
 
-  // The step is not needed if the plan explains every error elsewhere, as a harmful effect. For example, a
-  // change of the backing store can be both an error and a harmful effect.
-  //
-  // To find out, we analyse the upgrade before its corrections, and therefore with all errors. For an invalid
-  // setting without a harmful effect of its own, the analysis reports the catch-all effect `value-invalid`.
-  const mainPathsOfErrors = errors.flatMap((error) => error.paths.slice(0, 1))
-  const { effects } = analyseUpgrade(uncorrectedUpgrade.from, uncorrectedUpgrade.to, mainPathsOfErrors)
-  const hasUnexplainedError = effects.some(({ name }) => name === 'value-invalid')
-  if (!hasUnexplainedError) return []
+  // The plan already explains each harmful effect, such as that of a changed backing store. So the step is
+  // left out if the new values have no other kind of error. This test is about the uncorrected values as a
+  // whole, and therefore includes the errors that a step corrects.
+  if (areAllErrorsHarmfulEffects(uncorrectedUpgrade, errors)) return []
 
   const blocks = runbookBlock.list(errorsToFixByHand.map(({ message }) => message))
   return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
+}
+
+/** Checks whether a step edits a setting of the error, or a section that contains such a setting. */
+function isCorrectedByAnyStep(error: Finding, correctionSteps: readonly PlanStep[]): boolean {
+  const edits = correctionSteps.flatMap((step) => step.edits ?? [])
+  return error.paths.some((errorPath) => edits.some((edit) => isPathPrefix(edit.path, errorPath)))
+}
+
+/** Checks whether each error is about a setting whose change also has a harmful effect. */
+function areAllErrorsHarmfulEffects({ from, to }: UncorrectedUpgrade, errors: readonly Finding[]): boolean {
+  // The first path of an error is the invalid setting.
+  const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
+  // The analysis adds an entry named `value-invalid` for each invalid setting that has no harmful effect.
+  const { effects } = analyseUpgrade(from, to, invalidPaths)
+  const settingsWithoutHarmfulEffect = effects.filter(({ name }) => name === 'value-invalid')
+  return settingsWithoutHarmfulEffect.length === 0
 }

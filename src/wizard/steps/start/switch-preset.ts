@@ -3,35 +3,31 @@ import {
   diffValues,
   dumpYamlFragment,
   type JsonObject,
+  type Path,
   emptyStartingPoint,
-  toSetOrUnsetEdit,
   type Config,
 } from '../../../core/index.ts'
 import { isListSharedWithSetUps, mergeValuesThreeWay } from '../../set-ups/merge.ts'
-import { findAccessMethod } from '../access/methods.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { availablePresetOptions } from './presets.ts'
-import { isDecidedByNewValues, isDefiningSetting } from './decided-settings.ts'
-import { isDataClaimSetting, withBackingStore } from '../backing-store/with-store.ts'
 import {
-  applyValueChanges,
-  extractUserValues,
-  getPresetBaseline,
-  patchAndRegeneratePreset,
-  updateTextForNewPreset,
-} from './regenerate-preset.ts'
+  adoptStoreAndAccess,
+  extractCompatibleUserValues,
+  revertConflictingEdits,
+} from './conflicting-edits.ts'
+import { isDefiningSetting } from './decided-settings.ts'
+import { isDataClaimSetting } from '../backing-store/with-store.ts'
+import { getPresetBaseline, patchAndRegeneratePreset, updateTextForNewPreset } from './regenerate-preset.ts'
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
-import { buildStartingPointInput, generateStartingPointValues } from './write.ts'
-import { buildAccessMethodEdits } from '../access/access-question.ts'
+import { generateStartingPointValues } from './write.ts'
 
-// Switches the config to another preset, to a team's values, or to other options of the preset, and decides
-// which of the user's edits survive the switch. A preset is a ready-made configuration such as "Highly
-// available". It is stored in `config.start`.
+// Switches the config to another preset, to a team's values, or to other options of the preset. A preset is a
+// ready-made configuration such as "Highly available". It is stored in `config.start`.
 //
 // - `config.start.text` is the file that was last generated for the preset. Its values are the "baseline".
 //   Wherever the overrides differ from the baseline, the user has made an edit.
+// - `config.start.isGiven` is true if the wizard gave the user this preset as the default of a first visit.
 // - To "regenerate" is to generate the values of a preset again, and to keep the user's edits on top of them.
-// - New values "decide" a setting if they write it, or if they need its chart default.
 // - A "shared list" has items from set-ups beside the user's own items, such as the flags of the API server.
 //   It is merged item by item, and never replaced as a whole.
 
@@ -39,49 +35,64 @@ import { buildAccessMethodEdits } from '../access/access-question.ts'
 const emptyPatch = {}
 
 /**
+ * Adds new values to the overrides. If both have a value for a setting, the new value wins only if
+ * `mayOverwritePath` returns true for that setting.
+ */
+function addValues(
+  overrides: JsonObject,
+  newValues: JsonObject,
+  mayOverwritePath: (path: Path) => boolean,
+): JsonObject {
+  // The merge applies the difference between `base` and `incoming`. With an empty base, that is every new
+  // value.
+  return mergeValuesThreeWay({
+    current: overrides,
+    base: {},
+    incoming: newValues,
+    mayOverwrite: ({ path }) => mayOverwritePath(path),
+  })
+}
+
+/**
  * Switches to a preset that the user has chosen. The preset wins over the user's edits. The selected options,
  * set-ups such as a proxy, and the size and class of the volume stay.
  */
 export function withPreset(config: Config, presetId: string): Config {
-  // `isGiven` is stored for a default preset that the user has not chosen. That is no longer the case.
+  // The user has now chosen a preset, so `isGiven` is removed.
   const { isGiven: _isGiven, ...start } = config.start
   const presetValues = generateStartingPointValues({ presetId, presetOptions: [] }, config)
   // 1. Regenerating would keep all of the user's edits, so first revert those that conflict with the preset.
   const preparedConfig = revertConflictingEdits({ ...config, start }, presetValues)
   // 2. Generate the new preset, with the remaining edits on top.
-  const newConfig = patchAndRegeneratePreset(preparedConfig, emptyPatch, { ...start, presetId })
-  // 3. A remaining edit can still hide a value of the preset, such as an item of a shared list. Add such
-  //    values.
-  return applyPatch(newConfig, { overrides: addMissingValues(newConfig.overrides, presetValues) })
-}
-
-/**
- * Adds the values of the preset that the overrides lack. Existing overrides stay, except in a shared list.
- * There, an item of the preset replaces a conflicting item.
- */
-function addMissingValues(overrides: JsonObject, presetValues: JsonObject): JsonObject {
-  return mergeValuesThreeWay({
-    current: overrides,
-    base: {},
-    incoming: presetValues,
-    mayOverwrite: ({ path }) => isListSharedWithSetUps(path),
-  })
+  const regeneratedConfig = patchAndRegeneratePreset(preparedConfig, emptyPatch, { ...start, presetId })
+  // 3. Add the values of the preset that a remaining edit still hides. Only the items of shared lists are
+  //    overwritten.
+  const overrides = addValues(regeneratedConfig.overrides, presetValues, isListSharedWithSetUps)
+  return applyPatch(regeneratedConfig, { overrides })
 }
 
 /**
  * Replaces the default preset of a first visit, and keeps every setting of the user. Nothing changes if the
- * user has chosen the current preset, typed in the file, or changed a setting that tells presets apart.
+ * user has chosen the current preset, typed in the file, or changed a defining setting. A "defining setting"
+ * tells presets apart, as the backing store and the number of replicas do.
  */
 export function replaceUntouchedDefaultPreset(config: Config, presetId: string): Config {
   const { start } = config
   const isDefaultPreset = start.isGiven
-  const generatedText = start.text
-  const hasTypedInFile = config.text !== generatedText
+  const hasTypedInFile = config.text !== start.text
   if (!isDefaultPreset || start.presetId === presetId || hasTypedInFile) return config
   if (hasEditedDefiningSettings(config)) return config
   const newSelection = { presetId, presetOptions: start.presetOptions }
   const preparedConfig = adoptStoreAndAccess(config, generateStartingPointValues(newSelection, config))
   return patchAndRegeneratePreset(preparedConfig, emptyPatch, newSelection)
+}
+
+function hasEditedDefiningSettings(config: Config): boolean {
+  const presetStore = readStoreId(generateStartingPointValues(config.start, config))
+  if (presetStore !== readStoreId(config.overrides)) return true
+  const userChanges = diffValues(getPresetBaseline(config), config.overrides)
+  // The size and class of the volume claim do not count, because they carry over to any backing store.
+  return userChanges.some(({ path }) => isDefiningSetting(path) && !isDataClaimSetting(path))
 }
 
 /** Starts from the values of a team. They then belong to the user, and are never generated again. */
@@ -91,33 +102,13 @@ export function withTeamValues(
 ): Config {
   const teamFileText = `# ${title.replaceAll(/\s+/g, ' ')}\n${dumpYamlFragment(teamValues)}\n`
   const text = updateTextForNewPreset(config, teamFileText)
+  // 1. Revert the edits that conflict with the team's values, such as another backing store.
   const preparedConfig = revertConflictingEdits(config, teamValues)
-  const userValues = keepCompatibleUserValues(preparedConfig, teamValues)
-  const overrides = addValuesAndOverwrite(userValues, teamValues)
+  // 2. Drop the values of the old preset, and keep only the user's own values.
+  const userValues = extractCompatibleUserValues(preparedConfig, teamValues)
+  // 3. Add the team's values, which overwrite any setting.
+  const overrides = addValues(userValues, teamValues, () => true)
   return applyPatch(preparedConfig, { overrides, text, start: emptyStartingPoint })
-}
-
-/**
- * Returns the user's own values, without the settings that the team's values decide. Unlike with a preset,
- * that includes the size and class of the volume. Shared lists stay.
- */
-function keepCompatibleUserValues(config: Config, teamValues: JsonObject): JsonObject {
-  // The difference from `{}` has one entry for each setting.
-  const userSettings = diffValues({}, extractUserValues(config))
-  const keptSettings = userSettings.filter(
-    ({ path }) => isListSharedWithSetUps(path) || !isDecidedByNewValues(path, teamValues),
-  )
-  return applyValueChanges({}, keptSettings)
-}
-
-/** Adds the team's values to the user's. The team wins every conflict. */
-function addValuesAndOverwrite(userValues: JsonObject, teamValues: JsonObject): JsonObject {
-  return mergeValuesThreeWay({
-    current: userValues,
-    base: {},
-    incoming: teamValues,
-    mayOverwrite: () => true,
-  })
 }
 
 /** Selects or clears an option of the preset. A selected option wins over the user's settings. */
@@ -126,62 +117,21 @@ export function withPresetOption(config: Config, optionId: string, isSelected: b
   const newOptionIds = availablePresetOptions
     .map(({ id }) => id)
     .filter((id) => (id === optionId ? isSelected : oldOptionIds.includes(id)))
-  const newConfig = patchAndRegeneratePreset(config, emptyPatch, { presetId, presetOptions: newOptionIds })
+  const regeneratedConfig = patchAndRegeneratePreset(config, emptyPatch, {
+    presetId,
+    presetOptions: newOptionIds,
+  })
+
+  // Regenerating has kept the user's edits, even to the settings of the option. So we apply the option's
+  // changes once more. They are the difference between the old and the new baseline.
   const oldBaseline = getPresetBaseline(config)
-  const newBaseline = parseValuesOrEmpty(newConfig.start.text)
-  // The difference between the two baselines is what the option sets. If the user has edited such a setting,
-  // regenerating has kept the user's value. This merge replaces that value by the one of a selected option.
+  const newBaseline = parseValuesOrEmpty(regeneratedConfig.start.text)
   const overrides = mergeValuesThreeWay({
-    current: newConfig.overrides,
+    current: regeneratedConfig.overrides,
     base: oldBaseline,
     incoming: newBaseline,
+    // A selected option may replace a value of the user, but may not remove one.
     mayOverwrite: ({ after: optionValue }) => isSelected && optionValue !== undefined,
   })
-  return applyPatch(newConfig, { overrides })
-}
-
-/** Checks whether the user has changed the backing store, or another setting that tells presets apart. */
-function hasEditedDefiningSettings(config: Config): boolean {
-  const presetStore = readStoreId(generateStartingPointValues(config.start, config))
-  if (presetStore !== readStoreId(config.overrides)) return true
-  const userChanges = diffValues(getPresetBaseline(config), config.overrides)
-  // The size and class of the volume claim do not count, because they carry over to any backing store.
-  return userChanges.some(({ path }) => isDefiningSetting(path) && !isDataClaimSetting(path))
-}
-
-/**
- * Reverts the user's edits to the settings that the new values decide. Edits to the volume claim and to
- * shared lists stay.
- */
-function revertConflictingEdits(config: Config, newValues: JsonObject): Config {
-  const preparedConfig = adoptStoreAndAccess(config, newValues)
-  const revertingChanges = diffValues(preparedConfig.overrides, getPresetBaseline(preparedConfig))
-  const edits = revertingChanges
-    .filter(
-      ({ path }) =>
-        !isDataClaimSetting(path) && !isListSharedWithSetUps(path) && isDecidedByNewValues(path, newValues),
-    )
-    .map(toSetOrUnsetEdit)
-  return applyPatch(preparedConfig, { edits })
-}
-
-/** No access method has this ID, so switching to it turns all of them off. */
-const noExternalAccessId = ''
-
-/**
- * Switches to the backing store of the new values. If the new values expose the API in another way than the
- * config does, this also turns off the config's access method.
- */
-function adoptStoreAndAccess(config: Config, newValues: JsonObject): Config {
-  const overrides = withBackingStore(
-    config.overrides,
-    readStoreId(newValues),
-    buildStartingPointInput(config),
-  )
-  const newMethod = findAccessMethod(newValues)
-  const hasOtherMethod = newMethod && newMethod !== findAccessMethod(overrides)
-  // The effective values are not computed here, so the overrides stand in for them.
-  const view = { effectiveValues: overrides }
-  const edits = hasOtherMethod ? buildAccessMethodEdits(view, noExternalAccessId) : []
-  return applyPatch(config, { overrides, edits })
+  return applyPatch(regeneratedConfig, { overrides })
 }
