@@ -97,6 +97,12 @@ export const permissionRules: readonly Rule[] = [
           chart: '0.36',
           ...ruleExample.exportKubeConfig({ additionalSecrets: [{ name: 'team-a', namespace: 'argocd' }] }),
         },
+        {
+          overrides: {
+            controlPlane: { advanced: { serviceAccount: { name: 'syncer' } } },
+            exportKubeConfig: { secret: { name: 'team-a', namespace: 'argocd' } },
+          },
+        },
       ],
       good: [
         {},
@@ -210,7 +216,7 @@ function checkKubeconfigSecretAccess(context: RuleContext): readonly RawFinding[
     const namespace = read.string(values, path)
     const createSecrets = { namespace, apiGroup: coreApiGroup, resource: 'secrets', verb: 'create' }
     if (isPermissionGranted(grants, createSecrets)) continue
-    const addRoleEdit = buildAddHostManifestEdit(values, buildSecretRoleManifest(namespace))
+    const addRoleEdit = buildAddHostManifestEdit(values, buildSecretRoleManifest(values, namespace))
     findings.push({
       paths: [path],
       message: t`The control plane may not write Secrets in the namespace ${namespace}: grant it with a Role there.`,
@@ -230,7 +236,9 @@ function listSecretNamespacePaths(values: JsonObject): readonly Path[] {
   return namespacePaths.filter((path) => typeof getAtPath(values, path) === 'string')
 }
 
-function buildSecretRoleManifest(namespace: string): string {
+function buildSecretRoleManifest(values: JsonObject, namespace: string): string {
+  const customAccountName = read.string(values, serviceAccountNamePath)
+  const accountName = customAccountName === '' ? 'vc-{{ .Release.Name }}' : JSON.stringify(customAccountName)
   return `apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -248,7 +256,7 @@ metadata:
   namespace: ${namespace}
 subjects:
   - kind: ServiceAccount
-    name: vc-{{ .Release.Name }}
+    name: ${accountName}
     namespace: {{ .Release.Namespace }}
 roleRef:
   kind: Role
