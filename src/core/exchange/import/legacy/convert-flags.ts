@@ -72,7 +72,7 @@ function convertFlag({ name, value }: Flag, draft: ConversionDraft): void {
     return
   }
   const newValue = parseFlagValue(row, value, draft)
-  if (newValue === undefined) {
+  if (newValue === undefined || newValue === null) {
     draft.noteDropped(oldPath, t`Its value cannot be converted.`)
     return
   }
@@ -92,7 +92,7 @@ function writeAccompanyingSettings(row: FlagRow, newValue: Json, draft: Conversi
   if (row.alsoDisables !== undefined) draft.writeValue(draft.toNewPath(row.alsoDisables), false)
 }
 
-/** Returns the value for the new setting, or undefined if the flag's value cannot be converted. */
+/** Returns the value for the new setting, or undefined or null if the flag's value cannot be converted. */
 function parseFlagValue(
   { kind, to: newKeys = [] }: FlagRow,
   value: string,

@@ -250,7 +250,7 @@ describe('arguments of the syncer', () => {
     expect(values[key]).toMatchObject(expected as object)
   })
 
-  test.each(['--name=x', '--lease-duration=soon', '--tls-san', '--unheard-of', 'stray'])(
+  test.each(['--name=x', '--lease-duration=soon', '--tls-san', '--node-selector=a', '--unheard-of', 'stray'])(
     '%s is named',
     async (argument) => {
       const { notes } = await convert({ syncer: { extraArgs: [argument] } }, 'k8s', '0.30')
