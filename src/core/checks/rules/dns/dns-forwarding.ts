@@ -77,6 +77,10 @@ export const dnsForwardingRules: readonly Rule[] = [
           { fallbackDns: 'dns.example.org' },
           { deployment: { image: 'coredns/coredns:1.14.3' } },
         ),
+        networkPolicyExample(
+          { fallbackDns: 'dns.example.org 10.0.0.300' },
+          { deployment: { image: 'coredns/coredns:1.14.4' } },
+        ),
       ],
       good: [
         ...[
@@ -117,12 +121,12 @@ function readFallbackServers({ values }: RuleContext): string {
 function checkFallbackServersAreValid(context: RuleContext): readonly RawFinding[] {
   if (!doesCorefileUseFallback(context)) return []
   const servers = readFallbackServers(context)
+  const mayBeAcceptedHostName = (server: string): boolean =>
+    mayAcceptHostNames(context) && hostNamePattern.test(server)
   const invalidServer = servers
     .split(/\s+/)
-    .find((server) => server !== '' && !isValidServer(context, server))
+    .find((server) => server !== '' && !isValidServer(context, server) && !mayBeAcceptedHostName(server))
   if (invalidServer === undefined) return []
-  const mayBeAcceptedHostName = mayAcceptHostNames(context) && hostNamePattern.test(invalidServer)
-  if (mayBeAcceptedHostName) return []
   const finding = {
     paths: [fallbackDnsPath],
     message: t`CoreDNS exits, because "${invalidServer}" in fallbackDns is not an IP address.`,
