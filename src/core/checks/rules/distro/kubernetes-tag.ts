@@ -85,6 +85,7 @@ export const kubernetesTagRules: readonly Rule[] = [
         k8sDistroExample({ image: { tag: 'v1.35.0+build1' } }, { chart: '0.36' }),
         k8sDistroExample({ version: 'v1.32.0-rc.1' }, { chart: '0.25' }),
         k8sDistroExample({ image: { tag: '1.32.1' } }, { chart: '0.25' }),
+        k8sDistroExample({ image: { tag: '1.32.1-full' } }, { chart: '0.36' }),
       ],
       good: [
         {},
@@ -185,7 +186,7 @@ function checkComponentSkew(values: JsonObject, component: string): readonly Raw
 function checkTagExists(context: RuleContext, { path, imagePath }: TagSetting): readonly RawFinding[] {
   const tag = read.string(context.values, path)
   if (tag === '' || mayTagExist(context, imagePath, tag)) return []
-  const message = isBrokenByFullSuffix(tag)
+  const message = isBrokenByFullSuffix(context, tag)
     ? t`With private nodes, the chart appends "-full" itself: ${tag} becomes ${tag}-full.`
     : t`The image tag ${tag} does not exist: tags look like v1.31.1.`
   const finding = { paths: [path], message }
@@ -200,8 +201,7 @@ function checkTagExists(context: RuleContext, { path, imagePath }: TagSetting): 
 }
 
 function mayTagExist(context: RuleContext, imagePath: Path, tag: string): boolean {
-  const hasPrivateNodes = read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))
-  if (hasPrivateNodes && isBrokenByFullSuffix(tag)) return false
+  if (isBrokenByFullSuffix(context, tag)) return false
   // No image tag may contain a plus sign.
   if (tag.includes('+')) return false
   if (hasDigest(tag) || hasOfficialTagFormat(tag, context.chartMinor)) return true
@@ -212,8 +212,9 @@ function mayTagExist(context: RuleContext, imagePath: Path, tag: string): boolea
  * With private nodes, the chart appends `-full` to the tag. That breaks a tag that already ends in `-full` or
  * in a digest.
  */
-function isBrokenByFullSuffix(tag: string): boolean {
-  return tag.endsWith('-full') || hasDigest(tag)
+function isBrokenByFullSuffix({ values }: RuleContext, tag: string): boolean {
+  const hasPrivateNodes = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
+  return hasPrivateNodes && (tag.endsWith('-full') || hasDigest(tag))
 }
 
 /** Matches `v1.31.1`. */
