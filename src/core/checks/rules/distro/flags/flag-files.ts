@@ -76,6 +76,21 @@ export const flagFileMissingRule: Rule = {
           },
         },
       }),
+      {
+        overrides: {
+          controlPlane: {
+            distro: { k8s: { apiServer: { extraArgs: auditFlags } } },
+            statefulSet: {
+              persistence: {
+                addVolumes: ['audit-policy-file', 'audit-policy-file-2'].map((name) => ({
+                  name,
+                  emptyDir: {},
+                })),
+              },
+            },
+          },
+        },
+      },
     ],
     good: [
       auditVolumeExample({ volume: buildConfigMapVolume() }),
@@ -195,7 +210,10 @@ function buildMountFix(context: RuleContext, flag: ComponentFlag, filePath: stri
 function chooseVolumeName(values: JsonObject, flag: ComponentFlag): string {
   const takenNames = read.objectList(values, valuePaths.addVolumes).map((volume) => volume['name'])
   const baseName = toValidObjectName(flag.name).slice(0, maxVolumeBaseNameLength)
-  return takenNames.includes(baseName) ? `${baseName}-${takenNames.length}` : baseName
+  if (!takenNames.includes(baseName)) return baseName
+  let suffix = takenNames.length
+  while (takenNames.includes(`${baseName}-${suffix}`)) suffix++
+  return `${baseName}-${suffix}`
 }
 
 function flagExample(component: KubernetesComponent, extraArgs: JsonArray): RuleExample {
