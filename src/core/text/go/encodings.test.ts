@@ -33,6 +33,10 @@ describe('bytes', () => {
     )
   })
 
+  test('decodeBase64 accepts an encoded replacement character', () => {
+    expect(decodeBase64('77+9')).toBe('\ufffd')
+  })
+
   test.each(['a', 'YQ', 'YQ=', '!!!!', '/w=='])('decodeBase64 rejects %s', (text) => {
     expect(decodeBase64(text)).toBeNull()
   })

@@ -191,13 +191,15 @@ export function isBase64(text: string): boolean {
 
 /**
  * Decodes standard base64 to text, and ignores newlines. Returns null if the base64 is invalid, or if the
- * text has a replacement character, which is the sign of invalid UTF-8.
+ * bytes are not valid UTF-8.
  */
 export function decodeBase64(encoded: string): string | null {
   const bytes = decodeBase64Bytes(encoded)
   if (!bytes) return null
   const text = decodeUtf8(bytes)
-  return text.includes(replacementCharacter) ? null : text
+  // Each invalid byte becomes a replacement character of three bytes, so it makes the text longer.
+  const isValidUtf8 = !text.includes(replacementCharacter) || encodeUtf8(text).length === bytes.length
+  return isValidUtf8 ? text : null
 }
 
 /** Decodes standard base64 to bytes. Returns null if it is invalid. */
