@@ -112,7 +112,8 @@ export function removeAcceptComment(text: string, lineNumber: number): string {
   const line = (lines[lineIndex] ?? '').replace(/\r$/, '')
   const lineWithoutComment = line.replace(commentPattern, '')
   if (lineWithoutComment.trim() === '') return lines.toSpliced(lineIndex, 1).join('\n')
-  return lines.with(lineIndex, lineWithoutComment).join('\n')
+  const carriageReturn = lines[lineIndex]?.endsWith('\r') ? '\r' : ''
+  return lines.with(lineIndex, lineWithoutComment + carriageReturn).join('\n')
 }
 
 /** The ID of the rule that reports an accept comment without effect. */

@@ -137,6 +137,7 @@ describe('findings are accepted', () => {
       '            # vcluster-wizard: accept etcd-replicas-even until 2027-01-15: A fifth follows',
     )
     expect(removeAcceptComment(text, 8)).toBe(even)
+    expect(removeAcceptComment(`a: 1 # vcluster-wizard: accept ${rule}: Why\r\n`, 1)).toBe('a: 1\r\n')
     for (const item of [text, `${even} # vcluster-wizard: accept ${rule}: A fifth follows`]) {
       const { findings, acceptedFindings } = view(item)
       expect(findings.filter((finding) => [rule, 'accept-unused'].includes(finding.rule))).toEqual([])
