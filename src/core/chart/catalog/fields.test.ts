@@ -1,6 +1,6 @@
 import { beforeAll, describe as suite, expect, it } from 'vitest'
 import { type Catalog, loadCatalog, chartMinorsNewestFirst } from './catalog.ts'
-import { findChartSetting } from './fields.ts'
+import { findChartSetting, isCertainTypo } from './fields.ts'
 import { loadLifetimeLookup } from './lifetimes.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 import { listChartSettings } from './list-settings.ts'
@@ -8,6 +8,11 @@ import { listChartSettings } from './list-settings.ts'
 let catalog: Catalog
 beforeAll(async () => {
   catalog = (await loadCatalog('0.36')) as Catalog
+})
+
+it('a swap is a certain typo only if no letter is missing too', () => {
+  expect(isCertainTypo('enbaled', 'enabled')).toBe(true)
+  expect(isCertainTypo('enbaed', 'enabled')).toBe(false)
 })
 
 suite('one path', () => {

@@ -136,8 +136,7 @@ export function isCertainTypo(typedKey: string, validKey: string): boolean {
   if (Math.abs(typedKey.length - validKey.length) > 1) return false
   const { typedPart, validPart } = findDifferingParts(typedKey, validKey)
   const differsInOneLetter = Math.max(typedPart.length, validPart.length) <= 1
-  const hasSwappedLetters =
-    typedPart.length === 2 && typedPart[0] === validPart[1] && typedPart[1] === validPart[0]
+  const hasSwappedLetters = validPart.length === 2 && typedPart === validPart.charAt(1) + validPart.charAt(0)
   return differsInOneLetter || hasSwappedLetters
 }
 
