@@ -140,7 +140,8 @@ function decodeQuantity(value: Json, path: Path, report: ReportRejection): unkno
 }
 
 function fitsInteger(value: Json, bits: number): boolean {
-  return Number.isInteger(value) && Math.abs(value as number) < 2 ** (bits - 1)
+  const limit = 2 ** (bits - 1)
+  return typeof value === 'number' && Number.isInteger(value) && -limit <= value && value < limit
 }
 
 function decodeMap(valueType: string, map: JsonObject, path: Path, report: ReportRejection): unknown {

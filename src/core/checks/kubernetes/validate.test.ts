@@ -122,6 +122,10 @@ test.each([
   ['a kind without known fields', object('storage.k8s.io/v1', 'StorageClass', { provisioner: 'a' })],
 ])('accepts %s', (_, candidate) => expect(found(candidate)).toEqual([]))
 
+test('decodes the smallest 32-bit integer', () => {
+  expect(found(statefulSet({ priority: -(2 ** 31) }))).not.toContain('decode spec.template.spec.priority')
+})
+
 test('follows the version of the host cluster', () => {
   const range = egress('10.0.0.1/8', [])
   expect(found(range, 35)).toEqual([])
