@@ -47,6 +47,7 @@ describe('tpl', () => {
     ['[{{ .Values.missing }}{{ .Values.nothing }}{{ .Nowhere }}]', '[]'],
     ['{{ .Values.number }} {{ .Values.list }} {{ .Values.map }}', '1e+06 [p <nil> 2] map[a:map[c:d] b:1]'],
     ['a {{- /* comment */ -}} b', 'ab'],
+    ['{{/*/ comment */}}a', 'a'],
     ['a\n  {{- "x" -}}  \n b', 'axb'],
     ['{{"a\\tb\\x41"}}{{`r\\n`}}{{ \'a\' }}', 'a\tbAr\\n97'],
     ['{{ 1 }} {{ -2 }} {{ 0x1F }} {{ 1.5 }} {{ 1e3 }} {{ 1_000 }}', '1 -2 31 1.5 1000 1000'],

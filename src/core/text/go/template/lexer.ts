@@ -144,7 +144,7 @@ function readActionOrComment(source: string, contentStart: number): Action {
 }
 
 function readComment(source: string, commentStart: number): Action {
-  const closingOffset = source.indexOf('*/', commentStart)
+  const closingOffset = source.indexOf('*/', commentStart + '/*'.length)
   if (closingOffset < 0) throw createGoError('unclosed comment')
   const actionEnd = matchActionEnd(source, closingOffset + '*/'.length)
   if (!actionEnd) throw createGoError('comment ends before closing delimiter')
