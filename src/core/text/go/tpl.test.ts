@@ -141,6 +141,7 @@ describe('tpl', () => {
       '{{ range 2 }}{{ . }}{{ end }} {{ .Capabilities.APIVersions.Has "v1" }} {{ printf "%x" "a" }}',
       '01 true 61',
     ],
+    ['{{ regexMatch `\\Qa\\E\\Qb` "ab" }}', 'true'],
     ['{{ regexReplaceAll "(a+)b" "xaab" "<$1>" }} {{ semverCompare ">=1.30-0" "v1.31.1" }}', 'x<aa> true'],
     ['{{ round 2.345 2 }} {{ floor 1.9 }} {{ ceil 1.1 }} {{ max 1 3 2 }} {{ min 3 1 }}', '2.35 1 2 3 1'],
   ])('calls functions in %j', (text, expected) => {

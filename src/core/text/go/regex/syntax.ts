@@ -132,12 +132,11 @@ class RegexParser {
     return nextCharacter === '' || nextCharacter === '|' || nextCharacter === ')'
   }
 
-  /** Takes the literal text of `\Q…\E`, which runs to the end if the pattern has no `\E`. */
+  /** Takes the literal text of `\Q…\E`, which runs to the end if no `\E` follows. */
   private takeQuotedText(): string {
-    if (this.source.includes('\\E')) return this.takeUntil('\\E')
-    const remainingText = this.characters.slice(this.position).join('')
-    this.position = this.characters.length
-    return remainingText
+    let text = ''
+    while (this.peek() !== '' && !this.tryConsume('\\E')) text += this.take()
+    return text
   }
 
   /** Wraps a node in the repetition that follows it, if there is one. */
