@@ -166,6 +166,7 @@ describe('tpl', () => {
     ['{{ upper }}', 'wrong number of args'],
     ['{{ range true }}{{ end }}', "range can't iterate over bool"],
     ['{{ index .Values.list 9 }}', 'out of range'],
+    ['{{ mustDateModify "1d" 0 }}', 'invalid duration "1d"'],
     ['{{ div 1 0 }}', 'divide by zero'],
     ['{{ nil }}', 'nil is not a command'],
     ['{{ "a""b" }}', 'unexpected'],

@@ -1,8 +1,10 @@
+import { parseDuration } from '../../../formats/duration.ts'
 import { defineGoFunction, type GoFunctionTable } from '../function.ts'
 import {
   toInt64,
   GoInt,
   GoObject,
+  createGoError,
   createUnsupportedError,
   type GoValue,
   type TemplateEngineServices,
@@ -118,6 +120,10 @@ const dateInZone = defineGoFunction(['string', 'any', 'string'], ([layout, value
 const dateModify = defineGoFunction(['string', 'any'], ([duration, value], engine) =>
   addDuration(duration, value, engine),
 )
+const mustDateModify = defineGoFunction(['string', 'any'], ([duration, value], engine) => {
+  if (!parseDuration(duration).ok) throw createGoError(`time: invalid duration "${duration}"`)
+  return addDuration(duration, value, engine)
+})
 
 /** Date functions, always in UTC. */
 export const dateFunctions: GoFunctionTable = {
@@ -127,8 +133,8 @@ export const dateFunctions: GoFunctionTable = {
   date_in_zone: dateInZone,
   dateModify,
   date_modify: dateModify,
-  mustDateModify: dateModify,
-  must_date_modify: dateModify,
+  mustDateModify,
+  must_date_modify: mustDateModify,
   htmlDate: defineGoFunction(['any'], ([value], engine) => formatTime(toDate(value, engine), '2006-01-02')),
   unixEpoch: defineGoFunction(['any'], ([value], engine) =>
     String(Math.floor(toDate(value, engine).getTime() / 1000)),
