@@ -333,8 +333,7 @@ const effectRules: readonly EffectRule[] = [
     id: 'rootless-switch',
     effects: ['files-of-another-user'],
     title: 'The control plane would run as a different user',
-    // "They" are the existing files on the volume. The message of the finding names them.
-    why: 'They belong to the old user. With fsGroup, the kubelet makes them readable and writable for the new one when it mounts the volume.',
+    why: 'Existing files belong to the old user. With fsGroup, the kubelet makes them readable and writable for the new one when it mounts the volume.',
     docs: ['kubernetes/website content/en/docs/tasks/configure-pod-container/security-context.md'],
     badExamples: [
       upgradeExample({
