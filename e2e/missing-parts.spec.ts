@@ -27,6 +27,19 @@ test('without rules and output, the form still works, and a reload restores them
   await expect(small).toBeChecked()
 })
 
+test('reports that the code for accept comments is missing', async ({ wizard, page }) => {
+  await page.route(fileOf('apply-team-file'), (route) => route.abort())
+  await page.route(fileOf('editor'), (route) => route.abort())
+  await wizard.open()
+  await page.getByRole('button', { name: 'Dismiss' }).click()
+  await wizard.output.getByRole('button', { name: 'Edit', exact: true }).click()
+  const failure = page.getByRole('banner').getByText(says)
+  await expect(failure).toHaveCount(0)
+  await wizard.output.getByRole('textbox').fill('# vcluster-wizard: accept netpol-cni: Checked\n')
+  await expect(failure).toBeVisible()
+  wizard.complaints.length = 0
+})
+
 test('without the editor, all outputs are there and the values can be edited as plain text', async ({
   wizard,
   page,

@@ -36,7 +36,9 @@ function watchForAcceptComments(): void {
     const hasAcceptComment = getWizardState().config.text.includes(acceptCommentMarker)
     if (!hasAcceptComment) return
     unsubscribe()
-    void importTeamModule().then(({ startCheckingAcceptanceComments }) => startCheckingAcceptanceComments())
+    void importTeamModule()
+      .then(({ startCheckingAcceptanceComments }) => startCheckingAcceptanceComments())
+      .catch(reportLoadFailure)
   }
 }
 
