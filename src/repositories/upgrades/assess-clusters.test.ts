@@ -186,6 +186,24 @@ test('leaves values that come from a Secret out of the text for a pull request',
   expect(text).not.toContain('project-x')
 })
 
+test('leaves the Secret of a cluster with the same version line out of the text too', async () => {
+  const patch = '[{op: add, path: /spec/valuesFrom, value: [{kind: Secret, name: hidden}]}]'
+  const values = btoa('sleepMode: {enabled: true, autoSleep: {afterInactivity: 4711h}}')
+  const { clusters, opened } = await survey({
+    'base/kustomization.yaml': 'resources: [release.yaml]',
+    'base/release.yaml': helmRelease('team', '0.31.0', ''),
+    'a/kustomization.yaml': `namespace: a\nresources: [../base, secret.yaml]\npatches: [{target: {kind: HelmRelease}, patch: '${patch}'}]`,
+    'a/secret.yaml': `apiVersion: v1\nkind: Secret\nmetadata: {name: hidden}\ndata: {values.yaml: ${values}}`,
+    'b/kustomization.yaml': 'namespace: b\nresources: [../base]',
+  })
+  const cluster = clusters.filter(isUpgradable).find(({ namespace }) => namespace === 'b')
+  const text = cluster
+    ? formatUpgradeMarkdown(cluster, await computeFilesForNextUpgrade(opened, clusters, cluster))
+    : ''
+  expect(text).not.toContain('4711h')
+  expect(text).toContain('some values come from a Secret')
+})
+
 test('says at the start what is ahead', async () => {
   const pinned =
     '    controlPlane:\n      distro:\n        k8s:\n          image:\n            tag: v1.31.5\n'

@@ -134,10 +134,14 @@ function listMarkdownNotes(
 ): readonly string[] {
   const notes: string[] = []
   if (versionFromComment) notes.push(describeVersionFromComment(versionFromComment))
-  const areAllEditsManual = changedFiles.length === 0
-  if (areAllEditsManual && importedRelease.hasValuesFromSecret) {
-    // The instructions are then the only description of the changed lines, and could reveal the Secret.
-    notes.push(t`The changed lines are left out, because some values come from a Secret.`)
+  // The instructions quote values, including those of other clusters with the same version line.
+  const couldRevealSecret =
+    importedRelease.hasValuesFromSecret ||
+    blockedClusterEdits.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
+  if (couldRevealSecret) {
+    const hasNoteForChangedFiles = importedRelease.hasValuesFromSecret && changedFiles.length > 0
+    if (!hasNoteForChangedFiles)
+      notes.push(t`The changed lines are left out, because some values come from a Secret.`)
   } else {
     const manualInstructions = blockedClusterEdits.flatMap(listManualInstructions)
     notes.push(...manualInstructions.map((text) => escapeMarkdownText(text)))
