@@ -106,6 +106,13 @@ describe.each([
     )
   })
 
+  test('the slash after the folder of a chart is no part of its name', async () => {
+    const inFolder = writeHelmRelease().replace('chart: vcluster', 'chart: ./charts/vcluster/')
+    expect((await compare('shop.yaml', writeHelmRelease(), inFolder)).join()).not.toContain('chart-renamed')
+    const oldInFolder = inFolder.replace('charts/vcluster/', 'charts/vcluster-pro/')
+    expect(await compare('shop.yaml', oldInFolder, inFolder)).toContain('spec.chart.spec.chart chart-renamed')
+  })
+
   test('a setting that preserveValues keeps is not reported as removed', async () => {
     const old = {
       'shop.yaml': writeHelmRelease(`${preserves}\n  values: {controlPlane: {ingress: {enabled: true}}}`),

@@ -80,8 +80,8 @@ function checkChartName(comparison: InstallerComparison): InstallerChange | null
   return reportFluxField({
     field: newField,
     installer: after.definition,
-    oldText: getBaseName(oldAddress),
-    newText: getBaseName(newAddress),
+    oldText: getChartName(oldAddress),
+    newText: getChartName(newAddress),
     verdict,
   })
 }
@@ -128,12 +128,15 @@ function doesChartNameChange(oldAddress: string, newAddress: string): boolean {
   // The file name of an archive, such as `vcluster-0.36.1.tgz`, changes with each version. So a new archive
   // is no sign of another chart.
   if (newAddress.endsWith('.tgz')) return false
-  const oldName = getBaseName(oldAddress)
-  const newName = getBaseName(newAddress)
-  // Nor is an archive that is replaced by a folder. An address such as `./vcluster/` has an empty base name.
-  const isArchiveReplacedByFolder = oldAddress.endsWith('.tgz') && newName === ''
+  // Nor is an archive that is replaced by a folder, such as `./vcluster/`.
+  const isArchiveReplacedByFolder = oldAddress.endsWith('.tgz') && newAddress.endsWith('/')
   if (isArchiveReplacedByFolder) return false
-  return oldName !== newName
+  return getChartName(oldAddress) !== getChartName(newAddress)
+}
+
+/** Returns `vcluster` for both `loft/vcluster` and `./charts/vcluster/`. */
+function getChartName(address: string): string {
+  return getBaseName(address.endsWith('/') ? address.slice(0, -1) : address)
 }
 
 /** Returns null if this file cannot judge the new name. */
