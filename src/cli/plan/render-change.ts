@@ -27,6 +27,7 @@ export async function renderChange(
   newRelease: ImportedRelease,
   fallbackChartVersion: string | undefined,
 ): Promise<RenderedChange | null> {
+  if (hasOnlyWrapperVersion(oldRelease) || hasOnlyWrapperVersion(newRelease)) return null
   const oldVersion = getChartVersion(oldRelease)
   const newVersion = getChartVersion(newRelease)
   // A release without a version takes the version of the other release. If neither release has a version, one
@@ -54,6 +55,11 @@ export async function renderChange(
   )
   const { invalidPaths, warnings } = lintChange(oldRendering, oldChart, newRendering, newChart)
   return { oldRendering, newRendering, warnings, invalidPaths }
+}
+
+/** Checks whether the stated version is that of a wrapper chart, which does not tell that of vCluster. */
+function hasOnlyWrapperVersion({ wrapperKey, exactChartVersion, declaredChart }: ImportedRelease): boolean {
+  return wrapperKey !== undefined && exactChartVersion !== null && declaredChart === null
 }
 
 function getChartVersion({ exactChartVersion, declaredChart }: ImportedRelease): string | undefined {

@@ -26,6 +26,19 @@ spec:
 const namesIn = (out: string): readonly string[] =>
   (JSON.parse(out) as { clusters: { name: string }[] }).clusters.map(({ name }) => name)
 
+test('the version of a wrapper chart is not taken for that of vCluster', async () => {
+  const wrapper = (version: string): string => `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: shop, namespace: team}
+spec:
+  chart: {spec: {chart: our-wrapper, version: ${version}}}
+  values: {vcluster: {sync: {toHost: {ingresses: {enabled: true}}}}}
+`
+  const files = { 'old/shop.yaml': wrapper('0.30.0'), 'new/shop.yaml': wrapper('0.33.0') }
+  const { out } = await tryRun(['plan', '--from', 'old', '--to', 'new'], files)
+  expect(out).toContain('Unknown: its chart version is not known here')
+})
+
 test('a change in a shared base affects every virtual cluster that uses it', async () => {
   const files = { ...folder('old', '5Gi'), ...folder('new', '5Gi', '0.35.3') }
   const asked = ['plan', '--from', 'old', '--to', 'new']
