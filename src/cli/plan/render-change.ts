@@ -1,5 +1,5 @@
 import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
-import { defaultConfig, type LoadedChart, type Path } from '../../core/index.ts'
+import { type Config, defaultConfig, type LoadedChart, type Path } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   collectFindingsForReport,
@@ -53,7 +53,10 @@ export async function renderChange(
     newRelease.values,
     nodeJsEncodings,
   )
-  const { invalidPaths, warnings } = lintChange(oldRendering, oldChart, newRendering, newChart)
+  const { invalidPaths, warnings } = lintChange(config, oldRendering, newRendering, {
+    ...newChart,
+    runningChart: oldChart,
+  })
   return { oldRendering, newRendering, warnings, invalidPaths }
 }
 
@@ -66,18 +69,21 @@ function getChartVersion({ exactChartVersion, declaredChart }: ImportedRelease):
   return exactChartVersion ?? declaredChart?.minor
 }
 
-/** Lints the values of both renderings, and keeps the findings that only the new rendering has. */
+/**
+ * Lints the values of both renderings, and keeps the findings that only the new rendering has.
+ * @param config provides the name and namespace of the release
+ * @param chart the new chart, with the old one as its `runningChart`
+ */
 function lintChange(
+  config: Config,
   oldRendering: RenderedRelease,
-  oldChart: LoadedChart,
   newRendering: RenderedRelease,
-  newChart: LoadedChart,
+  chart: LoadedChart,
 ): Pick<RenderedChange, 'invalidPaths' | 'warnings'> {
   const lintInput = {
-    config: defaultConfig,
+    config,
     runningRelease: oldRendering,
-    // The linter expects the chart of the running release as a property of the new chart.
-    chart: { ...newChart, runningChart: oldChart },
+    chart,
     getLintEnvironment: createCliDeriveOptions,
   }
   const { errors, warnings } = collectFindingsForReport(lintInput, newRendering)

@@ -58,6 +58,16 @@ test('the worst effect comes first, and the exit code tells', async () => {
   expect([out.includes('green-vcluster  vc-green   0.34.2  Removed'), code]).toEqual([true, 1])
 })
 
+test('warnings are for the name and namespace of the release', async () => {
+  const files = { ...folder('old', '5Gi'), ...folder('new', '5Gi') }
+  const path = 'new/base/release.yaml'
+  const server = 'values: {exportKubeConfig: {server: "https://blue-vcluster.vc-blue:443"}, '
+  const changedFiles = { ...files, [path]: files[path]?.replace('values: {', server) ?? '' }
+  const { out } = await tryRun(['plan', '--from', 'old', '--to', 'new'], changedFiles)
+  expect(out).toMatch(/^green-vcluster.*export-server-san/m)
+  expect(out).not.toMatch(/^blue-vcluster.*export-server-san/m)
+})
+
 test('a folder is not compared with a file, or with options for one cluster', async () => {
   const files = folder('old', '5Gi')
   const file = 'old/base/release.yaml'
