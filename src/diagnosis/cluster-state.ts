@@ -1,4 +1,5 @@
 import { t } from '../i18n/index.ts'
+import { vclusterConnectContextPattern } from './evidence/clusters.ts'
 import { type ObjectWithCluster, listObjectsWithClusters } from './evidence/object-membership.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
 
@@ -61,7 +62,6 @@ export function summariseClusterState(
 
 function groupObjects(objects: readonly ObjectWithCluster[]): readonly Group[] {
   const unreadyNodes = objects.filter(({ object }) => object.kind === 'node' && object.isReady === false)
-  const unreadyNodeNames = new Set(unreadyNodes.map(({ object }) => object.name))
   const groupsByKey = new Map<string, Group>()
   for (const objectWithCluster of objects) {
     const { object } = objectWithCluster
@@ -71,10 +71,22 @@ function groupObjects(objects: readonly ObjectWithCluster[]): readonly Group[] {
     const group = groupsByKey.get(key) ?? { ...identity, readyNames: new Set(), unreadyNames: new Set() }
     groupsByKey.set(key, group)
     // A pod on a node that is down may still look ready.
-    const isReady = object.isReady && !unreadyNodeNames.has(object.node ?? '')
+    const isReady = object.isReady && !unreadyNodes.some((node) => isOnNode(objectWithCluster, node))
     addToGroup(group, { name: object.name, isReady })
   }
   return [...groupsByKey.values()]
+}
+
+/**
+ * Checks whether a pod runs on a node. Nodes in different kube contexts can have the same name. But an
+ * unnamed context may be any other, and a virtual cluster shows the nodes of its host cluster.
+ */
+function isOnNode({ object: pod }: ObjectWithCluster, { object: node }: ObjectWithCluster): boolean {
+  if (pod.node !== node.name) return false
+  const hostContexts = [pod.kubeContext, node.kubeContext].filter(
+    (context) => context !== undefined && !vclusterConnectContextPattern.test(context),
+  )
+  return new Set(hostContexts).size <= 1
 }
 
 /** Returns the group of an object; null if the summary does not count its kind. */

@@ -120,6 +120,20 @@ test('a conflict is a failure if it lasts for one object', () => {
   expect(ask(`${started}\n${conflicts((minute) => `web-${minute}`)}`).kind).toBe('healthy')
 })
 
+test.each([
+  ['a', 0],
+  ['vcluster_red_team_a', 0],
+  ['b', 1],
+])('with a node down in the context %s, %i pods on a node of that name in a are ready', (context, count) => {
+  const text = [
+    `$ kubectl get nodes --context ${context}`,
+    table('NAME STATUS ROLES AGE VERSION', 'node-1 NotReady <none> 9d v1.33.1'),
+    '$ kubectl get pods -n team -o wide --context a',
+    table('NAME READY STATUS RESTARTS AGE NODE', 'blue-0 1/1 Running 0 9d node-1'),
+  ].join('\n')
+  expect(JSON.stringify(ask(text))).toMatch(new RegExp(`Control plane of blue[^:]*: ${count} of 1 ready`))
+})
+
 test('a shortened name belongs to the cluster beside it', () => {
   const name = `${'a'.repeat(40)}-x-shop-x-bl-0a1b2c3d4e`
   expect(ask(pods('blue-0', 'web-x-shop-x-blue', name), {})).toMatchObject({
