@@ -37,6 +37,11 @@ const events = (...rows: string[]): string =>
 const pods = (row: string, options = ''): string =>
   `$ kubectl get pods -n team${options}\nNAME\tREADY\tSTATUS\tRESTARTS\n${row.replaceAll(' ', '\t')}\n$ kubectl get events -n team`
 
+test('the alias k names the pod whose log it follows', () => {
+  const { command } = read('$ k logs -f web-0', 'started').findSection(1)
+  expect(command?.namedObject).toEqual({ kind: 'pod', name: 'web-0' })
+})
+
 describe('descriptions', () => {
   test('a pod has its state, and its spec is no message', () => {
     const { objects, faultCandidateLines, allLines } = read(pod('False', ''), 'Error: no space left')

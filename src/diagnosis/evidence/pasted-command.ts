@@ -77,7 +77,7 @@ export function parsePastedCommand(line: string): PastedCommand | null {
   const firstCommandWords = separatorIndex < 0 ? words : words.slice(0, separatorIndex)
   const [program = '', ...programArguments] = firstCommandWords.filter((word) => word !== 'sudo')
   const tool = program === 'k' ? 'kubectl' : program
-  const { positionals, options } = parseArguments(program, programArguments)
+  const { positionals, options } = parseArguments(tool, programArguments)
   const [verb = '', ...args] = positionals
   return {
     tool,
@@ -105,14 +105,14 @@ interface ParsedArguments {
 /** Matches `-n`, `--namespace` and `--namespace=dev`. */
 const optionPattern = /^(?<option>--?[\w-]+)(?:=(?<value>.*))?$/s
 
-function parseArguments(program: string, words: readonly string[]): ParsedArguments {
+function parseArguments(tool: string, words: readonly string[]): ParsedArguments {
   const options = new Map<string, string>()
   const positionals: string[] = []
   const remainingWords = words.values()
   for (const word of remainingWords) {
     const { option, value } = optionPattern.exec(word)?.groups ?? {}
     // `-f` follows the log in `kubectl logs`, and names a file elsewhere.
-    const isFollowOption = program === 'kubectl' && option === '-f' && positionals[0] === 'logs'
+    const isFollowOption = tool === 'kubectl' && option === '-f' && positionals[0] === 'logs'
     if (option === undefined) {
       positionals.push(word)
     } else if (value !== undefined) {
