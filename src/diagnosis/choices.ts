@@ -233,9 +233,9 @@ export function findChoicesMatchingDescription(
 ): readonly SymptomChoice[] {
   const possibleChoices = listSymptomChoices(release, deploymentMode)
   return rankChoiceIds(description)
-    .slice(0, maxSuggestedChoices)
     .map((id) => possibleChoices.find((choice) => choice.id === id))
     .filter((choice) => choice !== undefined)
+    .slice(0, maxSuggestedChoices)
 }
 
 /** Returns the ID of the symptom to report if the output for a choice shows no other. */

@@ -30,6 +30,12 @@ test.each(['my.api.example.org', 'team-a', 'open-sesame', 'metadata'])('finds no
   expect(diagnose(`error: ${word} failed to amuse`, values)).toMatchObject({ kind: 'unknown', setting: null })
 })
 
+test('choices that need a host cluster do not displace those for Standalone', () => {
+  const text = 'After the installation it is not ready, it restarts all the time and everything is slow'
+  const diagnosis = diagnose(text, { controlPlane: { standalone: { enabled: true } } })
+  expect(diagnosis).toMatchObject({ choices: [{ id: 'slow' }] })
+})
+
 const secret = 'plumbago'
 const documents = [
   `kind: Secret\nstringData:\n  colour: ${secret}\n`,
