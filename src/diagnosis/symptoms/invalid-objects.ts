@@ -82,7 +82,7 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
         steps: [
           { text: 'Restore the old value, unless you need the new one.' },
           {
-            text: 'Restore the old value, or delete only the StatefulSet object. Its pods and volumes stay.',
+            text: 'To keep the new value, delete only the StatefulSet object. Its pods and volumes stay.',
             commands: ['kubectl delete statefulset/$STS --cascade=orphan --namespace=$NS'],
           },
           { text: 'Upgrade again.', commands: [applyValuesCommandMarker] },
