@@ -17,7 +17,7 @@ import {
   buildInstallationModel,
   summariseResilience,
 } from '../../src/core/cluster/failures/index.ts'
-import { formatChartTitle, parseMinorNumber } from '../../src/core/text/formats/minor.ts'
+import { formatChartVersion, parseMinorNumber } from '../../src/core/text/formats/minor.ts'
 import type { JsonObject } from '../../src/core/text/json.ts'
 import { loadTemplates, loadChartOfMinor } from '../../src/core/chart/load-version.ts'
 import type { DerivedView } from '../../src/core/derive-values.ts'
@@ -135,7 +135,7 @@ async function benchPackage(path: string): Promise<void> {
   const read = own && readValues(largestCase(minor).values)
   const overrides = read?.ok ? read.values : {}
   console.log(
-    `chart ${formatChartTitle(catalog.minor)} from a package: ${medianOf(chart, overrides)} ms per render (target: below 20)`,
+    `chart ${formatChartVersion(catalog.minor)} from a package: ${medianOf(chart, overrides)} ms per render (target: below 20)`,
   )
   if (own) console.log(`built-in templates of ${minor}: ${medianOf(own.chart, overrides)} ms`)
 }

@@ -1,6 +1,6 @@
 import { defaultConfig, type Config } from '../../src/core/config.ts'
 import { linkCodecs } from '../../src/core/exchange/share/codecs.ts'
-import { decodeLink, toSparseConfig } from '../../src/core/exchange/share/index.ts'
+import { decodeLink, buildLinkContent } from '../../src/core/exchange/share/index.ts'
 import { redact } from '../../src/core/cluster/secrets/redact.ts'
 import { readValues } from '../../src/core/text/values/yaml.ts'
 import { corpusFolder, findCorpusFiles, readCases } from '../test/read-cases.ts'
@@ -47,7 +47,7 @@ function show(what: string, recorded: readonly Recorded[]): void {
   console.log('  codec    p50    p95    p99    max   write      read')
   const sparse = recorded.map(({ config }) => {
     const { values } = redact(config.overrides)
-    return toSparseConfig({ ...config, overrides: values }, defaultConfig, {})
+    return buildLinkContent({ ...config, overrides: values }, defaultConfig, {})
   })
   for (const codec of linkCodecs) {
     const fragments: string[] = []

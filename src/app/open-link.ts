@@ -1,5 +1,5 @@
 import {
-  formatChartTitle,
+  formatChartVersion,
   decodeLink,
   defaultConfig,
   isChartPackageId,
@@ -96,7 +96,7 @@ async function ensureChartAvailable(config: Config, warnings: readonly string[])
   // The ID of a chart package ends in `@` and its digest.
   const [, digest = ''] = config.chart.split('@')
   const missingPackageText = chartPackageMessages.packageMissing(
-    formatChartTitle(config.chart),
+    formatChartVersion(config.chart),
     digest,
     fallbackChart,
   )

@@ -7,7 +7,7 @@ import {
   type Release,
 } from '../core/index.ts'
 import {
-  describeVersionFromComment,
+  describeVersionFromHeader,
   getVersionKnownOnlyFromHeader,
   type ImportedRelease,
   type ImportOptions,
@@ -91,7 +91,7 @@ export interface LoadedRelease {
   ) => Promise<TextWithNewValues | null>
   readonly chart: LoadedChart
   /** The chart version, if only the header states it. */
-  readonly versionFromComment: string | undefined
+  readonly versionFromHeader: string | undefined
   readonly release: NameAndNamespace
   /**
    * The fields of `release` that have default values, because neither the options nor the files give them.
@@ -149,7 +149,7 @@ export async function loadRelease(
     importResult,
     rewriteValuesInFile: createFileRewriter(vclusterFiles[0] ?? emptyValuesFile, importOptions),
     chart,
-    versionFromComment: reportVersionFromHeader(io, vclusterFiles, importResult),
+    versionFromHeader: reportVersionFromHeader(io, vclusterFiles, importResult),
     ...resolveNames(input, importResult, defaultNames),
   }
 }
@@ -206,7 +206,7 @@ function reportVersionFromHeader(
   importResult: ImportResult,
 ): string | undefined {
   const version = importResult.ok ? getVersionKnownOnlyFromHeader(importResult) : undefined
-  if (version) printRemarks(io, files, [{ kind: 'note', message: describeVersionFromComment(version) }])
+  if (version) printRemarks(io, files, [{ kind: 'note', message: describeVersionFromHeader(version) }])
   return version
 }
 

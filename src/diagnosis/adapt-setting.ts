@@ -76,7 +76,7 @@ export function isInDisabledSection(dottedPath: string, effectiveValues: JsonObj
 }
 
 /** If the control plane is at fault, drops the settings of etcd from a list that has settings of both. */
-export function preferControlPlaneSettings(
+export function omitEtcdSettingsForControlPlaneFault(
   dottedPaths: readonly string[],
   component: VclusterRole,
 ): readonly string[] {

@@ -9,7 +9,7 @@ import { fillNamePlaceholders } from './command-placeholders.ts'
 import { type FailedNode, buildWhatIfStep } from './node-failure.ts'
 import { listRemarksOnCause } from './notes.ts'
 import type { SettingAtFault } from './setting.ts'
-import { buildRepairSteps, type PrintedRepairStep } from './steps.ts'
+import { buildRepairInstructions, type FormattedInstruction } from './steps.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
 import { releaseNamePlaceholderPattern } from './template-words.ts'
 import { hasVclusterTerms } from './vcluster-assumptions.ts'
@@ -52,7 +52,7 @@ export interface CauseAnswer {
   readonly check: { readonly command: string; readonly expected: string | null }
   /** Warnings about what the user must never do, because it would lose data or access. */
   readonly never: readonly string[]
-  readonly steps: readonly PrintedRepairStep[]
+  readonly steps: readonly FormattedInstruction[]
   /** Further remarks, such as why the steps end early. */
   readonly notes: readonly string[]
   /**
@@ -163,15 +163,15 @@ function listWarnings(assessment: CauseAssessment): readonly string[] {
 function buildSteps(
   assessment: CauseAssessment,
   condition: AnswerCondition | null,
-): readonly PrintedRepairStep[] {
+): readonly FormattedInstruction[] {
   const { failedNode, commandContext, allowedSteps, fileFacts } = assessment
   if (failedNode !== null) return [buildWhatIfStep(failedNode, commandContext.valuesFileNames)]
   // Without a condition for the whole answer, each step that assumes a virtual cluster must say so itself.
   const shouldPrefixSteps = assessment.isVirtualClusterAssumed && condition === null
   const steps = shouldPrefixSteps ? allowedSteps.steps.map(prefixIfOnlyForVcluster) : allowedSteps.steps
-  return buildRepairSteps(steps, commandContext).map((step) => ({
+  return buildRepairInstructions(steps, commandContext).map((step) => ({
     ...step,
-    text: adaptSettingPathsInText(step.text, fileFacts.adaptPathToComponent),
+    text: adaptSettingPathsInText(step.text, fileFacts.findEquivalentPath),
   }))
 }
 
@@ -189,5 +189,5 @@ function prefixIfOnlyForVcluster(step: RepairStep): RepairStep {
  */
 function formatSymptomText(text: string, { commandContext, fileFacts }: CauseAssessment): string {
   const textWithNames = fillNamePlaceholders(translate(text), commandContext.names)
-  return adaptSettingPathsInText(textWithNames, fileFacts.adaptPathToComponent)
+  return adaptSettingPathsInText(textWithNames, fileFacts.findEquivalentPath)
 }

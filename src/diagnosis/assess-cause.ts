@@ -2,7 +2,7 @@ import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
 import {
   isInDisabledSection,
   mentionsInapplicableSetting,
-  preferControlPlaneSettings,
+  omitEtcdSettingsForControlPlaneFault,
 } from './adapt-setting.ts'
 import { buildCommandContext, resolveNamesForCause } from './build-command-context.ts'
 import {
@@ -47,7 +47,7 @@ export function assessCause(investigation: CauseInvestigation): CauseAssessment 
   const mayBeAnyCluster = couldBeAnyCluster(investigation)
   const setting = findCauseSetting(investigation)
   const names = resolveNamesForCause(investigation, {
-    settingValue: setting?.value ?? null,
+    valueOfCausingSetting: setting?.value ?? null,
     isUnrelatedToVcluster: mayBeAnyCluster,
   })
   // Repair steps that change a cluster need more than a hint: both the cause and the affected virtual cluster
@@ -93,10 +93,10 @@ function findCauseSetting(investigation: CauseInvestigation): SettingAtFault | n
 /** Lists the dotted paths of the cause's settings that configure the faulty component. */
 function listApplicableSettings({ cause, problemDetails, fileFacts }: CauseInvestigation): readonly string[] {
   const faultyComponent = problemDetails.problem.subject.role
-  const paths = preferControlPlaneSettings(listSettingsOfCause(cause), faultyComponent)
+  const paths = omitEtcdSettingsForControlPlaneFault(listSettingsOfCause(cause), faultyComponent)
   // Causes usually name settings of the control plane. If etcd is faulty, for example, each path is replaced
   // by etcd's equivalent, or by null if there is no equivalent.
-  const componentPaths = paths.map((path) => fileFacts.adaptPathToComponent(path))
+  const componentPaths = paths.map((path) => fileFacts.findEquivalentPath(path))
   return componentPaths
     .filter((path) => path !== null)
     .filter((path) => !isInDisabledSection(path, fileFacts.effectiveValues))
@@ -113,5 +113,5 @@ function listApplicableSteps({
 }: CauseInvestigation): readonly RepairStep[] {
   const steps = cause.steps ?? []
   if (problemDetails.problem.subject.role !== 'workload') return steps
-  return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.adaptPathToComponent))
+  return steps.filter(({ text }) => !mentionsInapplicableSetting(text, fileFacts.findEquivalentPath))
 }

@@ -30,7 +30,7 @@ const defaultValuesFileName = 'vcluster.yaml'
  */
 export function resolveNamesForCause(
   investigation: ProblemInvestigation,
-  causeDetails: Required<Pick<PlaceholderSources, 'settingValue' | 'isUnrelatedToVcluster'>>,
+  causeDetails: Required<Pick<PlaceholderSources, 'valueOfCausingSetting' | 'isUnrelatedToVcluster'>>,
 ): PlaceholderValues {
   const { input, outputWithClusters, problemDetails, diagnosedCluster } = investigation
   const { problem, failedDnsLookup, settingPath } = problemDetails
@@ -39,14 +39,14 @@ export function resolveNamesForCause(
     subject: problem.subject,
     cluster: diagnosedCluster.cluster ?? findDockerCluster(investigation),
     namespace: chooseCommandTarget(investigation).namespace,
-    errorLine: outputWithClusters.evidence.faultCandidateLines[problem.lineIndex] ?? '',
+    errorLine: outputWithClusters.evidence.messageLines[problem.lineIndex] ?? '',
     // With several clusters in the pasted text, a chart version found there could be that of the wrong
     // cluster.
     evidence: hasSeveralClusters ? undefined : outputWithClusters.evidence,
     values: input.values,
     chartVersion: input.chartVersion,
-    setting: settingPath?.join('.'),
-    settingValue: causeDetails.settingValue,
+    settingPathInMessage: settingPath?.join('.'),
+    valueOfCausingSetting: causeDetails.valueOfCausingSetting,
     unresolvedHostname: failedDnsLookup?.hostname,
     isUnrelatedToVcluster: causeDetails.isUnrelatedToVcluster,
     hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,

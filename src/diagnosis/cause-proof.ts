@@ -39,10 +39,10 @@ export function isCauseProven(
 /** Checks whether printed commands would reach the virtual cluster that the user asks about, and no other. */
 function isClusterCertain(diagnosedCluster: DiagnosedCluster): boolean {
   // The pasted text may be about another virtual cluster than the user's values file or command-line options.
-  if (diagnosedCluster.isDifferentFromRequested) return false
+  if (diagnosedCluster.mayDifferFromRequested) return false
   // The failing object may belong to no virtual cluster at all.
   if (diagnosedCluster.isObjectOutsideVcluster) return false
-  return diagnosedCluster.canBeUsedInCommands
+  return diagnosedCluster.areCommandsSafeFromMixUp
 }
 
 /**
@@ -59,7 +59,7 @@ export function canShowRootCause(symptom: Symptom): boolean {
 function isConfirmedByValues({ cause, fileFacts }: CauseInvestigation): boolean {
   // A condition usually names a setting of the control plane, such as its resources. If another component has
   // failed, such as etcd, the condition must name the equivalent setting of that component instead.
-  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
+  const conditions = adaptConditionPaths(listValueConditions(cause), fileFacts.findEquivalentPath)
   if (conditions.length === 0 || fileFacts.values === null) return false
   return meetsSettingConditions(conditions, fileFacts.values)
 }

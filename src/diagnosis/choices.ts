@@ -3,7 +3,7 @@ import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import { fillCommandTemplate } from './command-context.ts'
 import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
 import type { DiagnosisInput } from './input.ts'
-import type { ObjectOfLine } from './evidence/subject.ts'
+import type { SubjectOfLine } from './evidence/subject.ts'
 import { kubectlDescribeReleaseTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './symptoms/commands.ts'
@@ -189,7 +189,7 @@ export const symptomChoiceGroups: readonly ChoiceGroup[] = [
  */
 function resolveReleaseNames({ name, namespace }: NonNullable<DiagnosisInput['release']>): PlaceholderValues {
   // Other placeholders come from the object that a pasted error is about. No error has been pasted yet.
-  const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
+  const unknownObject: SubjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
   return resolvePlaceholderValues({
     subject: unknownObject,
     // This is the source of `$VC`.

@@ -3,7 +3,7 @@ import { getAtPath } from '../core/text/values/tree.ts'
 import { keepIfValidWord } from './command-words.ts'
 import type { VirtualCluster } from './evidence/clusters.ts'
 import type { ParsedOutput } from './evidence/evidence.ts'
-import type { ObjectOfLine } from './evidence/subject.ts'
+import type { SubjectOfLine } from './evidence/subject.ts'
 import { replicaCountPaths } from './adapt-setting.ts'
 import { findControlPlaneOrEtcdPod, findSubjectPodName } from './subject-pods.ts'
 
@@ -65,7 +65,7 @@ export type FaultyComponent = 'control-plane' | 'etcd' | 'coredns' | 'workload'
 /** The information from which the values of the placeholders are worked out. */
 export interface PlaceholderSources {
   /** The Kubernetes object that the error is about. Its `role` is the component to which it belongs. */
-  readonly subject: ObjectOfLine
+  readonly subject: SubjectOfLine
   readonly cluster: VirtualCluster | null
   readonly namespace: string | undefined
   readonly errorLine?: string
@@ -75,9 +75,9 @@ export interface PlaceholderSources {
   readonly values?: JsonObject | null
   readonly chartVersion?: string | undefined
   /** The path of the setting that the error message names. */
-  readonly setting?: string | undefined
+  readonly settingPathInMessage?: string | undefined
   /** The value of the setting that causes the fault. That need not be the setting in the error message. */
-  readonly settingValue?: string | null
+  readonly valueOfCausingSetting?: string | null
   readonly unresolvedHostname?: string | undefined
   /** Nothing in the output belongs to a virtual cluster. */
   readonly isUnrelatedToVcluster?: boolean
@@ -117,9 +117,9 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
     NODE: keepIfValidWord('name', nodeName) ?? 'NODE',
     HOST: keepIfValidWord('host', sources.unresolvedHostname) ?? 'ADDRESS',
     OBJECT: findMentionedObject(sources.errorLine ?? '') ?? 'KIND/OBJECT',
-    SIZE: keepIfValidWord('size', sources.settingValue) ?? 'SIZE',
+    SIZE: keepIfValidWord('size', sources.valueOfCausingSetting) ?? 'SIZE',
     VERSION: findChartVersion(sources) ?? 'VERSION',
-    SETTING: sources.setting ?? 'a setting',
+    SETTING: sources.settingPathInMessage ?? 'a setting',
     podComponent: findPodComponent(sources),
     volumeClaims,
     etcdPods: findEtcdPodsByHealth(etcdStatefulSet, memberName, sources),

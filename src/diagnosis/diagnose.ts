@@ -106,10 +106,10 @@ function findSymptomsWithOcrRepair(
 ): readonly SymptomMatch[] {
   const matches = findSymptomMatches(evidence, values, deploymentMode)
   if (matches.some(({ symptom }) => symptom.rankedAs !== 'harmless')) return matches
-  const repairedLines = evidence.faultCandidateLines.map(repairOcrErrors)
-  const isAnyLineRepaired = repairedLines.some((line, index) => line !== evidence.faultCandidateLines[index])
+  const repairedLines = evidence.messageLines.map(repairOcrErrors)
+  const isAnyLineRepaired = repairedLines.some((line, index) => line !== evidence.messageLines[index])
   if (!isAnyLineRepaired) return matches
-  const repairedEvidence = { ...evidence, faultCandidateLines: repairedLines }
+  const repairedEvidence = { ...evidence, messageLines: repairedLines }
   const matchesAfterRepair = findSymptomMatches(repairedEvidence, values, deploymentMode)
   const seenSymptoms = new Set(matches.map(({ symptom }) => symptom))
   return [...matches, ...matchesAfterRepair.filter(({ symptom }) => !seenSymptoms.has(symptom))]

@@ -5,7 +5,7 @@ import type { ProblemDetails } from './causes/problem-details.ts'
 import type { ObservedProblem, OutputWithClusters } from './causes/problems.ts'
 import { vclusterConnectContextPattern, type VirtualCluster } from './evidence/clusters.ts'
 import type { ParsedOutput } from './evidence/evidence.ts'
-import type { ObjectOfLine } from './evidence/subject.ts'
+import type { SubjectOfLine } from './evidence/subject.ts'
 import { identifyInstaller } from './identify-installer.ts'
 import type { DiagnosisInput } from './input.ts'
 import { unknownNameWords } from './template-words.ts'
@@ -26,9 +26,9 @@ export interface DiagnosedCluster {
    * The pasted output is, or may be, about another cluster than the user's values file or command-line
    * options.
    */
-  readonly isDifferentFromRequested: boolean
+  readonly mayDifferFromRequested: boolean
   /** Whether we can print commands without the risk that they act on the wrong cluster. */
-  readonly canBeUsedInCommands: boolean
+  readonly areCommandsSafeFromMixUp: boolean
   readonly hasEmbeddedEtcd: boolean
   /** The kubectl context of the command whose output shows the error, if the pasted text has one. */
   readonly kubeContext: string | undefined
@@ -62,9 +62,9 @@ export function identifyDiagnosedCluster(
     cluster,
     namespace,
     isObjectOutsideVcluster,
-    isDifferentFromRequested:
+    mayDifferFromRequested:
       !isObjectOutsideVcluster && mayDifferFromRequestedRelease(cluster, subject, requestedRelease),
-    canBeUsedInCommands: areCommandsSafe,
+    areCommandsSafeFromMixUp: areCommandsSafe,
     hasEmbeddedEtcd: usesEmbeddedEtcd(problem, input.values),
     kubeContext: parsedOutput.findSection(problem.lineIndex).command?.kubeContext,
     installer: identifyInstaller({
@@ -93,7 +93,7 @@ export function usesVclusterConnectContext(diagnosedCluster: DiagnosedCluster): 
  * cluster is known, assumes that cluster.
  */
 function findClusterOfSubject(
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
   { knownClusters, clustersNamedInText }: OutputWithClusters,
 ): VirtualCluster | null {
   const provenCluster = subject.cluster ?? clustersNamedInText.get(subject.name ?? '')
@@ -120,7 +120,7 @@ function findNamespaceInOutput(
   // does not have.
   if (subject.isInsideVirtualCluster) return cluster?.namespace
   // The candidates for faults are indexed like the pasted lines, and the line with the error is one of them.
-  const errorLine = parsedOutput.faultCandidateLines[lineIndex] ?? ''
+  const errorLine = parsedOutput.messageLines[lineIndex] ?? ''
   return (
     subject.namespace ?? rejectedObjectPattern.exec(errorLine)?.groups?.['namespace'] ?? cluster?.namespace
   )
@@ -140,7 +140,7 @@ function findRequestedNamespace(
 
 function mayDifferFromRequestedRelease(
   cluster: VirtualCluster | null,
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
   requestedRelease: RequestedRelease,
 ): boolean {
   if (requestedRelease.name === undefined) return false
@@ -159,7 +159,7 @@ function mayDifferFromRequestedRelease(
  * the user's request, or from any pod in the pasted output.
  */
 function wouldCommandsHaveOnlyPlaceholders(
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
   requestedRelease: RequestedRelease,
   { objects }: ParsedOutput,
 ): boolean {

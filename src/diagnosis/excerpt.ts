@@ -33,7 +33,7 @@ export function extractExcerpt(
   patterns: readonly RegExp[],
   pastedOutput: ParsedOutput,
 ): Excerpt {
-  const lines = pastedOutput.faultCandidateLines
+  const lines = pastedOutput.messageLines
     .slice(lineIndex, lineIndex + maxWrappedLines)
     .map((line) => maskEscapedYaml(line.trim()))
   const maskedText = maskAroundHighlight(highlightFirstMatch(lines, patterns))

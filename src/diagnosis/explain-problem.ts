@@ -16,7 +16,7 @@ import { collectValuesFileFacts } from './causes/file-facts.ts'
 import { findChangeScopeOfTemplate } from './command-context.ts'
 import { identifyDiagnosedCluster } from './diagnosed-cluster.ts'
 import { selectCauses, type SelectedCauses } from './select-causes.ts'
-import type { ObjectOfLine } from './evidence/subject.ts'
+import type { SubjectOfLine } from './evidence/subject.ts'
 
 // Explains one problem. A problem is a symptom of one object in the pasted text, and that object is its
 // "subject". The explanation has an "answer" for each possible cause: its title, how to confirm it, and how
@@ -134,7 +134,7 @@ export function describeSymptom(
   symptom: Symptom,
   lineIndex: number,
   parsedOutput: ParsedOutput,
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
 ): SeenSymptom {
   const names = resolvePlaceholderValues({
     subject,

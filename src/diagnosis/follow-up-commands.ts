@@ -132,7 +132,7 @@ const waitingMessagePattern =
 export function listTemplatesForMessage(lineIndex: number, parsedOutput: ParsedOutput): readonly string[] {
   // `faultCandidateLines` has an entry for each pasted line. The entry is empty if the line cannot report a
   // fault.
-  const message = parsedOutput.faultCandidateLines[lineIndex] ?? ''
+  const message = parsedOutput.messageLines[lineIndex] ?? ''
   const section = parsedOutput.findSection(lineIndex)
   // A line of `kubectl describe` or a table row is better explained by commands about its object.
   const isStateOfObject = section.describedObject !== null || parsedOutput.rowObjectsByLine.has(lineIndex)
@@ -151,9 +151,9 @@ export function listTemplatesForMessage(lineIndex: number, parsedOutput: ParsedO
 }
 
 /** Checks whether a message is a Go panic whose stack trace has the source files of vCluster Platform. */
-function isCrashOfPlatform(message: string, { faultCandidateLines }: ParsedOutput): boolean {
+function isCrashOfPlatform(message: string, { messageLines }: ParsedOutput): boolean {
   if (!message.startsWith('panic: ')) return false
-  return faultCandidateLines.some((line) => line.includes('github.com/loft-sh/loft/'))
+  return messageLines.some((line) => line.includes('github.com/loft-sh/loft/'))
 }
 
 function fitsTopic(

@@ -6,10 +6,10 @@ import { summariseClusterState } from './cluster-state.ts'
 import type { HealthyDiagnosis, InconclusiveDiagnosis, SeenSymptom } from './diagnosis.ts'
 import { mayBeInNamespace } from './evidence/clusters.ts'
 import { type ObjectWithCluster, listObjectsWithClusters } from './evidence/object-membership.ts'
-import { type ObjectOfLine, findObjectOfLine } from './evidence/subject.ts'
+import { type SubjectOfLine, findObjectOfLine } from './evidence/subject.ts'
 import { describeSymptom } from './explain-problem.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
-import { buildInconclusiveDiagnosis } from './unknown-failure.ts'
+import { describeTextWithoutFailure } from './unknown-failure.ts'
 import { replicaCountPaths } from './adapt-setting.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 
@@ -20,7 +20,7 @@ import type { SymptomMatch } from './causes/match-collector.ts'
 // clusters. If the user has named one of them, the "requested cluster", only that one is judged.
 
 /** A harmless message is described without the object that it is about. */
-const unknownObject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
+const unknownObject: SubjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
 
 /**
  * Returns "healthy" if a control plane is ready and nothing else is down. Otherwise, the result is
@@ -83,7 +83,7 @@ function explainMissingProof(
 ): InconclusiveDiagnosis {
   const pastedObjects = parsedInput.outputWithClusters.evidence.objects
   // A diagnosis lists the further symptoms that it has seen under `also`.
-  const diagnosis = { ...buildInconclusiveDiagnosis(parsedInput), also: harmlessSymptoms }
+  const diagnosis = { ...describeTextWithoutFailure(parsedInput), also: harmlessSymptoms }
   if (pastedObjects.length === 0 && harmlessSymptoms.length === 0) return diagnosis
   // For example, `helm history` shows a failed revision of a release, and then a deployed one.
   const hasOnlyRecoveredReleases =
@@ -105,7 +105,7 @@ function explainMissingProof(
 
 /** Checks whether a cluster is the requested one. If the user has requested none, every cluster fits. */
 function fitsRequestedCluster(
-  cluster: ObjectOfLine['cluster'],
+  cluster: SubjectOfLine['cluster'],
   { requestedCluster }: OutputWithClusters,
 ): boolean {
   if (!requestedCluster) return true
@@ -150,7 +150,7 @@ function hasSuccessfulStartInLog(
   outputWithClusters: OutputWithClusters,
 ): boolean {
   // These are all pasted lines, except for configuration and outdated events.
-  const lines = outputWithClusters.evidence.faultCandidateLines
+  const lines = outputWithClusters.evidence.messageLines
   const successLineIndex = lines.findLastIndex((line) => startupFinishedPattern.test(line))
   if (successLineIndex < 0) return false
 

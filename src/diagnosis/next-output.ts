@@ -6,7 +6,7 @@ import type { ParsedOutput } from './evidence/evidence.ts'
 import { followUpTemplates, listTemplatesForMessage } from './follow-up-commands.ts'
 import { listTemplatesForSubject } from './subject-templates.ts'
 import { unknownNameWords } from './template-words.ts'
-import type { ObjectOfLine } from './evidence/subject.ts'
+import type { SubjectOfLine } from './evidence/subject.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
 import { containsCommandOutput } from './known-output.ts'
 import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
@@ -20,7 +20,7 @@ import { keepIfValidWord } from './command-words.ts'
 // The "subject" is the object that the error is about. Its `role` is the component to which it belongs, or
 // `other` if it does not belong to vCluster. `evidence` is the pasted text after parsing.
 
-const unknownSubject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
+const unknownSubject: SubjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false }
 
 /**
  * Returns the most specific command whose output is not in the pasted text yet. `lineIndex` is the line with
@@ -28,7 +28,7 @@ const unknownSubject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtua
  */
 export function suggestNextCommand(
   outputWithClusters: OutputWithClusters,
-  subject: ObjectOfLine = unknownSubject,
+  subject: SubjectOfLine = unknownSubject,
   lineIndex?: number,
 ): string {
   const { evidence, deploymentMode } = outputWithClusters
@@ -52,7 +52,7 @@ export function suggestNextCommand(
 }
 
 /** Returns the only virtual cluster in the pasted text, because the subject probably belongs to it. */
-function guessCluster(subject: ObjectOfLine, { knownClusters }: OutputWithClusters): VirtualCluster | null {
+function guessCluster(subject: SubjectOfLine, { knownClusters }: OutputWithClusters): VirtualCluster | null {
   const isOutsideVcluster = subject.role === 'other'
   if (isOutsideVcluster || knownClusters.size !== 1) return null
   const [onlyCluster] = knownClusters.values()
@@ -61,7 +61,7 @@ function guessCluster(subject: ObjectOfLine, { knownClusters }: OutputWithCluste
 
 /** Works out the values of placeholders such as `$NS` and `$POD`. `cluster` may be a guess. */
 function resolveCommandPlaceholders(
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
   cluster: VirtualCluster | null,
   evidence: ParsedOutput,
 ): PlaceholderValues {
@@ -77,7 +77,7 @@ function resolveCommandPlaceholders(
 }
 
 function resolvePlaceholdersWithoutGuess(
-  pod: ObjectOfLine,
+  pod: SubjectOfLine,
   guessedCluster: VirtualCluster,
   evidence: ParsedOutput,
 ): PlaceholderValues {
@@ -91,7 +91,7 @@ function resolvePlaceholdersWithoutGuess(
 
 /** Returns the namespace of the subject on the host cluster, where the commands run. */
 function findHostNamespace(
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
   cluster: VirtualCluster | null,
   evidence: ParsedOutput,
 ): string | undefined {
@@ -134,7 +134,7 @@ const lastResortTemplates = [
 
 /** Lists the templates for the error message, then those for its subject, then general ones. */
 function listTemplates(
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
   placeholderValues: PlaceholderValues,
   { evidence, deploymentMode }: OutputWithClusters,
   lineIndex: number | undefined,

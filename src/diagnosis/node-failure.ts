@@ -6,7 +6,7 @@ import { replicaCountPaths } from './adapt-setting.ts'
 import type { ProblemInvestigation } from './case.ts'
 import { mayBeInNamespace, type VirtualCluster } from './evidence/clusters.ts'
 import type { PastedObject } from './evidence/evidence.ts'
-import type { PrintedRepairStep } from './steps.ts'
+import type { FormattedInstruction } from './steps.ts'
 
 // Recognises in pasted output that a highly available virtual cluster has lost a node or a replica. A replica
 // is a pod of the control plane or of etcd.
@@ -74,9 +74,9 @@ export function findFailedNode(investigation: ProblemInvestigation): FailedNode 
   const { symptom } = investigation.problemDetails.problem
   const runsOnHostCluster = !investigation.outputWithClusters.deploymentMode
   if (symptom.id !== 'node-not-ready' || !runsOnHostCluster) return null
-  const { cluster: virtualCluster, isDifferentFromRequested } = investigation.diagnosedCluster
+  const { cluster: virtualCluster, mayDifferFromRequested } = investigation.diagnosedCluster
   // The output may be about another virtual cluster than the user's values file or command-line options.
-  if (virtualCluster === null || isDifferentFromRequested) return null
+  if (virtualCluster === null || mayDifferFromRequested) return null
 
   const pastedObjects = getPastedObjects(investigation)
   const node = pastedObjects.find((object) => object.kind === 'node' && isUnready(object))
@@ -102,7 +102,7 @@ function getSimulatedNodeName(replica: PastedObject | undefined): string {
 export function buildWhatIfStep(
   failedNode: FailedNode,
   valuesFileNames: readonly string[],
-): PrintedRepairStep {
+): FormattedInstruction {
   const fileOptions = valuesFileNames.map((fileName): ShellOption => ['--file', fileName])
   return {
     text: t`See what still works without this node, and what to do now.`,

@@ -70,7 +70,7 @@ export function warnIfAboutOtherCluster({
   problemDetails,
   diagnosedCluster,
 }: ProblemInvestigation): string | null {
-  if (!diagnosedCluster.isDifferentFromRequested) return null
+  if (!diagnosedCluster.mayDifferFromRequested) return null
   const nameInText = diagnosedCluster.cluster?.name ?? problemDetails.problem.subject.name ?? ''
   return formatOtherClusterWarning(nameInText, input)
 }
@@ -106,7 +106,7 @@ function askForOutputOfCheck(report: CauseReport): string | null {
   // Repair steps that change something are withheld until the cause is proven.
   if (!proofGaps.hasWithheldRepairSteps || isMerelyResultOfFault(problemDetails.problem.symptom)) return null
   // The check would not unlock the steps if the text is about the wrong cluster, or about no virtual cluster.
-  if (diagnosedCluster.isDifferentFromRequested || diagnosedCluster.isObjectOutsideVcluster) return null
+  if (diagnosedCluster.mayDifferFromRequested || diagnosedCluster.isObjectOutsideVcluster) return null
   // Nor would it unlock them while it is unclear whether the subject belongs to a virtual cluster.
   if (proofGaps.isVirtualClusterAssumed || isMembershipUnclear(report)) return null
   return t`Add the output of the check: the next steps appear once it confirms this cause.`

@@ -7,7 +7,7 @@ import { type Call, callFaults } from '../core/text/shell/call-faults.fixture.ts
 import { runGroups } from '../core/text/shell/run-commands.setup.ts'
 import { resolvePlaceholderValues } from './command-placeholders.ts'
 import { changingCommand } from './recorded-cases.setup.ts'
-import { buildRepairSteps } from './steps.ts'
+import { buildRepairInstructions } from './steps.ts'
 import { symptoms } from './symptoms/index.ts'
 import { planBetween } from '../core/operate/plan/plan-between.fixture.ts'
 import { runbookCase } from '../core/operate/runbook/runbook-case.fixture.ts'
@@ -74,7 +74,7 @@ const repairs = [false, true].flatMap((isEmbedded) =>
     .flatMap(({ causes = [] }) => causes)
     .filter(({ onlyInDeploymentModes }) => !onlyInDeploymentModes)
     .map(({ steps = [] }) =>
-      buildRepairSteps(steps, {
+      buildRepairInstructions(steps, {
         installer: { tool: 'helm', ...release },
         isInstallerStatedByUser: true,
         valuesFileNames: ['values.yaml'],

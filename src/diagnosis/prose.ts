@@ -13,10 +13,10 @@ function isSentence(line: string): boolean {
 }
 
 /** Checks that the text has no table, no Kubernetes object, and no other sign of a program's output. */
-export function hasOnlySentences({ faultCandidateLines, rowObjectsByLine, objects }: ParsedOutput): boolean {
+export function hasOnlySentences({ messageLines, rowObjectsByLine, objects }: ParsedOutput): boolean {
   const hasTable = rowObjectsByLine.size > 0
   if (hasTable || objects.length > 0) return false
-  return faultCandidateLines.every((line) => line.trim() === '' || isSentence(line))
+  return messageLines.every((line) => line.trim() === '' || isSentence(line))
 }
 
 /**
@@ -30,8 +30,5 @@ const personalWordingPattern =
  * program can print a sentence too.
  */
 export function isWrittenByPerson(evidence: ParsedOutput): boolean {
-  return (
-    hasOnlySentences(evidence) &&
-    evidence.faultCandidateLines.some((line) => personalWordingPattern.test(line))
-  )
+  return hasOnlySentences(evidence) && evidence.messageLines.some((line) => personalWordingPattern.test(line))
 }

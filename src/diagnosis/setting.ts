@@ -115,8 +115,8 @@ export function findPathOfUnknownField(
 ): Path | null {
   const key = unknownFieldPattern.exec(message)?.groups?.['key']
   const matchingKeys = [...walkSettingKeys(values, settingTree)].filter(({ path }) => path.at(-1) === key)
-  // `knownSetting` is the key's node in `settingTree`, which has the settings of all chart versions.
-  const keyInNoChart = matchingKeys.find(({ knownSetting }) => knownSetting === null)
+  // `settingInAnyMinor` is the key's node in `settingTree`, which has the settings of all chart versions.
+  const keyInNoChart = matchingKeys.find(({ settingInAnyMinor }) => settingInAnyMinor === null)
   const onlyKey = matchingKeys.length === 1 ? matchingKeys[0] : undefined
   return (keyInNoChart ?? onlyKey)?.path ?? null
 }

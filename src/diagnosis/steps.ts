@@ -19,7 +19,7 @@ import { applyValuesPseudoCommand, hasKnownChartVersion } from './template-words
 // 3. If Flux or Argo CD would undo a command, instructions to pause and resume that installer are added.
 
 /** An instruction as the user sees it. The field names are part of the JSON output. */
-export interface PrintedRepairStep {
+export interface FormattedInstruction {
   readonly text: string
   readonly commands: readonly string[]
   /** Whether one of the commands changes the cluster, so that the user should first confirm the cause. */
@@ -47,10 +47,10 @@ interface RepairContext extends CommandContext {
  * Returns the instructions for the repair steps of a cause. If the cause is not proven, the caller has
  * already removed all commands that change the cluster.
  */
-export function buildRepairSteps(
+export function buildRepairInstructions(
   steps: readonly RepairStep[],
   commandContext: CommandContext,
-): readonly PrintedRepairStep[] {
+): readonly FormattedInstruction[] {
   const repairContext = buildRepairContext(steps, commandContext)
   const instructions = insertVersionLookup(expandSteps(steps, repairContext), repairContext)
   return wrapInGitOpsPause(instructions, repairContext).map(formatInstruction)
@@ -247,7 +247,7 @@ function wrapInGitOpsPause(
   return [pause, ...instructions, resume]
 }
 
-function formatInstruction({ commands, ...textAndRunbook }: Instruction): PrintedRepairStep {
+function formatInstruction({ commands, ...textAndRunbook }: Instruction): FormattedInstruction {
   return {
     ...textAndRunbook,
     commands: commands.map(({ text }) => text),

@@ -1,17 +1,17 @@
 import { keepIfValidWord } from './command-words.ts'
 import { syncedNamePattern } from './evidence/clusters.ts'
-import type { ObjectOfLine } from './evidence/subject.ts'
+import type { SubjectOfLine } from './evidence/subject.ts'
 
 // Works out which pod a printed command should name.
 //
-// The "subject" (`ObjectOfLine`) is the object that an error line is about. Its `role` says what the object
+// The "subject" (`SubjectOfLine`) is the object that an error line is about. Its `role` says what the object
 // is to the virtual cluster, such as `control-plane`, `etcd` or `workload`. Its name comes from pasted text,
 // so `keepIfValidWord` drops a name that is not safe in a command.
 //
 // In the examples, the release is called `team-a`. A pod of a StatefulSet ends with a number (`team-a-0`). A
 // pod of a Deployment ends with a hash and five random characters (`team-a-5d9c6b7f4d-x2k4q`).
 
-function isControlPlaneOrEtcd({ role }: ObjectOfLine): boolean {
+function isControlPlaneOrEtcd({ role }: SubjectOfLine): boolean {
   return role === 'control-plane' || role === 'etcd'
 }
 
@@ -22,7 +22,7 @@ const podNameEndPattern = /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/
 const claimNamePattern = /^data-.*-\d+$/
 
 /** Returns the name of the subject if it is a pod that a command can name. Otherwise, returns undefined. */
-export function findSubjectPodName(subject: ObjectOfLine, releaseName: string): string | undefined {
+export function findSubjectPodName(subject: SubjectOfLine, releaseName: string): string | undefined {
   const { name = '', kind } = subject
   // A release such as `pr-412` and a volume claim such as `data-team-a-0` only look like pods.
   const isVolumeClaim = kind !== 'pod' && claimNamePattern.test(name)
@@ -67,7 +67,7 @@ function isNameCertainlyReused(podName: string): boolean {
 }
 
 /** Judges by the kind of the subject, or by its name if the line does not state the kind. */
-function isLikelyPod({ name = '', kind, role }: ObjectOfLine): boolean {
+function isLikelyPod({ name = '', kind, role }: SubjectOfLine): boolean {
   if (kind === 'pod') return true
   // The kind `event` says only that the line is a Kubernetes event, and not what the event is about.
   const isKindUnknown = kind === '' || kind === 'event'
@@ -88,7 +88,7 @@ const claimPrefix = 'data-'
  * - If the subject is the volume claim of such a pod, it returns that pod.
  * - Otherwise, it returns the first pod, such as `team-a-0`.
  */
-export function findControlPlaneOrEtcdPod(subject: ObjectOfLine, releaseName: string): string {
+export function findControlPlaneOrEtcdPod(subject: SubjectOfLine, releaseName: string): string {
   const { name = '', role } = subject
   const firstPod = role === 'etcd' ? `${releaseName}-etcd-0` : `${releaseName}-0`
   if (!isControlPlaneOrEtcd(subject)) return firstPod

@@ -1,6 +1,6 @@
 import type { PlaceholderValues } from './command-placeholders.ts'
 import type { ParsedOutput, PastedObject } from './evidence/evidence.ts'
-import type { ObjectOfLine } from './evidence/subject.ts'
+import type { SubjectOfLine } from './evidence/subject.ts'
 import { followUpTemplates } from './follow-up-commands.ts'
 import { kubectlDescribeReleaseTemplate } from './selectors.ts'
 import { hasKnownNamespace, hasKnownPodName, hasKnownReleaseName } from './template-words.ts'
@@ -16,7 +16,7 @@ import { hasKnownNamespace, hasKnownPodName, hasKnownReleaseName } from './templ
  * release, or all pods.
  */
 export function listTemplatesForSubject(
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
   placeholderValues: PlaceholderValues,
   evidence: ParsedOutput,
 ): readonly string[] {

@@ -53,22 +53,22 @@ export function readUnknownFailure(
   { outputWithClusters: { evidence }, referenceData }: ParsedDiagnosisInput,
 ): UnknownFailure | null {
   if (errorLineIndex === null) return readFirstUnreadyObject(evidence)
-  const errorLine = evidence.faultCandidateLines[errorLineIndex] ?? ''
+  const errorLine = evidence.messageLines[errorLineIndex] ?? ''
   const message = extractInnermostMessage(maskEscapedYaml(errorLine))
   const isFromVelero = veleroErrorPattern.test(message)
   const vclusterMessage = isFromVelero ? null : findVclusterMessage(message, referenceData.knownMessages)
   return { lineIndex: errorLineIndex, message, vclusterMessage }
 }
 
-function readFirstUnreadyObject({ objects, faultCandidateLines }: ParsedOutput): UnknownFailure | null {
+function readFirstUnreadyObject({ objects, messageLines }: ParsedOutput): UnknownFailure | null {
   const unreadyObject = objects.find(({ isReady }) => isReady === false)
   if (!unreadyObject) return null
   const { lineIndex } = unreadyObject
-  return { lineIndex, message: (faultCandidateLines[lineIndex] ?? '').trim(), vclusterMessage: null }
+  return { lineIndex, message: (messageLines[lineIndex] ?? '').trim(), vclusterMessage: null }
 }
 
 /** Builds the diagnosis for a text that has no failure to report, such as a question. */
-export function buildInconclusiveDiagnosis(parsedInput: ParsedDiagnosisInput): InconclusiveDiagnosis {
+export function describeTextWithoutFailure(parsedInput: ParsedDiagnosisInput): InconclusiveDiagnosis {
   const { outputWithClusters } = parsedInput
   return {
     kind: 'unknown',
@@ -95,7 +95,7 @@ function suggestSymptomChoices({
 }: ParsedDiagnosisInput): readonly SymptomChoice[] {
   const { evidence, deploymentMode } = outputWithClusters
   if (!hasOnlySentences(evidence)) return []
-  return findChoicesMatchingDescription(evidence.faultCandidateLines.join(' '), input.release, deploymentMode)
+  return findChoicesMatchingDescription(evidence.messageLines.join(' '), input.release, deploymentMode)
 }
 
 /**
@@ -111,7 +111,7 @@ export function describeUnknownFailure(
   const { evidence, knownClusters } = outputWithClusters
   // A sentence such as "Why does my upgrade fail?" only looks like an error line.
   const isUsersOwnDescription = !failure.vclusterMessage && isWrittenByPerson(evidence)
-  if (isUsersOwnDescription) return buildInconclusiveDiagnosis(parsedInput)
+  if (isUsersOwnDescription) return describeTextWithoutFailure(parsedInput)
 
   const faultyObject = findObjectOfLine(failure.lineIndex, evidence, knownClusters)
   const faultyClusterName = faultyObject.cluster?.name
@@ -161,7 +161,7 @@ const programNamesByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
 /** Names the part of vCluster or the other program that wrote the failure; null if that is unknown. */
 function findProgramName(failure: UnknownFailure, evidence: ParsedOutput): string | null {
   if (failure.vclusterMessage) return describeOrigin(failure.vclusterMessage)
-  const line = evidence.faultCandidateLines[failure.lineIndex] ?? ''
+  const line = evidence.messageLines[failure.lineIndex] ?? ''
   const logSource = identifyLogSource(line, evidence.findSection(failure.lineIndex))
   return programNamesByLogSource[logSource] ?? null
 }

@@ -52,7 +52,7 @@ function describeRespondingCluster(investigation: ProblemInvestigation): string 
   const { outputWithClusters, problemDetails } = investigation
   const { symptom, logSources, lineIndex } = problemDetails.problem
   if (outputWithClusters.deploymentMode || !symptom.mayComeFromEitherApiServer) return null
-  const line = outputWithClusters.evidence.faultCandidateLines[lineIndex] ?? ''
+  const line = outputWithClusters.evidence.messageLines[lineIndex] ?? ''
   const isFromSyncer = logSources.has('syncer')
   // The syncer renames Services on the host cluster, so for the syncer, the Service "kubernetes" is in the
   // virtual cluster.

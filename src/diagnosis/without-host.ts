@@ -2,7 +2,7 @@ import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import type { Cause, RepairStep, SettingCondition } from './symptoms/symptom.ts'
 import { type LikelyCause, createFallbackCause } from './causes/likely-causes.ts'
 import type { ObservedProblem } from './causes/problems.ts'
-import type { ObjectOfLine } from './evidence/subject.ts'
+import type { SubjectOfLine } from './evidence/subject.ts'
 import { combineAlternatives } from './regexp-parts.ts'
 import { releaseNamePlaceholderPattern, showLogPseudoCommand } from './template-words.ts'
 
@@ -52,7 +52,7 @@ export function selectCausesForMode(
   return shouldAskForLog ? [createFallbackCause(symptom, showLogPseudoCommand)] : causes
 }
 
-export function isNamedPod({ name, kind }: ObjectOfLine): boolean {
+export function isNamedPod({ name, kind }: SubjectOfLine): boolean {
   return name !== undefined && kind === 'pod'
 }
 

@@ -69,7 +69,7 @@ export * from './evaluate/index.ts'
 
 export { mapNamespacesToPrunability } from './upgrades/pruning.ts'
 export { compareInstallers } from './fields/compare-installers.ts'
-export type { ReleaseSide } from './fields/installer-comparison.ts'
+export type { InstallerInput } from './fields/installer-comparison.ts'
 export { mergeValuesThatFluxPreserves } from './fields/evaluate-flux.ts'
 export { findInstallerOfImportedRelease } from './fields/find-definition.ts'
 export {

@@ -2,7 +2,7 @@ import { useId } from 'react'
 import {
   type Catalog,
   compareMinors,
-  formatChartTitle,
+  formatChartVersion,
   getLatestPatchCatalog,
   isLaterPatchOfSameMinor,
   isChartPackageId,
@@ -51,7 +51,7 @@ export function TargetVersion({
   const selectedCatalog = useWizard((state) => state.catalog)
   const isUploadedChart = isChartPackageId(selectedChartId)
   const uploadedChartOptions = isUploadedChart
-    ? [{ value: selectedChartId, label: formatChartTitle(selectedChartId) }]
+    ? [{ value: selectedChartId, label: formatChartVersion(selectedChartId) }]
     : []
   const isLatestPatchSelected = selectedChartId === runningRelease.chart && runningRelease.isPatched
   const recommendedMinor = recommendChartMinor(config)

@@ -141,7 +141,7 @@ function NextFileChange({ cluster }: { readonly cluster: UpgradableCluster }): R
     }
   }, [cluster])
   if (!change) return <div aria-busy="true" />
-  const manualInstructions = [...new Set(change.blockedClusterEdits.flatMap(listManualInstructions))]
+  const manualInstructions = [...new Set(change.blockedTasks.flatMap(listManualInstructions))]
   if (change.changedFiles.length === 0 && manualInstructions.length === 0) return null
   return (
     <div className={styles['files']}>

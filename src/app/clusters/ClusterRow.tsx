@@ -1,4 +1,4 @@
-import { describeVersionFromComment } from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
 import { installerTraitsById } from '../../core/index.ts'
 import {
   type AssessedCluster,
@@ -91,7 +91,7 @@ function NotesBelowName({ cluster }: ClusterProps): React.JSX.Element {
     <>
       {uncertainInstallationText && <small className={noteClass}>{uncertainInstallationText}</small>}
       {versionFromComment && (
-        <small className={noteClass}>{describeVersionFromComment(versionFromComment)}</small>
+        <small className={noteClass}>{describeVersionFromHeader(versionFromComment)}</small>
       )}
       {runningStateText && (
         <small className={noteClass}>

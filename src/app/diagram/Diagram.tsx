@@ -2,7 +2,7 @@ import { memo } from 'react'
 import type { InstallationModel } from '../../core/cluster/failures/index.ts'
 import { type Footprint, planMachines, type Readiness, assessReadiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
+import { createSharedSelector, useDeferredSelector } from '../base/state/store.ts'
 import { openWhatIf } from '../base/state/what-if.ts'
 import { hasValuesFileError } from './file-problem.ts'
 import {
@@ -26,8 +26,8 @@ import { useCurrentPageId, useFocusAfterWhatIfCloses } from './what-if-navigatio
 // scheduling rules allow, and says which failures the API and DNS survive. Clicking a node simulates its
 // failure.
 
-const selectMachinePlan = createDeepEqualSelector(({ config }) => planMachines(config))
-const selectReadiness = createDeepEqualSelector(({ view, config }) => assessReadiness(view, config))
+const selectMachinePlan = createSharedSelector(({ config }) => planMachines(config))
+const selectReadiness = createSharedSelector(({ view, config }) => assessReadiness(view, config))
 
 /** Draws pods on nodes, or machines if the virtual cluster has no host cluster. */
 export default function Diagram(): React.JSX.Element {

@@ -5,7 +5,7 @@ import {
   type InstallationModel,
   listDirectlyFailedPodNames,
 } from '../../core/cluster/failures/index.ts'
-import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
+import { createSharedSelector, useDeferredSelector } from '../base/state/store.ts'
 import { whatIfViewId, useWhatIfState } from '../base/state/what-if.ts'
 import { useCurrentPageId } from './what-if-navigation.ts'
 
@@ -18,7 +18,7 @@ interface FailureSelection {
   readonly selectFailure: (failure: Failure | null) => void
 }
 
-const selectInstallation = createDeepEqualSelector(({ config, view }) => buildInstallationModel(config, view))
+const selectInstallation = createSharedSelector(({ config, view }) => buildInstallationModel(config, view))
 
 /**
  * Returns the planned pods and the nodes on which they can run. It is null while the chart's templates are

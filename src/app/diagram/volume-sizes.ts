@@ -1,11 +1,11 @@
 import { computeFootprint, type Footprint } from '../../core/index.ts'
-import { createDeepEqualSelector } from '../base/state/store.ts'
+import { createSharedSelector } from '../base/state/store.ts'
 import { formatShortBytes } from './format-footprint.ts'
 
 // Reads the sizes of the volumes that the diagram shows. They are part of the "footprint": the resources that
 // a virtual cluster needs from the host cluster.
 
-export const selectResourceFootprint = createDeepEqualSelector(({ view }) =>
+export const selectResourceFootprint = createSharedSelector(({ view }) =>
   computeFootprint(view.manifests, view.effectiveValues),
 )
 

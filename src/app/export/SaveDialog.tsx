@@ -6,7 +6,7 @@ import { StatusText } from '../../ui/Panel.tsx'
 import type { Delivery } from '../../wizard/delivery/deliver.ts'
 import type { DeliveryKind } from '../../wizard/delivery/request.ts'
 import type { FoundSecrets } from '../../wizard/delivery/secrets.ts'
-import { SecretMarkToggles, getSecretFinder } from '../base/components/NotASecret.tsx'
+import { SecretMarkToggles, getSecretsAtPathLookup } from '../base/components/NotASecret.tsx'
 import { InvalidInputWarnings } from '../base/components/ValuesToCorrect.tsx'
 import { useReportedInvalidInputs } from '../base/state/invalid-inputs.ts'
 import { useReadiness } from '../base/state/readiness.ts'
@@ -181,7 +181,7 @@ function countSecrets(foundSecrets: FoundSecrets, config: Config): number {
   // All secrets in comments or in unparsable text together count as one.
   let count = foundSecrets.isInText ? 1 : 0
   for (const { path } of foundSecrets.inValues) {
-    const findSecretsAtPath = getSecretFinder(config)
+    const findSecretsAtPath = getSecretsAtPathLookup(config)
     // A value may contain several secrets, and counts as at least one.
     count += Math.max(findSecretsAtPath(path).length, 1)
   }

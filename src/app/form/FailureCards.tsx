@@ -13,7 +13,7 @@ import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { useDeferredSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import {
   type FailureAnswerPreview,
-  selectAppliedFailuresAnswer,
+  selectCurrentFailuresAnswer,
   selectFailureAnswerPreviews,
 } from './failure-previews.ts'
 import pageStyles from './StepPage.module.css'
@@ -41,7 +41,7 @@ const messages = {
 export function FailureCards(): React.JSX.Element {
   const radioGroupName = useId()
   // The applied answer is the one that the config has now.
-  const appliedAnswer = useWizard(selectAppliedFailuresAnswer)
+  const appliedAnswer = useWizard(selectCurrentFailuresAnswer)
   // A clicked answer waits in a queue until it is applied. Its card is selected at once.
   const selectedAnswer = useQueuedAnswer('failures') ?? appliedAnswer
   const previews = useDeferredSelector(selectFailureAnswerPreviews)

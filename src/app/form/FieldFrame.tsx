@@ -239,14 +239,14 @@ function CellContent(props: CellContentProps): React.JSX.Element {
  * Renders the help and buttons of a field into the element below its table. An inline cell has no such
  * element.
  */
-function renderHelpBelowTable({ helpElement }: FieldCell, field: FieldFrameProps): React.ReactNode {
-  if (!helpElement) return null
+function renderHelpBelowTable({ elementBelowTable }: FieldCell, field: FieldFrameProps): React.ReactNode {
+  if (!elementBelowTable) return null
   return createPortal(
     <>
       {field.help}
       <ActionButtons>{field.actionButtons}</ActionButtons>
     </>,
-    helpElement,
+    elementBelowTable,
   )
 }
 

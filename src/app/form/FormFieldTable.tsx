@@ -68,7 +68,7 @@ function FormFieldTableRow({ row, columns, helpElement }: FormFieldTableRowProps
   const [findingsContainer, setFindingsContainer] = useState<HTMLElement | null>(null)
   const rowTitle = translate(row.title)
   const fieldLayout = useMemo(
-    () => ({ tableCell: { rowTitle, findingsContainer, helpElement }, note: null }),
+    () => ({ tableCell: { rowTitle, findingsContainer, elementBelowTable: helpElement }, note: null }),
     [rowTitle, findingsContainer, helpElement],
   )
   const fieldsByColumnId: Record<string, React.ReactNode> = {}

@@ -4,13 +4,13 @@ import { countComponentReplicas } from '../../wizard/form/pod-components.ts'
 import { hasEtcdPods } from '../../wizard/form/conditions.ts'
 import { readStoreId } from '../../wizard/steps/backing-store/stores.ts'
 import {
-  readIntendedToleranceAnswer,
+  readCurrentFailuresAnswer,
   toleratedFailuresAnswers,
   isFailureToleranceMissed,
 } from '../../wizard/steps/high-availability/failures.ts'
 import { hasDnsPods } from '../../wizard/steps/high-availability/step.ts'
-import { loadedChartAccess, computeConfigAfterAnswer } from '../base/state/dispatch.ts'
-import { createDeepEqualSelector, deriveConfigView, type WizardState } from '../base/state/store.ts'
+import { pageActionEnvironment, computeConfigAfterAnswer } from '../base/state/dispatch.ts'
+import { createSharedSelector, deriveConfigView, type WizardState } from '../base/state/store.ts'
 
 // Works out what each answer to the question "How many nodes may fail?" would lead to, before the user
 // selects it.
@@ -30,13 +30,13 @@ export interface FailureAnswerPreview {
 }
 
 /** Selects the answer that matches the current replica counts. */
-export const selectAppliedFailuresAnswer = createDeepEqualSelector(readIntendedToleranceAnswer)
+export const selectCurrentFailuresAnswer = createSharedSelector(readCurrentFailuresAnswer)
 
 /**
  * Selects the preview of each answer. The wrapper keeps components from rendering again if the previews are
  * equal.
  */
-export const selectFailureAnswerPreviews = createDeepEqualSelector(getCachedPreviews)
+export const selectFailureAnswerPreviews = createSharedSelector(getCachedPreviews)
 
 let previewCache: { readonly key: string; readonly previews: readonly FailureAnswerPreview[] } | undefined
 
@@ -59,7 +59,7 @@ function buildCacheKey(state: WizardState): string {
   const { aside: valuesOfEarlierAnswers, chart, cluster } = config
   const runningChart = cluster.previous?.chart
   return JSON.stringify([
-    selectAppliedFailuresAnswer(state),
+    selectCurrentFailuresAnswer(state),
     countPodsPerComponent(config, state),
     listUpgradeErrorNames(view),
     chart,
@@ -70,7 +70,7 @@ function buildCacheKey(state: WizardState): string {
 }
 
 function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState): FailureAnswerPreview {
-  const isCurrentAnswer = answer === selectAppliedFailuresAnswer(state)
+  const isCurrentAnswer = answer === selectCurrentFailuresAnswer(state)
   const configWithAnswer = isCurrentAnswer
     ? state.config
     : computeConfigAfterAnswer('failures', answer, state.config)
@@ -79,7 +79,7 @@ function buildPreview(answer: FailureAnswerPreview['answer'], state: WizardState
   return {
     answer,
     podCountsPerComponent: countPodsPerComponent(configWithAnswer, state),
-    isNotGuaranteed: isFailureToleranceMissed(buildFormState(configWithAnswer, loadedChartAccess)),
+    isNotGuaranteed: isFailureToleranceMissed(buildFormState(configWithAnswer, pageActionEnvironment)),
     needsNewCluster,
   }
 }

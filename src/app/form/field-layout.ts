@@ -8,7 +8,7 @@ export interface FieldCell {
   /** The element below the row in which the field shows its errors and findings. */
   readonly findingsContainer: HTMLElement | null
   /** The line below a table, for the help of the field that had the focus last. */
-  readonly helpElement?: HTMLElement | null
+  readonly elementBelowTable?: HTMLElement | null
   /** Set if the field stands beside others outside a table. It then shows its own title. */
   readonly isInline?: true
 }

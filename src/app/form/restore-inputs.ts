@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../core/index.ts'
-import { discardOutdatedInputs, lastEditsByFieldName, pageForm } from '../base/form/form.ts'
+import { discardOutdatedInputs, inputRecordsByFieldName, pageForm } from '../base/form/form.ts'
 import { type SavedInput, savedInputSchema } from '../base/form/saved-input.ts'
 import { textFields, type TextFieldName } from '../base/form/text-fields.ts'
 import { getWizardState } from '../base/state/store.ts'
@@ -24,11 +24,11 @@ function restoreInput(fieldName: string, savedInput: SavedInput): void {
   if (!field) return
   // The form compares this state with the current config, to notice if the value or chart changes later.
   const configAfterEdit = { value, chart: getWizardState().config.chart }
-  lastEditsByFieldName.set(fieldName, {
+  inputRecordsByFieldName.set(fieldName, {
     field,
     isWrittenToConfig: false,
     suggestion: reminder.suggestion,
-    configAfterEdit,
+    configAfterInput: configAfterEdit,
   })
   pageForm.register(fieldName)
   pageForm.setValue(fieldName, content, { shouldTouch: true })

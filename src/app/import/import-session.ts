@@ -63,7 +63,7 @@ export function setTypedImportText(text: string): void {
   if (text.trim() !== '') void processInput({ shouldOpen: false })
 }
 
-export function setImportAnswers(answers: Partial<ImportAnswers>): void {
+export function reparseImport(answers: Partial<ImportAnswers>): void {
   useImportState.setState(answers)
   void processInput({ shouldOpen: false })
 }

@@ -8,7 +8,7 @@ import { openTroubleshootingWithText } from '../base/state/dropped.ts'
 import { useStepHeadingRef } from '../base/text/step-title.ts'
 import { openChosenFiles } from '../import/take-files.ts'
 import {
-  setImportAnswers,
+  reparseImport,
   openImportText,
   setTypedImportText,
   useImportState,
@@ -120,7 +120,7 @@ function ParseFailureButtons({ failure, onShowLine }: ParseFailureButtonsProps):
       <AnswerButtons
         question={messages.whichRelease()}
         answers={failure.options}
-        onAnswer={(releaseName) => setImportAnswers({ releaseName })}
+        onAnswer={(releaseName) => reparseImport({ releaseName })}
       />
     )
   }
@@ -130,7 +130,7 @@ function ParseFailureButtons({ failure, onShowLine }: ParseFailureButtonsProps):
       <AnswerButtons
         question={messages.whichDistro()}
         answers={failure.options}
-        onAnswer={(distro) => setImportAnswers({ distro })}
+        onAnswer={(distro) => reparseImport({ distro })}
       />
     )
   }

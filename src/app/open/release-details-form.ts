@@ -6,7 +6,7 @@ import { installerIds, chartMinorsNewestFirst, parseDnsLabel } from '../../core/
 import { parseDownloadComments } from '../../wizard/steps/start/open-file.ts'
 import { findFirstIssue, createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
-import { setImportAnswers, findStatedMinor } from '../import/import-session.ts'
+import { reparseImport, findStatedMinor } from '../import/import-session.ts'
 import type { ParsedImport, EnteredReleaseDetails } from '../import/open-release.ts'
 import { messages } from './messages.ts'
 
@@ -93,7 +93,7 @@ function useReparseForMinor(parsedImport: ParsedImport, enteredMinor: string | u
   const parsedMinor = parsedImport.chartMinor
   const wantedMinor = enteredMinor ?? parsedMinor
   useEffect(() => {
-    if (wantedMinor !== parsedMinor) setImportAnswers({ chartMinor: wantedMinor })
+    if (wantedMinor !== parsedMinor) reparseImport({ chartMinor: wantedMinor })
   }, [wantedMinor, parsedMinor])
   return wantedMinor === parsedMinor
 }

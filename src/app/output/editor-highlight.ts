@@ -68,7 +68,7 @@ export function buildStepHighlight(stepId: string): EditorHighlight {
  * Highlights a line, or the line nearest to a setting, and moves the focus there. Returns null if there is no
  * such line.
  */
-export function buildFocusHighlight(lineOrPath: number | Path): EditorHighlight | null {
+export function buildLinkTargetHighlight(lineOrPath: number | Path): EditorHighlight | null {
   const isLineNumber = typeof lineOrPath === 'number'
   const line = isLineNumber ? lineOrPath : locateSettingOrParent(lineOrPath)?.startLine
   if (line === undefined) return null
@@ -150,7 +150,7 @@ export function isSettingInValuesText(path: Path): boolean {
   return findSettingLine(path) !== null
 }
 
-export function selectNormalisedValuesText(state: WizardState): string {
+export function selectValuesTextWithPlainLineBreaks(state: WizardState): string {
   return stripBomAndCrlf(selectValuesText(state))
 }
 
@@ -176,6 +176,6 @@ function findSettingLine(path: Path): number | null {
 
 /** Locates a setting in the current values file, or its nearest parent if the file lacks the setting. */
 function locateSettingOrParent(path: Path) {
-  const locate = createYamlLocator(selectNormalisedValuesText(getWizardState()))
+  const locate = createYamlLocator(selectValuesTextWithPlainLineBreaks(getWizardState()))
   return locate(path)
 }

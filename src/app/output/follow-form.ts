@@ -15,14 +15,14 @@ import {
 import { compareValuesTexts, type PathPredicate } from './changed-lines.ts'
 import {
   buildChangeHighlight,
-  buildFocusHighlight,
+  buildLinkTargetHighlight,
   buildRenamingHighlight,
   buildSettingHighlight,
   buildStepHighlight,
   type EditorHighlight,
   emptyEditorHighlight,
   isSettingInValuesText,
-  selectNormalisedValuesText,
+  selectValuesTextWithPlainLineBreaks,
 } from './editor-highlight.ts'
 import {
   getCurrentHighlight,
@@ -77,7 +77,7 @@ export function useEditorHighlight(): EditorHighlight {
   useEffect(() => {
     if (!scrollRequest || scrollRequest === follower.handledScrollRequest) return
     follower.handledScrollRequest = scrollRequest
-    const highlight = buildFocusHighlight(scrollRequest.target)
+    const highlight = buildLinkTargetHighlight(scrollRequest.target)
     if (highlight) setHighlight(highlight)
   }, [scrollRequest])
   useEffect(() => {
@@ -142,8 +142,8 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
   if (wasConfigReplaced) return emptyEditorHighlight
 
   // To compare lines, we remove the byte order mark and the carriage returns.
-  const oldText = selectNormalisedValuesText(oldState)
-  const newText = selectNormalisedValuesText(newState)
+  const oldText = selectValuesTextWithPlainLineBreaks(oldState)
+  const newText = selectValuesTextWithPlainLineBreaks(newState)
   if (isReleaseRenamed(oldState.config, newState.config)) {
     // The release name and namespace are in the comments at the top of the file, so no setting is preferred.
     return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))

@@ -4,7 +4,7 @@ import type { DownloadFile } from '../../core/exchange/installers/index.ts'
 import type { FormState } from '../../wizard/form/step.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
-import { buildMemberState, getShownMemberState } from '../base/state/shown-cluster.ts'
+import { getMemberState, getShownMemberState } from '../base/state/shown-cluster.ts'
 import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // Builds the runbook (the maintenance commands for one virtual cluster) and its Markdown files for download.
@@ -50,7 +50,7 @@ export async function buildFleetRunbooks(clusterNames: readonly string[]): Promi
   const files: DownloadFile[] = []
   for (const name of clusterNames) {
     await yieldToEventLoop()
-    files.push(...buildRunbookFiles(buildMemberState(state, name), `runbooks/${name}.md`))
+    files.push(...buildRunbookFiles(getMemberState(state, name), `runbooks/${name}.md`))
   }
   return files
 }

@@ -29,7 +29,7 @@ interface SearchResultTarget {
 /** Returns the lens field that a result stands for. Returns undefined for a setting or a section. */
 export function findLensField(result: SearchEntry): FieldEntry | undefined {
   // One flag in a list has no path in the values. So the search uses the field's element ID as its path.
-  return lensFieldsByElementId.get(result.pathText)?.entry
+  return lensFieldsByElementId.get(result.pathText)?.field
 }
 
 export function findSearchResultTarget(result: SearchEntry, formState: FormState): SearchResultTarget {

@@ -2,7 +2,7 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import { useForm, type UseFormReturn, useWatch } from 'react-hook-form'
 import * as z from 'zod/mini'
 import { listValidNotSecretMarks } from '../../core/exchange/share/index.ts'
-import { formatOmittedContentList, senderTextLimits, omitFreeTextForUrl } from '../../core/index.ts'
+import { formatOmittedContentList, senderTextLimits, omitPossibleSecretsForUrl } from '../../core/index.ts'
 import { Button, joinClassNames, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { StatusRegion } from '../../ui/Text.tsx'
@@ -172,7 +172,7 @@ function useLinkCopying({ link, initialLink, initialCopyResult, dialogRef }: Lin
 /** Shows the values to review, and says what the link or the URL in the address bar leaves out. */
 function LinkContentNotices({ link }: { readonly link: LinkPreview }): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const { omittedContent: missingFromAddressBar } = useMemo(() => omitFreeTextForUrl(config), [config])
+  const { omittedContent: missingFromAddressBar } = useMemo(() => omitPossibleSecretsForUrl(config), [config])
   const hasValuesDeclaredHarmless = (): boolean => listValidNotSecretMarks(config).length > 0
   const hasValuesToReview =
     hasFreeText(link) || link.replacedSecrets.length > 0 || hasValuesDeclaredHarmless()

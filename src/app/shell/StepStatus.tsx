@@ -5,7 +5,7 @@ import { VisuallyHidden } from '../../ui/Text.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useRecentAnswerLog } from '../base/state/recent-answers.ts'
 import {
-  createDeepEqualSelector,
+  createSharedSelector,
   useDeepEqualSelector,
   useDeferredSelector,
   useWizard,
@@ -22,7 +22,7 @@ import styles from './Steps.module.css'
 // What the step list shows after the title of a step: badges that count its errors, warnings and open values,
 // and a summary of its settings.
 
-const selectStepStatuses = createDeepEqualSelector(computeStepStatuses)
+const selectStepStatuses = createSharedSelector(computeStepStatuses)
 
 interface StepStatusProps {
   readonly stepId: string

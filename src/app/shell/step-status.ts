@@ -8,7 +8,7 @@ import {
 import { t } from '../../i18n/index.ts'
 import { wizardStepOutlines } from '../../wizard/steps/index.ts'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
-import { isStartingPointEdited } from '../../wizard/steps/start/regenerate-preset.ts'
+import { isPresetEdited } from '../../wizard/steps/start/regenerate-preset.ts'
 import { readSelectedPresetAnswer } from '../../wizard/steps/start/preset-guarantees.ts'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
 import { summariseStepChanges } from '../base/state/running-values.ts'
@@ -129,7 +129,7 @@ function summariseStartStep(changeRows: readonly ChangeRow[], state: WizardState
 function isEditedVariantOfStartingPoint({ config, view, catalog }: WizardState): boolean {
   const matchingStartingPointId = readSelectedPresetAnswer({ config, view })
   const isStillMatched = matchingStartingPointId === config.start.presetId
-  return isStillMatched && isStartingPointEdited(config, catalog)
+  return isStillMatched && isPresetEdited(config, catalog)
 }
 
 /**

@@ -4,7 +4,7 @@ import { joinClassNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { type Preset, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
 import { loadedActionsModule, dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
-import { createDeepEqualSelector, useWizard } from '../base/state/store.ts'
+import { createSharedSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
 import { PresetDrawing } from './PresetDrawing.tsx'
@@ -27,13 +27,13 @@ interface PresetSelection {
   readonly isEdited: boolean
 }
 
-const selectPresetSelection = createDeepEqualSelector((state): PresetSelection => {
+const selectPresetSelection = createSharedSelector((state): PresetSelection => {
   // The code that compares values with presets is loaded later. Until then, the last choice counts.
   if (!state.areOutputsReady || !loadedActionsModule) {
     return { chosenId: state.config.start.presetId, ownValuesOptionId: null, isEdited: false }
   }
-  const answers = loadedActionsModule.readPresetCardAnswers(state)
-  const isPresetEdited = loadedActionsModule.isStartingPointEdited(state.config, state.catalog)
+  const answers = loadedActionsModule.readSelectedAndOwnValuesAnswers(state)
+  const isPresetEdited = loadedActionsModule.isPresetEdited(state.config, state.catalog)
   return {
     chosenId: answers.selectedAnswer,
     ownValuesOptionId: answers.ownValuesAnswer,

@@ -8,7 +8,7 @@ import { formatSummaryMarkdown } from '../../wizard/summary/markdown.ts'
 import type { SummaryRow } from '../../wizard/summary/row.ts'
 import { type ConfigSummary, summariseConfig, groupSummaryRows } from '../../wizard/summary/summarise.ts'
 import { goToSettingField, goToStepRow } from '../base/routing/open-field.ts'
-import { loadedChartAccess } from '../base/state/dispatch.ts'
+import { pageActionEnvironment } from '../base/state/dispatch.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useDeferredSelector, useWizard } from '../base/state/store.ts'
 import { navigate } from '../base/routing/route.ts'
@@ -103,7 +103,7 @@ export const CopySummaryButton = (props: {
 export function CurrentSummary(): React.JSX.Element {
   const { config, view } = useDeferredSelector((state) => state)
   // Summarising needs the catalog and the manifests. The second argument takes them from the loaded charts.
-  const summary = useMemo(() => summariseConfig(config, loadedChartAccess), [config])
+  const summary = useMemo(() => summariseConfig(config, pageActionEnvironment), [config])
   const { clusterCount } = summary
   const footprintTexts = formatTotalFootprint(view, clusterCount)
   const remarks: string[] = []

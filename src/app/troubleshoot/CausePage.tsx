@@ -13,7 +13,12 @@ import { dispatch, undo } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { openWhatIfForFailedNode } from '../base/state/what-if.ts'
 import styles from './Troubleshoot.module.css'
-import { type ExplainedMessage, addDiagnosisOutput, showCause, useDiagnosisState } from './diagnosis-state.ts'
+import {
+  type MessageWithCauses,
+  addDiagnosisOutput,
+  showCause,
+  useDiagnosisState,
+} from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import {
   ResultTitle,
@@ -36,7 +41,7 @@ import { hasOpenValuesFile } from './diagnosis-input.ts'
 
 interface CausePageProps {
   /** The error message that was recognised in the pasted text. */
-  readonly recognisedMessage: ExplainedMessage
+  readonly recognisedMessage: MessageWithCauses
   readonly cause: CauseAnswer
   /** The position of `cause` among the possible causes of the message. */
   readonly causeIndex: number

@@ -8,7 +8,7 @@ import { CommandBlock } from '../../ui/Commands.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import styles from './Troubleshoot.module.css'
-import { addDiagnosisOutput, type ExplainedMessage, useDiagnosisState } from './diagnosis-state.ts'
+import { addDiagnosisOutput, type MessageWithCauses, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import {
   ResultTitle,
@@ -105,7 +105,7 @@ function useOutputRequest(): OutputRequest {
  * Asks for the output that confirms the next possible cause of a message. `causeIndex` says how many causes
  * are already ruled out.
  */
-function buildRequestForMessage(message: ExplainedMessage, causeIndex: number): OutputRequest {
+function buildRequestForMessage(message: MessageWithCauses, causeIndex: number): OutputRequest {
   const { answers: causes, means: meaning, next: rootCauseCommand } = message
   const currentCause = causes[causeIndex]
   if (!currentCause) {

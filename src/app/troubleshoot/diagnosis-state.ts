@@ -22,7 +22,7 @@ import { buildDiagnosisInput, type EnteredNames } from './diagnosis-input.ts'
  * A recognised message. The fields `answers`, `also` and `conflict` come from the published format of a
  * diagnosis, and keep its names. `answers` lists the possible causes.
  */
-export interface ExplainedMessage extends DiagnosedMessage {
+export interface MessageWithCauses extends DiagnosedMessage {
   readonly kind: 'found'
   /** Further symptoms in the same text. */
   readonly also: readonly SeenSymptom[]
@@ -34,11 +34,11 @@ export interface ExplainedMessage extends DiagnosedMessage {
   readonly next: string | null
 }
 
-function getCauses(message: ExplainedMessage): ExplainedMessage['answers'] {
+function getCauses(message: MessageWithCauses): MessageWithCauses['answers'] {
   return message.answers
 }
 
-function followsFromOtherFault(message: ExplainedMessage): boolean {
+function followsFromOtherFault(message: MessageWithCauses): boolean {
   return message.next !== null
 }
 
@@ -54,7 +54,7 @@ interface InputError {
  * - `unknown`: the result is inconclusive, because no message was recognised.
  * - an input error.
  */
-type DiagnosisResult = ExplainedMessage | HealthyDiagnosis | InconclusiveDiagnosis | InputError
+type DiagnosisResult = MessageWithCauses | HealthyDiagnosis | InconclusiveDiagnosis | InputError
 
 /**
  * Converts the reply of the worker to a result for the page. Every reply with a recognised message becomes
@@ -82,7 +82,7 @@ interface ResultState {
   readonly inputError: InputError['kind'] | null
   /** The ID of the symptom that the user chose. */
   readonly chosenSymptomId: string | null
-  readonly recognisedMessage: ExplainedMessage | null
+  readonly recognisedMessage: MessageWithCauses | null
   /** The text in which the message was recognised: the whole text, or only one added output. */
   readonly textWithMessage: string
   /** The cause that is shown. It equals the number of causes once none is left. */
@@ -331,14 +331,14 @@ async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | nul
 }
 
 /** Two results with the same first cause count as the same message. */
-function hasSameFirstCause(result: DiagnosisResult, message: ExplainedMessage): boolean {
+function hasSameFirstCause(result: DiagnosisResult, message: MessageWithCauses): boolean {
   return result.kind === 'found' && getCauses(result)[0].id === getCauses(message)[0].id
 }
 
 /** Returns the index, in a new result, of the cause that was shown before; 0 if it is no longer there. */
 function findSameCauseIndex(
   result: DiagnosisResult,
-  oldMessage: ExplainedMessage,
+  oldMessage: MessageWithCauses,
   oldCauseIndex: number,
 ): number {
   if (result.kind !== 'found') return 0
@@ -348,7 +348,7 @@ function findSameCauseIndex(
 }
 
 async function refreshMessage(
-  oldMessage: ExplainedMessage,
+  oldMessage: MessageWithCauses,
   text: string,
   symptomId: string | null,
 ): Promise<StateUpdate | null> {

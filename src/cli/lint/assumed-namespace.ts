@@ -17,7 +17,7 @@ import {
  * What `lint` assumes about the release, because the user did not give it. Null if the user gave the
  * namespace.
  */
-export type AssumedReleaseNames = 'namespace' | 'name-and-namespace' | null
+export type AssumedReleaseParts = 'namespace' | 'name-and-namespace' | null
 
 type RuleResults = Pick<DerivedView, 'findings' | 'manualHostChecks' | 'hostCheckResults'>
 
@@ -33,7 +33,7 @@ export function runRulesHidingAssumedNamespace(
   config: Config,
   chart: LoadedChart,
   options: DeriveOptions,
-  assumedNames: AssumedReleaseNames,
+  assumedNames: AssumedReleaseParts,
 ): RuleResults {
   const results = derive(config, chart, options)
   const isNamespaceKnown = assumedNames === null

@@ -22,7 +22,7 @@ import { type FileRemark, listFileRemarks } from '../remarks.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
 import { applyTeamPolicyToFindings } from '../team-file.ts'
 import { type ValuesAndFolderFiles, collectFixSafetyContext } from './fix-safety-context.ts'
-import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './assumed-namespace.ts'
+import { runRulesHidingAssumedNamespace, type AssumedReleaseParts } from './assumed-namespace.ts'
 import type { ConfigWithoutValues } from './config-without-values.ts'
 
 // The heart of `lint`: runs the rules on the imported values of one release, and adds the findings about the
@@ -45,7 +45,7 @@ export interface TeamAndValuesFiles extends ValuesAndFolderFiles {
 
 interface CheckOptions extends TeamAndValuesFiles {
   /** Which of the release's name and namespace are only examples, and must not appear in findings. */
-  readonly assumedNames?: AssumedReleaseNames
+  readonly assumedNames?: AssumedReleaseParts
 }
 
 /**
@@ -80,7 +80,7 @@ export function checkValues(
   )
   return {
     config,
-    findings: addFileFindings(importResult, valueFindings, options.team),
+    findings: buildFinalFindings(importResult, valueFindings, options.team),
     manualHostChecks: ruleResults.manualHostChecks,
     hostCheckResults: ruleResults.hostCheckResults,
   }
@@ -198,7 +198,7 @@ function downgradeIfPossiblySet(
  * the files themselves, such as text that Helm cannot read. If the values were converted from the format
  * before 0.20, some errors become warnings.
  */
-export function addFileFindings(
+export function buildFinalFindings(
   importedRelease: ImportedRelease,
   valueFindings: readonly Finding[],
   team: TeamConfig | null,

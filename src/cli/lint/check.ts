@@ -9,7 +9,7 @@ import type { HostFactsLoader } from '../host-files.ts'
 import { type TeamAndValuesFiles, checkValues } from './check-values.ts'
 import { type ConfigWithoutValues, buildConfigWithoutValues } from './config-without-values.ts'
 import type { LintTarget } from './folder-targets.ts'
-import type { AssumedReleaseNames } from './assumed-namespace.ts'
+import type { AssumedReleaseParts } from './assumed-namespace.ts'
 import {
   isFromFolderScan,
   loadRelease,
@@ -78,7 +78,7 @@ export async function checkTarget(
     folderFiles: target.folderFiles,
     mayHaveUnreadValues: mayBeMergedWithOtherFiles(target),
   }
-  const lintedRelease = await checkConfiguration(targetRequest, io)
+  const lintedRelease = await checkRelease(targetRequest, io)
   // The report shows the label that the scan has given to the virtual cluster.
   return { ...lintedRelease, cluster: target.cluster }
 }
@@ -96,7 +96,7 @@ function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
 }
 
 /** Reads one release, and finds its problems with the rules and defaults of its team. */
-export async function checkConfiguration(givenRequest: LintRequest, io: ReadingIo): Promise<LintedRelease> {
+export async function checkRelease(givenRequest: LintRequest, io: ReadingIo): Promise<LintedRelease> {
   // 1. Load the team's file, the release, and the host facts.
   const teamFile = await loadTeamFile(io, givenRequest, givenRequest.file?.[0])
   const request = addTeamDefaults(givenRequest, 'lint', teamFile)
@@ -128,7 +128,7 @@ export async function checkConfiguration(givenRequest: LintRequest, io: ReadingI
     mainFileName: getMainFileName(loadedRelease),
     verdict,
     chart,
-    headerVersion: loadedRelease.versionFromComment,
+    headerVersion: loadedRelease.versionFromHeader,
     failOn,
     locateValue: importResult.ok ? importResult.locateValue : undefined,
   }
@@ -211,7 +211,7 @@ function confirmNameIfGiven(
 function chooseAssumedPartsToHide(
   { defaultedFields }: LoadedRelease,
   { hasHostFacts }: { readonly hasHostFacts: boolean },
-): AssumedReleaseNames {
+): AssumedReleaseParts {
   // Host facts are looked up in the assumed namespace, so the findings must show that namespace.
   if (hasHostFacts) return null
   if (!defaultedFields.includes('namespace')) return null

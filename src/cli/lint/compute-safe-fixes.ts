@@ -15,7 +15,7 @@ import { type TeamAndValuesFiles, buildTeamPolicyForRelease, type LintVerdict } 
 import type { FailOn } from './options.ts'
 import { createFindingFilter, type FindingFilterOptions } from './report-findings.ts'
 import { collectFixSafetyContext } from './fix-safety-context.ts'
-import { runRulesHidingAssumedNamespace, type AssumedReleaseNames } from './assumed-namespace.ts'
+import { runRulesHidingAssumedNamespace, type AssumedReleaseParts } from './assumed-namespace.ts'
 
 // Applies the safe fixes of `lint --fix` to a configuration in memory. Nothing is printed or saved here.
 
@@ -26,7 +26,7 @@ export interface FixInputs extends TeamAndValuesFiles {
   /** The result of the first check: the configuration and its findings. */
   readonly verdict: LintVerdict & { readonly config: Config }
   /** Which of the release's name and namespace the user did not give. */
-  readonly assumedNames: AssumedReleaseNames
+  readonly assumedNames: AssumedReleaseParts
   /** The lowest severity that makes `lint` fail, from `--fail-on`. With `info`, all findings are printed. */
   readonly failOn: FailOn | undefined
 }

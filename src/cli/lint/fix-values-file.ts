@@ -8,7 +8,7 @@ import {
   type TextWithNewValues,
   type ValueLocator,
 } from '../../core/exchange/import/index.ts'
-import { buildTeamPolicyForRelease, type LintVerdict, addFileFindings } from './check-values.ts'
+import { buildTeamPolicyForRelease, type LintVerdict, buildFinalFindings } from './check-values.ts'
 import { toPrintableLine } from '../safe-text.ts'
 import {
   computeSafeFixes,
@@ -197,7 +197,7 @@ function lintFixedFile(
     request.assumedNames,
   )
   const findings = reimportResult.ok
-    ? addFileFindings(reimportResult, ruleResults.findings, request.team)
+    ? buildFinalFindings(reimportResult, ruleResults.findings, request.team)
     : ruleResults.findings
   const verdict: LintVerdict = {
     config: fixResult.config,

@@ -3,7 +3,7 @@ import { type ExitCode, type Io } from '../command.ts'
 import { emptyValuesFile } from '../load-release.ts'
 import { resolveLintPaths, prepareLint, runLint } from '../operations/lint.ts'
 import { UsageError } from '../usage-error.ts'
-import { type LintedRelease, checkConfiguration, checkTarget, type LintRequest } from './check.ts'
+import { type LintedRelease, checkRelease, checkTarget, type LintRequest } from './check.ts'
 import { getLintExitCode, type LintInput, type ReportOptions } from './options.ts'
 import { fixValuesFile } from './fix-values-file.ts'
 import type { ClusterFixes } from './repair-repository.ts'
@@ -165,7 +165,7 @@ function buildSingleFileRequest(
 
 /** Checks the values in `request.file` and fixes them. Prints the fixed file, or saves it with `--write`. */
 async function fixRequestedFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
-  const lintedRelease = await checkConfiguration(request, io)
+  const lintedRelease = await checkRelease(request, io)
   const { fixInputs, loadedRelease } = lintedRelease
   if (fixInputs === null) return reportUnreadableFile(lintedRelease, options, io)
 
@@ -180,7 +180,7 @@ async function fixRequestedFile(request: LintRequest, options: FixOptions, io: I
       insertIntoWrapperValues: loadedRelease.insertIntoWrapperValues,
       rewriteValuesInFile: loadedRelease.rewriteValuesInFile,
       // The chart version, if a comment at the top of the file states it.
-      versionFromComment: loadedRelease.versionFromComment,
+      versionFromComment: loadedRelease.versionFromHeader,
       originalFile,
       options,
       filePathToOverwrite,

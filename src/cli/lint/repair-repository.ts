@@ -75,7 +75,7 @@ async function planFixes(
   const unblockedFixesPerCluster = requestedFixesPerCluster.map((clusterFixes) =>
     dropBlockedFixes(clusterFixes, firstAttempt),
   )
-  const needsSecondAttempt = firstAttempt.blockedClusterEdits.length > 0
+  const needsSecondAttempt = firstAttempt.blockedTasks.length > 0
   const finalAttempt = needsSecondAttempt ? await attemptFixes(files, unblockedFixesPerCluster) : firstAttempt
   // The second attempt can fail too. A virtual cluster for which it fails gets none of its fixes.
   const writtenFixes = unblockedFixesPerCluster.filter(({ label }) => !findBlockedEdit(finalAttempt, label))
@@ -117,8 +117,8 @@ function dropBlockedFixes(clusterFixes: ClusterFixes, attempt: EditedFilesResult
   }
 }
 
-function findBlockedEdit({ blockedClusterEdits }: EditedFilesResult, clusterLabel: string) {
-  return blockedClusterEdits.find(({ cluster }) => cluster.uniqueLabel === clusterLabel)
+function findBlockedEdit({ blockedTasks }: EditedFilesResult, clusterLabel: string) {
+  return blockedTasks.find(({ cluster }) => cluster.uniqueLabel === clusterLabel)
 }
 
 /** Whether the fix of a finding edits a path, something below it, or something above it. */
@@ -172,7 +172,7 @@ function explainBlockedFix(finding: Finding, clusterLabel: string, attempt: Edit
 /** Reports the unchanged files of each virtual cluster whose fixes were blocked in either attempt. */
 function describeUnchangedFiles(plan: FixPlan): readonly string[] {
   const changedFileNames = getChangedFileNames(plan)
-  const blockedEdits = [...plan.firstAttempt.blockedClusterEdits, ...plan.finalAttempt.blockedClusterEdits]
+  const blockedEdits = [...plan.firstAttempt.blockedTasks, ...plan.finalAttempt.blockedTasks]
   return blockedEdits
     .flatMap(({ cluster }) => listClusterFiles(cluster))
     .filter(({ name }) => !changedFileNames.has(name))

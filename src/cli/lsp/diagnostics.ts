@@ -1,7 +1,7 @@
 import { type Diagnostic, DiagnosticSeverity, type Range, uinteger } from 'vscode-languageserver/node'
 import type { Severity, TextSpan } from '../../core/index.ts'
 import { readTeamFile } from '../../core/checks/team/index.ts'
-import { describeVersionFromComment } from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
 import { getErrorMessage } from '../usage-error.ts'
 import type { DocumentFinding } from './check-text.ts'
 import { toRuleReferenceUrl } from './rule-reference-url.ts'
@@ -35,7 +35,7 @@ export function toDiagnostic(documentFinding: DocumentFinding): Diagnostic {
   const { finding, span } = documentFinding
   // If a comment at the top of the file has decided the chart version, the message says so.
   const { headerVersion } = documentFinding.release
-  const versionSentence = headerVersion ? describeVersionFromComment(headerVersion) : ''
+  const versionSentence = headerVersion ? describeVersionFromHeader(headerVersion) : ''
   const documentationUrl = finding.docs.map(toRuleReferenceUrl).find((url) => url !== null)
   return {
     range: limitToFirstLine(toEditorRange(span)),

@@ -2,7 +2,7 @@ import type { Json } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import { type PathOrText, type ReadingIo } from '../command.ts'
 import { createHostFactsLoader } from '../host-files.ts'
-import { type LintedRelease, checkConfiguration, checkTarget, type LintRequest } from '../lint/check.ts'
+import { type LintedRelease, checkRelease, checkTarget, type LintRequest } from '../lint/check.ts'
 import { type Coverage, listGapFindings } from '../lint/coverage.ts'
 import { findTargets } from '../lint/find-targets.ts'
 import { getLintExitCode, type LintInput, type ReportOptions } from '../lint/options.ts'
@@ -47,7 +47,7 @@ async function lintReleases(input: LintInput, callerIo: ReadingIo): Promise<Lint
   // Without positional arguments, there are no targets, and the merged files of `-f` are checked.
   const releases = lintTargets
     ? await checkAllTargets(lintTargets, request, io)
-    : [await checkConfiguration(request, io)]
+    : [await checkRelease(request, io)]
   // A gap is a part of a folder that could not be checked, such as a broken file. It is reported as a
   // finding.
   const coverage = lintTargets?.coverage ? await attachTeamRulesToGaps(lintTargets.coverage, input, io) : null

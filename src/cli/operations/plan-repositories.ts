@@ -1,7 +1,4 @@
-import {
-  describeVersionFromComment,
-  getVersionKnownOnlyFromHeader,
-} from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader, getVersionKnownOnlyFromHeader } from '../../core/exchange/import/index.ts'
 import {
   type ClusterDifference,
   compareRepositories,
@@ -79,7 +76,7 @@ async function assessCluster(
 
   const affectedCluster = await assessClusterDifference(cluster, fallbackChartVersion)
   const headerVersions = releases.flatMap((release) => getVersionKnownOnlyFromHeader(release) ?? [])
-  const headerVersionNotes = new Set(headerVersions.map(describeVersionFromComment))
+  const headerVersionNotes = new Set(headerVersions.map(describeVersionFromHeader))
   return { ...affectedCluster, notes: [...affectedCluster.notes, ...headerVersionNotes] }
 }
 

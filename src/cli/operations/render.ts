@@ -80,8 +80,8 @@ async function loadAndRender(input: RenderInput, io: ReadingIo): Promise<RenderR
     ? await explainManifests(manifests, loadedRelease, { overrides, isUpgrade, kubeVersion })
     : manifests
   // A comment at the top of the values file may name the chart version. The output calls it `headerVersion`.
-  const { versionFromComment } = loadedRelease
-  const versionField = versionFromComment ? { headerVersion: versionFromComment } : {}
+  const { versionFromHeader } = loadedRelease
+  const versionField = versionFromHeader ? { headerVersion: versionFromHeader } : {}
   return { ok: true, output: { docs, config: vclusterConfig, configHash, ...versionField } }
 }
 

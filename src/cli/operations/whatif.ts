@@ -136,7 +136,7 @@ function simulatePods(
  */
 function addHeaderVersion<Report extends object>(
   report: Report,
-  { versionFromComment }: LoadedRelease,
+  { versionFromHeader }: LoadedRelease,
 ): Report {
-  return versionFromComment ? { ...report, headerVersion: versionFromComment } : report
+  return versionFromHeader ? { ...report, headerVersion: versionFromHeader } : report
 }

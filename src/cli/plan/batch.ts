@@ -4,7 +4,7 @@ import {
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
-import { collectFindingsForReport, renderReleaseWithGivenPatchVersion } from '../../core/operate/plan/plan.ts'
+import { collectFindingsForReport, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import {
   chartVersionSchema,
   type SchemaOutput,
@@ -117,7 +117,7 @@ function renderWithCache(chartVersion: string, chart: LoadedChart, values: JsonO
   const cachedRelease = releaseCache.get(cacheKey)
   if (cachedRelease) return cachedRelease
   // This renders with exactly the version that `chart` was loaded with.
-  const release = renderReleaseWithGivenPatchVersion(defaultConfig, chart, values, nodeJsEncodings)
+  const release = renderReleaseWithExactChart(defaultConfig, chart, values, nodeJsEncodings)
   if (releaseCache.size >= maxCachedReleases) releaseCache.clear()
   releaseCache.set(cacheKey, release)
   return release

@@ -80,7 +80,7 @@ function toClusterJson(cluster: AssessedCluster): object {
     next: nextUpgrade && {
       kind: nextUpgrade.kind,
       version: nextUpgrade.version,
-      fixes: nextUpgrade.fixCount,
+      fixes: nextUpgrade.valueChangeCount,
       later: nextUpgrade.laterUpgradeCount,
     },
   }

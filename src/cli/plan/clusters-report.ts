@@ -1,4 +1,4 @@
-import { describeVersionFromComment } from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
 import { supportFactsDate, installerTraitsById, defaultInstallerId } from '../../core/index.ts'
 import {
   formatFileCounts,
@@ -147,7 +147,7 @@ function describeCluster(cluster: AssessedCluster, format: PlanFormat): string[]
   sentences.push(...cluster.laterUpgradeNotes)
   if (cluster.versionFromComment) {
     sentences.push(
-      `${describeVersionFromComment(cluster.versionFromComment)} Set the running version with --from-chart.`,
+      `${describeVersionFromHeader(cluster.versionFromComment)} Set the running version with --from-chart.`,
     )
   }
   for (const field of cluster.installerReport.uncheckedFields) {

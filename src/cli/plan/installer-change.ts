@@ -3,7 +3,7 @@ import type { PlanInput } from '../../core/operate/plan/plan.ts'
 import {
   findInstallerOfImportedRelease,
   mapNamespacesToPrunability,
-  type ReleaseSide,
+  type InstallerInput,
 } from '../../repositories/index.ts'
 import { findWrapperChartFolder } from './input-files.ts'
 import type { LoadedChange } from './load-change.ts'
@@ -15,7 +15,7 @@ import type { LoadedChange } from './load-change.ts'
  * Returns what the installer gets on each side: its definition (such as a HelmRelease), the chart version and
  * the values.
  */
-export function readInstallerInputs(change: LoadedChange): { before: ReleaseSide; after: ReleaseSide } {
+export function readInstallerInputs(change: LoadedChange): { before: InstallerInput; after: InstallerInput } {
   const { runningSide, newSideAsWritten, newSideWithSetFlags, charts } = change
   const runningDefinition = findInstallerOfImportedRelease(runningSide, runningSide.sources)
   const newDefinition = findInstallerOfImportedRelease(newSideAsWritten, newSideAsWritten.sources)

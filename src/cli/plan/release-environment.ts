@@ -10,7 +10,7 @@ import {
   resolveDeploymentMode,
   resolveInstaller,
 } from '../../core/index.ts'
-import { renderReleaseWithGivenPatchVersion } from '../../core/operate/plan/plan.ts'
+import { renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import { type ReadingIo, nodeJsEncodings } from '../command.ts'
 import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
 import { loadHostFactsAndPrintSummary } from '../host-files.ts'
@@ -55,7 +55,7 @@ export async function loadReleaseEnvironment(
   const deploymentMode = resolveDeploymentMode(configOfChange) ?? undefined
 
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
-    ...renderReleaseWithGivenPatchVersion(config, chart, overrides, nodeJsEncodings),
+    ...renderReleaseWithExactChart(config, chart, overrides, nodeJsEncodings),
     deploymentMode,
   })
   return { config, installer: resolveInstaller(configOfChange), render }

@@ -4,7 +4,7 @@ import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   collectFindingsForReport,
   type PlanReportWarning,
-  renderReleaseWithGivenPatchVersion,
+  renderReleaseWithExactChart,
 } from '../../core/operate/plan/plan.ts'
 import { loadBuiltInChart } from '../built-in-charts.ts'
 import { nodeJsEncodings, createCliDeriveOptions } from '../command.ts'
@@ -41,18 +41,8 @@ export async function renderChange(
     ...defaultConfig,
     release: { ...defaultConfig.release, ...newRelease.release, isUpgrade: true },
   }
-  const oldRendering = renderReleaseWithGivenPatchVersion(
-    config,
-    oldChart,
-    oldRelease.values,
-    nodeJsEncodings,
-  )
-  const newRendering = renderReleaseWithGivenPatchVersion(
-    config,
-    newChart,
-    newRelease.values,
-    nodeJsEncodings,
-  )
+  const oldRendering = renderReleaseWithExactChart(config, oldChart, oldRelease.values, nodeJsEncodings)
+  const newRendering = renderReleaseWithExactChart(config, newChart, newRelease.values, nodeJsEncodings)
   const { invalidPaths, warnings } = lintChange(config, oldRendering, newRendering, {
     ...newChart,
     runningChart: oldChart,

@@ -197,8 +197,8 @@ function omitApplicationName<Field extends { readonly object: string }>(field: F
 }
 
 function listUnchangedGaps(difference: RepositoryDifference): readonly Gap[] {
-  const changedGapSet = new Set(difference.changedGaps.map((changedGap) => changedGap.problem))
-  return difference.importProblems.filter((gap) => !changedGapSet.has(gap))
+  const changedGapSet = new Set(difference.changedGaps.map((changedGap) => changedGap.gap))
+  return difference.gaps.filter((gap) => !changedGapSet.has(gap))
 }
 
 /** A gap is printed in the same form as a values file that Helm rejects. */
@@ -207,7 +207,7 @@ function describeGap({ file, ...messageAndPosition }: Gap): readonly string[] {
 }
 
 function describeChangedGap(changedGap: ChangedGap): readonly string[] {
-  const gap = changedGap.problem
+  const gap = changedGap.gap
   const { changedFilePaths } = changedGap
   if (changedFilePaths.length === 0) return describeGap(gap)
   const namedFiles = changedFilePaths.slice(0, maxNamedFiles).join(', ')
@@ -219,14 +219,14 @@ function describeChangedGap(changedGap: ChangedGap): readonly string[] {
 /** The field names of the result are published, so they cannot follow the names in the code. */
 function toRepositoriesJson(clusters: readonly AffectedCluster[], difference: RepositoryDifference): object {
   const changedGapsJson = difference.changedGaps.map((changedGap) => ({
-    ...toGapJson(changedGap.problem),
+    ...toGapJson(changedGap.gap),
     changed: changedGap.changedFilePaths,
   }))
   return {
     clusters: clusters.map(toClusterJson),
     unchanged: difference.unchangedCount,
     unknown: changedGapsJson,
-    unreadable: difference.importProblems.map(toGapJson),
+    unreadable: difference.gaps.map(toGapJson),
   }
 }
 

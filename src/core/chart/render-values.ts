@@ -1,6 +1,6 @@
 import type { HelmRejection } from './catalog/validate.ts'
 import { type Manifest, findRenderedObject } from './render/chart.ts'
-import { decodedConfigYamlCache } from './render/manifests.ts'
+import { configYamlBySecret } from './render/manifests.ts'
 import type { Release } from '../config.ts'
 import type { ChartRenderEncoders } from '../text/go/encodings.ts'
 import type { JsonObject, Path } from '../text/json.ts'
@@ -98,7 +98,7 @@ function readConfigYaml(manifests: readonly Manifest[]): string {
   const secret = findRenderedObject(manifests, 'config-secret.yaml')
   if (!secret) return ''
   // The Secret has the text only in base64. `chart.render` has stored the plain text in this map.
-  return decodedConfigYamlCache.get(secret) ?? ''
+  return configYamlBySecret.get(secret) ?? ''
 }
 
 function readConfigHash(manifests: readonly Manifest[]): string | null {

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { listLeftOutSettings, leftOutTodoText } from '../cluster/secrets/left-out.ts'
+import { listOmittedSettings, omittedSettingTodoText } from '../cluster/secrets/left-out.ts'
 import { findMissingUserInputs, optionalUserInputs } from '../cluster/topology/missing-values.ts'
 import { type JsonObject, type Path, isEmptyValue } from '../text/json.ts'
 import { findTodoComments } from '../text/values/todo-comments.ts'
@@ -104,7 +104,7 @@ function findTodoValues(effectiveValues: JsonObject, fileText: string): readonly
   for (const comment of findTodoComments(fileText)) {
     const { path, description } = comment
     // A value that the URL left out has a to-do comment too, but `findValuesLeftOutOfUrl` reports it.
-    const isLeftOutOfUrl = description === leftOutTodoText
+    const isLeftOutOfUrl = description === omittedSettingTodoText
     if (isLeftOutOfUrl || !isEmptyValue(getAtPath(effectiveValues, path))) continue
     const knownInput = knownInputsByPath.get(formatPath(path))
     const title = knownInput?.title() ?? formatTitle(path, description)
@@ -128,7 +128,7 @@ function findValuesLeftOutOfUrl(fileText: string): readonly ValueToFill[] {
   if (!fileText.includes(leftOutCommentPhrase)) return []
   const fileValues = parseValuesDocumentCached(fileText)?.values
   if (!fileValues) return []
-  const leftOutSettings = listLeftOutSettings(fileText, fileValues)
+  const leftOutSettings = listOmittedSettings(fileText, fileValues)
   return leftOutSettings.map(({ path, isPartial }) => ({
     path,
     title: formatPath(path),

@@ -104,7 +104,7 @@ function selectPatchRelease(config: Config, patchRelease: 'loaded' | 'running'):
 }
 
 /** Renders `overrides` with exactly the version of `loadedChart`, even if an older patch release runs. */
-export function renderReleaseWithGivenPatchVersion(
+export function renderReleaseWithExactChart(
   config: Config,
   loadedChart: LoadedChart,
   overrides: JsonObject,
@@ -193,7 +193,7 @@ function buildUpgradeCharts(
   return {
     targetChart: loadedChart,
     render: (intermediateChart, overrides) => ({
-      ...renderReleaseWithGivenPatchVersion(config, intermediateChart, overrides, fastEncodings),
+      ...renderReleaseWithExactChart(config, intermediateChart, overrides, fastEncodings),
       deploymentMode,
     }),
   }

@@ -3,7 +3,7 @@ import { comparePrecedenceGroups } from '../symptoms/precedence-groups.ts'
 import type { VirtualClusters } from '../evidence/clusters.ts'
 import type { ParsedOutput } from '../evidence/evidence.ts'
 import { listObjectsWithClusters } from '../evidence/object-membership.ts'
-import { type ObjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
+import { type SubjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import type { SymptomMatch } from './match-collector.ts'
 
 // A pasted text can show the same symptom for several objects. For example, both the control plane and a pod
@@ -40,7 +40,7 @@ interface PastedText {
 interface Occurrence {
   readonly lineIndex: number
   /** The object that the line is about. */
-  readonly subject: ObjectOfLine
+  readonly subject: SubjectOfLine
   readonly distance: Distance
 }
 
@@ -70,7 +70,7 @@ export function findClosestOccurrence(
 }
 
 /** Returns a test for whether an object is a failed node that runs none of the pods that matter. */
-function createUnrelatedNodeTest(symptom: Symptom, text: PastedText): (subject: ObjectOfLine) => boolean {
+function createUnrelatedNodeTest(symptom: Symptom, text: PastedText): (subject: SubjectOfLine) => boolean {
   if (symptom.id !== 'node-not-ready') return () => false
   const relevantNodeNames = findRelevantNodeNames(text)
   // If the text shows no pod that matters, we cannot rule out any node.
@@ -100,7 +100,7 @@ function showsReadyObject(lineIndex: number, { evidence }: PastedText): boolean 
   return rowObject?.isReady === true && rowObject.kind !== 'event'
 }
 
-function measureDistanceByRole({ role }: ObjectOfLine, symptom: Symptom, text: PastedText): Distance {
+function measureDistanceByRole({ role }: SubjectOfLine, symptom: Symptom, text: PastedText): Distance {
   switch (role) {
     case 'control-plane':
     case 'etcd':

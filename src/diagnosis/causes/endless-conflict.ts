@@ -1,5 +1,5 @@
 import type { ParsedOutput } from '../evidence/evidence.ts'
-import type { ObjectOfLine } from '../evidence/subject.ts'
+import type { SubjectOfLine } from '../evidence/subject.ts'
 import type { SymptomMatch } from './match-collector.ts'
 import { parseLogTime } from './match-persistence.ts'
 import { createProblem, type ObservedProblem } from './problems.ts'
@@ -33,7 +33,7 @@ const namespaceFieldPattern = /"namespace": ?"(?<namespace>[\w-]{1,63})"/
 const errorLevelPattern = /\tERROR\t|"level":"error"/
 
 /** The problem is reported for some workload in the virtual cluster, without its name and kind. */
-const unnamedWorkload: ObjectOfLine = { kind: '', role: 'workload', isInsideVirtualCluster: true }
+const unnamedWorkload: SubjectOfLine = { kind: '', role: 'workload', isInsideVirtualCluster: true }
 
 export function findEndlessConflict(
   symptomMatches: readonly SymptomMatch[],
@@ -43,7 +43,7 @@ export function findEndlessConflict(
   if (!conflictMatch) return null
   const seriesByObject = new Map<string, ConflictSeries>()
   for (const lineIndex of conflictMatch.lineIndices.toSorted((a, b) => a - b)) {
-    const line = evidence.faultCandidateLines[lineIndex] ?? ''
+    const line = evidence.messageLines[lineIndex] ?? ''
     const conflict = parseConflict(line)
     if (conflict === null) continue
     const series = extendOrStartSeries(seriesByObject.get(conflict.objectKey), conflict)

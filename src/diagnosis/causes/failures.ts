@@ -1,6 +1,6 @@
 import type { ParsedOutput } from '../evidence/evidence.ts'
 import { isFailureLine, isFatalLine } from '../evidence/failure-patterns.ts'
-import { isResolvedByLaterLine } from './match-persistence.ts'
+import { isEarlierErrorToIgnore } from './match-persistence.ts'
 import type { SymptomMatch } from './match-collector.ts'
 
 // Finds the lines of pasted output that report a failure which no known symptom explains, and extracts the
@@ -62,7 +62,7 @@ export function findUnexplainedFailures(
   evidence: ParsedOutput,
   symptomMatches: readonly SymptomMatch[],
 ): UnexplainedFailures {
-  const lines = evidence.faultCandidateLines
+  const lines = evidence.messageLines
   const isUnexplainedFailure = createUnexplainedFailureTest(evidence, symptomMatches)
   const fatalLineIndex = lines.findLastIndex(
     (line, lineIndex) =>
@@ -102,7 +102,7 @@ function createUnexplainedFailureTest(
   return (line, lineIndex) => {
     if (explainedLineIndexes.has(lineIndex) || line.length < minLineLength) return false
     if (!reportsFailure(line, lineIndex, evidence) || isSectionTitle(lineIndex, evidence)) return false
-    if (isResolvedByLaterLine(lineIndex, symptomMatches, evidence)) return false
+    if (isEarlierErrorToIgnore(lineIndex, symptomMatches, evidence)) return false
     return !harmlessPatterns.some((pattern) => pattern.test(line))
   }
 }

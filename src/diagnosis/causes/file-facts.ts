@@ -2,7 +2,7 @@ import type { JsonObject } from '../../core/text/json.ts'
 import { getAtPath, isPathPrefix, setAtPath } from '../../core/text/values/tree.ts'
 import { adaptSettingPath } from '../adapt-setting.ts'
 import type { ProblemInvestigation } from '../case.ts'
-import type { ObjectOfLine } from '../evidence/subject.ts'
+import type { SubjectOfLine } from '../evidence/subject.ts'
 import type { DiagnosisInput } from '../input.ts'
 import type { Cause, SettingCondition, VclusterRole } from '../symptoms/symptom.ts'
 import { doRolesGrantDeniedPermission } from './denied-permission.ts'
@@ -23,19 +23,19 @@ export interface ValuesFileFacts {
    * For an error such as `cannot list resource "nodes"`: true if the roles that the chart renders do grant
    * that permission, and false if they lack it.
    */
-  readonly isDeniedPermissionRendered: boolean | null
+  readonly doRolesGrantPermission: boolean | null
   /**
    * The IDs of the lint rules that confirm a cause. For example, a cause of "unknown field" names the rule
    * `value-key-unknown`. The rule confirms that cause if it reports the same setting as the error message.
    */
-  readonly violatedRuleIds: readonly string[]
+  readonly ruleIdsOfConfirmedCauses: readonly string[]
   /**
    * Returns the dotted path of the equivalent setting of the faulty component, or null if there is none.
    * Causes usually name settings of the control plane. For a faulty etcd pod,
    * `controlPlane.statefulSet.resources` becomes
    * `controlPlane.backingStore.etcd.deploy.statefulSet.resources`.
    */
-  readonly adaptPathToComponent: (path: string) => string | null
+  readonly findEquivalentPath: (path: string) => string | null
 }
 
 /** What the chart makes of the values file: the effective values, manifests and findings. */
@@ -55,12 +55,12 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
     values,
     effectiveValues: analysis ? resolveAutoPolicies(analysis) : null,
     chartVersion: findChartVersion(investigation),
-    isDeniedPermissionRendered: doRolesGrantDeniedPermission(
+    doRolesGrantPermission: doRolesGrantDeniedPermission(
       analysis?.manifests ?? [],
       getErrorLine(investigation),
     ),
-    violatedRuleIds: values && analysis ? listViolatedRuleIds(problemDetails, values, analysis) : [],
-    adaptPathToComponent: (path) => adaptPathToFaultyComponent(path, investigation),
+    ruleIdsOfConfirmedCauses: values && analysis ? listViolatedRuleIds(problemDetails, values, analysis) : [],
+    findEquivalentPath: (path) => adaptPathToFaultyComponent(path, investigation),
   }
 }
 
@@ -69,12 +69,12 @@ export function collectValuesFileFacts(investigation: ProblemInvestigation): Val
  * belongs to no virtual cluster.
  */
 function isFileRelatedToError({ diagnosedCluster }: ProblemInvestigation): boolean {
-  return !diagnosedCluster.isDifferentFromRequested && !diagnosedCluster.isObjectOutsideVcluster
+  return !diagnosedCluster.mayDifferFromRequested && !diagnosedCluster.isObjectOutsideVcluster
 }
 
 /** Returns the line of the pasted output that shows the error. */
 function getErrorLine({ outputWithClusters, problemDetails }: ProblemInvestigation): string {
-  return outputWithClusters.evidence.faultCandidateLines[problemDetails.problem.lineIndex] ?? ''
+  return outputWithClusters.evidence.messageLines[problemDetails.problem.lineIndex] ?? ''
 }
 
 function adaptPathToFaultyComponent(
@@ -146,7 +146,7 @@ const chartVersionPattern = /^v?0\.\d+(?:\.\d+)?(?:-|$)/
 /** Returns the chart version that the user gave, unless the error is about a different virtual cluster. */
 function findChartVersion({ input, diagnosedCluster }: ProblemInvestigation): string | null {
   const { chartVersion = '' } = input
-  if (diagnosedCluster.isDifferentFromRequested) return null
+  if (diagnosedCluster.mayDifferFromRequested) return null
   return chartVersionPattern.test(chartVersion) ? chartVersion : null
 }
 
@@ -170,6 +170,6 @@ const etcdObjectNamePattern = /-etcd(?:-\d+)?$/
  * Returns the component to which an object belongs, which is its `role`. If the role is unknown, an object
  * that is named like etcd counts as etcd.
  */
-function guessComponent({ role, name = '' }: ObjectOfLine): VclusterRole {
+function guessComponent({ role, name = '' }: SubjectOfLine): VclusterRole {
   return role === 'unknown' && etcdObjectNamePattern.test(name) ? 'etcd' : role
 }

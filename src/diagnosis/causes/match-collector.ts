@@ -78,7 +78,7 @@ function createEmptyMatch(symptom: Symptom): MutableSymptomMatch {
  */
 function findAcceptedLogSource(symptom: Symptom, lineIndex: number, output: ParsedOutput): LogSource | null {
   const section = output.findSection(lineIndex)
-  const logSource = identifyLogSource(output.faultCandidateLines[lineIndex] ?? '', section)
+  const logSource = identifyLogSource(output.messageLines[lineIndex] ?? '', section)
   const acceptedSources = symptom.onlyFromSources
   if (!acceptedSources) return logSource
 

@@ -67,7 +67,7 @@ export function keepRelevantMatches(
   output: ParsedOutput,
 ): readonly SymptomMatch[] {
   // This list has every line of the text. Lines that cannot report a fault, such as specs, are empty strings.
-  const lines = output.faultCandidateLines
+  const lines = output.messageLines
   const backupFaultLineIndices = new Set(
     matches.filter(isBackupFault).flatMap(({ lineIndices }) => lineIndices),
   )
@@ -81,7 +81,7 @@ export function keepRelevantMatches(
     // line, so the line counts only for backup faults.
     const isExplainedByBackup = backupFaultLineIndices.has(lineIndex) && !isBackupFault(match)
     if (isExplainedByBackup) return false
-    if (isResolvedByLaterLine(lineIndex, matches, output)) return false
+    if (isEarlierErrorToIgnore(lineIndex, matches, output)) return false
     const line = lines[lineIndex] ?? ''
     return !alwaysHarmlessPatterns.some((pattern) => pattern.test(line))
   }
@@ -110,12 +110,12 @@ function isBackupFault({ symptom }: SymptomMatch): boolean {
  *
  * The report must be in the same section as the error. A section is the output of one command.
  */
-export function isResolvedByLaterLine(
+export function isEarlierErrorToIgnore(
   errorLineIndex: number,
   matches: readonly SymptomMatch[],
   output: ParsedOutput,
 ): boolean {
-  const errorLine = output.faultCandidateLines[errorLineIndex] ?? ''
+  const errorLine = output.messageLines[errorLineIndex] ?? ''
   const followsErrorInSameSection = (reportLineIndex: number): boolean => {
     if (reportLineIndex <= errorLineIndex) return false
     const reportSection = output.findSection(reportLineIndex)

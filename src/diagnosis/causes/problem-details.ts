@@ -4,7 +4,7 @@ import type { ParsedOutput } from '../evidence/evidence.ts'
 import { findClusterMembership } from '../evidence/owner.ts'
 import type { ObservedProblem, OutputWithClusters } from './problems.ts'
 import { findPathOfUnknownField, findSettingInMessage, describeVersionsWithSetting } from '../setting.ts'
-import type { ObjectOfLine } from '../evidence/subject.ts'
+import type { SubjectOfLine } from '../evidence/subject.ts'
 import { isRankedBefore } from '../symptoms/precedence-groups.ts'
 
 // A symptom in the pasted text can have several causes. This file collects the details from the text that
@@ -51,7 +51,7 @@ export function collectProblemDetails(
   const problem = { ...foundProblem, subject: completeSubject(foundProblem, outputWithClusters) }
   const { symptom, logSources, lineIndex } = problem
   // `faultCandidateLines` is the pasted text, with the lines that cannot report a fault left blank.
-  const message = evidence.faultCandidateLines[lineIndex] ?? ''
+  const message = evidence.messageLines[lineIndex] ?? ''
   const nearbyText = extractNearbyText(evidence, lineIndex)
   // Helm's schema errors span several lines, so the setting may be on another line than the message.
   const textWithSetting = schemaErrorPattern.test(nearbyText) ? nearbyText : message
@@ -106,9 +106,9 @@ function hasLinkToVirtualCluster(
 function completeSubject(
   { symptom, subject }: ObservedProblem,
   { evidence, knownClusters }: OutputWithClusters,
-): ObjectOfLine {
+): SubjectOfLine {
   if (subject.name !== undefined) return subject
-  const buildPodSubject = (name: string, namespace: string | undefined): ObjectOfLine => {
+  const buildPodSubject = (name: string, namespace: string | undefined): SubjectOfLine => {
     const membership = findClusterMembership(name, namespace, evidence, knownClusters)
     return { ...subject, name, namespace: namespace ?? membership.cluster?.namespace, ...membership }
   }
@@ -120,7 +120,7 @@ function completeSubject(
   // The second guess is the only pod that the user mentions. This guess is needed only for a symptom that any
   // pod can have, because the pod's name then shows whether the problem is about vCluster.
   if (symptom.alsoOccursWithoutVcluster) {
-    const mentionedPod = findOnlyMentionedPod(evidence.faultCandidateLines)
+    const mentionedPod = findOnlyMentionedPod(evidence.messageLines)
     if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
   }
   return subject

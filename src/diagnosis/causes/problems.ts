@@ -3,7 +3,7 @@ import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts
 import { symptoms } from '../symptoms/index.ts'
 import type { VirtualCluster, VirtualClusters } from '../evidence/clusters.ts'
 import type { ParsedOutput } from '../evidence/evidence.ts'
-import { type ObjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
+import { type SubjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { getSymptomById } from './symptom-lookup.ts'
 import { comparePrecedenceGroups } from '../symptoms/precedence-groups.ts'
 import type { PastedObject } from '../evidence/seen-object.ts'
@@ -20,7 +20,7 @@ export interface ObservedProblem extends Pick<SymptomMatch, 'symptom' | 'logSour
   /** The last line that shows the symptom for any object. */
   readonly lastLineIndex: number
   /** The object that has the symptom. */
-  readonly subject: ObjectOfLine
+  readonly subject: SubjectOfLine
   /** A fact from elsewhere in the text that proves the problem. */
   readonly proofNote?: string
 }
@@ -48,7 +48,7 @@ export interface OutputWithClusters {
 export const createProblem = (
   symptomId: string,
   lineIndex: number,
-  subject: ObjectOfLine,
+  subject: SubjectOfLine,
 ): ObservedProblem => ({
   symptom: getSymptomById(symptomId),
   logSources: new Set(),
@@ -115,7 +115,7 @@ const programStartPattern = /\tvCluster version\t|"msg":"starting an etcd server
 function findLatestRestartLineIndex({ evidence }: OutputWithClusters): number {
   // `faultCandidateLines` is the whole text, line for line. Only lines that cannot report a current fault,
   // such as configuration, are blanked out.
-  return evidence.faultCandidateLines.findLastIndex((text) => programStartPattern.test(text))
+  return evidence.messageLines.findLastIndex((text) => programStartPattern.test(text))
 }
 
 /** Puts the more likely root cause first. The first criterion in which the problems differ decides. */
@@ -146,10 +146,10 @@ function belongsToVirtualCluster({ distance }: RankedProblem): boolean {
  * has.
  */
 function findOldAddressProblem(outputWithClusters: OutputWithClusters): ObservedProblem | null {
-  const { objects, faultCandidateLines } = outputWithClusters.evidence
+  const { objects, messageLines } = outputWithClusters.evidence
   const services = objects.filter(isControlPlaneService)
   if (services.length === 0) return null
-  const failedCalls = [...faultCandidateLines.entries()].filter(([, text]) => isFailedCallOfPod(text))
+  const failedCalls = [...messageLines.entries()].filter(([, text]) => isFailedCallOfPod(text))
   for (const { name, cellsByColumn } of services) {
     const address = cellsByColumn['CLUSTER-IP'] ?? ''
     for (const [lineIndex, text] of failedCalls) {

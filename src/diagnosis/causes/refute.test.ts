@@ -13,9 +13,9 @@ const noFile: ValuesFileFacts = {
   values: null,
   effectiveValues: null,
   chartVersion: null,
-  isDeniedPermissionRendered: null,
-  violatedRuleIds: [],
-  adaptPathToComponent: (path) => path,
+  doRolesGrantPermission: null,
+  ruleIdsOfConfirmedCauses: [],
+  findEquivalentPath: (path) => path,
 }
 
 /** A value that meets a condition, and one that does not. */
@@ -44,7 +44,7 @@ function filesFor({
   excludingChartDefect,
   fixedInVersions = [],
   firstAffectedVersion,
-  requiredPermissionInChartRbac,
+  assumedPermissionState,
   lintRuleId,
 }: Cause) {
   const values = requiredConditions.reduce<JsonObject>(
@@ -60,8 +60,8 @@ function filesFor({
     ...noFile,
     ...withValues(values),
     chartVersion: fixes.length > 0 ? (fault.since ?? firstAffectedVersion ?? '0.20.0') : '0.99.0',
-    isDeniedPermissionRendered: requiredPermissionInChartRbac === 'rendered',
-    violatedRuleIds: lintRuleId === undefined ? [] : [lintRuleId],
+    doRolesGrantPermission: assumedPermissionState === 'rendered',
+    ruleIdsOfConfirmedCauses: lintRuleId === undefined ? [] : [lintRuleId],
   }
   const contradictions = requiredConditions.map((condition) =>
     withValues(setAtPath(values, splitDottedPath(condition.path), valuesFor(condition)[1])),
@@ -69,9 +69,9 @@ function filesFor({
   for (const fixedVersion of fixes) contradictions.push({ chartVersion: fixedVersion })
   if (fixes.length > 0) contradictions.push({ chartVersion: '0.99.0' })
   if (ruledOut) contradictions.push({ chartVersion: ruledOut.since ?? '0.20.0' })
-  if (requiredPermissionInChartRbac)
-    contradictions.push({ isDeniedPermissionRendered: requiredPermissionInChartRbac !== 'rendered' })
-  if (lintRuleId !== undefined) contradictions.push({ violatedRuleIds: ['another-rule'] })
+  if (assumedPermissionState)
+    contradictions.push({ doRolesGrantPermission: assumedPermissionState !== 'rendered' })
+  if (lintRuleId !== undefined) contradictions.push({ ruleIdsOfConfirmedCauses: ['another-rule'] })
   return { fitting, contradictions }
 }
 

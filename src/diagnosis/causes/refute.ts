@@ -30,7 +30,7 @@ function isIrrelevantToFaultyComponent(cause: Cause, fileFacts: ValuesFileFacts)
   // vCluster, which can affect any component.
   if (cause.appliesToComponents || cause.requiredChartDefect) return false
   const paths = listSettingsOfCause(cause)
-  const hasEquivalentSetting = (path: string): boolean => fileFacts.adaptPathToComponent(path) !== null
+  const hasEquivalentSetting = (path: string): boolean => fileFacts.findEquivalentPath(path) !== null
   return paths.length > 0 && !paths.some(hasEquivalentSetting)
 }
 
@@ -38,7 +38,7 @@ function isRefutedByValues({ requiredConditions = [] }: Cause, fileFacts: Values
   const overrides = fileFacts.values
   if (overrides === null) return false
   // Each condition gets the path of the equivalent setting. A condition without an equivalent is dropped.
-  const conditions = adaptConditionPaths(requiredConditions, fileFacts.adaptPathToComponent)
+  const conditions = adaptConditionPaths(requiredConditions, fileFacts.findEquivalentPath)
   return conditions.some((condition) => contradictsValues(condition, overrides, fileFacts.effectiveValues))
 }
 
@@ -72,11 +72,11 @@ function isOutsideAffectedVersions(
  * denied permission, such as `cannot list resource "nodes"`. Some causes assume that the roles lack the
  * permission. Other causes assume that the roles grant it.
  */
-function isRefutedByPermissions(cause: Cause, { isDeniedPermissionRendered }: ValuesFileFacts): boolean {
-  const areRolesUnknown = isDeniedPermissionRendered === null
-  if (areRolesUnknown || cause.requiredPermissionInChartRbac === undefined) return false
-  const assumesPermissionIsGranted = cause.requiredPermissionInChartRbac === 'rendered'
-  return isDeniedPermissionRendered !== assumesPermissionIsGranted
+function isRefutedByPermissions(cause: Cause, { doRolesGrantPermission }: ValuesFileFacts): boolean {
+  const areRolesUnknown = doRolesGrantPermission === null
+  if (areRolesUnknown || cause.assumedPermissionState === undefined) return false
+  const assumesPermissionIsGranted = cause.assumedPermissionState === 'rendered'
+  return doRolesGrantPermission !== assumesPermissionIsGranted
 }
 
 /**
@@ -87,7 +87,7 @@ function isRefutedByPermissions(cause: Cause, { isDeniedPermissionRendered }: Va
  */
 function isRefutedByLintRules({ lintRuleId }: Cause, fileFacts: ValuesFileFacts): boolean {
   if (lintRuleId === undefined) return false
-  const isAnyCauseConfirmed = fileFacts.violatedRuleIds.length > 0
-  const isThisCauseConfirmed = fileFacts.violatedRuleIds.includes(lintRuleId)
+  const isAnyCauseConfirmed = fileFacts.ruleIdsOfConfirmedCauses.length > 0
+  const isThisCauseConfirmed = fileFacts.ruleIdsOfConfirmedCauses.includes(lintRuleId)
   return isAnyCauseConfirmed && !isThisCauseConfirmed
 }

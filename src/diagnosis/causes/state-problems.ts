@@ -2,7 +2,7 @@ import type { PastedObject } from '../evidence/evidence.ts'
 import { type OutputWithClusters, type ObservedProblem, createProblem } from './problems.ts'
 import { type ObjectWithCluster, listObjectsWithClusters } from '../evidence/object-membership.ts'
 import { findClusterMembership } from '../evidence/owner.ts'
-import type { ObjectOfLine } from '../evidence/subject.ts'
+import type { SubjectOfLine } from '../evidence/subject.ts'
 import type { SymptomMatch } from './match-collector.ts'
 import type { VirtualCluster } from '../evidence/clusters.ts'
 import type { PastedCommand } from '../evidence/pasted-command.ts'
@@ -11,7 +11,7 @@ import { findEndlessConflict } from './endless-conflict.ts'
 // Finds problems in pasted output that have no error message of their own: a control plane that is scaled to
 // zero, paused or missing, and an update conflict that never ends.
 //
-// The "subject" of a problem is the object that has the problem (an `ObjectOfLine`). The "requested cluster"
+// The "subject" of a problem is the object that has the problem (an `SubjectOfLine`). The "requested cluster"
 // is the virtual cluster that the user has named, with a values file or an option. The user need not name
 // one.
 
@@ -43,7 +43,7 @@ interface PodExpectation {
   /** The line of the output that gives the reason. */
   readonly lineIndex: number
   /** The control plane. */
-  readonly subject: ObjectOfLine
+  readonly subject: SubjectOfLine
 }
 
 /**
@@ -87,7 +87,7 @@ function createControlPlaneProblem(
 function createControlPlaneSubject(
   cluster: VirtualCluster | undefined,
   fallbackNamespace?: string,
-): ObjectOfLine {
+): SubjectOfLine {
   return {
     kind: '',
     role: 'control-plane',
@@ -202,7 +202,7 @@ function listExpectationsFromMessages(parsedOutput: OutputWithClusters): readonl
     // A virtual cluster never lists its own control plane.
     const isFromVirtualCluster = command?.kubeContext?.startsWith('vcluster_')
     if (isFromVirtualCluster) continue
-    let subject: ObjectOfLine | null
+    let subject: SubjectOfLine | null
     if (missingPodName === undefined) {
       const cluster = clustersByNamespace.get(emptyNamespace)
       subject = findControlPlaneOfEmptyList({ namespace: emptyNamespace, cluster, command }, parsedOutput)
@@ -228,7 +228,7 @@ function findControlPlaneOfPod(
   podName: string,
   namespace: string | undefined,
   { evidence, knownClusters }: OutputWithClusters,
-): ObjectOfLine | null {
+): SubjectOfLine | null {
   const { role, cluster } = findClusterMembership(podName, namespace, evidence, knownClusters)
   return role === 'control-plane' ? createControlPlaneSubject(cluster, namespace) : null
 }
@@ -246,7 +246,7 @@ interface EmptyList {
 function findControlPlaneOfEmptyList(
   { namespace, cluster, command }: EmptyList,
   { requestedCluster }: OutputWithClusters,
-): ObjectOfLine | null {
+): SubjectOfLine | null {
   const mayBeListOfPods = !command || ['pod', 'all'].includes(command.namedObject.kind)
   if (!mayBeListOfPods) return null
   if (cluster) return createControlPlaneSubject(cluster, namespace)

@@ -28,7 +28,7 @@ export function findSymptomMatches(
   deploymentMode: DeploymentMode | null,
 ): readonly SymptomMatch[] {
   // These are all lines of the text. A line that cannot report a current fault, such as a spec, is empty.
-  const lines = output.faultCandidateLines
+  const lines = output.messageLines
   const collector = new MatchCollector(output)
   searchSingleLines(lines, values, collector)
   const mayHaveWrappedLines = lines.length > 1 && lines.length < minLogFileLines

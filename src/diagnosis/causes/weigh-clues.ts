@@ -156,7 +156,7 @@ function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clu
 function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
   // The conditions usually name settings of the control plane. If etcd is faulty, for example, they are
   // changed to the same settings of etcd.
-  const allConditions = adaptConditionPaths(listValueConditions(cause), fileFacts.adaptPathToComponent)
+  const allConditions = adaptConditionPaths(listValueConditions(cause), fileFacts.findEquivalentPath)
   if (!fileFacts.values || allConditions.length === 0) return null
   if (meetsSettingConditions(allConditions, fileFacts.values)) return 'valuesMeetConditions'
   // Some condition is not met. A cause with only required conditions gets no penalty, because those serve to
@@ -174,10 +174,10 @@ function findDefectClue(cause: Cause, { chartVersion }: ValuesFileFacts): Clue |
 /**
  * A cause of a "forbidden" error can assume that the chart grants the denied permission, or that it does not.
  */
-function findPermissionClue(cause: Cause, { isDeniedPermissionRendered }: ValuesFileFacts): Clue | null {
-  if (!cause.requiredPermissionInChartRbac) return null
+function findPermissionClue(cause: Cause, { doRolesGrantPermission }: ValuesFileFacts): Clue | null {
+  if (!cause.assumedPermissionState) return null
   // A wrong assumption rules the cause out. So if the permission is known here, the assumption is right.
-  return isDeniedPermissionRendered === null ? 'permissionUnknown' : 'permissionAsAssumed'
+  return doRolesGrantPermission === null ? 'permissionUnknown' : 'permissionAsAssumed'
 }
 
 /** Checks whether something besides the error message speaks for the cause. */

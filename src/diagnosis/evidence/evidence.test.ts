@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { parsePastedOutput } from './evidence.ts'
 
 const read = (...parts: string[]) => parsePastedOutput(parts.join('\n').split('\n'))
-const messages = (...parts: string[]): string => read(...parts).faultCandidateLines.join('\n')
+const messages = (...parts: string[]): string => read(...parts).messageLines.join('\n')
 
 const pod = (ready: string, events: string): string => `Name:             web-0
 Namespace:        team
@@ -44,7 +44,7 @@ test('the alias k names the pod whose log it follows', () => {
 
 describe('descriptions', () => {
   test('a pod has its state, and its spec is no message', () => {
-    const { objects, faultCandidateLines, allLines } = read(pod('False', ''), 'Error: no space left')
+    const { objects, messageLines, allLines } = read(pod('False', ''), 'Error: no space left')
     expect(objects).toMatchObject([
       {
         kind: 'pod',
@@ -55,9 +55,9 @@ describe('descriptions', () => {
         isReady: false,
       },
     ])
-    expect(faultCandidateLines.join('\n')).not.toMatch(/unreachable|refused|failed once|timeout|PodScheduled/)
-    expect(faultCandidateLines.join('\n')).toMatch(/OOMKilled[^]*no space left/)
-    expect(faultCandidateLines).toHaveLength(allLines.length)
+    expect(messageLines.join('\n')).not.toMatch(/unreachable|refused|failed once|timeout|PodScheduled/)
+    expect(messageLines.join('\n')).toMatch(/OOMKilled[^]*no space left/)
+    expect(messageLines).toHaveLength(allLines.length)
     expect(allLines.join('\n')).toContain('unreachable')
   })
 
@@ -122,10 +122,10 @@ test('JSON with quotes in its strings is an object', () => {
     spec: { replicas: 3 },
     status: { readyReplicas: 2, conditions: [{ type: 'ReplicaFailure', status: 'True', message: 'no "a"' }] },
   }
-  const { objects, faultCandidateLines } = read(JSON.stringify(object, null, 2))
+  const { objects, messageLines } = read(JSON.stringify(object, null, 2))
   expect(objects).toMatchObject([{ kind: 'statefulset', isReady: false, replicas: { desired: 3, ready: 2 } }])
-  expect(faultCandidateLines.join('\n')).toContain('no "a"')
-  expect(faultCandidateLines.join('\n')).not.toContain('unreachable')
+  expect(messageLines.join('\n')).toContain('no "a"')
+  expect(messageLines.join('\n')).not.toContain('unreachable')
 })
 
 test('the status of a release has its resources', () => {
@@ -141,10 +141,10 @@ test('the status of a release has its resources', () => {
 })
 
 test('only the last revision of a release is the present', () => {
-  const { faultCandidateLines, objects } = read(
+  const { messageLines, objects } = read(
     'REVISION\tSTATUS\tCHART\tDESCRIPTION\n1\tfailed\tvcluster-0.36.1\tRelease "web" failed:\nit failed\n2\tdeployed\tvcluster-0.36.1',
   )
-  expect(faultCandidateLines.join('\n')).not.toContain('failed')
+  expect(messageLines.join('\n')).not.toContain('failed')
   expect(objects).toMatchObject([{ kind: 'release', name: 'web', isReady: true }])
 })
 

@@ -3,7 +3,7 @@ import { groupItems } from '../../core/text/values/group-by.ts'
 import { findLineIndex } from '../../core/text/values/positions.ts'
 import { rewriteManifestsAsDescriptions } from './rewrite-manifests.ts'
 import { convertRowToEvent } from './events.ts'
-import { findResolvedComplaints } from './resolved-complaints.ts'
+import { findOutdatedEvents } from './resolved-complaints.ts'
 import { type OutputSection, readSections } from './sections.ts'
 import type { PastedObject } from './seen-object.ts'
 import { convertColumnBarsToTabs } from './table-rows.ts'
@@ -22,7 +22,7 @@ export interface ParsedOutput {
    * All lines of the text. A line that cannot report a current fault, such as a spec or an outdated event, is
    * replaced by an empty string.
    */
-  readonly faultCandidateLines: readonly string[]
+  readonly messageLines: readonly string[]
   /** The same lines with nothing left out. */
   readonly allLines: readonly string[]
   /** For each line, the index of the pasted line that it was made from. */
@@ -48,7 +48,7 @@ const maxSearchedLineCount = 20_000
 export function parsePastedOutput(pastedLines: readonly string[]): ParsedOutput {
   // 1. Split the lines into sections, and read the objects and events in them.
   const { allLines, originalLineIndexes } = convertToCommonFormat(pastedLines)
-  const { faultCandidateLines, sections, objects, rowObjectsByLine, events } = readSections(allLines)
+  const { messageLines, sections, objects, rowObjectsByLine, events } = readSections(allLines)
   const findSection = createSectionFinder(sections)
   const findObjectsByName = createNameLookup(objects)
   // The rows of `kubectl get events` are not among `objects` or `events`.
@@ -61,12 +61,12 @@ export function parsePastedOutput(pastedLines: readonly string[]): ParsedOutput 
   // 3. Ignore each event whose problem is over, as a later event or the present state of the objects shows.
   const allEvents = [...events, ...eventRows.map(convertRowToEvent)]
   const presentState = { findObjectsByName, namespacesWithAllPodsListed: findFullyListedNamespaces(sections) }
-  const outdatedEvents = findResolvedComplaints(allEvents, presentState)
+  const outdatedEvents = findOutdatedEvents(allEvents, presentState)
   for (const { lineIndex } of outdatedEvents) {
-    ignoreOutdatedEvent(lineIndex, faultCandidateLines, rowObjectsByLine)
+    ignoreOutdatedEvent(lineIndex, messageLines, rowObjectsByLine)
   }
   return {
-    faultCandidateLines,
+    messageLines,
     allLines,
     originalLineIndexes,
     sections,

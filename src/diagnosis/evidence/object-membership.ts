@@ -116,7 +116,7 @@ function removeObjects(output: ParsedOutput, removedObjects: ReadonlySet<PastedO
   const remainingRows = [...output.rowObjectsByLine].filter(([, object]) => !removedObjects.has(object))
   return {
     ...output,
-    faultCandidateLines: clearRemovedLines(output.faultCandidateLines),
+    messageLines: clearRemovedLines(output.messageLines),
     allLines: clearRemovedLines(output.allLines),
     objects: output.objects.filter((object) => !removedObjects.has(object)),
     rowObjectsByLine: new Map(remainingRows),

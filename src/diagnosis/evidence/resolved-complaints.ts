@@ -17,7 +17,7 @@ const complaintReasonPattern =
   /^(?:BackOff|FailedBinding|WaitFor\w+|ExternalProvisioning|Provisioning|NodeNotReady|NodeNotSchedulable|NodeHas(?:Disk|Insufficient)\w+|NotTriggerScaleUp)$/
 
 /** Lists the complaints that are resolved, as a later event or the current state of their object shows. */
-export function findResolvedComplaints(
+export function findOutdatedEvents(
   events: readonly PastedEvent[],
   state: PresentState,
 ): readonly PastedEvent[] {

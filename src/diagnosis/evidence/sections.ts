@@ -30,7 +30,7 @@ export interface OutputSection {
 /** The sections of a text, and what they contain. */
 export interface SectionedText {
   /** A copy of all lines, in which those that cannot report a fault, such as configuration, are blank. */
-  readonly faultCandidateLines: string[]
+  readonly messageLines: string[]
   readonly sections: OutputSection[]
   readonly objects: PastedObject[]
   /** The object or event of each table row, by its line index. */
@@ -75,7 +75,7 @@ class SectionReader {
     this.#lines = lines
     this.#linesWithoutConfiguration = clearConfigurationLines(lines)
     this.#result = {
-      faultCandidateLines: [...this.#linesWithoutConfiguration],
+      messageLines: [...this.#linesWithoutConfiguration],
       sections: [this.#section],
       objects: [],
       rowObjectsByLine: new Map(),
@@ -233,7 +233,7 @@ class SectionReader {
   }
 
   #excludeFromFaultCandidates(start: number, end: number): void {
-    this.#result.faultCandidateLines.fill('', start, end)
+    this.#result.messageLines.fill('', start, end)
   }
 }
 

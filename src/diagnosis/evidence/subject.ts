@@ -14,7 +14,7 @@ import { findMentionedObjectName, type MentionedObjectName } from './names-in-me
  * The inherited "membership" says to which virtual `cluster` the object belongs, and in which `role`, such as
  * `control-plane` or `workload`. The role is `other` for an object that does not belong to vCluster.
  */
-export interface ObjectOfLine extends LineMembership {
+export interface SubjectOfLine extends LineMembership {
   readonly name?: string | undefined
   /** In lowercase and singular, such as `pod`, `event`, or `release` for a Helm release. Empty if unknown. */
   readonly kind: string
@@ -29,12 +29,12 @@ export function findObjectOfLine(
   lineIndex: number,
   output: ParsedOutput,
   clusters: VirtualClusters,
-): ObjectOfLine {
+): SubjectOfLine {
   if (isSchemaErrorOfOtherChart(lineIndex, output))
     return { kind: 'release', role: 'other', isInsideVirtualCluster: false }
   const { describedObject, command } = output.findSection(lineIndex)
   const rowObject = output.rowObjectsByLine.get(lineIndex)
-  const line = output.faultCandidateLines[lineIndex] ?? ''
+  const line = output.messageLines[lineIndex] ?? ''
   const context: LineInContext = { line, lineIndex, rowObject, describedObject, command }
 
   const objectInMessage = findObjectInMessage(context, output)

@@ -1,5 +1,5 @@
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
-import { markLikelyAfterRestore, standaloneCauses } from './standalone.ts'
+import { withRestoreMentionAsEvidence, standaloneCauses } from './standalone.ts'
 import { settingEquals, settingIsSet } from './shared-conditions.ts'
 import type { Symptom } from './symptom.ts'
 
@@ -19,7 +19,7 @@ import type { Symptom } from './symptom.ts'
  * On Standalone, a restore can invalidate the token of CoreDNS. Most messages do not show whether that has
  * happened. So this cause is likely only if the pasted text mentions a restore.
  */
-const possiblyInvalidTokensCause = markLikelyAfterRestore(standaloneCauses.invalidTokensAfterRestore)
+const possiblyInvalidTokensCause = withRestoreMentionAsEvidence(standaloneCauses.invalidTokensAfterRestore)
 
 /**
  * Matches `failed to list *v1.Service: Get "https://10.96.0.1:443/…": dial tcp 10.96.0.1:443: i/o timeout`.

@@ -1,6 +1,6 @@
 import { combineAlternatives } from '../regexp-parts.ts'
 import { applyValuesCommandMarker, restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
-import { markLikelyAfterRestore, standaloneCauses } from './standalone.ts'
+import { withRestoreMentionAsEvidence, standaloneCauses } from './standalone.ts'
 import { componentOutsideVcluster, settingEquals } from './shared-conditions.ts'
 import type { RepairStep, Symptom } from './symptom.ts'
 
@@ -41,7 +41,7 @@ const replaceMemberSteps: readonly RepairStep[] = [
 const staleMembersCause = standaloneCauses.staleEtcdMembersAfterRestore
 
 /** The same cause, which also takes the mention of a restore in the pasted text as evidence. */
-const staleMembersCauseWithRestoreEvidence = markLikelyAfterRestore(staleMembersCause)
+const staleMembersCauseWithRestoreEvidence = withRestoreMentionAsEvidence(staleMembersCause)
 
 /**
  * Patterns for the field `proofPatternForRepairCommands` of a cause. The repair commands that change

@@ -234,6 +234,6 @@ export const standaloneCauses = {
 } as const satisfies Record<string, Cause>
 
 /** Returns a copy of a cause that counts as likely only if the pasted text mentions a restore. */
-export function markLikelyAfterRestore(cause: Cause): Cause {
+export function withRestoreMentionAsEvidence(cause: Cause): Cause {
   return { ...cause, supportingPatterns: [restoreMentionPattern] }
 }

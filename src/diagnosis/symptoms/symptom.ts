@@ -139,7 +139,7 @@ export interface Cause {
    * For a message that denies a permission. The cause requires that the chart's RBAC roles grant that
    * permission (`rendered`), or that they lack it (`missing`).
    */
-  readonly requiredPermissionInChartRbac?: 'rendered' | 'missing'
+  readonly assumedPermissionState?: 'rendered' | 'missing'
   /**
    * Set if the cause is a wrong chart version, for a message that names a setting. The cause is likely if
    * only some chart versions have that setting. It is ruled out if all versions have the setting, or if none

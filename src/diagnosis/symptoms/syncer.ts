@@ -50,7 +50,7 @@ function buildDefectCause(
 /** This cause applies only if the roles that the chart renders lack the denied permission (`missing`). */
 const missingPermissionCause: Cause = {
   title: 'With these values, the chart does not give this right',
-  requiredPermissionInChartRbac: 'missing',
+  assumedPermissionState: 'missing',
   checkCommand: 'kubectl auth can-i --list --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
   outputIfConfirmed: 'The resource and verb of the message are missing.',
   steps: [
@@ -67,7 +67,7 @@ const missingPermissionCause: Cause = {
  */
 const changedRoleCause: Cause = {
   title: 'The Role is older than the control plane, or was changed',
-  requiredPermissionInChartRbac: 'rendered',
+  assumedPermissionState: 'rendered',
   suspectSettingPaths: ['rbac.role'],
   checkCommand: 'kubectl get role/vc-$VC --output=yaml --namespace=$NS',
   outputIfConfirmed: 'The resource and verb of the message are missing.',
@@ -285,7 +285,7 @@ export const syncerSymptoms: readonly Symptom[] = [
         // A denial within a namespace points to the Role, not to the ClusterRole.
         excludingPatterns: [/" in the namespace "/],
         requiredConditions: [settingEquals('rbac.clusterRole.enabled', false)],
-        requiredPermissionInChartRbac: 'missing',
+        assumedPermissionState: 'missing',
         checkCommand: 'kubectl get clusterrole',
         outputIfConfirmed: 'No ClusterRole begins with vc-$VC.',
         steps: [
@@ -298,7 +298,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         title: 'kubectl logs and exec need another right',
         supportingPatterns: [/nodes\/proxy|cannot get resource "nodes"/],
-        requiredPermissionInChartRbac: 'missing',
+        assumedPermissionState: 'missing',
         checkCommand:
           'kubectl auth can-i create pods/exec --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
         outputIfConfirmed: 'The answer is "no".',
@@ -312,7 +312,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         title: 'A restored volume claim needs another right',
         supportingPatterns: [/persistentvolumeclaims\/status/],
-        requiredPermissionInChartRbac: 'missing',
+        assumedPermissionState: 'missing',
         checkCommand: 'kubectl get role/vc-$VC --output=yaml --namespace=$NS',
         outputIfConfirmed: 'persistentvolumeclaims/status is missing.',
         steps: [

@@ -11,7 +11,7 @@ import { read } from '../../core/text/values/tree.ts'
 import { listYamlBlocks, replaceBlocks } from '../evaluate/yaml-blocks.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { LineEdit } from './line-edits.ts'
-import { parseBlockContent, type ValuesPlace } from './values-places.ts'
+import { readBlockAsJson, type ValuesPlace } from './values-places.ts'
 
 // Applies edits to the text of one of the user's files. An edit either replaces a whole line, or sets a key
 // in a "block": a YAML document, or the YAML in a literal string (`|`) inside one.
@@ -54,7 +54,7 @@ function editBlocks(originalFile: NamedFile, currentText: string, edits: readonl
   if (edits.length === 0) return currentText
   const newTextByBlock = new Map<YamlBlockOfEdit, string>()
   for (const [block, blockEdits] of groupEditsByCurrentBlock(originalFile, currentText, edits)) {
-    const newContent = blockEdits.reduce(applyKeyEdit, parseBlockContent(block) ?? {})
+    const newContent = blockEdits.reduce(applyKeyEdit, readBlockAsJson(block) ?? {})
     newTextByBlock.set(block, patchValuesText(block.text, newContent))
   }
   return replaceBlocks(currentText, newTextByBlock)

@@ -3,19 +3,19 @@ import { type JsonObject, loadCatalog } from '../../core/index.ts'
 import { formatGitPatch } from './describe-edits.ts'
 import { application, filesOf, helmCommand, logs, release, type Texts, twoTeams } from './files.fixture.ts'
 import { isUnsafeFileName } from './values-places.ts'
-import { mergeKeepingWrittenDefaults, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
+import { updateFileValuesToOverrides, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
 
 type Wanted = Omit<DesiredClusterState, 'label'>
 
 /** The changed files with their new lines, and the obstacles of the clusters that were not written. */
 async function outcome(texts: Texts, red: Wanted, blue?: Wanted): Promise<string> {
   const wanted = [{ label: 'red', ...red }, ...(blue ? [{ label: 'blue', ...blue }] : [])]
-  const { changedFiles, blockedClusterEdits } = await computeEditedFiles(filesOf(texts), wanted)
+  const { changedFiles, blockedTasks } = await computeEditedFiles(filesOf(texts), wanted)
   const added = changedFiles.map((file) => {
     const lines = formatGitPatch([file]).match(/(?<=^\+(?!\+\+)).*/gm) ?? []
     return [`${file.name} >`, ...lines.map((line) => line.trim())].join(' ')
   })
-  const blocked = blockedClusterEdits.map(
+  const blocked = blockedTasks.map(
     ({ cluster, obstacles }) =>
       `${cluster.uniqueLabel}: ${obstacles.map(({ reason }) => reason).join() || 'wrong result'}`,
   )
@@ -250,7 +250,7 @@ test('lines that repeat a default stay, unless the form has changed them', async
   assert(catalog)
   const written = { ...logs('console'), sync: {}, telemetry: { enabled: true, machineID: 'a' } }
   expect(
-    mergeKeepingWrittenDefaults(written, { catalog, overrides: { telemetry: { enabled: false } } }),
+    updateFileValuesToOverrides(written, { catalog, overrides: { telemetry: { enabled: false } } }),
   ).toEqual({
     ...logs('console'),
     sync: {},

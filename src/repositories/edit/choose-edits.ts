@@ -59,7 +59,7 @@ export const replacesVariable = ({ path, before, after }: PathChange): boolean =
   after !== undefined && hasExternalPlaceholder(before, path) && !hasExternalPlaceholder(after, path)
 
 /** Chooses the edit that writes one change, or returns why it cannot be written. */
-export function chooseEditInTracedFiles(request: EditRequest): FileEdit | EditObstacle {
+export function chooseEditForChange(request: EditRequest): FileEdit | EditObstacle {
   const { cluster, change } = request
   if (replacesVariable(change)) return 'indirect'
   const currentPlace = findPlaceOfSetting(cluster, change.path)

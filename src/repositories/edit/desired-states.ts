@@ -4,7 +4,7 @@ import { isSameJson, type JsonObject } from '../../core/index.ts'
 import type { Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
-import { type DesiredClusterState, listClustersInFiles, mergeKeepingWrittenDefaults } from './write-back.ts'
+import { type DesiredClusterState, listClustersInFiles, updateFileValuesToOverrides } from './write-back.ts'
 
 // A plan consists of one or more upgrades. This file derives what the user's files must contain after each
 // upgrade.
@@ -61,7 +61,7 @@ export function computeValuesToWrite(
   const overridesInForm = planInput.config.overrides
   const overrides = isGoalOfPlan(upgradedRelease, planInput) ? overridesInForm : upgradedRelease.overrides
   // A line in the files that only repeats a chart default stays, even if the overrides lack it.
-  return mergeKeepingWrittenDefaults(valuesInFiles, { overrides, catalog: upgradedRelease.catalog })
+  return updateFileValuesToOverrides(valuesInFiles, { overrides, catalog: upgradedRelease.catalog })
 }
 
 /** Checks whether a release is the one that the form describes, and not just a step on the way there. */

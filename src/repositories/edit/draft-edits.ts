@@ -9,7 +9,7 @@ import {
 import type { NamedFile } from '../upgrades/identify.ts'
 import { applyFileEdits, type FileEdit } from './apply-edits.ts'
 import {
-  chooseEditInTracedFiles,
+  chooseEditForChange,
   type EditObstacle,
   mayBeInUnreadableValues,
   replacesVariable,
@@ -159,7 +159,7 @@ function chooseSettingEdit(
   // from a single file, without the rest of the repository.
   const { tracedCluster } = task.cluster
   if (!tracedCluster) return 'indirect'
-  return chooseEditInTracedFiles({
+  return chooseEditForChange({
     cluster: tracedCluster,
     change,
     chartDefaults: task.newChartDefaults,

@@ -2,7 +2,7 @@ import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { loadChartOfMinor } from '../../core/chart/load-version.ts'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
 import { getCatalogOfExactVersion, isLaterPatchOfSameMinor, type JsonObject } from '../../core/index.ts'
-import { type PlanInput, renderReleaseWithGivenPatchVersion } from '../../core/operate/plan/plan.ts'
+import { type PlanInput, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import type { ClusterWithRelease } from './relatives.ts'
 
 // The user edits one virtual cluster in the form, and can apply the same change to its "relatives". Those are
@@ -45,8 +45,8 @@ export async function buildRelativeInput(
     text: '',
     cluster: { ...editedClusterInput.config.cluster, previous },
   }
-  const runningRelease = renderReleaseWithGivenPatchVersion(config, runningChart, importedRelease.values)
-  const newRelease = renderReleaseWithGivenPatchVersion(config, newChart, overrides)
+  const runningRelease = renderReleaseWithExactChart(config, runningChart, importedRelease.values)
+  const newRelease = renderReleaseWithExactChart(config, newChart, overrides)
   // A name or namespace that the relative's files lack was taken from the form. It is marked as assumed, so
   // that commands show a placeholder instead.
   const assumedReleaseFields = (['name', 'namespace'] as const).filter(

@@ -5,7 +5,7 @@ import { getBaseName } from '../../core/text/basics.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import type { FileSharing } from './file-sharing.ts'
 import {
-  parseBlockContent,
+  readBlockAsJson,
   passesAllSettingsToVcluster,
   listValuesFiles,
   listWritablePlaces,
@@ -133,5 +133,5 @@ function countExistingKeys(place: ValuesPlace, path: Path): number {
 
 /** Returns the value of a setting as it is written in a place, before any variables are filled in. */
 export function readWrittenValue({ block, keysAboveValues }: ValuesPlace, path: Path): Json | undefined {
-  return getAtPath(parseBlockContent(block) ?? {}, [...keysAboveValues, ...path])
+  return getAtPath(readBlockAsJson(block) ?? {}, [...keysAboveValues, ...path])
 }

@@ -50,7 +50,7 @@ export async function draftUpgrade(
     allFilesBefore,
     allFilesAfter: result.files,
     changedFiles: result.changedFiles.map((file) => restoreByteOrderMark(file, originalFiles)),
-    blockedTasks: result.blockedClusterEdits,
+    blockedTasks: result.blockedTasks,
     otherChangedReleases: result.otherChangedReleases,
   }
 }

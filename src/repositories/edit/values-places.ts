@@ -53,13 +53,13 @@ export const listWritablePlaces = memoizePerObject(
     ]
     const placeByKey = new Map(places.map((place) => [formatPlaceKey(place), place]))
     return [...placeByKey.values()].filter(
-      ({ file, block }) => isWritableFile(file) && parseBlockContent(block) !== null,
+      ({ file, block }) => isWritableFile(file) && readBlockAsJson(block) !== null,
     )
   },
 )
 
 /** Converts the text of a block to plain JSON, and caches the result. Returns null if it is not a map. */
-export const parseBlockContent = memoizePerObject(({ text }: UnparsedYamlBlock): JsonObject | null => {
+export const readBlockAsJson = memoizePerObject(({ text }: UnparsedYamlBlock): JsonObject | null => {
   const content = readValues(text)
   return content.ok ? content.values : null
 })
@@ -186,7 +186,7 @@ function guessPlacesNearVersionOrName(cluster: TracedClusterWithFiles): readonly
     if (!field) continue
     const file = cluster.getFile(field.location.file)
     for (const { block, path: fieldPath } of listEntriesOnLine(file, field.location.line)) {
-      const document = parseBlockContent(block) ?? {}
+      const document = readBlockAsJson(block) ?? {}
       for (const guessedPath of guessValuesPaths(document, fieldPath)) {
         places.push({ file, block, keysAboveValues: [...guessedPath, ...getWrapperKeys(cluster)] })
       }

@@ -13,12 +13,10 @@ async function outcome(
   wanted: Omit<DesiredClusterState, 'label'>,
   label = 'red',
 ) {
-  const { changedFiles, blockedClusterEdits } = await computeEditedFiles(filesOf(texts), [
-    { label, ...wanted },
-  ])
+  const { changedFiles, blockedTasks } = await computeEditedFiles(filesOf(texts), [{ label, ...wanted }])
   return [
     ...(formatGitPatch(changedFiles).match(/^\+[^\n]*/gm) ?? []),
-    ...blockedClusterEdits.flatMap(listManualInstructions),
+    ...blockedTasks.flatMap(listManualInstructions),
   ]
 }
 
@@ -108,10 +106,10 @@ test('a new password never goes into a script, although there is a private file'
       'helm upgrade --install red vcluster --repo https://charts.loft.sh --version 0.35.3 -n red -f do-not-commit/values.yaml --set plugins.demo.config.password=changeme\n',
     'do-not-commit/values.yaml': '{}\n',
   }
-  const { changedFiles, blockedClusterEdits } = await computeEditedFiles(filesOf(texts), [
+  const { changedFiles, blockedTasks } = await computeEditedFiles(filesOf(texts), [
     { label: 'red', values: password('Xk93jfQp2Lw8') },
   ])
-  expect([changedFiles, blockedClusterEdits[0]?.obstacles[0]?.reason]).toEqual([[], 'secret'])
+  expect([changedFiles, blockedTasks[0]?.obstacles[0]?.reason]).toEqual([[], 'secret'])
 })
 
 test.each(['last\n', 'last', ''])(

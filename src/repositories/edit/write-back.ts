@@ -54,7 +54,7 @@ export interface EditedFilesResult {
   /** All files, with their new texts. */
   readonly files: readonly NamedFile[]
   readonly changedFiles: readonly ChangedFile[]
-  readonly blockedClusterEdits: readonly BlockedEditTask[]
+  readonly blockedTasks: readonly BlockedEditTask[]
   /**
    * The labels of the releases that change as a side effect. This is allowed only for a release without an
    * installer, such as an unused values file, because that release probably does not run.
@@ -114,7 +114,7 @@ export async function computeEditedFiles(
       return {
         files: editedFiles,
         changedFiles: listChangedFiles(textByFile),
-        blockedClusterEdits: blockedTasks,
+        blockedTasks,
         otherChangedReleases,
       }
     }
@@ -122,7 +122,7 @@ export async function computeEditedFiles(
       failedAttemptsByOpenTask.set(task, (failedAttemptsByOpenTask.get(task) ?? 0) + 1)
   }
   // All tasks are blocked, or there were none.
-  return { files, changedFiles: [], blockedClusterEdits: blockedTasks, otherChangedReleases: [] }
+  return { files, changedFiles: [], blockedTasks, otherChangedReleases: [] }
 }
 
 function describeBlockedTask(
@@ -201,7 +201,7 @@ export async function createEditTasks(
  * settings that repeat a chart default. If the files already have such a setting, it is kept, so that its
  * line is not deleted.
  */
-export function mergeKeepingWrittenDefaults(
+export function updateFileValuesToOverrides(
   valuesInFiles: JsonObject,
   { overrides, catalog }: Pick<RenderedRelease, 'overrides' | 'catalog'>,
 ): JsonObject {

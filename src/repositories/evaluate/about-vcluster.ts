@@ -16,7 +16,7 @@ import { isVclusterChart } from '../../core/exchange/import/vcluster-chart-name.
  */
 const vclusterNamePattern = /vcluster(?![-_]?(?:platform|hpm|control-plane|runtime)|\.loft\.sh)s?(?![a-z])/i
 
-export const hasVclusterInName = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
+export const hasVclusterWord = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
 
 // Test 1: hints.
 

@@ -1,4 +1,4 @@
-import { textDefinesVcluster, hasVclusterInName } from './about-vcluster.ts'
+import { textDefinesVcluster, hasVclusterWord } from './about-vcluster.ts'
 import {
   findReachablePaths,
   hasFluxOrArgoApiGroup,
@@ -34,7 +34,7 @@ export function assessGap(gap: RepositoryGap, index: RepositoryReferenceIndex): 
   const { file } = gap
   const isFolderOrAbsentFile = !index.repository.files.has(file)
   if (isFolderOrAbsentFile) {
-    const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterInName(file)
+    const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterWord(file)
     return { isRelevant, affectedPaths: [file] }
   }
   if (isInBrokenFile(gap, index.repository)) return assessBrokenFile(file, index)
@@ -86,10 +86,10 @@ function assessKustomizationGap(
   // resource changes nothing about the cluster, so it matters only if its own address names vCluster.
   const leadsToEvaluatedCluster = index.pathsLeadingToEvaluatedCluster.has(file)
   if (isRemoteResource && leadsToEvaluatedCluster) {
-    return { isRelevant: hasVclusterInName(lineText), affectedPaths: [file] }
+    return { isRelevant: hasVclusterWord(lineText), affectedPaths: [file] }
   }
   // Any other gap matters if the kustomization leads to a virtual cluster, whether or not that was evaluated.
-  const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterInName(documentText)
+  const isRelevant = index.pathsLeadingToAnyVcluster.has(file) || hasVclusterWord(documentText)
   return { isRelevant, affectedPaths: [file] }
 }
 
@@ -124,7 +124,7 @@ const sourceFieldPattern = /\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi
 /** Checks whether the chart, path or URL of an object is named after vCluster. */
 export function hasVclusterInSourceField(text: string): boolean {
   const sourceFields = text.match(sourceFieldPattern) ?? []
-  return sourceFields.some(hasVclusterInName)
+  return sourceFields.some(hasVclusterWord)
 }
 
 /** Checks whether an object has "vcluster" in a place that hints at what it installs. */
@@ -144,7 +144,7 @@ function isNamedAfterVcluster(
   // An Argo CD Application may be named after the virtual cluster into which it installs something else. So
   // only its chart, path and URL count.
   const isArgoObject = objectText.includes('argoproj.io/')
-  return isArgoObject ? hasVclusterInSourceField(textWithoutOwnUrl) : hasVclusterInName(textWithoutOwnUrl)
+  return isArgoObject ? hasVclusterInSourceField(textWithoutOwnUrl) : hasVclusterWord(textWithoutOwnUrl)
 }
 
 const configMapOrSecretPattern = /\bkind["']?:[ \t]*["']?(?:ConfigMap|Secret)\b/

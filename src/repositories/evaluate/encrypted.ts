@@ -32,7 +32,7 @@ export function createUnreadableTextPlaceholder(
 }
 
 /** Checks whether a text contains a placeholder for an unreadable part of a Secret or ConfigMap. */
-export const hasEncryptedPlaceholder = (text: string): boolean => /\$\{(?:Secret|ConfigMap) /.test(text)
+export const hasUnreadableTextPlaceholder = (text: string): boolean => /\$\{(?:Secret|ConfigMap) /.test(text)
 
 /**
  * Replaces each value that SOPS has encrypted by a placeholder.
@@ -48,7 +48,7 @@ export function replaceEncryptedValues(values: TracedMap, encryptedTextOfSource?
     if (sopsValuePattern.test(value)) {
       return createUnreadableTextPlaceholder(`Secret in ${location.file}`, value, location)
     }
-    if (encryptedTextOfSource !== undefined && hasEncryptedPlaceholder(value)) {
+    if (encryptedTextOfSource !== undefined && hasUnreadableTextPlaceholder(value)) {
       return { ...scalar, encryptedText: encryptedTextOfSource }
     }
     return scalar

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { jsonDefinesVcluster, hasVclusterInName } from './about-vcluster.ts'
+import { jsonDefinesVcluster, hasVclusterWord } from './about-vcluster.ts'
 import type { Repository } from './repository.ts'
 import { toPlainJson, type TracedMap, type TracedString } from './traced.ts'
 
@@ -15,7 +15,7 @@ export function reportExternalChartIfRelevant(
   const chartName = chart.value.replace(/^.*\//, '')
   // A chart that has vCluster as a dependency takes its values under the key `vcluster`.
   const mayInstallVcluster =
-    hasVclusterInName(chartName) || values.entries.has('vcluster') || jsonDefinesVcluster(toPlainJson(values))
+    hasVclusterWord(chartName) || values.entries.has('vcluster') || jsonDefinesVcluster(toPlainJson(values))
   if (!mayInstallVcluster) return
   reportGap({
     ...chart.location,

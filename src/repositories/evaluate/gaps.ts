@@ -1,4 +1,4 @@
-import { hasVclusterInName, stripYamlComments } from './about-vcluster.ts'
+import { hasVclusterWord, stripYamlComments } from './about-vcluster.ts'
 import { assessGap, hasVclusterInSourceField } from './assess-gap.ts'
 import { findReachablePaths } from './referenced-paths.ts'
 import {
@@ -67,7 +67,7 @@ function mentionsVcluster(
   if (isTemplateFile(repository, file)) return hasVclusterInSourceField(text)
   // In other files, it counts anywhere. For example, a values file may say `app: vcluster`, and a template
   // may use that value as the name of a chart.
-  return hasVclusterInName(text)
+  return hasVclusterWord(text)
 }
 
 /**

@@ -50,7 +50,7 @@ export interface EvaluatedRepository {
   readonly relevantGaps: readonly RepositoryGap[]
   readonly irrelevantGapCount: number
   /** Whether a relevant gap uses a file, so that we cannot tell what effect the file has. */
-  readonly isFileInRelevantGap: (path: string) => boolean
+  readonly isFileUsedByRelevantGap: (path: string) => boolean
   /**
    * Whether a file lies in the same kind of place as the contributing files. For example,
    * `teams/b/values.yaml` does if `teams/a/values.yaml` contributes. This helps to recognise unused values
@@ -98,7 +98,7 @@ export function evaluateRepository(
     unreferencedClusters: assignDistinctFiles(unreferencedClusters),
     relevantGaps,
     irrelevantGapCount: repository.gaps.length - relevantGaps.length,
-    isFileInRelevantGap: (path) => filesUsedByGaps.has(path),
+    isFileUsedByRelevantGap: (path) => filesUsedByGaps.has(path),
     isChartYamlOfVcluster: (path) =>
       isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,
     listWrapperClusters: (folder, values) => listClustersOfWrapperChart(repository, folder, values),

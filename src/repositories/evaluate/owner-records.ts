@@ -9,7 +9,7 @@ import {
 } from './installer-tasks.ts'
 import { addClusterOwners, describeGitOpsOwners } from './ownership.ts'
 import { metadataNamePath } from './repository.ts'
-import type { AppliedObject, TracedCluster } from './traced-cluster.ts'
+import type { TracedOwner, TracedCluster } from './traced-cluster.ts'
 import { createTracedFieldReader } from './traced-fields.ts'
 import { getStringOrEmpty, type TracedMap } from './traced.ts'
 
@@ -71,22 +71,22 @@ export class OwnerRecords {
    */
   withOwners(cluster: TracedCluster, task: InstallerTask): TracedCluster {
     const clusterWithDescriptions = addClusterOwners(cluster, listTaskOwnerObjects(task))
-    return { ...clusterWithDescriptions, tracedOwnerObjects: this.listWholeOwners(task) }
+    return { ...clusterWithDescriptions, tracedOwners: this.listWholeOwners(task) }
   }
 
   /**
    * Lists the owners of what a task installs, the nearest first. Each comes with the Flux sources that it
    * refers to, such as a GitRepository.
    */
-  private listWholeOwners(task: InstallerTask): readonly AppliedObject[] {
-    const owners: AppliedObject[] = []
+  private listWholeOwners(task: InstallerTask): readonly TracedOwner[] {
+    const owners: TracedOwner[] = []
     for (const ancestor of listTaskAndAncestors(task)) {
       const application = findGeneratedApplication(ancestor)
       if (application) owners.push({ object: application, sources: [] })
       owners.push({
         object: ancestor.object,
         sources: listFluxSourceChain(ancestor.object, this.getObjectStore(ancestor.hostClusterId)),
-        directOwners: this.appliersByTaskKey.get(formatInstallerTaskKey(ancestor)),
+        appliedBy: this.appliersByTaskKey.get(formatInstallerTaskKey(ancestor)),
       })
     }
     return owners

@@ -1,6 +1,6 @@
 import { ownerKinds } from '../../core/config.ts'
 import { isApplicationSet } from './argo/index.ts'
-import type { TracedCluster, GitOpsObject } from './traced-cluster.ts'
+import type { TracedCluster, GitOpsOwner } from './traced-cluster.ts'
 import { createTracedFieldReader } from './traced-fields.ts'
 import type { TracedMap } from './traced.ts'
 
@@ -30,8 +30,8 @@ export function addClusterOwners(cluster: TracedCluster, ownerObjects: readonly 
 }
 
 /** Describes each Flux or Argo CD object among `ownerObjects`, and skips all others. */
-export function describeGitOpsOwners(ownerObjects: readonly TracedMap[]): readonly GitOpsObject[] {
-  const owners: GitOpsObject[] = []
+export function describeGitOpsOwners(ownerObjects: readonly TracedMap[]): readonly GitOpsOwner[] {
+  const owners: GitOpsOwner[] = []
   for (const [index, object] of ownerObjects.entries()) {
     const parentObject = ownerObjects[index + 1]
     const owner = describeOwner(object, parentObject)
@@ -46,7 +46,7 @@ const namePlaceholder = 'NAME'
 /**
  * Describes a Flux or Argo CD object, or returns null for any other kind. `parentObject` installs `object`.
  */
-function describeOwner(object: TracedMap, parentObject: TracedMap | undefined): GitOpsObject | null {
+function describeOwner(object: TracedMap, parentObject: TracedMap | undefined): GitOpsOwner | null {
   const fields = createTracedFieldReader(object)
   const kind = ownerKinds.find((ownerKind) => ownerKind === fields.findScalarField('kind')?.value)
   if (!kind) return null

@@ -8,7 +8,7 @@ import { expandResourceSet, isResourceSet } from './flux/resource-set.ts'
 import { isFluxKustomization } from './flux/sources.ts'
 import { formatInstallerTaskKey, type InstallerTask, listTaskAndAncestors } from './installer-tasks.ts'
 import type { TracedCluster, InstalledContent } from './traced-cluster.ts'
-import { evaluateChartPlaceholder, isChartPlaceholder } from './kustomize/chart-cluster.ts'
+import { evaluateKustomizeHelmChart, isKustomizeHelmChart } from './kustomize/chart-cluster.ts'
 import { memoize } from './memoize.ts'
 import { OwnerRecords } from './owner-records.ts'
 import { metadataNamespacePath, formatObjectTitle, type Repository } from './repository.ts'
@@ -92,7 +92,7 @@ export function isInstallerObject(object: TracedMap): boolean {
     isFluxKustomization(object) ||
     isResourceSet(object) ||
     isHelmRelease(object) ||
-    isChartPlaceholder(object)
+    isKustomizeHelmChart(object)
   )
 }
 
@@ -205,7 +205,7 @@ class ApplySimulation {
     try {
       const content = isHelmRelease(object)
         ? evaluateHelmRelease(object, context)
-        : evaluateChartPlaceholder(object, context)
+        : evaluateKustomizeHelmChart(object, context)
       this.addInstalledContent(task, content, {
         hostClusterId: findFluxTargetClusterId(task),
         defaultNamespace,

@@ -1,5 +1,5 @@
 import type { ReleaseOwner, InstallerId } from '../../core/index.ts'
-import type { ImportNote, InstalledBy, ReleaseDefinition } from '../../core/exchange/import/result.ts'
+import type { ImportNote, InstalledBy, ReleaseDeclaration } from '../../core/exchange/import/result.ts'
 import type { ObjectFieldReader } from '../../core/exchange/import/object-fields.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
 import {
@@ -25,13 +25,13 @@ export interface UnreadableValuesSource {
 }
 
 /** An owner in short form: its kind, name and file, and a reader for its fields. */
-export interface GitOpsObject extends ReleaseOwner {
+export interface GitOpsOwner extends ReleaseOwner {
   readonly file: string
   readonly fields: ObjectFieldReader
 }
 
 /** An owner in full, as traced values. This form tells on which line each field of the owner is set. */
-export interface AppliedObject {
+export interface TracedOwner {
   /** The whole owner, as Flux or Argo CD applies it. */
   readonly object: TracedMap
   /** The Flux sources that the owner refers to, such as a GitRepository. */
@@ -39,12 +39,12 @@ export interface AppliedObject {
   /**
    * The Kustomizations or Applications that apply this owner. There are several if Kustomizations overlap.
    */
-  readonly directOwners?: readonly TracedMap[] | undefined
+  readonly appliedBy?: readonly TracedMap[] | undefined
 }
 
 /** The Terraform block or Helmfile entry of a release. */
 interface InstallingBlock {
-  readonly definition: ReleaseDefinition
+  readonly definition: ReleaseDeclaration
   readonly file: string
   /**
    * The call of the Terraform module that contains the block; null if there is no call. Its `line` is counted
@@ -116,11 +116,11 @@ export interface TracedCluster {
   // The remaining fields are only for Flux and Argo CD.
 
   /** The chain of owners, in short form. */
-  readonly gitOpsOwners?: readonly GitOpsObject[]
+  readonly gitOpsOwners?: readonly GitOpsOwner[]
   /** The same chain, in full. */
-  readonly tracedOwnerObjects?: readonly AppliedObject[]
+  readonly tracedOwners?: readonly TracedOwner[]
   /** The Namespace object of the cluster, if one of the objects in the repository applies that Namespace. */
-  readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsObject } | undefined
+  readonly namespaceObject?: { readonly fields: ObjectFieldReader; readonly owner: GitOpsOwner } | undefined
   /**
    * The `postRenderers` of a HelmRelease, if it has any. They change the rendered objects, and are not
    * evaluated.

@@ -29,7 +29,7 @@ interface ApplicationOrTemplate {
  * source gets `Application chart` or `Application files`. Several sources can get the same key. Their fields
  * are then compared together, so the order of the sources does not matter.
  */
-export function splitApplication({
+export function listApplicationAndSources({
   identity,
   content,
   contentPath,

@@ -1,8 +1,8 @@
 import { t } from '../../i18n/index.ts'
-import { reportLostOwnersAndSources } from './compare-owners.ts'
+import { reportChangesAroundRelease } from './compare-owners.ts'
 import { reportDangerousFluxFields } from './evaluate-flux.ts'
 import { type InstallerFieldPair, pairInstallerFields } from './field-pairs.ts'
-import type { InstallerComparison, ReleaseSide } from './installer-comparison.ts'
+import type { InstallerComparison, InstallerInput } from './installer-comparison.ts'
 import type { InstallerDefinition, InstallerField } from './installer-object.ts'
 import {
   emptyInstallerReport,
@@ -29,8 +29,8 @@ const changeRanks = { harmful: 0, unknown: 1, otherEffect: 2, harmless: 3 }
  * @param predictOwnerLoss predicts what happens to the release if a Flux Kustomization no longer applies it
  */
 export function compareInstallers(
-  before: ReleaseSide,
-  after: ReleaseSide,
+  before: InstallerInput,
+  after: InstallerInput,
   predictOwnerLoss?: InstallerComparison['predictOwnerLoss'],
 ): InstallerReport {
   const oldInstaller = before.definition ?? after.definition
@@ -55,8 +55,8 @@ export function compareInstallers(
  * was removed.
  */
 export function compareInstallersInRepository(
-  before: ReleaseSide,
-  after: ReleaseSide,
+  before: InstallerInput,
+  after: InstallerInput,
   predictOwnerLoss: InstallerComparison['predictOwnerLoss'],
 ): InstallerReport {
   if (before.definition && !after.definition) {
@@ -90,7 +90,7 @@ function listChanges(
   fieldPairs: readonly InstallerFieldPair[],
   comparison: InstallerComparison,
 ): readonly InstallerChange[] {
-  const changesFromDedicatedChecks = [...reportLostOwnersAndSources(comparison)]
+  const changesFromDedicatedChecks = [...reportChangesAroundRelease(comparison)]
   if (comparison.after.definition.tool === 'Flux')
     changesFromDedicatedChecks.push(...reportDangerousFluxFields(comparison))
   const isAlreadyReported = ({ field, object }: InstallerChange): boolean =>

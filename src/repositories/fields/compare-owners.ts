@@ -19,7 +19,7 @@ import {
 // An object is the same before and after the change if it has the same `pairingKey`.
 
 /** A release of Terraform has only an address. Any other release has owners and sources. */
-export function reportLostOwnersAndSources(comparison: InstallerComparison): readonly InstallerChange[] {
+export function reportChangesAroundRelease(comparison: InstallerComparison): readonly InstallerChange[] {
   if (comparison.after.definition.tool === 'Terraform') return reportChangedAddress(comparison)
   return [...reportLostOwner(comparison), ...reportLostSources(comparison)]
 }

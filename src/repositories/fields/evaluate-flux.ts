@@ -14,7 +14,7 @@ import {
   triggersHelmUpgrade,
 } from './flux-fields.ts'
 import { checkPostBuild } from './flux-post-build.ts'
-import type { InstallerComparison, ReleaseSide } from './installer-comparison.ts'
+import type { InstallerComparison, InstallerInput } from './installer-comparison.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
 import {
   createEffectVerdict,
@@ -232,7 +232,7 @@ function preservesValues({ tool, objects }: InstallerDefinition): boolean {
  * Returns the values that the release has after the change. With Flux's `preserveValues`, the new values are
  * merged over the old ones.
  */
-export function mergeValuesThatFluxPreserves(before: ReleaseSide, after: ReleaseSide): JsonObject {
+export function mergeValuesThatFluxPreserves(before: InstallerInput, after: InstallerInput): JsonObject {
   // Other files also call this function with a side that has not borrowed a definition yet.
   const definition = after.definition ?? before.definition
   return definition && preservesValues(definition) ? mergeValues(before.values, after.values) : after.values

@@ -1,5 +1,5 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import type { ReleaseDefinition } from '../../core/exchange/import/result.ts'
+import type { ReleaseDeclaration } from '../../core/exchange/import/result.ts'
 import { readDocuments } from '../../core/exchange/import/read-documents.ts'
 import type { Path } from '../../core/text/json.ts'
 import { memoizePerObject } from '../../core/text/memoize-per-object.ts'
@@ -82,7 +82,7 @@ export function findInstallerOfImportedRelease(
 const keepFileName = (fileName: string): string => fileName
 
 function findInstallerInImportedFiles(
-  definition: ReleaseDefinition,
+  definition: ReleaseDeclaration,
   releaseFiles: ReleaseFiles,
 ): InstallerDefinition | null {
   const toolAndObjects = readToolAndObjects(definition, releaseFiles)
@@ -90,7 +90,7 @@ function findInstallerInImportedFiles(
 }
 
 function findInstallerInEvaluatedFolder(
-  { installingBlock, tracedOwnerObjects = [], getFile }: TracedClusterWithFiles,
+  { installingBlock, tracedOwners = [], getFile }: TracedClusterWithFiles,
   allFiles: readonly NamedFile[],
 ): InstallerDefinition | null {
   // Terraform and Helmfile install a release with a block.
@@ -105,9 +105,9 @@ function findInstallerInEvaluatedFolder(
     return toolAndObjects && { ...toolAndObjects, isWholeFolderEvaluated: true, getFileName: keepFileName }
   }
 
-  // For Flux and Argo CD, the evaluation has already collected the objects, as `tracedOwnerObjects`. An
+  // For Flux and Argo CD, the evaluation has already collected the objects, as `tracedOwners`. An
   // example is a HelmRelease, followed by the Kustomization that applies the HelmRelease.
-  const toolAndObjects = identifyFluxOrArgoCd(convertToInstallerObjects(tracedOwnerObjects))
+  const toolAndObjects = identifyFluxOrArgoCd(convertToInstallerObjects(tracedOwners))
   // These objects refer to files by their path in the repository, but messages show the name of the opened
   // file.
   const getFileName = (filePath: string): string => getFile(filePath).name
@@ -152,7 +152,7 @@ const parseFileAsMaps = memoizePerObject(({ name, text }: NamedFile): readonly T
 
 /** Reads the objects that belong to a release definition from the files. */
 function readToolAndObjects(
-  definition: ReleaseDefinition,
+  definition: ReleaseDeclaration,
   releaseFiles: ReleaseFiles,
 ): ToolAndObjects | null {
   const { definingFile, allFiles, fluxSourceFiles, moduleCall = null } = releaseFiles

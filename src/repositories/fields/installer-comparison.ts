@@ -6,7 +6,7 @@ import type { InstallerDefinition, InstallerObject } from './installer-object.ts
 // Flux, Argo CD, Terraform or Helmfile objects that install it.
 
 /** One side of a change: the release before it, or after it. */
-export interface ReleaseSide {
+export interface InstallerInput {
   /** Null if this side has only values. The installer is then assumed to stay as the other side has it. */
   readonly definition: InstallerDefinition | null
   /** The chart version: an exact one or a range. */
@@ -16,8 +16,8 @@ export interface ReleaseSide {
 
 /** Both sides of a change. */
 export interface InstallerComparison {
-  readonly before: ReleaseSide & { readonly definition: InstallerDefinition }
-  readonly after: ReleaseSide & { readonly definition: InstallerDefinition }
+  readonly before: InstallerInput & { readonly definition: InstallerDefinition }
+  readonly after: InstallerInput & { readonly definition: InstallerDefinition }
   /**
    * Predicts what happens to the release if one of its owners no longer applies it. For example, the Flux
    * Kustomization that applies a HelmRelease is an owner. The prediction needs the whole repository.

@@ -1,7 +1,7 @@
 import type { Path } from '../../core/text/json.ts'
 import { ObjectStore } from '../evaluate/flux/object-store.ts'
 import { findSourceReferenceField, listFluxSourceChain } from '../evaluate/flux/referred-sources.ts'
-import type { AppliedObject } from '../evaluate/traced-cluster.ts'
+import type { TracedOwner } from '../evaluate/traced-cluster.ts'
 import { metadataNamePath, metadataNamespacePath } from '../evaluate/repository.ts'
 import {
   isTracedMap,
@@ -10,7 +10,7 @@ import {
   type TracedValue,
   type TracedMap,
 } from '../evaluate/traced.ts'
-import { type ObjectIdentity, splitApplication } from './argo-application-objects.ts'
+import { type ObjectIdentity, listApplicationAndSources } from './argo-application-objects.ts'
 import type { InstallerObject } from './installer-object.ts'
 import { argoFieldRoles } from './tables/argo-cd.ts'
 import { fluxFieldRolesByKind, ociChartFieldRoles } from './tables/flux.ts'
@@ -33,7 +33,7 @@ const applicationTemplatePath = ['spec', 'template']
  * @param appliedObjects the release's own object, followed by its owners, the nearest first
  */
 export function convertToInstallerObjects(
-  appliedObjects: readonly AppliedObject[],
+  appliedObjects: readonly TracedOwner[],
 ): readonly InstallerObject[] {
   const [releaseObject, ...owners] = appliedObjects.filter(({ object }) => isSupportedKind(object))
   if (!releaseObject) return []
@@ -79,7 +79,7 @@ function convertApplicationSet(applicationSet: TracedMap, template: TracedMap): 
   // The template is shown under the kind and name of the ApplicationSet. But it is paired like an
   // Application, so that it can be compared with an Application on the other side of the change.
   const identity = { kind: 'ApplicationSet', name: getName(applicationSet), pairingKey: 'Application' }
-  const templateAndSources = splitApplication({
+  const templateAndSources = listApplicationAndSources({
     identity,
     content: template,
     contentPath: applicationTemplatePath,
@@ -95,7 +95,7 @@ function convertOwner(owner: TracedMap): readonly InstallerObject[] {
 
 /** Returns an object, followed by its Argo CD sources or Flux sources. */
 function convertWithSources(
-  { object, sources: fluxSources, directOwners }: AppliedObject,
+  { object, sources: fluxSources, appliedBy }: TracedOwner,
   { isOwner }: { readonly isOwner: boolean },
 ): readonly InstallerObject[] {
   const kind = getKind(object)
@@ -106,9 +106,10 @@ function convertWithSources(
     // several owners, so their keys include the name: `Kustomization flux-system/apps`.
     pairingKey: isOwner ? formatOwnerKey(object) : kind,
     // Several owners can apply the same object, for example if two Kustomizations include its folder.
-    directOwnerKeys: directOwners?.map(formatOwnerKey),
+    directOwnerKeys: appliedBy?.map(formatOwnerKey),
   }
-  if (kind === 'Application') return splitApplication({ identity, content: object, contentPath: [], isOwner })
+  if (kind === 'Application')
+    return listApplicationAndSources({ identity, content: object, contentPath: [], isOwner })
   const convertedObject: InstallerObject = {
     ...identity,
     fieldRoles: findFieldRoles(kind) ?? {},

@@ -317,8 +317,8 @@ async function assessUpgrade(
     {
       importedRelease: { ...importedRelease, exactChartVersion },
       chartMinor,
-      installerOverrides: deriveInstallerDetailsFromFiles({ file, tracedCluster, importedRelease }),
-      release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
+      knownInstallerDetails: deriveInstallerDetailsFromFiles({ file, tracedCluster, importedRelease }),
+      nameAndNamespace: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
     },
     advisedMinor,
     options.codec,

@@ -12,7 +12,7 @@ import type { RepositorySnapshot } from './repository-snapshot.ts'
 /** A gap that a change touches. It exists before the change, after it, or both. */
 export interface ChangedGap {
   /** Says which file has the gap, and why. */
-  readonly problem: ImportProblem
+  readonly gap: ImportProblem
   /** The list is empty if the change only causes or ends the gap. */
   readonly changedFilePaths: readonly string[]
   readonly existsBefore: boolean
@@ -36,7 +36,7 @@ export function findChangedGaps(
     const isInOneSnapshot = snapshotsWithGap.size === 1
     if (!isInOneSnapshot && changedFilePaths.size === 0) continue
     changedGaps.push({
-      problem,
+      gap: problem,
       changedFilePaths: [...changedFilePaths],
       existsBefore: snapshotsWithGap.has(before),
       existsAfter: snapshotsWithGap.has(after),

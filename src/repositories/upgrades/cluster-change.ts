@@ -1,4 +1,4 @@
-import { describeVersionFromComment } from '../../core/exchange/import/index.ts'
+import { describeVersionFromHeader } from '../../core/exchange/import/index.ts'
 import { escapeMarkdownText } from '../../core/operate/runbook/runbook.ts'
 import { t } from '../../i18n/index.ts'
 import {
@@ -8,7 +8,7 @@ import {
 } from '../edit/describe-edits.ts'
 import { findVersionLine } from '../edit/line-edits.ts'
 import {
-  mergeKeepingWrittenDefaults,
+  updateFileValuesToOverrides,
   type DesiredClusterState,
   computeEditedFiles,
   type EditedFilesResult,
@@ -67,13 +67,13 @@ export async function computeFilesForReadyUpgrades(
   const readyClusters = allClusters.filter(isUpgradable).filter(({ needsDecision }) => !needsDecision)
   const clustersToUpgrade = readyClusters.filter((cluster) => !losesVersionConflict(cluster, readyClusters))
   // An edit is blocked if it would also change a cluster that is not ready, as with a shared version line.
-  const { changedFiles, blockedClusterEdits } = await computeEditedFiles(
+  const { changedFiles, blockedTasks } = await computeEditedFiles(
     openedFiles,
     clustersToUpgrade.map(toDesiredState),
   )
 
   const upgradedLabels = new Set(clustersToUpgrade.map(({ uniqueLabel }) => uniqueLabel))
-  for (const { cluster } of blockedClusterEdits) upgradedLabels.delete(cluster.uniqueLabel)
+  for (const { cluster } of blockedTasks) upgradedLabels.delete(cluster.uniqueLabel)
   const outdatedClusters = allClusters.filter(({ upgradeState }) => upgradeState !== 'latest')
   return {
     files: changedFiles.map((file) => restoreByteOrderMark(file, openedFiles)),
@@ -130,20 +130,20 @@ export function formatUpgradeMarkdown(cluster: UpgradableCluster, editResult: Ed
  */
 function listMarkdownNotes(
   { importedRelease, versionFromComment }: UpgradableCluster,
-  { changedFiles, blockedClusterEdits, otherChangedReleases }: EditedFilesResult,
+  { changedFiles, blockedTasks, otherChangedReleases }: EditedFilesResult,
 ): readonly string[] {
   const notes: string[] = []
-  if (versionFromComment) notes.push(describeVersionFromComment(versionFromComment))
+  if (versionFromComment) notes.push(describeVersionFromHeader(versionFromComment))
   // The instructions quote values, including those of other clusters with the same version line.
   const couldRevealSecret =
     importedRelease.hasValuesFromSecret ||
-    blockedClusterEdits.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
+    blockedTasks.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret)
   if (couldRevealSecret) {
     const hasNoteForChangedFiles = importedRelease.hasValuesFromSecret && changedFiles.length > 0
     if (!hasNoteForChangedFiles)
       notes.push(t`The changed lines are left out, because some values come from a Secret.`)
   } else {
-    const manualInstructions = blockedClusterEdits.flatMap(listManualInstructions)
+    const manualInstructions = blockedTasks.flatMap(listManualInstructions)
     notes.push(...manualInstructions.map((text) => escapeMarkdownText(text)))
   }
   if (otherChangedReleases.length > 0)
@@ -195,7 +195,7 @@ function toDesiredState({
   // The upgrade's values omit settings that repeat a chart default. If the files have such a setting, it
   // stays.
   const valuesInFiles = importedRelease.values
-  const values = mergeKeepingWrittenDefaults(valuesInFiles, {
+  const values = updateFileValuesToOverrides(valuesInFiles, {
     overrides: nextUpgrade.values,
     catalog: nextUpgrade.to.catalog,
   })

@@ -42,7 +42,7 @@ export interface RepositoryDifference {
   /** The number of virtual clusters that stay as they are. */
   readonly unchangedCount: number
   /** The parts that could not be evaluated after the change. */
-  readonly importProblems: readonly ImportProblem[]
+  readonly gaps: readonly ImportProblem[]
   readonly changedGaps: readonly ChangedGap[]
 }
 
@@ -89,7 +89,7 @@ export async function compareRepositories(
       }
     }),
     unchangedCount: unchangedClusters.length,
-    importProblems: newSnapshot.importProblems,
+    gaps: newSnapshot.importProblems,
     changedGaps,
   }
 }
@@ -144,7 +144,7 @@ function findGapUncertainty(
 ): GapUncertainty {
   const isInFileOfCluster = (gap: ChangedGap): boolean => {
     const snapshotWithGap = gap.existsAfter ? newSnapshot : oldSnapshot
-    return snapshotWithGap.getRelativePath(gap.problem.file) === cluster.filePath
+    return snapshotWithGap.getRelativePath(gap.gap.file) === cluster.filePath
   }
   return {
     mayBeHiddenBefore:

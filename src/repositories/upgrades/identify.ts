@@ -8,7 +8,7 @@ import {
   jsonDefinesVcluster,
   textDefinesVcluster,
   mayConcernVcluster,
-  hasVclusterInName,
+  hasVclusterWord,
 } from '../evaluate/about-vcluster.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import { readValues } from '../../core/text/values/yaml.ts'
@@ -192,4 +192,4 @@ const arePlatformValues = (values: JsonObject): boolean =>
 const addsPlugin = ({ plugin }: JsonObject, text: string): boolean =>
   isObject(plugin) &&
   Object.values(plugin).some((entry) => isObject(entry) && 'image' in entry) &&
-  hasVclusterInName(text)
+  hasVclusterWord(text)

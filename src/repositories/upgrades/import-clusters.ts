@@ -187,13 +187,13 @@ function getSingleFileLabelParts(
  */
 function decideIsInstallerFound(
   traced: TracedCluster,
-  { isFileInRelevantGap }: RepositoryWithFiles,
+  { isFileUsedByRelevantGap }: RepositoryWithFiles,
   { isReferenced }: { readonly isReferenced: boolean },
 ): boolean | null {
   // Terraform installs nothing for `count = 0` or an empty `for_each`.
   if (traced.importNotes?.some(isEmptyLoopNote)) return false
   if (isReferenced) return true
-  const mayInstallerBeInGap = listClusterFilePaths(traced).some(isFileInRelevantGap)
+  const mayInstallerBeInGap = listClusterFilePaths(traced).some(isFileUsedByRelevantGap)
   return mayInstallerBeInGap ? null : false
 }
 

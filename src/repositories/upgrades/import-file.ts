@@ -212,7 +212,7 @@ function guessHasInstaller(
   const isLooseCollectionOfFiles = !repository.definesWhatIsInstalled
   if (isLooseCollectionOfFiles) return true
   // A part of the repository that we could not evaluate refers to this file, and may install it.
-  const isUsedByGap = repository.isFileInRelevantGap(filePath)
+  const isUsedByGap = repository.isFileUsedByRelevantGap(filePath)
   if (isUsedByGap) return null
   // A file that is not YAML, such as a script or Terraform, is taken to be an installer itself.
   if (!yamlFilePattern.test(filePath)) return true
@@ -254,7 +254,7 @@ function isApplicationOfOtherChart(
 ): boolean {
   // Only an Application that we could not evaluate leaves this question open.
   const isUnevaluatedApplication =
-    result.ok && result.kind === 'argo-cd' && repository.isFileInRelevantGap(repository.getPath(file))
+    result.ok && result.kind === 'argo-cd' && repository.isFileUsedByRelevantGap(repository.getPath(file))
   if (!isUnevaluatedApplication) return false
   const hasValuesBelowVclusterKey = vclusterValuesPattern.test(file.text)
   return !hasValuesBelowVclusterKey && installsOwnChartWithDependencies(file, repository)

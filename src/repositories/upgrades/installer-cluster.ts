@@ -129,10 +129,10 @@ function usesOnlyKnownValuesFiles(
   { values, files, notes }: MergedValues,
   scriptLines: readonly string[],
 ): boolean {
-  const { kind, hasOtherOptions, unmergedInputs } = parsedInstallation
+  const { kind, hasUnreproducibleOptions, unmergedInputs } = parsedInstallation
   if (kind !== 'command') return false
   // "Other options" are those that the wizard's command would drop, such as another kubectl context.
-  if (hasOtherOptions || unmergedInputs.setOptions.length > 0) return false
+  if (hasUnreproducibleOptions || unmergedInputs.setOptions.length > 0) return false
   // The import leaves a note for whatever it has missed or guessed.
   if (notes.length > 0 || files.length === 0) return false
   // Each layer is one source of values: either a file, or values that are written in the script.

@@ -1,5 +1,5 @@
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import type { GitOpsObject } from '../evaluate/traced-cluster.ts'
+import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
 import type { NamedFile } from './identify.ts'
 import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster.ts'
 import { findTerraformInputs } from './terraform-inputs.ts'
@@ -97,7 +97,7 @@ function findStartFilePath(cluster: TracedClusterWithFiles): string {
 }
 
 /** Checks whether Argo CD syncs automatically, or Flux remediates a failed upgrade. */
-function syncsOrRollsBackAutomatically({ fields }: GitOpsObject): boolean {
+function syncsOrRollsBackAutomatically({ fields }: GitOpsOwner): boolean {
   if (fields.findScalarField('spec', 'syncPolicy', 'automated', 'enabled')?.value === 'false') return false
   return (
     fields.hasField('spec', 'syncPolicy', 'automated') || fields.hasField('spec', 'upgrade', 'remediation')

@@ -62,7 +62,7 @@ const manifestKindPattern = /^kind:/m
 const isTerraformFile = (filePath: string): boolean => terraformExtensionPattern.test(filePath)
 
 /** Checks whether a file is a script, a workflow, a Helmfile or part of a Terraform module. */
-export function isScriptOrModuleFile(filePath: string, text: string): boolean {
+export function isScriptOrTerraformFile(filePath: string, text: string): boolean {
   if (isTerraformFile(filePath)) return true
   const mayBeScript = scriptExtensionPattern.test(filePath) || extensionlessFilePattern.test(filePath)
   if (mayBeScript) return true
@@ -97,7 +97,7 @@ function findNonTerraformInstallations(
 ): readonly LocatedInstallation[] {
   const installations: LocatedInstallation[] = []
   for (const [filePath, text] of textsByFilePath) {
-    const isScript = !isTerraformFile(filePath) && isScriptOrModuleFile(filePath, text)
+    const isScript = !isTerraformFile(filePath) && isScriptOrTerraformFile(filePath, text)
     if (!isScript || !mayConcernVcluster(text)) continue
     const installationsOfFile = findScriptInstallations(filePath, text, textsByFilePath)
     // A shell script is never self-contained, because it is neither YAML nor Terraform.

@@ -48,7 +48,7 @@ export interface NextUpgrade {
   /** The values after the upgrade. */
   readonly values: JsonObject
   /** The number of blockers that change the values, such as a moved setting. */
-  readonly fixCount: number
+  readonly valueChangeCount: number
   /** The number of upgrades by one minor version that remain after this upgrade. */
   readonly laterUpgradeCount: number
   readonly from: RenderedRelease
@@ -76,9 +76,9 @@ interface ReleaseToUpgrade {
    * Facts about the installer that replace our assumptions, so that printed commands name the user's own
    * files.
    */
-  readonly installerOverrides?: Partial<InstallerDetails>
+  readonly knownInstallerDetails?: Partial<InstallerDetails>
   /** The name and namespace under which the chart is installed. */
-  readonly release: Config['release']
+  readonly nameAndNamespace: Config['release']
 }
 
 const loadChart = memoize(loadChartOfMinor)
@@ -117,7 +117,7 @@ export async function findUpgradeOutlook(
   latestMinor: string,
   codec?: ChartRenderEncoders,
 ): Promise<UpgradeOutlook> {
-  const { importedRelease, chartMinor, release: nameAndNamespace } = releaseToUpgrade
+  const { importedRelease, chartMinor, nameAndNamespace } = releaseToUpgrade
   const { exactChartVersion, values } = importedRelease
   const bundledChart = await loadChart(chartMinor)
   if (!bundledChart) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: [] }
@@ -255,7 +255,7 @@ function planUpgrade(
       kind,
       version: chart.catalog.chartVersion,
       values: newRelease.overrides,
-      fixCount: valueChangeBlockers.length,
+      valueChangeCount: valueChangeBlockers.length,
       laterUpgradeCount: chosenUpgrade.laterUpgradeCount,
       from: runningRelease,
       to: newRelease,
@@ -305,8 +305,8 @@ function buildUpgradePlan(
   const {
     importedRelease,
     chartMinor,
-    release: nameAndNamespace,
-    installerOverrides,
+    nameAndNamespace,
+    knownInstallerDetails,
     bundledChart,
     codec,
     runningRelease,
@@ -326,6 +326,6 @@ function buildUpgradePlan(
     // If the minor version changes, the plan needs the chart of the running minor version too.
     chart: kind === 'minor' ? { ...chart, runningChart: bundledChart } : chart,
     codec,
-    installer: { ...assumedInstaller, ...installerOverrides },
+    installer: { ...assumedInstaller, ...knownInstallerDetails },
   })
 }

@@ -1,7 +1,7 @@
 import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { isSameJson, read } from '../../core/text/values/tree.ts'
-import type { GitOpsObject } from '../evaluate/traced-cluster.ts'
+import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
 import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.ts'
 
 // Finds out what a commit does to a Flux or Argo CD object that installs a virtual cluster. A snapshot lists
@@ -13,11 +13,11 @@ import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.
  * @param cluster the virtual cluster, from before the commit, whose chain contains `object`
  */
 export function findObjectAfterChange(
-  object: GitOpsObject,
+  object: GitOpsOwner,
   cluster: ClusterSnapshot,
   oldSnapshot: RepositorySnapshot,
   newSnapshot: RepositorySnapshot,
-): GitOpsObject | null {
+): GitOpsOwner | null {
   const installingObject = findInInstalledSiblings(object, cluster, newSnapshot)
   if (installingObject) return installingObject
 
@@ -38,10 +38,10 @@ export function findObjectAfterChange(
  * `clusters/us` may have another object of the same name.
  */
 function findInInstalledSiblings(
-  object: GitOpsObject,
+  object: GitOpsOwner,
   cluster: ClusterSnapshot,
   snapshot: RepositorySnapshot,
-): GitOpsObject | undefined {
+): GitOpsOwner | undefined {
   const installedSiblings = snapshot.clusters.filter(({ isInstallerFound, comparisonKey }) => {
     const startsInSameFile = comparisonKey === cluster.comparisonKey
     return startsInSameFile && isInstallerFound === true
@@ -54,7 +54,7 @@ function findInInstalledSiblings(
  * commented out in a kustomization.yaml. The snapshot then still finds a cluster in the files, but no
  * installer for it.
  */
-function isNoLongerApplied(object: GitOpsObject, snapshot: RepositorySnapshot): boolean {
+function isNoLongerApplied(object: GitOpsOwner, snapshot: RepositorySnapshot): boolean {
   // `isInstallerFound` is null if we cannot tell. Such a cluster does not count.
   const clustersWithoutInstaller = snapshot.clusters.filter(
     ({ isInstallerFound }) => isInstallerFound === false,
@@ -62,7 +62,7 @@ function isNoLongerApplied(object: GitOpsObject, snapshot: RepositorySnapshot): 
   return findInChains(object, clustersWithoutInstaller) !== undefined
 }
 
-function findInChains(object: GitOpsObject, clusters: readonly ClusterSnapshot[]): GitOpsObject | undefined {
+function findInChains(object: GitOpsOwner, clusters: readonly ClusterSnapshot[]): GitOpsOwner | undefined {
   return clusters
     .flatMap((cluster) => cluster.gitOpsOwners)
     .find(
@@ -73,7 +73,7 @@ function findInChains(object: GitOpsObject, clusters: readonly ClusterSnapshot[]
 
 /** Finds an object as its file has it, before any overlay patches it. */
 function findObjectInSourceFile(
-  { file: filePath, kind, name }: GitOpsObject,
+  { file: filePath, kind, name }: GitOpsOwner,
   snapshot: RepositorySnapshot,
 ): JsonObject | undefined {
   const objects = parseKubernetesObjects(snapshot.filesByPath.get(filePath)?.text ?? '')

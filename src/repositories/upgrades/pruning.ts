@@ -1,6 +1,6 @@
 import { createJsonFieldReader, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import { read } from '../../core/text/values/tree.ts'
-import type { TracedCluster, GitOpsObject } from '../evaluate/traced-cluster.ts'
+import type { TracedCluster, GitOpsOwner } from '../evaluate/traced-cluster.ts'
 
 // Decides whether Flux or Argo CD deletes ("prunes") an object that is removed from Git. The owner of an
 // object is what applies the object. For example, a Kustomization is the owner of a HelmRelease in its
@@ -24,7 +24,7 @@ export interface RemovalOutcome {
    * - `unowned`: No known owner is left that could delete the object.
    */
   readonly kind: 'uninstalled' | 'kept' | 'by-hand' | 'by-policy' | 'unowned'
-  readonly decidingObject: GitOpsObject
+  readonly decidingObject: GitOpsOwner
   /** The setting of `decidingObject` that causes the outcome, as shown to the user: `prune: false`. */
   readonly settingText?: string
 }
@@ -39,7 +39,7 @@ export type DeletionTrigger = 'Prune' | 'Delete'
 type Protection = { readonly kind: 'by-hand' } | { readonly kind: 'kept'; readonly settingText: string }
 
 /** Any Kubernetes object whose fields can be read. */
-type ObjectWithFields = Pick<GitOpsObject, 'fields'>
+type ObjectWithFields = Pick<GitOpsOwner, 'fields'>
 
 interface MetadataEntry {
   readonly key: string
@@ -50,7 +50,7 @@ interface MetadataEntry {
  * For each kind of Flux owner, the annotations or labels that protect an object from being deleted by that
  * owner.
  */
-const protectiveEntriesByOwnerKind: Partial<Record<GitOpsObject['kind'], readonly MetadataEntry[]>> = {
+const protectiveEntriesByOwnerKind: Partial<Record<GitOpsOwner['kind'], readonly MetadataEntry[]>> = {
   Kustomization: [
     { key: 'kustomize.toolkit.fluxcd.io/prune', value: 'disabled' },
     { key: 'kustomize.toolkit.fluxcd.io/reconcile', value: 'disabled' },
@@ -64,8 +64,8 @@ const namespaceKindPattern = /\bkind["']?:\s*["']?Namespace\b/
 
 /** Finds an annotation or label that protects an object from being deleted by its owner. */
 export function findObstacleInMetadata(
-  object: GitOpsObject,
-  owner: GitOpsObject,
+  object: GitOpsOwner,
+  owner: GitOpsOwner,
   trigger: DeletionTrigger,
 ): RemovalOutcome | null {
   const protection = readProtection(object, owner, trigger)
@@ -77,7 +77,7 @@ export function findObstacleInMetadata(
 
 function readProtection(
   object: ObjectWithFields,
-  owner: GitOpsObject,
+  owner: GitOpsOwner,
   trigger: DeletionTrigger,
 ): Protection | null {
   if (owner.kind === 'Application') {
@@ -100,8 +100,8 @@ function readProtection(
  * `deletedObject` has installed is deleted too.
  */
 export function findObstacleToCascade(
-  deletedObject: GitOpsObject,
-  owner: GitOpsObject | undefined,
+  deletedObject: GitOpsOwner,
+  owner: GitOpsOwner | undefined,
 ): RemovalOutcome | null {
   if (deletedObject.kind === 'Application') return findObstacleToCascadeInArgo(deletedObject, owner)
   const isSuspended = readField(deletedObject, 'spec', 'suspend') === 'true'
@@ -118,8 +118,8 @@ export function findObstacleToCascade(
  * finalizer is either written in the Application's file, or added by an ApplicationSet.
  */
 function findObstacleToCascadeInArgo(
-  application: GitOpsObject,
-  owner: GitOpsObject | undefined,
+  application: GitOpsOwner,
+  owner: GitOpsOwner | undefined,
 ): RemovalOutcome | null {
   const finalizers = application.fields
     .listItemReaders('metadata', 'finalizers')
@@ -138,7 +138,7 @@ function findObstacleToCascadeInArgo(
 }
 
 /** Finds a setting that stops an owner from automatically deleting the objects that are removed from Git. */
-export function findObstacleToPruning(owner: GitOpsObject): RemovalOutcome | null {
+export function findObstacleToPruning(owner: GitOpsOwner): RemovalOutcome | null {
   if (owner.kind === 'Kustomization')
     return readField(owner, 'spec', 'prune') === 'true' ? null : createKeptOutcome(owner, 'prune: false')
 
@@ -175,7 +175,7 @@ export function isNamespaceObjectPrunable(
  * removed from Git. The owner is unknown, so we assume a Kustomization that prunes.
  */
 export function mapNamespacesToPrunability(fileTexts: readonly string[]): ReadonlyMap<string, boolean> {
-  const owner: GitOpsObject = {
+  const owner: GitOpsOwner = {
     kind: 'Kustomization',
     name: '',
     namespace: '',
@@ -199,6 +199,6 @@ function readField({ fields }: ObjectWithFields, ...path: readonly string[]): st
   return fields.findScalarField(...path)?.value ?? ''
 }
 
-function createKeptOutcome(decidingObject: GitOpsObject, settingText: string): RemovalOutcome {
+function createKeptOutcome(decidingObject: GitOpsOwner, settingText: string): RemovalOutcome {
   return { kind: 'kept', decidingObject, settingText }
 }

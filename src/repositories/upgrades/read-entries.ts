@@ -1,4 +1,4 @@
-import { mayConcernVcluster, hasVclusterInName } from '../evaluate/about-vcluster.ts'
+import { mayConcernVcluster, hasVclusterWord } from '../evaluate/about-vcluster.ts'
 import { decodeFile } from '../../core/text/values/decode-file.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
 import type { NamedFile } from './identify.ts'
@@ -62,7 +62,7 @@ const scriptFolderPattern = /(?:^|[/\\])(?:vclusters?|bin|scripts|hack)[/\\]/
 function mayBeScript(filePath: string): boolean {
   const baseName = getBaseName(filePath)
   if (!extensionlessNamePattern.test(baseName)) return false
-  return hasVclusterInName(baseName) || scriptFolderPattern.test(filePath)
+  return hasVclusterWord(baseName) || scriptFolderPattern.test(filePath)
 }
 
 /**
@@ -185,7 +185,7 @@ function shouldReadFirst(
   const hasUnreadReason = typeof readerOrUnreadReason === 'string'
   if (hasUnreadReason || isRelevantFileName(name) || mayBeScript(name)) return true
   if (!sourceCodePattern.test(name)) return false
-  if (hasVclusterInName(getBaseName(name))) return true
+  if (hasVclusterWord(getBaseName(name))) return true
   const folder = getFolderPath(name)
   const parentFolder = getFolderPath(folder)
   return pulumiOrCdkFolders.has(folder) || pulumiOrCdkFolders.has(parentFolder)

@@ -1,7 +1,7 @@
 import { findSimilarName } from '../../core/chart/catalog/fields.ts'
 import { type KnownSettingsTree, loadKnownSettingsTree } from '../../core/chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject } from '../../core/text/json.ts'
-import { distinctiveSettings, hasVclusterInName } from '../evaluate/about-vcluster.ts'
+import { distinctiveSettings, hasVclusterWord } from '../evaluate/about-vcluster.ts'
 
 // Guesses whether Helm values are meant for the vCluster chart. Values files have no `kind`, so the guess
 // relies on their keys. The more the file's path suggests vCluster, the less the keys have to prove.
@@ -54,7 +54,7 @@ interface KeyComparison {
 
 export function getFileNameHint(filePath: string): FileNameHint {
   if (usualFileNamePattern.test(filePath)) return 'usual-name'
-  return hasVclusterInName(filePath) ? 'in-path' : 'none'
+  return hasVclusterWord(filePath) ? 'in-path' : 'none'
 }
 
 /** Checks whether values are those of a vCluster chart before 0.20. */

@@ -1,4 +1,4 @@
-import type { GitOpsObject } from '../evaluate/traced-cluster.ts'
+import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
 import type { InstallerObject } from '../fields/installer-object.ts'
 import { findObjectAfterChange } from './object-after-change.ts'
 import {
@@ -22,12 +22,12 @@ import type { ClusterSnapshot, RepositorySnapshot } from './repository-snapshot.
 
 /** What a commit does to one object of the chain. */
 interface ObjectChange {
-  readonly oldObject: GitOpsObject
+  readonly oldObject: GitOpsOwner
   /**
    * The version of the object that is in force when the commit is applied. Null if the commit removes the
    * object.
    */
-  readonly objectInForce: GitOpsObject | null
+  readonly objectInForce: GitOpsOwner | null
 }
 
 /**
@@ -117,7 +117,7 @@ function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null 
  * deletion on.
  */
 function listObstaclesOfRemovedObjects(
-  chain: readonly GitOpsObject[],
+  chain: readonly GitOpsOwner[],
   removedCount: number,
 ): readonly RemovalOutcome[] {
   const obstacles: RemovalOutcome[] = []

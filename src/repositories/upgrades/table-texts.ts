@@ -49,12 +49,13 @@ export function describeUpgradeLimit(supportContext: SupportContext): string | n
 export function formatNextStep({ nextUpgrade, upgradeState }: AssessedCluster): NextStepTexts {
   if (!nextUpgrade)
     return { headline: upgradeState === 'latest' ? t`No upgrade yet` : t`Not known`, details: '' }
-  const { kind, version, fixCount, laterUpgradeCount } = nextUpgrade
+  const { kind, version, valueChangeCount, laterUpgradeCount } = nextUpgrade
   // Here, the next step replaces k3s with k8s, and keeps the running version.
   if (kind === 'convert') return { headline: t`Convert to k8s`, details: t`on ${version}` }
   const details: string[] = []
   if (kind === 'patch') details.push(t`patch release`)
-  if (fixCount !== 0) details.push(fixCount === 1 ? t`with 1 fix` : t`with ${fixCount} fixes`)
+  if (valueChangeCount !== 0)
+    details.push(valueChangeCount === 1 ? t`with 1 fix` : t`with ${valueChangeCount} fixes`)
   if (laterUpgradeCount !== 0) details.push(t`then ${laterUpgradeCount} more`)
   return { headline: version, details: details.join(', ') }
 }

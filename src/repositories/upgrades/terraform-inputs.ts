@@ -8,7 +8,7 @@ import type { Json, InstallerDetails } from '../../core/index.ts'
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
 import type { NamedFile } from './identify.ts'
-import { isScriptOrModuleFile } from './installer-files.ts'
+import { isScriptOrTerraformFile } from './installer-files.ts'
 
 // Decides whether we know all inputs of a Terraform module, so that a plan can offer a complete
 // `terraform apply`.
@@ -78,7 +78,7 @@ function mayGetOutsideInputs(folder: string, files: readonly NamedFile[]): boole
     const { name, text } = file
     if (getBaseName(name) === 'terragrunt.hcl') return true
     if (isCodeFile(name)) return callsModule(file, folder)
-    return isScriptOrModuleFile(name, text) && outsideInputPatterns.some((pattern) => pattern.test(text))
+    return isScriptOrTerraformFile(name, text) && outsideInputPatterns.some((pattern) => pattern.test(text))
   })
 }
 

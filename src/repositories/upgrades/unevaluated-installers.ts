@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { textDefinesVcluster } from '../evaluate/about-vcluster.ts'
 import type { NamedFile } from './identify.ts'
-import { isScriptOrModuleFile } from './installer-files.ts'
+import { isScriptOrTerraformFile } from './installer-files.ts'
 
 // Recognises files with a virtual cluster that we cannot evaluate, so that reports can name them. Such a file
 // can be a template, a program (for example for Pulumi), a script or a manifest of an unknown tool.
@@ -27,7 +27,7 @@ export function findUnevaluatedInstaller(
     return { message: t`This program installs vCluster, and is not evaluated.`, line: 1 }
   }
   // Commands can occur in a script, a CI workflow, a Helmfile or a Terraform module.
-  if (!isScriptOrModuleFile(name, text)) return null
+  if (!isScriptOrTerraformFile(name, text)) return null
   const line = findCreateCommandLine(text, hasFile)
   if (line === null) return null
   return { message: t`This command creates a virtual cluster, and is not evaluated.`, line }

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { hasVclusterInName } from '../evaluate/about-vcluster.ts'
+import { hasVclusterWord } from '../evaluate/about-vcluster.ts'
 
 // Explains why a file of an opened folder or zip file was not read, and decides whether a report must name
 // it.
@@ -40,6 +40,6 @@ export const isSkippedButPossiblyValid = (reason: UnreadReason): boolean =>
 export function mayHideCluster(filePath: string, reason: UnreadReason): boolean {
   if (reason === 'too-large') return yamlOrTerraformExtensionPattern.test(filePath)
   // A broken link has no content. If a virtual cluster needs it, the evaluation reports that itself.
-  if (reason === 'broken-link') return hasVclusterInName(filePath)
+  if (reason === 'broken-link') return hasVclusterWord(filePath)
   return reason !== 'link' && reason !== 'other-kind'
 }

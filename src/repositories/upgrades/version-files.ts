@@ -1,7 +1,7 @@
 import { getFolderPath } from '../../core/text/basics.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
 import type { NamedFile } from './identify.ts'
-import { isScriptOrModuleFile } from './installer-files.ts'
+import { isScriptOrTerraformFile } from './installer-files.ts'
 import { listCandidatePaths } from './installer-paths.ts'
 
 // A values file states no chart version. This file finds the script, workflow, Helmfile or Terraform module
@@ -23,7 +23,7 @@ export function mapValuesFilesToVersionScripts(
   const scriptByValuesFile = new Map<NamedFile, NamedFile>()
   for (const [scriptPath, script] of filesByPath) {
     const maySetVersion =
-      isScriptOrModuleFile(scriptPath, script.text) && versionWordPattern.test(script.text)
+      isScriptOrTerraformFile(scriptPath, script.text) && versionWordPattern.test(script.text)
     if (!maySetVersion) continue
     for (const valuesPath of listMentionedYamlPaths(scriptPath, script.text)) {
       const valuesFile = filesByPath.get(valuesPath)

@@ -13,7 +13,7 @@ export function fleetOutput(config: Config, target: DownloadFormatId, fleet: Fle
     config,
     catalog,
     valuesYaml: viewOf(config).valuesYaml,
-    valuesForPlaceholderName: probed,
+    valuesForMadeUpName: probed,
   })
   if (!result.ok) throw new Error(result.message)
   return result.output

@@ -10,7 +10,7 @@ import { affectsQuestions, getQuestionById } from '../questions/index.ts'
 import { answerQuestionsImpliedByFix } from '../steps/backing-store/prepare-fix.ts'
 import { presetQuestion, buildTeamQuestion } from '../steps/start/start-questions.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from '../steps/start/adapt-to-cluster.ts'
-import { preventPurposeSideEffect, markPurposeAsUserChosen } from '../steps/start/purpose.ts'
+import { keepPurposeOrAdoptFromStartingPoint, markPurposeAsUserChosen } from '../steps/start/purpose.ts'
 import type { FormState } from '../form/step.ts'
 import type { Action, AnswerAction } from './action.ts'
 import {
@@ -32,8 +32,8 @@ import { changeAnswerWithRebase, buildSettingQuestion } from './rebase.ts'
 // the same chunk.
 export { setUps } from '../set-ups/index.ts'
 export { buildEditorChangePatch } from '../steps/start/open-file.ts'
-export { isStartingPointEdited, getCustomVolumeSizeGi } from '../steps/start/regenerate-preset.ts'
-export { readPresetCardAnswers } from '../steps/start/preset-guarantees.ts'
+export { isPresetEdited, getCustomVolumeSizeGi } from '../steps/start/regenerate-preset.ts'
+export { readSelectedAndOwnValuesAnswers } from '../steps/start/preset-guarantees.ts'
 
 /**
  * Returns the config after a user action, including the resulting updates to the set-ups and to the purpose
@@ -61,7 +61,7 @@ function settlePurpose(oldConfig: Config, newConfig: Config, action: Action, pat
   // Without a patch, an answer can still change `start` in the config: it can select another starting point.
   const isStartingPointAnswer = action.type === 'answer' && action.question === presetQuestion.id
   const hasNewStartingPoint = isStartingPointAnswer || newConfig.start.presetId !== oldConfig.start.presetId
-  return preventPurposeSideEffect(oldConfig, newConfig, { hasNewStartingPoint })
+  return keepPurposeOrAdoptFromStartingPoint(oldConfig, newConfig, { hasNewStartingPoint })
 }
 
 /** Lists the charts that must be loaded before an action is performed. */

@@ -1,5 +1,5 @@
 import {
-  formatChartTitle,
+  formatChartVersion,
   findClusterComponentsInView,
   readClusterDataVolumes,
   diffValues,
@@ -78,7 +78,7 @@ function describeNewVersion({
 }: AnswerEvent): string | null {
   if (questionId !== questionIds.distribution) return null
   if (stateBefore.config.chart === stateAfter.config.chart) return null
-  return t`the version is now vCluster ${formatChartTitle(currentState.config.chart)}`
+  return t`the version is now vCluster ${formatChartVersion(currentState.config.chart)}`
 }
 
 /** A new backing store is worth a mention, because it cannot be changed after installation. */

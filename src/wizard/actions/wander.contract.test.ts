@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { afterAll, expect, test, vi } from 'vitest'
-import { toSparseConfig } from '../../core/exchange/share/index.ts'
+import { buildLinkContent } from '../../core/exchange/share/index.ts'
 import {
   defaultConfig,
   diffValues,
@@ -254,8 +254,8 @@ test('a fix adds no error and no warning', () =>
 
 const isStored = (config: Config): Trial => [
   'reload and share',
-  [reloaded(config), toSparseConfig(config, defaultConfig, {})],
-  [config, toSparseConfig({ ...config, aside: [] }, defaultConfig, {})],
+  [reloaded(config), buildLinkContent(config, defaultConfig, {})],
+  [config, buildLinkContent({ ...config, aside: [] }, defaultConfig, {})],
 ]
 
 test('a draft has everything, and a link nothing that was set aside', () =>

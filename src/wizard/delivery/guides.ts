@@ -141,7 +141,7 @@ export function buildFleetGuide(
     config,
     catalog,
     valuesYaml: view.valuesYaml,
-    valuesForPlaceholderName: operations.deriveView(madeUpConfig).minimalOverrides,
+    valuesForMadeUpName: operations.deriveView(madeUpConfig).minimalOverrides,
     secretPaths: secrets?.redactedSecrets.map(({ path }) => path) ?? [],
   })
   if (!fleetResult.ok) return buildFailedGuide(fleetResult.message)

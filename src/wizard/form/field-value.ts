@@ -60,7 +60,7 @@ export function buildFieldEdits(
  * must equal the user's overrides exactly. For example, a list with only one flag must not gain the default
  * flags.
  */
-export function buildLensOverrideEdits(
+export function buildExactLensEdits(
   field: FieldBinding & Pick<FieldEntry, 'path'>,
   state: FormState,
   value: Json | undefined,

@@ -193,7 +193,7 @@ export interface SummaryOptions {
    * The `partName` of each lens whose value needs no row of its own. For example, the answer row of scheduled
    * backups already includes the schedule.
    */
-  readonly hiddenLensNames?: readonly string[]
+  readonly lensPartsWithoutRow?: readonly string[]
 }
 
 /**

@@ -1,5 +1,5 @@
 import {
-  formatChartTitle,
+  formatChartVersion,
   resolveDeploymentMode,
   isMinorAtLeast,
   chartMinorsNewestFirst,
@@ -23,11 +23,11 @@ import {
 } from '../steps/distro/version.ts'
 import { listSummarisedReplicasAndVolumes, describeReplicaCounts } from '../steps/summarised-settings.ts'
 import {
-  convertCardToFailuresAnswer,
+  addSqliteToFailuresAnswer,
   describeAvailability,
   nodeFailuresQuestion,
 } from '../steps/high-availability/node-failures-question.ts'
-import { readIntendedToleranceAnswer } from '../steps/high-availability/failures.ts'
+import { readCurrentFailuresAnswer } from '../steps/high-availability/failures.ts'
 import { hardeningQuestion } from '../steps/isolation/hardening-question.ts'
 import {
   buildOptionQuestion,
@@ -37,7 +37,10 @@ import {
   switchPlatform,
 } from '../steps/start/start-questions.ts'
 import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
-import { readSelectedPresetAnswer, readPresetCardAnswers } from '../steps/start/preset-guarantees.ts'
+import {
+  readSelectedPresetAnswer,
+  readSelectedAndOwnValuesAnswers,
+} from '../steps/start/preset-guarantees.ts'
 import {
   buildDelegatingQuestion,
   defineEntryQuestion,
@@ -98,7 +101,7 @@ function listStartingPointAnswers(state: ConfigWithView): readonly AnswerOption[
   const currentMode = resolveDeploymentMode(state.config)
   const presets = allPresets.filter(({ deploymentMode = null }) => deploymentMode === currentMode)
   const presetAnswers = listAvailableAnswers(presets, state)
-  const { ownValuesAnswer } = readPresetCardAnswers(state)
+  const { ownValuesAnswer } = readSelectedAndOwnValuesAnswers(state)
   if (!ownValuesAnswer) return presetAnswers
   return [...presetAnswers, { value: ownValuesAnswer, title: t`Your own values` }]
 }
@@ -216,8 +219,8 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
     paths: [],
     dependsOnPaths: componentPaths,
     answers: listChartVersionAnswers,
-    describe: ({ config }) => formatChartTitle(config.chart),
-    describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
+    describe: ({ config }) => formatChartVersion(config.chart),
+    describeForStepList: ({ config }) => `vCluster ${formatChartVersion(config.chart)}`,
   }),
 
   defineQuestion({
@@ -234,12 +237,12 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
   defineQuestion({
     behaviour: buildDelegatingQuestion({
       id: 'failures',
-      read: readIntendedToleranceAnswer,
+      read: readCurrentFailuresAnswer,
       targetQuestion: nodeFailuresQuestion,
       // The target question has a fourth, hidden answer: "none, with SQLite". The answer `none` is passed on
       // as that one if the user has SQLite, or had it before trying high availability. So the user gets
       // SQLite back.
-      toTargetAnswer: convertCardToFailuresAnswer,
+      toTargetAnswer: addSqliteToFailuresAnswer,
     }),
     step: 'high-availability',
     title: 'Nodes that may fail',

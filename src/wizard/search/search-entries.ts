@@ -95,7 +95,7 @@ function buildGuideEntry(guide: Guide): SearchEntry {
 /** A lens field is left out if the chart lacks its setting, or if a guide has the same title. */
 function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): readonly SearchEntry[] {
   const entries: SearchEntry[] = []
-  for (const [fieldId, { rowTitle, entry: field }] of lensFieldsByElementId) {
+  for (const [fieldId, { rowTitle, field }] of lensFieldsByElementId) {
     const setting = findChartSetting(catalog, field.path.split('.'))
     const fieldTitle = translate(field.title)
     if (!setting || guides.some(({ title }) => title === fieldTitle)) continue

@@ -159,7 +159,7 @@ export const fieldsWithoutLens = valueEditingSteps.flatMap(listStepFields).filte
 /** A field that edits a part of a setting, such as one flag in a list of arguments. */
 interface LensField {
   readonly rowTitle: string
-  readonly entry: FieldEntry
+  readonly field: FieldEntry
 }
 
 export const lensFieldsByElementId: ReadonlyMap<string, LensField> = indexLensFields()
@@ -170,7 +170,8 @@ function indexLensFields(): ReadonlyMap<string, LensField> {
     // A `LensField` needs the title of its row, which a table cell does not have.
     if (title === tableCellTitle) continue
     for (const entry of entries) {
-      if ('path' in entry && entry.lens) fieldsById.set(getEntryElementId(entry), { rowTitle: title, entry })
+      if ('path' in entry && entry.lens)
+        fieldsById.set(getEntryElementId(entry), { rowTitle: title, field: entry })
     }
   }
   return fieldsById

@@ -4,7 +4,7 @@ import { type ActionEnvironment, buildFormState, applyEditsToConfig } from '../a
 import { writeAnswer } from '../actions/change-answer.ts'
 import { updateSetUps } from '../actions/update-set-ups.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { buildLensOverrideEdits } from '../form/field-value.ts'
+import { buildExactLensEdits } from '../form/field-value.ts'
 import type { ConfigCondition, FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { allFieldSets, getEntryElementId } from '../steps/field-index.ts'
@@ -184,14 +184,14 @@ function buildLensFieldItem(
   const repeatFieldValue: ReplayChange = (replayState) => {
     const replayedValue = lens.read(getDottedValue(replayState.config.overrides, path))
     if (isSameJson(replayedValue, fieldValue)) return replayState.config
-    return applyEditsToConfig(replayState, buildLensOverrideEdits(field, replayState, fieldValue))
+    return applyEditsToConfig(replayState, buildExactLensEdits(field, replayState, fieldValue))
   }
   const changes = [repeatFieldValue]
 
   // Only questions say how the summary shows them, so a field follows its question. For example, the answer
   // about backups includes the schedule, so that question hides the field for the schedule.
   const summaryOptions = question?.summary
-  if (summaryOptions?.hiddenLensNames?.includes(lens.partName)) return { row: null, changes }
+  if (summaryOptions?.lensPartsWithoutRow?.includes(lens.partName)) return { row: null, changes }
   const row = {
     id: getEntryElementId(field),
     stepId,

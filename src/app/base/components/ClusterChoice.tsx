@@ -3,7 +3,7 @@ import { SelectInput } from '../../../ui/Field.tsx'
 import {
   listFleetNames,
   showFleetMember,
-  type DefaultFleetView,
+  type DefaultFleetSelection,
   useShownMemberName,
 } from '../state/shown-cluster.ts'
 import { useDeepEqualSelector } from '../state/store.ts'
@@ -15,7 +15,7 @@ const messages = {
 
 interface FleetMemberSelectProps {
   /** What is shown until the user selects a virtual cluster. */
-  readonly defaultView: DefaultFleetView
+  readonly defaultView: DefaultFleetSelection
 }
 
 /**

@@ -23,7 +23,7 @@ import styles from './NotASecret.module.css'
  * Returns a lookup that lists the detected secrets in the value at a path of the overrides. The lookup is
  * cached for each config.
  */
-export const getSecretFinder = memoizePerObject(({ overrides, notSecret }: Config) =>
+export const getSecretsAtPathLookup = memoizePerObject(({ overrides, notSecret }: Config) =>
   createSecretsAtPathLookup(overrides, notSecret),
 )
 
@@ -90,7 +90,7 @@ function listRowsOfMarkedTexts(config: Config, path: Path): readonly Row[] {
  */
 function listRowsOfSecrets(config: Config, path: Path, value: string | number): readonly Row[] {
   const allMarks = listValidNotSecretMarks(config)
-  const lookUpSecretsAtPath = getSecretFinder(config)
+  const lookUpSecretsAtPath = getSecretsAtPathLookup(config)
   return lookUpSecretsAtPath(path).map((secret) => ({
     part: secret,
     buttonLabel: t`Not a secret`,

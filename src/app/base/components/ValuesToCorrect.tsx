@@ -4,7 +4,7 @@ import { wizardStepOutlines } from '../../../wizard/steps/index.ts'
 import { applySuggestion, discardInput } from '../form/form.ts'
 import { goToInvalidInput } from '../routing/open-field.ts'
 import { readCurrentRoute } from '../routing/route.ts'
-import { useReportedInvalidInputs, type ReportedInvalidInput } from '../state/invalid-inputs.ts'
+import { useReportedInvalidInputs, type InvalidInputReport } from '../state/invalid-inputs.ts'
 import { FindingMessage } from './FindingCard.tsx'
 import { runKeepingFocus } from './keep-focus.ts'
 import styles from './ValuesToCorrect.module.css'
@@ -15,7 +15,7 @@ import styles from './ValuesToCorrect.module.css'
 /**
  * Puts the title of the step before that of the field. Fields of the Start step, such as "Name", stand alone.
  */
-function formatFieldTitle({ stepId, title }: ReportedInvalidInput): string {
+function formatFieldTitle({ stepId, title }: InvalidInputReport): string {
   if (stepId === 'start') return title
   const step = wizardStepOutlines.find(({ id }) => id === stepId)
   return step ? `${translate(step.title)}: ${title}` : title
@@ -24,7 +24,7 @@ function formatFieldTitle({ stepId, title }: ReportedInvalidInput): string {
 /**
  * Lists the buttons of a warning: one that applies the suggested text, if any, and one that opens the field.
  */
-function listFixes(input: ReportedInvalidInput, onLeave: (() => void) | undefined) {
+function listFixes(input: InvalidInputReport, onLeave: (() => void) | undefined) {
   const { fieldName, suggestion } = input
   const openFieldOfInput = (): void => {
     onLeave?.()
@@ -39,7 +39,7 @@ function listFixes(input: ReportedInvalidInput, onLeave: (() => void) | undefine
 }
 
 interface InvalidInputWarningsProps {
-  readonly inputs: readonly ReportedInvalidInput[]
+  readonly inputs: readonly InvalidInputReport[]
   /** Closes the dialog that shows the warnings, before a field is opened. */
   readonly onLeave?: () => void
   /** Makes the warnings say that the text is missing from the share link, instead of from the values file. */

@@ -1,7 +1,7 @@
 import { createFormControl } from 'react-hook-form'
 import { isSameJson, type Json } from '../../../core/index.ts'
 import { dispatch } from '../state/dispatch.ts'
-import { useInvalidInputStore, type ReportedInvalidInput } from '../state/invalid-inputs.ts'
+import { useInvalidInputStore, type InvalidInputReport } from '../state/invalid-inputs.ts'
 import { getWizardState, subscribeBeforePaint, type WizardState } from '../state/store.ts'
 import { type FormField, readSuggestion } from './field.ts'
 import { type InvalidInput, publishInvalidInputs } from './publish-invalid-inputs.ts'
@@ -38,10 +38,10 @@ interface InputRecord {
    * the chart version. It lets us notice later changes. It is unset while the input still waits to be
    * processed.
    */
-  configAfterEdit?: { readonly value: Json | undefined; readonly chart: string }
+  configAfterInput?: { readonly value: Json | undefined; readonly chart: string }
 }
 
-export const lastEditsByFieldName = new Map<string, InputRecord>()
+export const inputRecordsByFieldName = new Map<string, InputRecord>()
 
 /** The fields that are on screen. Each field adds and removes its own name. */
 export const mountedFieldNames = new Set<string>()
@@ -57,7 +57,7 @@ export function writeInputToConfig<Input, Value extends Json | undefined>(
     isWrittenToConfig: parseResult.success,
     suggestion: readSuggestion(parseResult.error?.issues[0]),
   }
-  lastEditsByFieldName.set(field.name, record)
+  inputRecordsByFieldName.set(field.name, record)
 
   // Invalid input may change the config too. A user who types `50 GB` first types the valid `50`, which is
   // written to the config. Some fields take such a partial value back when the text becomes invalid.
@@ -71,14 +71,14 @@ export function writeInputToConfig<Input, Value extends Json | undefined>(
 
 function takeConfigSnapshot(record: InputRecord): void {
   const state = getWizardState()
-  record.configAfterEdit = { value: record.field.read(state), chart: state.config.chart }
+  record.configAfterInput = { value: record.field.read(state), chart: state.config.chart }
   publishInvalidInputs(listInvalidInputs())
 }
 
 /** Lists the invalid inputs, revealed or not. Fields in dialogs, which belong to no step, are left out. */
 function listInvalidInputs(): readonly InvalidInput[] {
   const invalidInputs: InvalidInput[] = []
-  for (const [fieldName, record] of lastEditsByFieldName) {
+  for (const [fieldName, record] of inputRecordsByFieldName) {
     const { title, step, path } = record.field
     const { error, isTouched } = pageForm.getFieldState(fieldName)
     const message = error?.message
@@ -86,7 +86,7 @@ function listInvalidInputs(): readonly InvalidInput[] {
     invalidInputs.push({
       report: { fieldName, title: title(), message, suggestion: record.suggestion, stepId: step, path },
       content: pageForm.getValues(fieldName) as InvalidInput['content'],
-      valueInConfig: record.configAfterEdit?.value,
+      valueInConfig: record.configAfterInput?.value,
       isRevealed: isTouched,
     })
   }
@@ -101,7 +101,7 @@ pageForm.subscribe({
 
 /** If a field has invalid input, shows its error from now on, and lists it among the values to correct. */
 export function revealInputError(name: string): void {
-  const hasInvalidInput = lastEditsByFieldName.get(name)?.isWrittenToConfig === false
+  const hasInvalidInput = inputRecordsByFieldName.get(name)?.isWrittenToConfig === false
   if (!hasInvalidInput) return
   // Setting the same input again marks the field as touched.
   pageForm.setValue(name, pageForm.getValues(name), { shouldTouch: true })
@@ -111,15 +111,15 @@ export function revealInputError(name: string): void {
  * Reveals the errors of all fields, and lists the invalid inputs. A click handler needs this: if the click
  * leaves a field, the field reveals its own error only after the handler has run.
  */
-export function revealAndListInvalidInputs(): readonly ReportedInvalidInput[] {
+export function revealAndListInvalidInputs(): readonly InvalidInputReport[] {
   // Each revealed error updates the store at once, through the subscription above.
-  for (const name of lastEditsByFieldName.keys()) revealInputError(name)
+  for (const name of inputRecordsByFieldName.keys()) revealInputError(name)
   return useInvalidInputStore.getState().reportedInputs
 }
 
 /** Replaces the invalid input of a field with its suggestion. The field need not be on screen. */
 export function applySuggestion(name: string): void {
-  const { field, suggestion } = lastEditsByFieldName.get(name) ?? {}
+  const { field, suggestion } = inputRecordsByFieldName.get(name) ?? {}
   if (!field?.writeSuggestion || suggestion === undefined) return
   dispatch(field.writeSuggestion(suggestion))
   discardInput(name)
@@ -127,18 +127,18 @@ export function applySuggestion(name: string): void {
 
 /** Forgets the input of a field, which then shows the value from the config again. */
 export function discardInput(name: string): void {
-  const hadInput = lastEditsByFieldName.delete(name)
+  const hadInput = inputRecordsByFieldName.delete(name)
   if (hadInput) pageForm.resetField(name, { defaultValue: null })
 }
 
 export function discardAllInputs(): void {
-  const editedFieldNames = [...lastEditsByFieldName.keys()]
+  const editedFieldNames = [...inputRecordsByFieldName.keys()]
   for (const name of editedFieldNames) discardInput(name)
 }
 
 /** Forgets input that no longer applies, for example because Undo has changed the value of its field. */
 export function discardOutdatedInputs(): void {
-  for (const [name, record] of lastEditsByFieldName) {
+  for (const [name, record] of inputRecordsByFieldName) {
     if (isInputOutdated(name, record, getWizardState())) discardInput(name)
   }
 }
@@ -147,7 +147,7 @@ export function discardOutdatedInputs(): void {
 subscribeBeforePaint(discardOutdatedInputs)
 
 function isInputOutdated(name: string, record: InputRecord, state: WizardState): boolean {
-  const snapshot = record.configAfterEdit
+  const snapshot = record.configAfterInput
   const isWaitingToBeProcessed = snapshot === undefined
   if (isWaitingToBeProcessed) return false
   const hasValueChanged = !isSameJson(record.field.read(state), snapshot.value)

@@ -1,5 +1,5 @@
 import type { Json } from '../../../core/index.ts'
-import { useInvalidInputStore, type ReportedInvalidInput } from '../state/invalid-inputs.ts'
+import { useInvalidInputStore, type InvalidInputReport } from '../state/invalid-inputs.ts'
 import type { SavedInput } from './saved-input.ts'
 
 // Copies the form's invalid inputs to a store, so that other parts of the page can read them without loading
@@ -13,7 +13,7 @@ export interface InvalidInput {
   /** The value that the config has kept for the field. */
   readonly valueInConfig: Json | undefined
   /** The entry for the list of values to correct. */
-  readonly report: ReportedInvalidInput
+  readonly report: InvalidInputReport
   /** Whether the user may see the error yet. It is false while the user is still typing. */
   readonly isRevealed: boolean
 }
@@ -40,7 +40,7 @@ function toSavedInput({ content, valueInConfig, report }: InvalidInput): SavedIn
   }
 }
 
-function listRevealedReports(inputs: readonly InvalidInput[]): readonly ReportedInvalidInput[] {
+function listRevealedReports(inputs: readonly InvalidInput[]): readonly InvalidInputReport[] {
   const previousReports = useInvalidInputStore.getState().reportedInputs
   const reports = inputs.filter(({ isRevealed }) => isRevealed).map(({ report }) => report)
   // An unchanged list keeps its identity, so that its components do not render again.

@@ -1,4 +1,4 @@
-import { type Catalog, formatChartTitle, isChartPackageId, type LoadedChart } from '../../../core/index.ts'
+import { type Catalog, formatChartVersion, isChartPackageId, type LoadedChart } from '../../../core/index.ts'
 import { chartPackageMessages, addToVersionList, callPackageRenderedHandler } from './offered-charts.ts'
 import { type PackageSource, openPackageInWorker } from './package-client.ts'
 import { readStoredPackageSource, storePackageSource } from './stored-packages.ts'
@@ -80,7 +80,7 @@ export function formatPackageTitle(catalog: Catalog): string {
   // The values of a subchart are nested below a prefix, such as `['vcluster']`.
   const hasVClusterAsSubchart = userChart && userChart.valuesPrefix.length > 0
   if (hasVClusterAsSubchart) return `${userChart.name} ${userChart.version}`
-  return formatChartTitle(getPackageId(catalog))
+  return formatChartVersion(getPackageId(catalog))
 }
 
 let siteChartsPromise: Promise<readonly SiteChart[]> | null = null

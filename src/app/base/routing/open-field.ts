@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { type Path, findEnvVariableName } from '../../../core/index.ts'
 import type { FormLocation } from '../../../wizard/steps/field-index.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
-import type { ReportedInvalidInput } from '../state/invalid-inputs.ts'
+import type { InvalidInputReport } from '../state/invalid-inputs.ts'
 import { getWizardState } from '../state/store.ts'
 import { navigate } from './route.ts'
 import { openSettingAndFocus } from './setting-address.ts'
@@ -53,7 +53,7 @@ export function goToSettingField(path: Path): void {
  * Focuses the field in which the user has left invalid text. `path` is unset if the field does not edit a
  * single setting.
  */
-export function goToInvalidInput({ fieldName, path, stepId }: ReportedInvalidInput): void {
+export function goToInvalidInput({ fieldName, path, stepId }: InvalidInputReport): void {
   if (path) {
     const isUnderAllSettings = stepId === 'settings'
     if (isUnderAllSettings) openSettingAndFocus(path, /* focusTarget */ 'control')

@@ -59,7 +59,7 @@ function publishQueue(): void {
 }
 
 /** Gives actions the catalogs and manifests of the charts that the page has loaded. */
-export const loadedChartAccess: ActionEnvironment = {
+export const pageActionEnvironment: ActionEnvironment = {
   getCatalog: getChartCatalog,
   renderManifests: getConfigManifests,
 }
@@ -108,7 +108,7 @@ export const useQueuedAnswer = (question: AnswerAction['question']): string | nu
 export const computeConfigAfterAction = (
   action: Action,
   config = getWizardState().config,
-  environment = loadedChartAccess,
+  environment = pageActionEnvironment,
 ): Config => loadedActionsModule?.performAction(config, action, environment) ?? config
 
 /**
@@ -122,7 +122,7 @@ export function computeConfigAfterAnswer(
   config: Config,
 ): Config {
   const fastEnvironment: ActionEnvironment = {
-    ...loadedChartAccess,
+    ...pageActionEnvironment,
     renderManifests: () => [],
     // The config remembers the values of earlier answers, in case the user returns to one. A preview need not
     // update those values.

@@ -5,7 +5,7 @@ import type { Path } from '../../../core/index.ts'
 // them here for code that loads before the form does.
 
 /** What the page tells the user about a field with invalid text. */
-export interface ReportedInvalidInput {
+export interface InvalidInputReport {
   readonly fieldName: string
   /** The label of the field. */
   readonly title: string
@@ -24,7 +24,7 @@ interface InvalidInputState {
    * The invalid inputs that the page reports. A field is reported only once the form has marked it as
    * touched.
    */
-  readonly reportedInputs: readonly ReportedInvalidInput[]
+  readonly reportedInputs: readonly InvalidInputReport[]
   /**
    * All invalid inputs, reported or not; undefined if there are none. They are saved so that a reload can
    * restore them, and only the form knows their shape.
@@ -34,7 +34,7 @@ interface InvalidInputState {
 
 export const useInvalidInputStore = create<InvalidInputState>(() => ({ reportedInputs: [] }))
 
-export function useReportedInvalidInputs(): readonly ReportedInvalidInput[] {
+export function useReportedInvalidInputs(): readonly InvalidInputReport[] {
   return useInvalidInputStore((state) => state.reportedInputs)
 }
 

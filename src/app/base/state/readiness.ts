@@ -1,5 +1,5 @@
 import { type Readiness, assessReadiness } from '../../../core/index.ts'
-import { createDeepEqualSelector, useWizard, type WizardState } from './store.ts'
+import { createSharedSelector, useWizard, type WizardState } from './store.ts'
 import { useReportedInvalidInputs } from './invalid-inputs.ts'
 
 // Computes how ready the configuration is to be installed, from its findings and from the number of form
@@ -19,7 +19,7 @@ export function useReadiness(): Readiness {
 function getReadinessSelector(invalidFieldCount: number): ReadinessSelector {
   const cachedSelector = selectorsByInvalidFieldCount.get(invalidFieldCount)
   if (cachedSelector) return cachedSelector
-  const selector: ReadinessSelector = createDeepEqualSelector(({ view, config }) =>
+  const selector: ReadinessSelector = createSharedSelector(({ view, config }) =>
     assessReadiness(view, config, invalidFieldCount),
   )
   selectorsByInvalidFieldCount.set(invalidFieldCount, selector)

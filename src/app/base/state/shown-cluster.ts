@@ -11,7 +11,7 @@ import { getWizardState, useWizard, deriveConfigView, type WizardState } from '.
  * What a pane shows until the user selects a member: the values that all members share, or the first member.
  * Manifests and runbook need a name, so they start with the first member.
  */
-export type DefaultFleetView = 'shared-values' | 'first-member'
+export type DefaultFleetSelection = 'shared-values' | 'first-member'
 
 /** Stands in for the name of a member when none is selected or shown. */
 const noMember = ''
@@ -23,23 +23,23 @@ export const showFleetMember = (memberName: string): void => useSelectedName.set
 
 /** Like `useWizard`, but selects from the state of the member that is shown. */
 export function useShownMemberState<Selected>(
-  defaultContent: DefaultFleetView,
+  defaultContent: DefaultFleetSelection,
   select: (state: WizardState) => Selected,
 ): Selected {
   const memberName = useShownMemberName(defaultContent)
-  return useWizard((state) => select(buildMemberState(state, memberName)))
+  return useWizard((state) => select(getMemberState(state, memberName)))
 }
 
 /** The name of the member that is shown; empty if the page shows the config itself. */
-export function useShownMemberName(defaultContent: DefaultFleetView): string {
+export function useShownMemberName(defaultContent: DefaultFleetSelection): string {
   const selectedName = useSelectedName()
   return useWizard((state) => resolveShownName(state, selectedName, defaultContent))
 }
 
-export function getShownMemberState(defaultContent: DefaultFleetView): WizardState {
+export function getShownMemberState(defaultContent: DefaultFleetSelection): WizardState {
   const state = getWizardState()
   const memberName = resolveShownName(state, useSelectedName.getState(), defaultContent)
-  return buildMemberState(state, memberName)
+  return getMemberState(state, memberName)
 }
 
 /**
@@ -59,7 +59,7 @@ let lastDerived: { readonly fleetConfig: Config; readonly memberState: WizardSta
  * Returns the state of one member, or `state` itself for `noMember`. The result is cached, because a React
  * selector must return the same object until the config changes.
  */
-export function buildMemberState(state: WizardState, memberName: string): WizardState {
+export function getMemberState(state: WizardState, memberName: string): WizardState {
   if (memberName === noMember) return state
   const lastOfMember = lastDerived?.memberState.config.release.name === memberName ? lastDerived : undefined
   if (lastOfMember?.fleetConfig === state.config) return lastOfMember.memberState
@@ -107,7 +107,7 @@ function removeFleet(config: Config): Config {
 function resolveShownName(
   { config, areOutputsReady }: WizardState,
   selectedName: string,
-  defaultContent: DefaultFleetView,
+  defaultContent: DefaultFleetSelection,
 ): string {
   const memberNames = areOutputsReady ? listFleetNames(config) : []
   if (memberNames.includes(selectedName)) return selectedName

@@ -83,7 +83,7 @@ export const useDeepEqualSelector = <Selected>(select: (state: WizardState) => S
  *
  * This is not a hook. Call it once, outside any component, and pass the result to a hook such as `useWizard`.
  */
-export function createDeepEqualSelector<Selected>(
+export function createSharedSelector<Selected>(
   select: (state: WizardState) => Selected,
 ): (state: WizardState) => Selected {
   const resultsByState = new WeakMap<WizardState, { readonly value: Selected }>()

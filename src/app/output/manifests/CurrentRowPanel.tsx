@@ -77,7 +77,7 @@ export function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element 
       line={explainedLine}
       requestedSettingPath={requestedSettingPath}
       finding={findings.find(({ line }) => line === currentLine)?.finding}
-      onGoToLineRun={goToLineRun}
+      onGoToPlace={goToLineRun}
     />
   )
 }

@@ -55,7 +55,7 @@ export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
     objects,
     lastExplanation,
     shouldFold,
-    revealedLines: temporarilyUnfoldedLines,
+    temporarilyUnfoldedLines,
     findings,
   })
   const editorContent = useMemo(

@@ -49,7 +49,7 @@ interface OriginPanelProps {
   readonly requestedSettingPath: Path | undefined
   readonly finding: Finding | undefined
   /** Scrolls to one of the places that a setting affects. */
-  readonly onGoToLineRun: (settingPath: Path, placeIndex: number) => void
+  readonly onGoToPlace: (settingPath: Path, placeIndex: number) => void
 }
 
 /** The frame of the panel. Its height does not depend on the content. */
@@ -176,14 +176,14 @@ function NextPlaceButton({
   explanation,
   line,
   settingPath,
-  onGoToLineRun,
+  onGoToPlace,
 }: OriginPanelProps & { readonly settingPath: Path }): React.JSX.Element | null {
   const places = findSettingLines(explanation, settingPath)
   const placeIndex = places.findIndex((lineNumbers) => lineNumbers.includes(line.number))
   if (places.length <= 1 || placeIndex < 0) return null
   const nextPlaceIndex = (placeIndex + 1) % places.length
   return (
-    <Button variant="link" onClick={() => onGoToLineRun(settingPath, nextPlaceIndex)}>
+    <Button variant="link" onClick={() => onGoToPlace(settingPath, nextPlaceIndex)}>
       {t`${placeIndex + 1} of ${places.length} places`} ›
     </Button>
   )

@@ -1,5 +1,5 @@
 import {
-  decodedConfigYamlCache,
+  configYamlBySecret,
   getAtPath,
   type Manifest,
   dumpManifests,
@@ -42,7 +42,7 @@ export const splitIntoLines = (text: string): readonly string[] => text.split('\
 /** The YAML of an object, with the values of `config.yaml` instead of their base64. */
 const formatReadableYaml = memoizePerObject((manifest: Manifest): string => {
   // When the chart renders the configuration Secret, it also records the plain text for that object.
-  const configYaml = manifest.object && decodedConfigYamlCache.get(manifest.object)
+  const configYaml = manifest.object && configYamlBySecret.get(manifest.object)
   const text = dumpManifests([manifest])
   if (!configYaml) return text
   const note = t`shown decoded; the real Secret has base64`
@@ -75,7 +75,7 @@ export function listDisplayedManifests(manifests: readonly Manifest[]): readonly
     const occurrence = (countsByKindAndName.get(kindAndName) ?? 0) + 1
     countsByKindAndName.set(kindAndName, occurrence)
     const id = `${kindAndName}/${occurrence}`
-    const isConfigSecret = manifest.object !== null && decodedConfigYamlCache.has(manifest.object)
+    const isConfigSecret = manifest.object !== null && configYamlBySecret.has(manifest.object)
     return { ...manifest, isConfigSecret, id, kind, name, text, firstLineNumber }
   })
 }

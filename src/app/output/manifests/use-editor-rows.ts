@@ -13,7 +13,7 @@ interface EditorRowsInput {
   /** Whether lines that come only from the chart are folded. */
   readonly shouldFold: boolean
   /** The numbers of lines that must not be folded at the moment. */
-  readonly revealedLines: readonly number[]
+  readonly temporarilyUnfoldedLines: readonly number[]
   /** A line with a finding is never folded. */
   readonly findings: readonly FindingAtLine[]
 }
@@ -38,7 +38,7 @@ export function useEditorRows({
   objects,
   lastExplanation,
   shouldFold,
-  revealedLines,
+  temporarilyUnfoldedLines,
   findings,
 }: EditorRowsInput): EditorRows {
   const [unfoldedLines, setUnfoldedLines] = useState<UnfoldedLines>({ objects, lineNumbers: new Set() })
@@ -48,11 +48,11 @@ export function useEditorRows({
     // Folded rows show the objects of `lastExplanation`, so the unfolded line numbers must belong to those.
     const visibleLineNumbers = new Set([
       ...readValidLineNumbers(unfoldedLines, lastExplanation.objects),
-      ...revealedLines,
+      ...temporarilyUnfoldedLines,
       ...findings.map(({ line }) => line),
     ])
     return listRowsWithFolds(lastExplanation, visibleLineNumbers)
-  }, [shouldFold, lastExplanation, rowsWithoutFolds, unfoldedLines, revealedLines, findings])
+  }, [shouldFold, lastExplanation, rowsWithoutFolds, unfoldedLines, temporarilyUnfoldedLines, findings])
 
   function unfoldLines(lineNumbers: readonly number[]): void {
     const earlierLineNumbers = readValidLineNumbers(unfoldedLines, objects)

@@ -43,7 +43,7 @@ export const googleMachineTypePatterns = {
 } as const
 
 /** The disk type for machines without persistent disks. People give its storage class the same name. */
-export const hyperdiskTypeAndClassName = 'hyperdisk-balanced'
+export const hyperdiskBalanced = 'hyperdisk-balanced'
 
 /**
  * The disk types behind the usual names of storage classes. We go by the name if the parameters of a class
@@ -58,12 +58,12 @@ const diskTypesByClassName: Readonly<Partial<Record<Platform, Readonly<Record<st
     standard: 'pd-standard',
     'standard-rwo': 'pd-balanced',
     'premium-rwo': 'pd-ssd',
-    [hyperdiskTypeAndClassName]: hyperdiskTypeAndClassName,
+    [hyperdiskBalanced]: hyperdiskBalanced,
   },
   openshift: {
     'standard-csi': 'pd-standard',
     'ssd-csi': 'pd-ssd',
-    [hyperdiskTypeAndClassName]: hyperdiskTypeAndClassName,
+    [hyperdiskBalanced]: hyperdiskBalanced,
   },
 }
 

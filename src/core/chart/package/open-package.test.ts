@@ -4,7 +4,7 @@ import { findChartSetting } from '../catalog/fields.ts'
 import { validateValues } from '../catalog/validate.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
-import { formatChartTitle } from '../../text/formats/minor.ts'
+import { formatChartVersion } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
@@ -25,10 +25,10 @@ test('a package and its folder are read as the same chart', async () => {
   expect(file.catalog.minor).toBe(folder.catalog.minor)
   expect(file.catalog.minor).toMatch(/^0\.99\.0@[0-9a-f]{16}$/)
   expect((await open(small({ 'templates/x.yaml': '' }))).catalog.minor).not.toBe(folder.catalog.minor)
-  expect(formatChartTitle(file.catalog.minor)).toBe('0.99.0')
+  expect(formatChartVersion(file.catalog.minor)).toBe('0.99.0')
   const fork = await open(small({}, '5.1.0'))
   expect(fork.catalog.minor).toMatch(/^0\.\d+\+5\.1\.0@/)
-  expect(formatChartTitle(fork.catalog.minor)).toBe('5.1.0')
+  expect(formatChartVersion(fork.catalog.minor)).toBe('5.1.0')
 })
 
 test('a setting that only the package has is known, can be set and is rendered', async () => {

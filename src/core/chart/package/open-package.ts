@@ -10,7 +10,7 @@ import {
 } from '../catalog/catalog.ts'
 import type { HelmRejection } from '../catalog/validate.ts'
 import type { Chart, Manifest } from '../render/chart.ts'
-import { decodedConfigYamlCache } from '../render/manifests.ts'
+import { configYamlBySecret } from '../render/manifests.ts'
 import type { LoadedChart } from '../render-config.ts'
 import { isMinorAtLeast, parseMinorNumber } from '../../text/formats/minor.ts'
 import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
@@ -250,5 +250,5 @@ function cacheDecodedConfigYaml({ object }: Manifest): void {
   if (object?.['kind'] !== 'Secret') return
   const secretData = object['data']
   const encodedConfig = isObject(secretData) ? secretData['config.yaml'] : null
-  if (typeof encodedConfig === 'string') decodedConfigYamlCache.set(object, decodeBase64(encodedConfig) ?? '')
+  if (typeof encodedConfig === 'string') configYamlBySecret.set(object, decodeBase64(encodedConfig) ?? '')
 }

@@ -10,7 +10,7 @@ import type { Manifest } from './chart.ts'
  * Maps each rendered config Secret to its decoded `config.yaml`. The renderers of built-in charts and of
  * chart packages fill it, so that the code that shows a manifest need not decode the Base64 again.
  */
-export const decodedConfigYamlCache = new WeakMap<object, string>()
+export const configYamlBySecret = new WeakMap<object, string>()
 
 /** The fields that Helm reads from every document before sorting. */
 interface ManifestHead {

@@ -43,7 +43,7 @@ function hasSeveralKubernetesImages(release: RenderedRelease): boolean {
  *
  * The chart is upgraded first, so `runningRelease` already has the chart of `targetRelease`.
  */
-export function planKubernetesUpgrades(
+export function listKubernetesMinorsToTarget(
   runningRelease: RenderedRelease,
   targetRelease: RenderedRelease,
 ): readonly KubernetesMinorUpgrade[] {
@@ -56,7 +56,7 @@ export function planKubernetesUpgrades(
  * the chart was tested with the pinned version.
  * @param render renders the same chart with other overrides
  */
-export function planUpgradesOfUntestedKubernetes(
+export function listKubernetesMinorsIfUntested(
   release: RenderedRelease,
   render: (overrides: JsonObject) => RenderedRelease,
   isTested: (chartMinor: string, kubeMinor: string) => boolean,

@@ -2,7 +2,7 @@ import type { StatedClusterFacts } from '../../config.ts'
 import {
   cloudDiskDrivers,
   googleMachineTypePatterns,
-  hyperdiskTypeAndClassName,
+  hyperdiskBalanced,
   csiDriversByInTreePlugin,
   guessDiskType,
   zoneRedundantClassPattern,
@@ -126,7 +126,7 @@ export function chooseStartingPointStorageClass(knownHost: StatedAndReadHostFact
   const { isCloud, fastStorageClass = null } = getPlatformFacts(platform)
   if (!isCloud) return null
   // On GKE, no class fits if the machines cannot attach Persistent Disks. Such machines need Hyperdisk.
-  const classToCreate = platform === 'gke' ? hyperdiskTypeAndClassName : fastStorageClass
+  const classToCreate = platform === 'gke' ? hyperdiskBalanced : fastStorageClass
   return recommendStorageClass(knownHost) ?? classToCreate
 }
 
@@ -237,7 +237,7 @@ export function findIncompatibleMachines(diskType: string, { nodes }: HostFacts)
 
 function isCertainlyIncompatible(machineType: string, diskType: string): boolean {
   if (isPersistentDiskType(diskType)) return googleMachineTypePatterns.noPersistentDisk.test(machineType)
-  return diskType === hyperdiskTypeAndClassName && googleMachineTypePatterns.noHyperdisk.test(machineType)
+  return diskType === hyperdiskBalanced && googleMachineTypePatterns.noHyperdisk.test(machineType)
 }
 
 /** Checks for a type of Google's Persistent Disk, such as `pd-ssd`, as opposed to Hyperdisk. */

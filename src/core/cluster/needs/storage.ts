@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { readAsWorkload } from '../topology/workloads.ts'
-import { cloudDiskDrivers, hyperdiskTypeAndClassName, guessDiskType } from '../../chart/facts/disks.ts'
+import { cloudDiskDrivers, hyperdiskBalanced, guessDiskType } from '../../chart/facts/disks.ts'
 import {
   firstKubernetesVersions,
   isBuiltInStorageClass,
@@ -143,7 +143,7 @@ function buildDefaultClassCheck(platform: Platform | null): HostCheck {
 function buildNamedClassCheck(className: string, platform: Platform | null, ebsDriver: EbsDriver): HostCheck {
   const check = { ...buildClusterObjectCheck('StorageClass', className), ruleId: 'storageclass-not-builtin' }
   const diskType = guessDiskType(className, platform)
-  if (diskType === hyperdiskTypeAndClassName) {
+  if (diskType === hyperdiskBalanced) {
     return { ...check, help: buildManifestHelp(className, diskType, cloudDiskDrivers.google) }
   }
   if (diskType !== 'gp3') return check

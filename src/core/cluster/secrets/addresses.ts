@@ -1,4 +1,4 @@
-import { readSchemeWithSlashes, findUrlSecrets, maskVariablesKeepingLength } from './logins.ts'
+import { readSchemeWithSlashes, findSecretsInSingleUrl, maskVariablesKeepingLength } from './logins.ts'
 import { findConnectionStringSecrets } from './parameters.ts'
 import { type SecretSpan, shiftSpans } from './spans.ts'
 import { findUnusualLoginSecrets } from './unusual-logins.ts'
@@ -50,7 +50,7 @@ const listSeparatorPattern = /[,;|(= ](?=[a-z][a-z\d+]{1,12}:\/\/)/
  * Calls `findSecrets` with each URL of a list such as `https://a,https://b`. Returns the positions of the
  * secrets in the whole list. A single URL counts as a list too.
  */
-export function findSecretsInEachListedUrl(list: string, findSecrets: SecretFinder): SecretSpan[] {
+export function searchUrlList(list: string, findSecrets: SecretFinder): SecretSpan[] {
   const separatorLength = 1
   let nextStart = 0
   return list.split(listSeparatorPattern).flatMap((url) => {
@@ -75,7 +75,7 @@ const passwordKeyPattern = /pwd|pass/i
  * Finds the secrets of a value that is an address as a whole, so the password may contain spaces and quotes.
  * The name of a flag or variable may come first, as in `export DB=postgres://…`.
  */
-export function findSecretsInUrlValue(value: string): SecretSpan[] {
+export function searchWholeAddress(value: string): SecretSpan[] {
   const hasSeparator = /[:=]/.test(value)
   if (!hasSeparator) return []
   const trimmedValue = value.trim()
@@ -97,8 +97,8 @@ function tryAllThreeFormats(address: string): SecretSpan[] {
   const startsLikeUrl = leadingSchemeOrUserPattern.test(address)
   if (!startsLikeUrl) return spansOfOtherFormats
   // A sentence such as `note:see below` starts like a URL too. So a URL must also show a login or a password.
-  const urlSpans = findSecretsInEachListedUrl(address, (url) =>
-    hasLoginOrPasswordParameter(url) ? findUrlSecrets(url) : [],
+  const urlSpans = searchUrlList(address, (url) =>
+    hasLoginOrPasswordParameter(url) ? findSecretsInSingleUrl(url) : [],
   )
   return [...urlSpans, ...spansOfOtherFormats]
 }
@@ -119,7 +119,7 @@ function hasLoginOrPasswordParameter(url: string): boolean {
  * Finds the secrets of all addresses in a text. It is often unclear where an address begins and ends. So the
  * text is cut into pieces in four ways, and the secrets from all pieces count.
  */
-export function findUrlSecretsInText(text: string): readonly SecretSpan[] {
+export function scanTextForAddressSecrets(text: string): readonly SecretSpan[] {
   const mayContainAddress = /[@=%]|:\S/.test(text)
   if (!mayContainAddress) return []
   return [...scanLines(text), ...scanQuotedTexts(text), ...scanWords(text), ...scanUrlsWithSpaces(text)]
@@ -141,7 +141,7 @@ const trimmedLinePattern = /\S(?:.*\S)?/g
 
 /** Treats each line as a whole address. */
 function scanLines(text: string): SecretSpan[] {
-  return scanPieces(text, trimmedLinePattern, findSecretsInUrlValue)
+  return scanPieces(text, trimmedLinePattern, searchWholeAddress)
 }
 
 /** Matches `"abc"` and `'abc'`. The apostrophe in `it's` does not start a match. */
@@ -152,7 +152,7 @@ function scanQuotedTexts(text: string): SecretSpan[] {
   const quoteLength = 1
   return scanPieces(text, quotedTextPattern, (quotedText) => {
     const content = quotedText.slice(quoteLength, -quoteLength)
-    return shiftSpans(findSecretsInUrlValue(content), quoteLength)
+    return shiftSpans(searchWholeAddress(content), quoteLength)
   })
 }
 
@@ -162,9 +162,7 @@ const wordPattern = /(?:(?!\\["n])[^\s"`]){4,9000}/g
 /** Searches each word for an address, which may start in the middle of the word, as in `(https://…`. */
 function scanWords(text: string): SecretSpan[] {
   return scanPieces(text, wordPattern, (word) =>
-    word.includes('://')
-      ? findSecretsInEachListedUrl(word, searchWordWithScheme)
-      : searchWordWithoutScheme(word),
+    word.includes('://') ? searchUrlList(word, searchWordWithScheme) : searchWordWithoutScheme(word),
   )
 }
 
@@ -184,5 +182,5 @@ const urlWithSpacesPattern = new RegExp(
 /** Searches the URLs whose password has spaces, because such a URL is not one word. */
 function scanUrlsWithSpaces(text: string): SecretSpan[] {
   // A match may run on into further URLs of a list.
-  return scanPieces(text, urlWithSpacesPattern, (urls) => findSecretsInEachListedUrl(urls, findUrlSecrets))
+  return scanPieces(text, urlWithSpacesPattern, (urls) => searchUrlList(urls, findSecretsInSingleUrl))
 }

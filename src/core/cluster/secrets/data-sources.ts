@@ -1,8 +1,8 @@
-import { parseUrlHostsAndPath, findSecretsInEachListedUrl } from './addresses.ts'
-import { readSchemeWithSlashes, findUrlSecrets } from './logins.ts'
+import { parseUrlHostsAndPath, searchUrlList } from './addresses.ts'
+import { readSchemeWithSlashes, findSecretsInSingleUrl } from './logins.ts'
 import { couldBeLiteralSecret } from './names.ts'
 import { findParameterSecrets } from './parameters.ts'
-import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
+import { createAddressSecretSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds the secrets in the connection string of a database, such as vCluster's setting `dataSource`. Such a
 // value usually contains a password, so all of it counts as a secret unless it can be parsed.
@@ -39,7 +39,7 @@ export function findDatabaseConnectionSecrets(text: string): readonly SecretSpan
   if (!couldBeLiteralSecret(text)) return []
   const value = text.trim()
   if (todoCommentPattern.test(value.replaceAll(/\s+/g, ' '))) return []
-  const spans = findSecretsByParsing(value) ?? [createUrlPasswordSpan(0, value.length)]
+  const spans = findSecretsByParsing(value) ?? [createAddressSecretSpan(0, value.length)]
   const leadingSpaceCount = text.length - text.trimStart().length
   return shiftSpans(spans, leadingSpaceCount)
 }
@@ -55,7 +55,7 @@ function findSecretsByParsing(value: string): readonly SecretSpan[] | null {
   if (!endpoints.every(isCompleteUrlOrMysqlAddress)) return null
   // `isWeb: false` treats every query parameter as a secret unless it is known to be harmless. That also
   // applies to `https://` here, because such a URL leads to etcd and not to a website.
-  return findSecretsInEachListedUrl(value, (url) => findUrlSecrets(url, { isWeb: false }))
+  return searchUrlList(value, (url) => findSecretsInSingleUrl(url, { isWeb: false }))
 }
 
 /** Matches Go's MySQL format, which needs no scheme: it has a login, or starts with `/database` or `tcp(`. */

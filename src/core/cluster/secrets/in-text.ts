@@ -1,6 +1,6 @@
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { findSecretsInUrlValue } from './addresses.ts'
+import { searchWholeAddress } from './addresses.ts'
 import { isDatabaseConnectionString, findDatabaseConnectionSecrets } from './data-sources.ts'
 import { findSecretsInComments, findTrailingCommentSecrets } from './in-comments.ts'
 import {
@@ -212,9 +212,7 @@ export function findSecretsInScalarText(
   // A single line is also searched as a whole, because parsing it as YAML would split a password that
   // contains ` #` or `: `.
   const isSingleLine = !text.includes('\n')
-  const wholeLineSpans = isSingleLine
-    ? [...findSecretsInUrlValue(text), ...findArgumentSecrets(name, text)]
-    : []
+  const wholeLineSpans = isSingleLine ? [...searchWholeAddress(text), ...findArgumentSecrets(name, text)] : []
   return [...wholeLineSpans, ...findSecretsInDocument(text, depth + 1)]
 }
 

@@ -12,16 +12,16 @@ import { getAtPath } from '../../text/values/tree.ts'
  * The text of the to-do comment for a setting that the URL left out. It must never change, because saved and
  * downloaded values files contain it.
  */
-export const leftOutTodoText = 'a value that the address lacks'
+export const omittedSettingTodoText = 'a value that the address lacks'
 
 /**
  * Marks that the URL left out some of the previous values, which belong to the release that runs now. The
  * marker is not a check, but it is stored in `Config.confirmedChecks`, because that list outlasts every edit
  * of the values file.
  */
-export const incompletePreviousValuesMarker = 'running-values-partial'
+export const omittedRunningValuesMarker = 'running-values-partial'
 
-/** Matches the comment that `buildIncompleteSettingComment` writes, on one or two lines. */
+/** Matches the comment that `buildPartlyOmittedComment` writes, on one or two lines. */
 const incompleteCommentPattern =
   /^# Incomplete: the address lacks a part of(?:\r?\n#)? (?<dottedPath>[\w.-]{1,200})\r?$/gm
 
@@ -38,16 +38,16 @@ interface LeftOutSetting {
  * Builds the comment for a setting of which the URL had only a part. It cannot be a to-do comment, because
  * the next edit removes the to-do comments of settings that have a value.
  */
-export const buildIncompleteSettingComment = (dottedPath: string): string =>
+export const buildPartlyOmittedComment = (dottedPath: string): string =>
   `# Incomplete: the address lacks a part of\n# ${dottedPath}\n`
 
 /**
  * Lists the settings that the comments of a values file name as left out, and that are still not filled in.
  */
-export function listLeftOutSettings(valuesText: string, overrides: JsonObject): readonly LeftOutSetting[] {
+export function listOmittedSettings(valuesText: string, overrides: JsonObject): readonly LeftOutSetting[] {
   const settings: LeftOutSetting[] = []
   for (const { path, description } of findTodoComments(valuesText)) {
-    const isStillLeftOut = description === leftOutTodoText && getAtPath(overrides, path) === undefined
+    const isStillLeftOut = description === omittedSettingTodoText && getAtPath(overrides, path) === undefined
     if (isStillLeftOut) settings.push({ path, isPartial: false })
   }
   for (const match of valuesText.matchAll(incompleteCommentPattern)) {
@@ -65,6 +65,6 @@ export function isChangeImpactUnknown(config: Config): boolean {
   const { cluster, confirmedChecks, text: valuesText, overrides } = config
   const hasRunningRelease = cluster.previous !== null
   if (!hasRunningRelease) return false
-  const arePreviousValuesIncomplete = confirmedChecks.includes(incompletePreviousValuesMarker)
-  return arePreviousValuesIncomplete || listLeftOutSettings(valuesText, overrides).length > 0
+  const arePreviousValuesIncomplete = confirmedChecks.includes(omittedRunningValuesMarker)
+  return arePreviousValuesIncomplete || listOmittedSettings(valuesText, overrides).length > 0
 }

@@ -1,6 +1,6 @@
 import { couldBeLiteralSecret, unreadValuePlaceholderRegexSource } from './names.ts'
 import { isWebAddress, findParameterSecrets } from './parameters.ts'
-import { createUrlPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
+import { createAddressSecretSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds the positions of passwords and tokens in one URL, such as `postgres://app:hunter2@db/app`, so that
 // they can be redacted. The "login" is the part between the scheme and the `@`, here `app:hunter2`. The
@@ -14,7 +14,7 @@ const azureCloneAddressPattern = /^(?<organisation>[\w.-]+)@[\w.-]+\/\k<organisa
  * is a secret only if its name or its shape says so. In any other URL, every parameter is a secret unless it
  * is known to be harmless.
  */
-export function findUrlSecrets(url: string, { isWeb = isWebAddress(url) } = {}): SecretSpan[] {
+export function findSecretsInSingleUrl(url: string, { isWeb = isWebAddress(url) } = {}): SecretSpan[] {
   const scheme = readSchemeWithSlashes(url)
   const afterScheme = url.slice(scheme.length)
   if (scheme === '' && isMailAddressOrSubject(afterScheme)) return []
@@ -118,12 +118,12 @@ function findLoginSecret(scheme: string, login: string): SecretSpan[] {
   // In GitHub's `TOKEN:x-oauth-basic`, the secret comes first.
   const hasPassword = password !== '' && password !== 'x-oauth-basic'
   if (hasPassword && userNamePattern.test(maskedUser)) {
-    return couldBeLiteralSecret(password) ? [createUrlPasswordSpan(passwordStart, login.length)] : []
+    return couldBeLiteralSecret(password) ? [createAddressSecretSpan(passwordStart, login.length)] : []
   }
 
   // There is no ordinary `user:password`, so the whole login may be a token, as in `https://TOKEN@host`.
   const mayBeToken = !isCertainlyUserName(scheme, maskedUser) && couldBeLiteralSecret(login)
-  return mayBeToken ? [createUrlPasswordSpan(0, login.length)] : []
+  return mayBeToken ? [createAddressSecretSpan(0, login.length)] : []
 }
 
 /** Matches a variable such as `${HOST}` after `maskVariablesKeepingLength` has turned it into zeros. */
@@ -199,5 +199,5 @@ function findCutOffPassword(scheme: string, afterScheme: string): SecretSpan[] {
 
   const isPort = portAndEndPattern.test(maskedText.slice(passwordStart))
   if (isPort || !couldBeLiteralSecret(afterScheme.slice(passwordStart))) return []
-  return [createUrlPasswordSpan(passwordStart, afterScheme.length)]
+  return [createAddressSecretSpan(passwordStart, afterScheme.length)]
 }

@@ -6,7 +6,7 @@ import {
   looksLikeSecretParameter,
 } from './judge-parameter.ts'
 import { doesNameSuggestPassword, doesNameSuggestSecret } from './names.ts'
-import { createUrlPasswordSpan, type SecretSpan } from './spans.ts'
+import { createAddressSecretSpan, type SecretSpan } from './spans.ts'
 
 // Finds the positions of secrets among the parameters of a URL (`?token=abc`) or of a connection string
 // (`Server=db;Pwd=abc`), so that they can be redacted. Both kinds of text count as an "address".
@@ -72,7 +72,7 @@ export function findParameterSecrets(text: string, format: ParameterFormat): Sec
     if (parametersInsideSecrets.has(parameter) || !isSecretParameter(text, parameter, format)) continue
     if (isValueFullyQuoted(parameter)) {
       // The quotes are not part of the secret.
-      spans.push(createUrlPasswordSpan(parameter.valueStart + 1, parameter.valueEnd - 1))
+      spans.push(createAddressSecretSpan(parameter.valueStart + 1, parameter.valueEnd - 1))
       continue
     }
     // In a web URL, `&` really ends a token, as in `?token=abc&page=2`. Only a password may contain it there.
@@ -146,7 +146,7 @@ function createUnquotedSecretSpan(
   restOfSecret: readonly Parameter[],
 ): SecretSpan {
   const last = restOfSecret.at(-1) ?? first
-  const span = createUrlPasswordSpan(first.valueStart, last.valueEnd)
+  const span = createAddressSecretSpan(first.valueStart, last.valueEnd)
   const isCertain = [first, ...restOfSecret].some(({ name }) => isCredentialParameterName(name))
   if (isCertain) return span
   // For a guessed secret such as `abc` in `&magic=abc`, other occurrences of `abc` are redacted only if they

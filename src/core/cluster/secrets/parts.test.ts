@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { findUrlSecretsInText, findSecretsInUrlValue } from './addresses.ts'
+import { scanTextForAddressSecrets, searchWholeAddress } from './addresses.ts'
 import { findArgumentSecrets } from './arguments.ts'
-import { readSchemeWithSlashes, findUrlSecrets, maskVariablesKeepingLength } from './logins.ts'
+import { readSchemeWithSlashes, findSecretsInSingleUrl, maskVariablesKeepingLength } from './logins.ts'
 import { findConnectionStringSecrets, findParameterSecrets } from './parameters.ts'
 import { findSecretsInPlainText } from './plain-text.ts'
 import { redactSpans, type SecretSpan } from './spans.ts'
@@ -12,12 +12,12 @@ import { findDatabaseConnectionSecrets } from './data-sources.ts'
 const marked = parse(readFileSync(new URL('marked-parts.yaml', import.meta.url), 'utf8'))
 
 const searches: Record<string, (text: string) => readonly SecretSpan[]> = {
-  address: (text) => findUrlSecrets(text),
+  address: (text) => findSecretsInSingleUrl(text),
   query: (text) => findParameterSecrets(text, 'query'),
   web: (text) => findParameterSecrets(text, 'web-query'),
   keywords: findConnectionStringSecrets,
-  value: findSecretsInUrlValue,
-  'text with addresses': findUrlSecretsInText,
+  value: searchWholeAddress,
+  'text with addresses': scanTextForAddressSecrets,
   'data source': findDatabaseConnectionSecrets,
   argument: (text) => findArgumentSecrets('extraArgs', text),
   text: findSecretsInPlainText,

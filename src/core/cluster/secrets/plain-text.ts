@@ -1,4 +1,4 @@
-import { findUrlSecretsInText } from './addresses.ts'
+import { scanTextForAddressSecrets } from './addresses.ts'
 import { findAssignedSecrets } from './assignments.ts'
 import { findSecretsInKnownFormats } from './known-formats.ts'
 import type { SecretSpan } from './spans.ts'
@@ -12,7 +12,7 @@ const minSearchedLength = 5
  */
 export function findSecretsInPlainText(text: string): readonly SecretSpan[] {
   if (text.length < minSearchedLength) return []
-  const urlSecrets = findUrlSecretsInText(text)
+  const urlSecrets = scanTextForAddressSecrets(text)
   const keysAndTokens = findSecretsInKnownFormats(text)
   const flagsAndAssignments = findAssignedSecrets(text)
   return [...urlSecrets, ...keysAndTokens, ...flagsAndAssignments]

@@ -1,5 +1,5 @@
 import type { OffsetRange } from '../../text/values/positions.ts'
-import { findSecretsInUrlValue, findUrlSecretsInText } from './addresses.ts'
+import { searchWholeAddress, scanTextForAddressSecrets } from './addresses.ts'
 import { findSecretsInQuotedString } from './quoted.ts'
 import { findSecretsInJoinedParts, type SecretSpan, shiftSpans } from './spans.ts'
 import type { PositionedNode } from './text-node.ts'
@@ -51,7 +51,7 @@ function searchBlockScalar(
   return findSecretsInJoinedParts(block, listLineRangesWithoutIndent(block), (unindentedText) => {
     const spans = searchValue(unindentedText)
     if (!isFolded) return spans
-    return [...spans, ...findUrlSecretsInText(unindentedText.replaceAll(foldedLineBreakPattern, ' '))]
+    return [...spans, ...scanTextForAddressSecrets(unindentedText.replaceAll(foldedLineBreakPattern, ' '))]
   })
 }
 
@@ -77,5 +77,5 @@ function searchBareScalar(text: string, searchValue: ValueSearch): readonly Secr
   if (!text.includes('\n')) return spans
   // YAML joins the lines of a bare scalar, so a URL may continue on the next line.
   const joinedLines = text.replaceAll(/\s/g, ' ')
-  return [...spans, ...findSecretsInUrlValue(joinedLines)]
+  return [...spans, ...searchWholeAddress(joinedLines)]
 }

@@ -32,7 +32,7 @@ export interface RedactedText {
   readonly reason: SecretReason
 }
 
-export function createUrlPasswordSpan(start: number, end: number): SecretSpan {
+export function createAddressSecretSpan(start: number, end: number): SecretSpan {
   return { start, end, reason: 'password in an address' }
 }
 

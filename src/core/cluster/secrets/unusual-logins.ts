@@ -1,5 +1,5 @@
 import { couldBeLiteralSecret } from './names.ts'
-import { createUrlPasswordSpan, type SecretSpan } from './spans.ts'
+import { createAddressSecretSpan, type SecretSpan } from './spans.ts'
 
 // Finds the secrets in "unusual logins", which are logins that are not written as `user:password@host`. There
 // is one pattern for each of four formats. In the examples, SECRET stands for the part that must be redacted.
@@ -48,7 +48,7 @@ export function findUnusualLoginSecrets(text: string): SecretSpan[] {
     if (!match) continue
     const { secret = '' } = match.groups ?? {}
     const end = match[0].length
-    if (couldBeLiteralSecret(secret)) spans.push(createUrlPasswordSpan(end - secret.length, end))
+    if (couldBeLiteralSecret(secret)) spans.push(createAddressSecretSpan(end - secret.length, end))
   }
   return spans
 }

@@ -1,4 +1,4 @@
-import { findUrlSecrets, maskVariablesKeepingLength } from './logins.ts'
+import { findSecretsInSingleUrl, maskVariablesKeepingLength } from './logins.ts'
 import { findConnectionStringSecrets } from './parameters.ts'
 import { type SecretSpan, shiftSpans } from './spans.ts'
 import { findUnusualLoginSecrets } from './unusual-logins.ts'
@@ -37,14 +37,17 @@ const schemePattern = /(?<![a-z\d+])[a-z][a-z\d+]{0,30}:\/\//i
 export function searchWordWithScheme(word: string): SecretSpan[] {
   const start = maskVariablesKeepingLength(word).search(schemePattern)
   // A URL can also be a connection string, as in `jdbc:sqlserver://db;password=abc`.
-  return searchAddressAt(word, start, (url) => [...findUrlSecrets(url), ...findConnectionStringSecrets(url)])
+  return searchAddressAt(word, start, (url) => [
+    ...findSecretsInSingleUrl(url),
+    ...findConnectionStringSecrets(url),
+  ])
 }
 
 /** Finds the secrets in a word without `://`. The word is tried as each of three formats. */
 export function searchWordWithoutScheme(word: string): SecretSpan[] {
   const spans: SecretSpan[][] = []
   const mayHaveUrlLogin = word.includes('@')
-  if (mayHaveUrlLogin) spans.push(searchAddressAt(word, findUrlLoginStart(word), findUrlSecrets))
+  if (mayHaveUrlLogin) spans.push(searchAddressAt(word, findUrlLoginStart(word), findSecretsInSingleUrl))
   const mayHaveUnusualLogin = /[:@%]/.test(word)
   if (mayHaveUnusualLogin) {
     spans.push(searchAddressAt(word, findUnusualLoginStart(word), findUnusualLoginSecrets))

@@ -81,7 +81,7 @@ function readRelease(chartSource: ChartSource, allObjects: readonly JsonObject[]
     // Parameters override the inline values, which override the values files.
     layers: {
       baseValues: valuesFiles.values,
-      mainValuesSource: { path: findInlineValuesPath(chartSource) },
+      mainValues: { path: findInlineValuesPath(chartSource) },
       setOptions: [...readArgoParameters(fieldReaders), ...readFileParameters(fieldReaders)],
     },
     kind: 'argo-cd',

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { type ImportNote, createMissingValuesNote } from './result.ts'
 import type { ShellCommand } from './shell.ts'
 import { unquoteShellWord, type ShellVariableLookup } from './shell-words.ts'
-import type { InlineFileContent } from './inline-files.ts'
+import type { FileWrite } from './inline-files.ts'
 import { getBaseName } from '../../text/basics.ts'
 
 // Finds the content of a values file that a shell command names (`-f values.yaml`) in the script or guide
@@ -21,9 +21,9 @@ interface FileEdit {
 /** What a script or guide reveals about the files that its commands can name. */
 export interface KnownFiles {
   /** All writes, to any file. */
-  readonly files: readonly InlineFileContent[]
+  readonly writes: readonly FileWrite[]
   /** The code blocks among these writes that contain values for vCluster. */
-  readonly valuesBlocks: readonly InlineFileContent[]
+  readonly valuesBlocks: readonly FileWrite[]
   readonly edits: readonly FileEdit[]
 }
 
@@ -41,14 +41,14 @@ export function findWritesToFile(
   command: ShellCommand,
   knownFiles: KnownFiles,
   isOnlyValuesFile: boolean,
-): readonly InlineFileContent[] {
+): readonly FileWrite[] {
   const { valuesBlocks } = knownFiles
   if (isStandardInput(fileName)) {
-    const input = knownFiles.files.findLast((write) => isInputOfCommand(write, command))
+    const input = knownFiles.writes.findLast((write) => isInputOfCommand(write, command))
     return input ? [input] : []
   }
 
-  const candidates = preferEarlierWrites(findWritesByName(knownFiles.files, fileName), command)
+  const candidates = preferEarlierWrites(findWritesByName(knownFiles.writes, fileName), command)
   // A code block counts only if it contains values for vCluster.
   const writes = candidates.filter((write) => !write.isCodeBlock || valuesBlocks.includes(write))
   if (writes.length > 0) return dropOverwrittenWrites(writes)
@@ -58,7 +58,7 @@ export function findWritesToFile(
 }
 
 /** Checks whether a write is the standard input of a command: its here-document, or a text piped into it. */
-function isInputOfCommand(write: InlineFileContent, command: ShellCommand): boolean {
+function isInputOfCommand(write: FileWrite, command: ShellCommand): boolean {
   // A write has no name if it goes to a command instead of a file. A code block may simply lack a name.
   const isPassedToSomeCommand = write.name === null && !write.isCodeBlock
   if (!isPassedToSomeCommand) return false
@@ -73,7 +73,7 @@ function isInputOfCommand(write: InlineFileContent, command: ShellCommand): bool
  *     echo "sync:
  *       toHost: {}" | helm install … -f -
  */
-function isStringPipedIntoCommand(write: InlineFileContent, command: ShellCommand): boolean {
+function isStringPipedIntoCommand(write: FileWrite, command: ShellCommand): boolean {
   const lastStringLineIndex = write.firstLineIndex + write.text.split('\n').length - 1
   const reachesCommand = lastStringLineIndex >= command.firstLineIndex
   return reachesCommand && !startsTooLate(write, command)
@@ -86,22 +86,19 @@ function isStringPipedIntoCommand(write: InlineFileContent, command: ShellComman
  *     sync: {}
  *     EOF
  */
-function isHereDocumentOfCommand(write: InlineFileContent, command: ShellCommand): boolean {
+function isHereDocumentOfCommand(write: FileWrite, command: ShellCommand): boolean {
   const startsBelowFirstLine = write.firstLineIndex > command.firstLineIndex
   return startsBelowFirstLine && !startsTooLate(write, command)
 }
 
 /** A write that starts below the line that follows a command belongs to a later command. */
-function startsTooLate(write: InlineFileContent, command: ShellCommand): boolean {
+function startsTooLate(write: FileWrite, command: ShellCommand): boolean {
   const lineIndexAfterCommand = command.lastLineIndex + 1
   return write.firstLineIndex > lineIndexAfterCommand
 }
 
 /** Finds the writes to exactly this file, or else to files with the same name in any folder. */
-function findWritesByName(
-  writes: readonly InlineFileContent[],
-  fileName: string,
-): readonly InlineFileContent[] {
+function findWritesByName(writes: readonly FileWrite[], fileName: string): readonly FileWrite[] {
   const exactMatches = writes.filter((write) => write.name === fileName)
   if (exactMatches.length > 0) return exactMatches
   const namesakes = writes.filter((write) => getBaseName(write.name ?? '') === getBaseName(fileName))
@@ -110,7 +107,7 @@ function findWritesByName(
   return isInWorkingDirectory ? namesakes.filter((write) => !isEchoToTempFolder(write)) : namesakes
 }
 
-function isEchoToTempFolder(write: InlineFileContent): boolean {
+function isEchoToTempFolder(write: FileWrite): boolean {
   return write.isQuotedString === true && write.name?.startsWith('/tmp/') === true
 }
 
@@ -118,15 +115,12 @@ function isEchoToTempFolder(write: InlineFileContent): boolean {
  * Returns the writes above the command. Only if there are none, it returns the writes below the command,
  * which may be in a shell function that runs first.
  */
-function preferEarlierWrites(
-  writes: readonly InlineFileContent[],
-  command: ShellCommand,
-): readonly InlineFileContent[] {
+function preferEarlierWrites(writes: readonly FileWrite[], command: ShellCommand): readonly FileWrite[] {
   const earlierWrites = writes.filter((write) => write.firstLineIndex <= command.firstLineIndex)
   return earlierWrites.length > 0 ? earlierWrites : writes
 }
 
-function dropOverwrittenWrites(writes: readonly InlineFileContent[]): readonly InlineFileContent[] {
+function dropOverwrittenWrites(writes: readonly FileWrite[]): readonly FileWrite[] {
   const lastOverwriteIndex = writes.findLastIndex((write) => !write.isAppended)
   return lastOverwriteIndex < 0 ? writes : writes.slice(lastOverwriteIndex)
 }
@@ -137,7 +131,7 @@ const nonEmptyLineStartPattern = /^(?=.)/gm
  * Returns the text of a file. An appended text keeps the indentation that it has beyond that of the first
  * write.
  */
-export function joinWritesIntoText(writes: readonly InlineFileContent[]): string {
+export function joinWritesIntoText(writes: readonly FileWrite[]): string {
   const baseIndent = writes[0]?.indent ?? 0
   const texts = writes.map((write) => {
     const extraIndent = Math.max(0, write.indent - baseIndent)
@@ -183,8 +177,8 @@ function doesLineEditFile(line: string): boolean {
  * Returns notes about content of a file that we cannot know: what it had before the script appended to it,
  * and the edits between its first write and the command.
  */
-export function listUnreadFileEditNotes(
-  writes: readonly InlineFileContent[],
+export function listUnknownContentNotes(
+  writes: readonly FileWrite[],
   command: ShellCommand,
   { edits }: KnownFiles,
 ): readonly ImportNote[] {

@@ -5,7 +5,7 @@ import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import {
   isStandardInput,
   type KnownFiles,
-  listUnreadFileEditNotes,
+  listUnknownContentNotes,
   findWritesToFile,
   joinWritesIntoText,
 } from './command-files.ts'
@@ -13,13 +13,13 @@ import {
   type FoundRelease,
   buildValuesElsewhereNote,
   buildReusedValuesNote,
-  type ValuesLayerSource,
+  type ValuesOrFile,
 } from './found-release.ts'
 import { createImportFailure, type ImportFailure, type ImportNote, createCautionNote } from './result.ts'
 import { applySetOptions, sortSetOptions } from './set-options.ts'
 import type { ShellCommand } from './shell.ts'
 import { readTemplatedValues } from './templates.ts'
-import type { InlineFileContent } from './inline-files.ts'
+import type { FileWrite } from './inline-files.ts'
 import type { InstallCommand } from './install-command.ts'
 
 // Works out which values a `helm` or `vcluster` command in a pasted script installs, by merging its values
@@ -27,7 +27,7 @@ import type { InstallCommand } from './install-command.ts'
 //
 // A file can only be read if the script writes it, as in `cat > values.yaml <<EOF`. One file may take several
 // writes, because `>>` appends. A code block that shows the file in a guide also counts as a write. The type
-// of a write is `InlineFileContent`.
+// of a write is `FileWrite`.
 
 /** A command that installs vCluster, with its position in the text. */
 export type FoundCommand = ShellCommand & InstallCommand
@@ -40,7 +40,7 @@ interface ScriptContext extends Pick<FoundRelease, 'document'>, KnownFiles {
 
 export interface CommandRelease extends FoundRelease {
   /** The writes that make up the command's values files. */
-  readonly usedInlineFiles: readonly InlineFileContent[]
+  readonly usedWrites: readonly FileWrite[]
   /**
    * Set if all of the command's values are in files that the script does not write. This alone does not fail
    * the import, because another command of the script may have values. The caller reports this failure only
@@ -54,8 +54,8 @@ interface MergedFiles {
   readonly ok: true
   readonly values: JsonObject
   /** The values of each file on their own, in the order of merging. */
-  readonly layers: readonly ValuesLayerSource[]
-  readonly usedWrites: readonly InlineFileContent[]
+  readonly layers: readonly ValuesOrFile[]
+  readonly usedWrites: readonly FileWrite[]
   readonly notes: readonly ImportNote[]
 }
 
@@ -88,7 +88,7 @@ export function buildCommandRelease(
     ...locateValuesText(usedWrites),
     chart: { ...command.chart, versionSource: t`the version in the command` },
     release: command.release,
-    hasOtherOptions: command.hasUnreproducibleOptions,
+    hasUnreproducibleOptions: command.hasUnreproducibleOptions,
     notes: [...listCommandNotes(command, script, previousValues), ...mergedFiles.notes, ...setOptionNotes],
     document: script.document,
     // The inputs are also kept one by one. A caller that has the whole repository can then read the missing
@@ -101,7 +101,7 @@ export function buildCommandRelease(
       firstLine: command.firstLineIndex,
       lastLine: command.lastLineIndex,
     },
-    usedInlineFiles: usedWrites,
+    usedWrites,
     externalValuesFailure: createFailureIfValuesAreExternal(command, usedWrites),
   }
 }
@@ -113,8 +113,8 @@ function mergeCommandFiles(
   baseValues: JsonObject,
 ): MergedFiles | ImportFailure {
   let values = baseValues
-  const layers: ValuesLayerSource[] = [{ values }]
-  const usedWrites: InlineFileContent[] = []
+  const layers: ValuesOrFile[] = [{ values }]
+  const usedWrites: FileWrite[] = []
   const notes: ImportNote[] = []
   // If the command has only one values file, a code block without a file name can stand for that file.
   const isOnlyValuesFile = command.valuesFileNames.length === 1
@@ -136,7 +136,7 @@ function mergeCommandFiles(
     values = mergeValues(values, parsedFile.values)
     layers.push({ values: parsedFile.values })
     usedWrites.push(...writes)
-    notes.push(...listUnreadFileEditNotes(writes, command, script))
+    notes.push(...listUnknownContentNotes(writes, command, script))
   }
   return { ok: true, values, layers, usedWrites, notes }
 }
@@ -160,9 +160,7 @@ function findSetFileText(fileName: string, command: FoundCommand, script: Script
 /**
  * Returns the YAML of the values and its position in the script, provided that it is written in one piece.
  */
-function locateValuesText(
-  writes: readonly InlineFileContent[],
-): Pick<FoundRelease, 'valuesText' | 'valuesOrigin'> {
+function locateValuesText(writes: readonly FileWrite[]): Pick<FoundRelease, 'valuesText' | 'valuesOrigin'> {
   const [write] = writes
   if (!write || writes.length > 1) return { valuesText: null, valuesOrigin: null }
   // Removing the quotes and escapes of a string shifts its lines and columns.
@@ -171,7 +169,7 @@ function locateValuesText(
 }
 
 /** Returns the position of a file's content in the script. The values are at its top level. */
-export function getInlineContentOrigin(content: InlineFileContent): FoundRelease['valuesOrigin'] {
+export function getInlineContentOrigin(content: FileWrite): FoundRelease['valuesOrigin'] {
   return {
     text: content.text,
     valuesPath: [],
@@ -205,7 +203,7 @@ function createMissingBackslashNote(continuationLineIndex: number): ImportNote {
 /** Returns a failure if the command takes values only from files that the script does not write. */
 function createFailureIfValuesAreExternal(
   command: FoundCommand,
-  usedWrites: readonly InlineFileContent[],
+  usedWrites: readonly FileWrite[],
 ): ImportFailure | null {
   const hasOtherValues =
     usedWrites.length > 0 || command.setOptions.length > 0 || command.operation === 'reuse'

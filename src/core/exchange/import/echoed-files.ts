@@ -9,7 +9,7 @@ import { unquoteShellWord, type ShellVariableLookup, shellWordPattern } from './
  * It is a here-document (`cat > values.yaml <<EOF`), a here-string of PowerShell, a quoted string
  * (`echo "a: 1" > values.yaml`) or a code block.
  */
-export interface InlineFileContent {
+export interface FileWrite {
   /**
    * The file that receives the content, or `${NAME}` for a variable. Null if the content is passed directly
    * to a command, or is a code block without a name.
@@ -66,10 +66,10 @@ const redirectionPattern = /[ \t]*(?:(?<fileOperator>>>?|\|[ \t]*tee(?: -a)?)[ \
 export function findEchoedFiles(
   script: string,
   getLineVariables: (lineIndex: number) => ShellVariableLookup,
-): readonly InlineFileContent[] {
+): readonly FileWrite[] {
   const { lineStarts } = indexTextPositions(script)
   const fileStatements = findStringStatements(script).filter(canSupplyFile)
-  return fileStatements.map((statement): InlineFileContent => {
+  return fileStatements.map((statement): FileWrite => {
     const lineIndex = findLineIndex(lineStarts, statement.startOffset)
     const variables = getLineVariables(lineIndex)
     return {

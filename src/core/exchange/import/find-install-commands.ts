@@ -1,7 +1,7 @@
 import { parseInstallCommand } from './command.ts'
 import { extractInlineCode } from './command-lines.ts'
 import type { FoundCommand } from './command-release.ts'
-import type { InlineFileContent } from './inline-files.ts'
+import type { FileWrite } from './inline-files.ts'
 import { detectOtherLanguage } from './other-language.ts'
 import { findShellCommands, type ShellCommand } from './shell.ts'
 import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts'
@@ -19,7 +19,7 @@ export interface Script {
    * The files whose content is written in the text itself: here-documents, strings of `echo`, and code
    * blocks.
    */
-  readonly inlineFiles: readonly InlineFileContent[]
+  readonly inlineFiles: readonly FileWrite[]
   /** Whether one of the inline files contains values for vCluster. */
   readonly showsValues: boolean
 }
@@ -85,7 +85,7 @@ function pickInstallCommands(
 }
 
 /** Returns the indexes of the script's lines that the inline files cover. */
-function collectLineIndexes(inlineFiles: readonly InlineFileContent[]): ReadonlySet<number> {
+function collectLineIndexes(inlineFiles: readonly FileWrite[]): ReadonlySet<number> {
   const lineIndexes = new Set<number>()
   for (const inlineFile of inlineFiles) {
     // The text ends with a line break, so the last piece of the split is not a line.

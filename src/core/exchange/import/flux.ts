@@ -89,7 +89,7 @@ export function readFluxHelmRelease(
   return buildRelease(objectInDocument, {
     layers: {
       baseValues: valuesFrom.values,
-      mainValuesSource: { path: inlineValuesPath },
+      mainValues: { path: inlineValuesPath },
       setOptions: valuesFrom.setOptions,
     },
     kind: 'flux',

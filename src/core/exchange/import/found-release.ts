@@ -12,7 +12,7 @@ import {
   type InstalledBy,
   createMissingValuesNote,
   createNotIncludedNote,
-  type ReleaseDefinition,
+  type ReleaseDeclaration,
   type ReleaseNameAndNamespace,
 } from './result.ts'
 
@@ -56,9 +56,9 @@ export interface FoundRelease {
    * Whether the imported command has options that the wizard's own command would drop, such as another
    * context or repository.
    */
-  readonly hasOtherOptions?: boolean
+  readonly hasUnreproducibleOptions?: boolean
   /** The YAML object or Terraform block that installs the release. */
-  readonly definition?: ReleaseDefinition
+  readonly definition?: ReleaseDeclaration
   /** The Helm revision. If the text has several revisions of a release, the latest one is used. */
   readonly revision?: number
   readonly notes: readonly ImportNote[]
@@ -85,7 +85,7 @@ export interface LineSpan {
  * One source of values: either values from the text, or a file that is not in the text, with a note that says
  * so.
  */
-export type ValuesLayerSource =
+export type ValuesOrFile =
   | { readonly values: JsonObject }
   | { readonly file: string; readonly missingFileNote: ImportNote }
 
@@ -96,7 +96,7 @@ export interface ReleaseInputs extends LineSpan {
   readonly tool: InstalledBy['tool']
   /** The release name as a command spells it, with any placeholders. */
   readonly rawReleaseName?: string | null
-  readonly layers: readonly ValuesLayerSource[]
+  readonly layers: readonly ValuesOrFile[]
   readonly setOptions: readonly SetOption[]
   /**
    * Only for a Terraform block: the state of its `for_each` or `count` loop.

@@ -12,7 +12,7 @@ import {
 import { applyHelmfileInheritance } from './helmfile.ts'
 import { readHelmListItem, readHelmStatusOutput } from './helm-json-releases.ts'
 import type { ParsedDocument, ObjectInDocument } from './read-documents.ts'
-import { readReleaseFields, resolveValuesSource } from './release-fields.ts'
+import { readReleaseMapValues, resolvePathOrValues } from './release-fields.ts'
 import {
   findVclusterChart,
   hasInstallationFields,
@@ -89,7 +89,7 @@ function readReleaseMap(
   const chart = findVclusterChart(releaseMap)
   if (!chart) return null
   const namespace = readNamespace(releaseMap, documentValue)
-  const releaseValues = readReleaseFields(releaseMap, namespace, allObjects)
+  const releaseValues = readReleaseMapValues(releaseMap, namespace, allObjects)
   const isRelease = releaseValues.hasValuesFields || hasInstallationFields(releaseMap)
   if (!isRelease) return null
 
@@ -107,7 +107,7 @@ function readReleaseMap(
       ...listLaterOverrideNotes(documentValue),
       ...listManifestPatchNotes(releaseMap),
     ],
-    valuesSourceObjects: releaseValues.valuesSourceObjects,
+    valuesSourceObjects: releaseValues.usedObjects,
     ...(isHelmfile(documentValue) && {
       unmergedInputs: describeHelmfileInputs(mapInDocument, releaseValues),
     }),
@@ -122,8 +122,8 @@ function readReleaseMap(
  * field instead, as `{ decodedValues: … }`.
  */
 function detachFromDocument(layers: ValueLayers, releaseMap: JsonObject): ValueLayers {
-  const decodedValues = resolveValuesSource(releaseMap, layers.mainValuesSource)
-  return { ...layers, mainValuesSource: { decodedValues } }
+  const decodedValues = resolvePathOrValues(releaseMap, layers.mainValues)
+  return { ...layers, mainValues: { decodedValues } }
 }
 
 function isKustomizeChart({ path, documentValue }: ObjectInDocument): boolean {
@@ -142,7 +142,7 @@ function isHelmfile(documentValue: Json): boolean {
  */
 function describeHelmfileInputs(
   mapInDocument: ObjectInDocument,
-  releaseValues: ReturnType<typeof readReleaseFields>,
+  releaseValues: ReturnType<typeof readReleaseMapValues>,
 ): NonNullable<FoundRelease['unmergedInputs']> {
   const { firstLine, lastLine } = findKeyLineSpan(mapInDocument)
   const { setOptions = [] } = releaseValues.layers

@@ -47,7 +47,7 @@ export function getVersionKnownOnlyFromHeader(release: ImportedRelease): string 
   return release.exactChartVersion ?? undefined
 }
 
-export function describeVersionFromComment(version: string): string {
+export function describeVersionFromHeader(version: string): string {
   return t`Chart ${version} is taken from the header comment, which may be outdated.`
 }
 

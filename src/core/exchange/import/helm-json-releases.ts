@@ -15,7 +15,7 @@ import { buildRelease, type ReleaseReader, type ValueLayers } from './value-laye
 // returns null for any other object.
 
 /** The "layers" of a release say where its values come from. Here, the values are simply empty. */
-const layersWithoutValues: ValueLayers = { mainValuesSource: { decodedValues: {} } }
+const layersWithoutValues: ValueLayers = { mainValues: { decodedValues: {} } }
 
 /**
  * Reads an item of `helm list`, such as `{ name: a, revision: "3", chart: vcluster-0.35.1, … }`. It has no
@@ -55,7 +55,7 @@ export const readHelmStatusOutput: ReleaseReader = (objectInDocument) => {
   const facts = parseHelmFactsFromJson(output) ?? {}
   return buildRelease(objectInDocument, {
     ...readStoredChartAndName(output),
-    layers: { mainValuesSource: { path: valuesPath } },
+    layers: { mainValues: { path: valuesPath } },
     kind: 'helm-output',
     title: t`Helm release ${readNonEmptyText(output, ['name']) ?? ''}`,
     notes: listHelmStatusNotes(facts),

@@ -147,7 +147,12 @@ function extractVcluster(
   const outerRelease = applyVersionFromChartYaml(applyDefaultChartVersion(foundRelease), options)
   const subchart = findVclusterSubchartValues(outerRelease.values, knownSettings, outerRelease.chart.name)
   const release = subchart ? narrowToSubchart(outerRelease, subchart) : outerRelease
-  return { outerRelease, subchart, release, chartVersion: findChartVersionInText(release, subchart) }
+  return {
+    outerRelease,
+    subchart,
+    innerRelease: release,
+    chartVersion: findChartVersionInText(release, subchart),
+  }
 }
 
 /**
@@ -198,7 +203,7 @@ async function convertToOverrides(
   knownSettings: KnownSettingsTree,
   options: ImportOptions,
 ): Promise<ImportedOverrides | ImportFailure> {
-  const { release } = vcluster
+  const { innerRelease } = vcluster
   const chartHints: ImportChartHints = {
     requestedMinor: chartMinorsNewestFirst.find((minor) => minor === options.chart) ?? null,
     minorInText: vcluster.chartVersion.supportedMinor,
@@ -207,27 +212,27 @@ async function convertToOverrides(
   }
   // A caller may want to know what Helm does with a values file. Helm takes the file as it is, even if it was
   // written for a chart before 0.20, or for another chart.
-  const shouldSkipFormatDetection = options.shouldReadLikeHelm && release.isValuesFile
-  if (shouldSkipFormatDetection) return reduceReleaseToOverrides(release, chartHints)
+  const shouldSkipFormatDetection = options.shouldReadLikeHelm && innerRelease.isValuesFile
+  if (shouldSkipFormatDetection) return reduceReleaseToOverrides(innerRelease, chartHints)
 
-  const format = detectValuesFormat(release.values, knownSettings)
+  const format = detectValuesFormat(innerRelease.values, knownSettings)
   const hasNoVclusterSetting = format === 'unrelated'
   if (hasNoVclusterSetting && !options.isKnownToBeVcluster)
-    return explainUnrecognisedText([release.document], [release.values])
+    return explainUnrecognisedText([innerRelease.document], [innerRelease.values])
 
   const isValidInBothFormats = format === 'either' || format === 'empty'
   const isLegacyFormat = isValidInBothFormats ? isMeantForLegacyChart(vcluster, options) : format === 'legacy'
   return isLegacyFormat
-    ? convertLegacyRelease(release, chartHints)
-    : reduceReleaseToOverrides(release, chartHints)
+    ? convertLegacyRelease(innerRelease, chartHints)
+    : reduceReleaseToOverrides(innerRelease, chartHints)
 }
 
 /**
  * Decides for values that are valid in both formats. They count as legacy if the text names a chart before
  * 0.20. They also do if the caller passes `distro`, because that option selects among the charts before 0.20.
  */
-function isMeantForLegacyChart({ release, subchart }: VclusterInText, options: ImportOptions): boolean {
+function isMeantForLegacyChart({ innerRelease, subchart }: VclusterInText, options: ImportOptions): boolean {
   // With a subchart, `release.chart` is the wrapper chart, whose version says nothing about vCluster.
-  const hasLegacyChartInText = !subchart && isLegacyChart(release.chart)
+  const hasLegacyChartInText = !subchart && isLegacyChart(innerRelease.chart)
   return hasLegacyChartInText || options.distro !== undefined
 }

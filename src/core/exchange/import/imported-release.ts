@@ -56,7 +56,7 @@ export interface VclusterInText {
    * A copy of `outerRelease` in which the values, their YAML and their positions are narrowed to vCluster's
    * part. All other fields, such as the chart, still describe the wrapper.
    */
-  readonly release: FoundRelease
+  readonly innerRelease: FoundRelease
   readonly chartVersion: ChartVersionInText
 }
 
@@ -86,7 +86,7 @@ export async function buildImportedRelease(context: ImportContext): Promise<Impo
 }
 
 function buildKindAndTitle({ vcluster, overrides }: ImportContext): Pick<ImportedRelease, 'kind' | 'title'> {
-  const { kind, title } = vcluster.release
+  const { kind, title } = vcluster.innerRelease
   const legacyDistro = overrides.convertedFromDistro
   if (legacyDistro === null) return { kind, title }
   if (kind === 'values')
@@ -99,7 +99,7 @@ function buildKindAndTitle({ vcluster, overrides }: ImportContext): Pick<Importe
  * that is not possible.
  */
 function buildValuesFileText(context: ImportContext): string | null {
-  const release = context.vcluster.release
+  const release = context.vcluster.innerRelease
   const { values } = context.overrides
   const userYaml = findUserYaml(context)
   if (userYaml === null) return null
@@ -119,7 +119,7 @@ function buildValuesFileText(context: ImportContext): string | null {
 /** Returns the YAML in which the user has written the values, or null if there is none that we can use. */
 function findUserYaml({ input, vcluster }: ImportContext): string | null {
   // `valuesText` is the YAML from which the values were read, such as one block in a HelmRelease.
-  const { valuesText } = vcluster.release
+  const { valuesText } = vcluster.innerRelease
   const doValuesFillWholeInput = valuesText === input.text
   if (!doValuesFillWholeInput) return valuesText
   return input.helmYamlProblems.length > 0 ? repairYamlForSaving(input.textToSave) : input.textToSave
@@ -155,7 +155,7 @@ function buildInstallerFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'installer' | 'hasUnknownInputs' | 'definition' | 'wrapperKey' | 'file'> {
   const { subchart } = context.vcluster
-  const release = context.vcluster.release
+  const release = context.vcluster.innerRelease
   const installerFileText = installerFileKinds.has(release.kind) ? context.input.text : null
   return {
     installer: release.installer ?? null,
@@ -172,7 +172,7 @@ function canOtherProgramChangeValues(release: FoundRelease): boolean {
   if (release.installer) return false
   // The kind `helm-chart` stands for the installers that we do not know in detail, such as Helmfile.
   const isFromHelmfileOrSimilarTool = release.kind === 'helm-chart'
-  const isCommandWithExtraOptions = release.hasOtherOptions === true
+  const isCommandWithExtraOptions = release.hasUnreproducibleOptions === true
   if (isFromHelmfileOrSimilarTool || isCommandWithExtraOptions) return true
   // Another tool must fill in the placeholders of a values file.
   return release.kind === 'values' && findPlaceholderPaths(release.values).length > 0
@@ -181,7 +181,7 @@ function canOtherProgramChangeValues(release: FoundRelease): boolean {
 function buildPositionFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'valuesOrigin' | 'locateValue' | 'findSpelling'> {
-  const release = context.vcluster.release
+  const release = context.vcluster.innerRelease
   // Converted values have other paths than the text, so `valuesOrigin`, their position in the text, does not
   // apply to them. `locateValue` still works, because it can look for a setting by its old name.
   const usesLegacyNames = context.overrides.convertedFromDistro !== null
@@ -242,7 +242,7 @@ function listRepairNotes({ pasteProblems, helmYamlProblems }: RepairedInput): re
 function buildReferencedObjectFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'usedObjects' | 'hasValuesFromSecret'> {
-  const sourceObjects = context.vcluster.release.valuesSourceObjects ?? []
+  const sourceObjects = context.vcluster.innerRelease.valuesSourceObjects ?? []
   const objectsFromOtherFiles = context.options.objectsFromOtherFiles ?? []
   return {
     usedObjects: sourceObjects.filter((object) => objectsFromOtherFiles.includes(object)),

@@ -18,7 +18,7 @@ export { applySetAssignment, parseSetOption, type SetOptionKind } from './helm-s
 export { applySetOptions, sortSetOptions } from './set-options.ts'
 export {
   keepHeaderVersionUnlessOutdated,
-  describeVersionFromComment,
+  describeVersionFromHeader,
   dropHeaderVersion,
   getVersionKnownOnlyFromHeader,
   canHeaderVersionCauseDowngrade,

@@ -1,10 +1,10 @@
 import { createClosingFenceTest } from '../../text/paste/code-block.ts'
-import { findEchoedFiles, type InlineFileContent } from './echoed-files.ts'
+import { findEchoedFiles, type FileWrite } from './echoed-files.ts'
 import { findHereDocumentDestination } from './here-document-destination.ts'
 import { expandShellVariables, fillCiTemplateVariables, type ShellVariableLookup } from './shell-words.ts'
 import { createVariableLookupByLine } from './variables.ts'
 
-export type { InlineFileContent } from './echoed-files.ts'
+export type { FileWrite } from './echoed-files.ts'
 
 // Finds the files whose content is written inline in a script or guide: here-documents
 // (`cat > values.yaml <<EOF`), fenced code blocks, and the strings of `echo`. A here-string of PowerShell
@@ -40,7 +40,7 @@ const lineBreakPattern = /\r?\n/
 export function findInlineFiles(
   text: string,
   getLineVariables = createVariableLookupByLine(text),
-): readonly InlineFileContent[] {
+): readonly FileWrite[] {
   const files = [
     ...findHereDocumentsAndCodeBlocks(text.split(lineBreakPattern), getLineVariables),
     ...findEchoedFiles(text, getLineVariables),
@@ -73,14 +73,14 @@ type VariablesByLine = (lineIndex: number) => ShellVariableLookup
 
 /** The files of one here-document or code block, and the line at which it ends. */
 interface Section {
-  readonly files: readonly InlineFileContent[]
+  readonly files: readonly FileWrite[]
   readonly closingIndex: number
 }
 
 function findHereDocumentsAndCodeBlocks(
   lines: readonly string[],
   getLineVariables: VariablesByLine,
-): readonly InlineFileContent[] {
+): readonly FileWrite[] {
   const sections: Section[] = []
   let index = 0
   while (index < lines.length) {
@@ -115,7 +115,7 @@ function readCodeBlock(
 ): Section | null {
   const opening = parseCodeBlockOpening(lines, openingIndex)
   if (!opening) return null
-  const hereDocumentFiles: InlineFileContent[] = []
+  const hereDocumentFiles: FileWrite[] = []
   let index = opening.contentStartIndex
   // A pasted text may end in the middle of a code block.
   while (index < lines.length && !opening.isClosingLine(lines[index] ?? '')) {
@@ -224,7 +224,7 @@ function getCodeBlockIntroduction(lines: readonly string[], fenceIndex: number):
   return [fence, comment, sentenceAbove].join(' ').slice(0, maxIntroductionLength)
 }
 
-function buildFile(opening: FileOpening, lines: readonly string[], closingIndex: number): InlineFileContent {
+function buildFile(opening: FileOpening, lines: readonly string[], closingIndex: number): FileWrite {
   const { introduction, contentStartIndex, isCodeBlock, findVariable } = opening
   const contentLines = lines.slice(contentStartIndex, closingIndex)
   const indent = measureCommonIndent(contentLines)

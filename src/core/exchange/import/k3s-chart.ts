@@ -95,13 +95,13 @@ function toLayers({ valuesContent, values, valuesSecrets }: ValueFields): ValueL
   if (values)
     return {
       baseValues: valuesContent ?? {},
-      mainValuesSource: { path: valuesPath },
+      mainValues: { path: valuesPath },
       overridingValues: valuesSecrets,
     }
-  if (valuesContent) return { mainValuesSource: { path: valuesContentPath }, overridingValues: valuesSecrets }
+  if (valuesContent) return { mainValues: { path: valuesContentPath }, overridingValues: valuesSecrets }
   // `values` may still hold something other than a map. As the main field, a YAML string gets parsed, and a
   // list gets reported.
-  return { mainValuesSource: { path: valuesPath }, overridingValues: valuesSecrets }
+  return { mainValues: { path: valuesPath }, overridingValues: valuesSecrets }
 }
 
 interface ReleaseValues {

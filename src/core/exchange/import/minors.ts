@@ -39,10 +39,10 @@ export function listCompatibleMinors(
   knownSettings: KnownSettingsTree,
 ): readonly string[] {
   let minors = chartMinorsNewestStableFirst.filter((minor) => countRejectedSettings(values, minor) === 0)
-  for (const { knownSetting } of walkSettingKeys(values, knownSettings)) {
+  for (const { settingInAnyMinor } of walkSettingKeys(values, knownSettings)) {
     // No version accepts a key that is unknown to all of them, such as a typo.
-    if (!knownSetting) return []
-    const lackingMinors = listMinorsWithoutSetting(knownSetting)
+    if (!settingInAnyMinor) return []
+    const lackingMinors = listMinorsWithoutSetting(settingInAnyMinor)
     if (lackingMinors.length > 0) minors = minors.filter((minor) => !lackingMinors.includes(minor))
   }
   return minors
@@ -73,9 +73,9 @@ function countUnacceptedKeysByMinor(
   for (const minor of chartMinorsNewestStableFirst) {
     keyCountsByMinor.set(minor, countRejectedSettings(values, minor))
   }
-  for (const { knownSetting } of walkSettingKeys(values, knownSettings)) {
-    if (!knownSetting) continue
-    for (const minor of listMinorsWithoutSetting(knownSetting)) {
+  for (const { settingInAnyMinor } of walkSettingKeys(values, knownSettings)) {
+    if (!settingInAnyMinor) continue
+    for (const minor of listMinorsWithoutSetting(settingInAnyMinor)) {
       keyCountsByMinor.set(minor, (keyCountsByMinor.get(minor) ?? 0) + 1)
     }
   }

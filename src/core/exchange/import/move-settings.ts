@@ -79,7 +79,8 @@ function moveUnknownKeys(originalValues: JsonObject, chart: TargetChart): Values
 
 /** Lists the paths that the chart does not have. Paths below them are not listed. */
 function findUnknownPaths(values: JsonObject, { catalog, knownSettings }: TargetChart): readonly Path[] {
-  const isKnown = ({ knownSetting }: SettingKey): boolean => existsInMinor(knownSetting, catalog.minor)
+  const isKnown = ({ settingInAnyMinor }: SettingKey): boolean =>
+    existsInMinor(settingInAnyMinor, catalog.minor)
   const shouldDescend = isKnown
   const visitedKeys = [...walkSettingKeys(values, knownSettings, shouldDescend)]
   return visitedKeys.filter((key) => !isKnown(key)).map(({ path }) => path)

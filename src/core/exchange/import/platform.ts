@@ -100,7 +100,7 @@ export function readPlatformOrClusterApiResource(
     : { path: [...helmReleaseField.path, valuesField] }
   const installer = findClusterApiInstaller(resource)
   return buildRelease(objectInDocument, {
-    layers: { mainValuesSource },
+    layers: { mainValues: mainValuesSource },
     kind: resourceType.product,
     title: `${resourceType.kind} ${readNonEmptyText(resource, ['metadata', 'name']) ?? ''}`.trim(),
     chart: readChart(helmReleaseField.content),

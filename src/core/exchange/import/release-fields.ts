@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { asMap, type Json, type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { buildValuesElsewhereNote, buildReusedValuesNote, type ValuesLayerSource } from './found-release.ts'
+import { buildValuesElsewhereNote, buildReusedValuesNote, type ValuesOrFile } from './found-release.ts'
 import { mergeReferencedValues } from './references.ts'
 import {
   inlineFieldNames,
@@ -32,13 +32,13 @@ interface ReleaseValues {
   readonly layers: ValueLayers
   readonly notes: readonly ImportNote[]
   /** The ConfigMaps and Secrets from which `valuesFrom` takes values. */
-  readonly valuesSourceObjects: readonly JsonObject[]
+  readonly usedObjects: readonly JsonObject[]
   /**
    * Set only if the sole inline field is a list, such as Helmfile's `values: [base.yaml, { sync: … }]`. The
    * layers lack the values of the files in that list. A caller that has the files can merge these items
    * instead.
    */
-  readonly valuesListItems: readonly ValuesLayerSource[] | null
+  readonly valuesListItems: readonly ValuesOrFile[] | null
   readonly hasValuesFields: boolean
 }
 
@@ -54,7 +54,7 @@ const fileFieldNames = [
 ] as const
 
 /** Reads all values of a release map, with notes about the fields that cannot be read. */
-export function readReleaseFields(
+export function readReleaseMapValues(
   releaseMap: JsonObject,
   namespace: string | null,
   allObjects: readonly JsonObject[],
@@ -79,26 +79,26 @@ export function readReleaseFields(
   const earlierFields = inlineFields.slice(0, -1)
   let baseValues = valuesFrom.values
   for (const { pathOrValues } of earlierFields) {
-    baseValues = mergeValues(baseValues, resolveValuesSource(releaseMap, pathOrValues))
+    baseValues = mergeValues(baseValues, resolvePathOrValues(releaseMap, pathOrValues))
   }
   // A field that we cannot read, such as `valuesFiles`, leaves only a note.
   const hasUnreadValuesFields = notes.length > 0
   return {
     layers: {
       baseValues,
-      mainValuesSource: mainField?.pathOrValues ?? noValues,
+      mainValues: mainField?.pathOrValues ?? noValues,
       overridingValues: readTemplateValuesField(releaseMap),
       setOptions: sortSetOptions(setOptions),
     },
     notes,
-    valuesSourceObjects: valuesFrom.usedObjects,
+    usedObjects: valuesFrom.usedObjects,
     valuesListItems: inlineFields.length === 1 ? (mainField?.listItems ?? null) : null,
     hasValuesFields: inlineFields.length > 0 || setOptions.length > 0 || hasUnreadValuesFields,
   }
 }
 
 /** Returns the values that `pathOrValues` contains, or the values to which it leads in the release map. */
-export function resolveValuesSource(releaseMap: JsonObject, pathOrValues: PathOrValues): JsonObject {
+export function resolvePathOrValues(releaseMap: JsonObject, pathOrValues: PathOrValues): JsonObject {
   return 'decodedValues' in pathOrValues
     ? pathOrValues.decodedValues
     : parseInlineValues(getAtPath(releaseMap, pathOrValues.path))

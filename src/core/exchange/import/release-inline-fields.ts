@@ -1,7 +1,7 @@
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { hasExternalPlaceholder } from '../../text/values/placeholders.ts'
-import { buildValuesElsewhereNote, type ValuesLayerSource } from './found-release.ts'
+import { buildValuesElsewhereNote, type ValuesOrFile } from './found-release.ts'
 import type { ImportNote } from './result.ts'
 import { readTemplatedValues } from './templates.ts'
 
@@ -38,7 +38,7 @@ interface InlineField {
   readonly pathOrValues: PathOrValues
   readonly notes: readonly ImportNote[]
   /** Set if the field is a list. Each item is either values or the name of a file. */
-  readonly listItems?: readonly ValuesLayerSource[]
+  readonly listItems?: readonly ValuesOrFile[]
 }
 
 /** Reads the inline fields that a release map has. Later fields in the result override earlier ones. */
@@ -80,7 +80,7 @@ function readValuesList(rawItems: readonly Json[], fieldName: string): InlineFie
   return { pathOrValues: { decodedValues: mergedValues }, notes, listItems }
 }
 
-function readListItem(rawItem: Json, path: Path): ValuesLayerSource {
+function readListItem(rawItem: Json, path: Path): ValuesOrFile {
   const isFileName = typeof rawItem === 'string' && !containsValues(rawItem)
   if (isFileName) return { file: rawItem, missingFileNote: buildValuesElsewhereNote(rawItem, path) }
   return { values: parseInlineValues(rawItem) }

@@ -77,7 +77,7 @@ interface YamlDefinition {
 }
 
 /** The object or block that installs a release, with all of its fields. */
-export type ReleaseDefinition = {
+export type ReleaseDeclaration = {
   /** The name of its file, if several files were imported. */
   readonly file?: string
 } & (TerraformDefinition | YamlDefinition)
@@ -188,7 +188,7 @@ export interface ImportedRelease {
    * lack those inputs.
    */
   readonly hasUnknownInputs?: true | undefined
-  readonly definition?: ReleaseDefinition | undefined
+  readonly definition?: ReleaseDeclaration | undefined
   /**
    * The key above vCluster's values, such as `vcluster`, if they belong to a wrapper chart that has vCluster
    * as a dependency.

@@ -20,7 +20,7 @@ export interface ParsedAssignment {
   /** Whether the operator is `+=`. */
   readonly isAppended?: boolean
   /** Whether it follows `&&`, `||`, `then`, `else` or a pattern of `case` in the same line. */
-  readonly followsCondition?: boolean
+  readonly hasConditionInSameLine?: boolean
 }
 
 interface ValueAndEnd {
@@ -112,7 +112,7 @@ function parseNonShellValue(
   )
   const text = complexValuePattern.test(writtenValue) ? createShellPlaceholder(name) : expandedValue
   // A tool such as Make or GitHub Actions sets this variable itself, before it starts a shell.
-  return { text, isSetBeforeShellRuns: true }
+  return { text, isSetByTool: true }
 }
 
 /** Matches `: "${SIZE:=small}"`, which sets a variable if it has no value. */
@@ -161,7 +161,7 @@ function* parseShellStatements(
     const textFromName = scriptText.slice(nameStart, nameStart + maxShellAssignmentsLength)
     const { assignments, readLength } = parseLeadingAssignments(textFromName, findVariable)
     const followsCondition = leadIn.groups?.['condition'] !== undefined
-    for (const assignment of assignments) yield { ...assignment, followsCondition }
+    for (const assignment of assignments) yield { ...assignment, hasConditionInSameLine: followsCondition }
     lastValueEnd = nameStart + readLength
   }
 }
@@ -236,5 +236,5 @@ function readArrayValue(
   const words = isClosed
     ? writtenItems.flatMap((item) => expandShellArguments(item, findVariable))
     : [createShellPlaceholder(name)]
-  return { value: { text: words.join(' '), words }, endOffset: itemsEnd + ')'.length }
+  return { value: { text: words.join(' '), arrayItems: words }, endOffset: itemsEnd + ')'.length }
 }

@@ -6,7 +6,7 @@ import { findInstallCommands, type Script } from './find-install-commands.ts'
 import { createImportFailure, type ImportFailure } from './result.ts'
 import type { ValuesFormat } from './values-format.ts'
 import { createVariableLookupByLine } from './variables.ts'
-import { type InlineFileContent, findInlineFiles } from './inline-files.ts'
+import { type FileWrite, findInlineFiles } from './inline-files.ts'
 
 // Works out the values of each command in a script or guide that installs vCluster.
 //
@@ -16,7 +16,7 @@ import { type InlineFileContent, findInlineFiles } from './inline-files.ts'
 interface ScriptOptions {
   /** Whether the text is YAML, such as a workflow. */
   readonly isYaml: boolean
-  readonly detectFormat: (inlineFile: InlineFileContent) => ValuesFormat
+  readonly detectFormat: (inlineFile: FileWrite) => ValuesFormat
 }
 
 interface Installation {
@@ -31,7 +31,7 @@ interface EvaluatedScript {
   /**
    * The here-documents and code blocks with values for vCluster 0.20 or later, even if no command uses them.
    */
-  readonly inlineValuesFiles: readonly InlineFileContent[]
+  readonly inlineValuesFiles: readonly FileWrite[]
   /** Whether the commands only appear between backticks in sentences, where a shell would not run them. */
   readonly areCommandsOnlyQuoted: boolean
 }
@@ -65,15 +65,15 @@ export function evaluateInstallCommands(
 
 interface ClassifiedFiles extends Pick<EvaluatedScript, 'inlineValuesFiles'> {
   /** The code blocks that a guide may mean by `values.yaml` in `helm install -f values.yaml`. */
-  readonly plausibleCodeBlocks: readonly InlineFileContent[]
+  readonly plausibleCodeBlocks: readonly FileWrite[]
 }
 
 function classifyInlineFiles(
-  inlineFiles: readonly InlineFileContent[],
+  inlineFiles: readonly FileWrite[],
   detectFormat: ScriptOptions['detectFormat'],
 ): ClassifiedFiles {
-  const inlineValuesFiles: InlineFileContent[] = []
-  const doubtfulFiles: InlineFileContent[] = []
+  const inlineValuesFiles: FileWrite[] = []
+  const doubtfulFiles: FileWrite[] = []
   for (const inlineFile of inlineFiles) {
     const format = detectFormat(inlineFile)
     if (format === 'unrelated' || format === 'empty') continue
@@ -110,13 +110,13 @@ function dropRedundantPreviews(commands: readonly FoundCommand[]): readonly Foun
 function buildInstallations(
   commands: readonly FoundCommand[],
   script: Script,
-  plausibleCodeBlocks: readonly InlineFileContent[],
+  plausibleCodeBlocks: readonly FileWrite[],
 ): Pick<EvaluatedScript, 'ok' | 'installations'> | ImportFailure {
   if (commands.length === 0) return { ok: true, installations: [] }
   const scriptContext = {
     // The script is the whole pasted text, so no lines come before it.
     document: { text: script.text, linesBefore: 0 },
-    files: script.inlineFiles,
+    writes: script.inlineFiles,
     valuesBlocks: plausibleCodeBlocks,
     // The lines that change a file, such as `sed -i`.
     edits: findFileEdits(script.text, script.getLineVariables),

@@ -10,9 +10,9 @@ export interface IndentedBlock {
   /**
    * The index of the line just above the block. The block of the whole script has no such line, and uses 0.
    */
-  readonly lineIndexAbove: number
+  readonly openingLineIndex: number
   /** The index of the line just below the block; Infinity if the block reaches the end of the script. */
-  lineIndexBelow: number
+  exclusiveEndLineIndex: number
 }
 
 export interface ScriptLine {
@@ -65,7 +65,7 @@ export function* scanScriptLines(scriptText: string): Generator<ScriptLine> {
 }
 
 function splitIntoIndentedLines(scriptText: string): readonly IndentedLine[] {
-  const wholeScriptBlock: IndentedBlock = { indent: 0, lineIndexAbove: 0, lineIndexBelow: Infinity }
+  const wholeScriptBlock: IndentedBlock = { indent: 0, openingLineIndex: 0, exclusiveEndLineIndex: Infinity }
   const openBlocks: IndentedBlock[] = []
   const lines: IndentedLine[] = []
   let nextLineOffset = 0
@@ -79,7 +79,7 @@ function splitIntoIndentedLines(scriptText: string): readonly IndentedLine[] {
     closeDeeperBlocks(openBlocks, index, indent)
     let innermostBlock = openBlocks.at(-1) ?? wholeScriptBlock
     if (indent > innermostBlock.indent) {
-      innermostBlock = { indent, lineIndexAbove: index - 1, lineIndexBelow: Infinity }
+      innermostBlock = { indent, openingLineIndex: index - 1, exclusiveEndLineIndex: Infinity }
       openBlocks.push(innermostBlock)
     }
     lines.push({ index, content, contentOffset: lineOffset + indent, indent, innermostBlock })
@@ -91,7 +91,7 @@ function splitIntoIndentedLines(scriptText: string): readonly IndentedLine[] {
 function closeDeeperBlocks(openBlocks: IndentedBlock[], lineIndex: number, indent: number): void {
   let innermostBlock = openBlocks.at(-1)
   while (innermostBlock && innermostBlock.indent > indent) {
-    innermostBlock.lineIndexBelow = lineIndex
+    innermostBlock.exclusiveEndLineIndex = lineIndex
     openBlocks.pop()
     innermostBlock = openBlocks.at(-1)
   }

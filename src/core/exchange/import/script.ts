@@ -7,7 +7,7 @@ import { evaluateInstallCommands, formatReleaseKey } from './script-commands.ts'
 import { readTemplatedValues } from './templates.ts'
 import { wrapValuesAsRelease } from './values-file.ts'
 import { detectValuesFormat, type ValuesFormat } from './values-format.ts'
-import type { InlineFileContent } from './inline-files.ts'
+import type { FileWrite } from './inline-files.ts'
 
 // Finds vCluster releases in a shell script or a guide. `readPastedScriptOrGuide` is lenient, because the
 // user wants to import something from the text. `findReleasesThatScriptInstalls` is strict, and only counts
@@ -34,7 +34,7 @@ export function readPastedScriptOrGuide(
   knownSettings: KnownSettingsTree,
   isYaml: boolean,
 ): ScriptResult {
-  const detectFormat = (inlineFile: InlineFileContent): ValuesFormat =>
+  const detectFormat = (inlineFile: FileWrite): ValuesFormat =>
     detectInlineFileFormat(inlineFile, knownSettings)
   const script = evaluateInstallCommands(text, { isYaml, detectFormat })
   if (!script.ok) return script
@@ -55,14 +55,14 @@ export function readPastedScriptOrGuide(
   }
 }
 
-function detectInlineFileFormat({ text }: InlineFileContent, knownSettings: KnownSettingsTree): ValuesFormat {
+function detectInlineFileFormat({ text }: FileWrite, knownSettings: KnownSettingsTree): ValuesFormat {
   const parsed = readTemplatedValues(text)
   return parsed.ok ? detectValuesFormat(parsed.values, knownSettings) : 'unrelated'
 }
 
 /** Makes a release of each values file in the script. If there are several, each gets a title of its own. */
 function convertInlineFilesToReleases(
-  inlineValuesFiles: readonly InlineFileContent[],
+  inlineValuesFiles: readonly FileWrite[],
   scriptText: string,
 ): readonly FoundRelease[] {
   const wholeScript = { text: scriptText, linesBefore: 0 }
@@ -98,10 +98,10 @@ function dropVariantsWithoutValues(releases: readonly CommandRelease[]): readonl
 }
 
 function listUnusedValuesNotes(
-  inlineValuesFiles: readonly InlineFileContent[],
+  inlineValuesFiles: readonly FileWrite[],
   releases: readonly CommandRelease[],
 ): readonly ImportNote[] {
-  const usedInlineFiles = new Set(releases.flatMap((release) => release.usedInlineFiles))
+  const usedInlineFiles = new Set(releases.flatMap((release) => release.usedWrites))
   const unusedInlineFiles = inlineValuesFiles.filter((inlineFile) => !usedInlineFiles.has(inlineFile))
   return unusedInlineFiles
     .slice(0, maxUnusedValuesNotes)

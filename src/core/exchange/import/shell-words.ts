@@ -109,9 +109,9 @@ export function readShellWords(text: string, start: number, { isArray = false } 
 export interface ShellVariable {
   readonly text: string
   /** The items, if the variable is an array. */
-  readonly words?: readonly string[]
+  readonly arrayItems?: readonly string[]
   /** Whether a tool sets it before a shell runs, such as Make or GitHub Actions. */
-  readonly isSetBeforeShellRuns?: boolean
+  readonly isSetByTool?: boolean
 }
 
 /** Looks up a variable among those that are known at one place of a text. */
@@ -126,7 +126,7 @@ const soleVariablePattern = /^"?\$[{(]?(?<name>\w+)(?:\[[@*]\])?[)}]?"?$/
  */
 export function expandShellArguments(text: string, findVariable: ShellVariableLookup): readonly string[] {
   const name = soleVariablePattern.exec(text)?.groups?.['name']
-  const items = name === undefined ? undefined : findVariable(name)?.words
+  const items = name === undefined ? undefined : findVariable(name)?.arrayItems
   if (items) return items
   const value = unquoteShellWord(text, findVariable)
   const isUnquotedVariable = name !== undefined && !text.startsWith('"')
@@ -177,7 +177,7 @@ const ciTemplateVariablePattern = /\$?\{\{ *(?:env\.|variables\.|\.)?([\w-]+) *\
 export const fillCiTemplateVariables = (text: string, findVariable: ShellVariableLookup): string =>
   text.replaceAll(ciTemplateVariablePattern, (match, name: string) => {
     const variable = findVariable(name)
-    return variable?.isSetBeforeShellRuns ? variable.text : match
+    return variable?.isSetByTool ? variable.text : match
   })
 
 /** Creates a placeholder for text that is only known when the script runs: `whoami` becomes `${whoami}`. */
@@ -227,7 +227,7 @@ function expandSubstitution(content: string, findVariable: ShellVariableLookup):
   // A shell variable can have the name of a command. Commands are written in lowercase, as in `$(whoami)`, so
   // only `$(NAME)` is taken to mean the variable.
   const isUppercase = content === content.toUpperCase()
-  const meansVariable = variable.isSetBeforeShellRuns === true || isUppercase
+  const meansVariable = variable.isSetByTool === true || isUppercase
   return meansVariable ? variable.text : createShellPlaceholder(content)
 }
 

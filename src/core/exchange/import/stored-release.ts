@@ -5,7 +5,7 @@ import { decodeBase64Bytes, decodeBase64, decodeUtf8 } from '../../text/go/encod
 import { type JsonObject, isObject, type Json, parseJson } from '../../text/json.ts'
 import { inputLimits } from '../../text/values/limits.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { countValuesWithinLimits, readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
+import { countNestedValues, readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import { readStoredChartAndName } from './helm-facts.ts'
 import { readDecodedDataKey } from './references.ts'
@@ -27,7 +27,7 @@ import {
  * stored release has only one layer, because its values are already merged.
  */
 function createSingleLayer(decodedValues: JsonObject): ValueLayers {
-  return { mainValuesSource: { decodedValues } }
+  return { mainValues: { decodedValues } }
 }
 
 /**
@@ -181,6 +181,6 @@ function unpackStoredRelease(base64Text: string | null): Json {
 
 function exceedsInputLimits(values: Json): boolean {
   // The count is Infinity if the values have more levels than `inputLimits.depth`.
-  const valueCount = countValuesWithinLimits(values, inputLimits.depth)
+  const valueCount = countNestedValues(values, inputLimits.depth)
   return valueCount > inputLimits.expandedValues
 }

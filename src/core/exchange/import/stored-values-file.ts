@@ -30,7 +30,7 @@ export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
     // The values are plain text, so `buildRelease` can read them at their path in the object.
     return buildRelease(objectInDocument, {
       ...commonFields,
-      layers: { mainValuesSource: { path: [dataField, fileName] } },
+      layers: { mainValues: { path: [dataField, fileName] } },
     })
   }
 
@@ -40,7 +40,7 @@ export const readStoredValuesFile: ReleaseReader = (objectInDocument) => {
   if (!parsed.ok || Object.keys(parsed.values).length === 0) return null
   return buildRelease(objectInDocument, {
     ...commonFields,
-    layers: { mainValuesSource: { decodedValues: parsed.values } },
+    layers: { mainValues: { decodedValues: parsed.values } },
     valuesSourceObjects: [object],
   })
 }

@@ -5,7 +5,7 @@ import { evaluateHcl, type HclScope } from './hcl-evaluate.ts'
 import { type HclBody, parseHclBody, blankHclBlockComments } from './hcl.ts'
 import {
   fillTerraformVariables,
-  resolveWholeValueReferences,
+  resolveTopLevelReferences,
   collectVariablesAndLocals,
   type TerraformValuesByName,
 } from './terraform-defaults.ts'
@@ -123,7 +123,7 @@ function evaluateInput(input: Json, { variablesAndLocals, scope }: CallerContext
   const computedInput = isSingleLine ? evaluateHcl(input, scope) : input
 
   // 2. Replace a reference that stands alone by its whole value, as in `values = [local.base]`.
-  const expandedInput = resolveWholeValueReferences(computedInput, () => variablesAndLocals)
+  const expandedInput = resolveTopLevelReferences(computedInput, () => variablesAndLocals)
 
   // 3. Replace the references within texts, as in `team-${var.name}`. The texts in a map stay as they are.
   if (isObject(expandedInput)) return expandedInput

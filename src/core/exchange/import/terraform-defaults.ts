@@ -125,7 +125,7 @@ const soleReferencePattern = /^\$\{(?<name>(?:var|local)\.[\w-]+)\}$/
  * configuration is written back to the file.
  * @param replacedNames a set to which this function adds the name of each reference that it replaces
  */
-export function resolveWholeValueReferences(
+export function resolveTopLevelReferences(
   expression: Json,
   getVariablesAndLocals: () => TerraformValuesByName,
   replacedNames = new Set<string>(),

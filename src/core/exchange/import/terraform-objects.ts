@@ -4,7 +4,7 @@ import type { FoundRelease } from './found-release.ts'
 import { type HclBody, parseHclBody, blankHclBlockComments } from './hcl.ts'
 import { findReleasesInObjects } from './object-releases.ts'
 import type { ImportOptions } from './result.ts'
-import { resolveWholeValueReferences, type TerraformValuesByName } from './terraform-defaults.ts'
+import { resolveTopLevelReferences, type TerraformValuesByName } from './terraform-defaults.ts'
 
 // Terraform can create Kubernetes objects that install vCluster, such as a HelmRelease or a
 // VirtualClusterInstance. This file converts such resources to the objects that they stand for, and reads the
@@ -77,7 +77,7 @@ function toKubernetesObject(
   const getField = (name: string): Json => getAtPath(fields, [name]) ?? null
   const helmRelease = {
     chart: { name: getField('chartName'), version: getField('chartVersion') },
-    values: resolveWholeValueReferences(getField('values'), getVariablesAndLocals),
+    values: resolveTopLevelReferences(getField('values'), getVariablesAndLocals),
   }
   return {
     apiVersion: platformApiVersion,

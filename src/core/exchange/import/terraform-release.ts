@@ -15,7 +15,7 @@ import { type HclBody } from './hcl.ts'
 import type { SetOption } from './helm-set.ts'
 import { type ImportFailure, type ImportNote, type InstalledBy, createCautionNote } from './result.ts'
 import { applySetOptions } from './set-options.ts'
-import { resolveWholeValueReferences, fillTerraformVariables } from './terraform-defaults.ts'
+import { resolveTopLevelReferences, fillTerraformVariables } from './terraform-defaults.ts'
 import { createHclLocator } from './terraform-locator.ts'
 import {
   convertSetEntry,
@@ -127,7 +127,7 @@ function readReleaseValues(
 ): ReleaseValues | ImportFailure {
   // The next call looks up the variables only if it meets a reference, and adds the names to `usedVariables`.
   const usedVariables = new Set<string>()
-  const valuesArgument = resolveWholeValueReferences(
+  const valuesArgument = resolveTopLevelReferences(
     body.attributes['values'] ?? [],
     file.getVariablesAndLocals,
     usedVariables,

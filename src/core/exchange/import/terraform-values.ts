@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
-import type { ValuesLayerSource } from './found-release.ts'
+import type { ValuesOrFile } from './found-release.ts'
 import {
   createImportFailure,
   type ImportFailure,
@@ -26,7 +26,7 @@ export interface TerraformFile {
 export interface TerraformValuesList {
   readonly ok: true
   /** The values or the file of each item, in the order in which Helm merges them. */
-  readonly layers: readonly ValuesLayerSource[]
+  readonly layers: readonly ValuesOrFile[]
   readonly notes: readonly ImportNote[]
   /**
    * The heredoc of the last item that is a YAML text. Findings point to lines of this heredoc. Null if no
@@ -48,7 +48,7 @@ export function readTerraformValuesList(
   heredocs: readonly Heredoc[],
   file: TerraformFile,
 ): TerraformValuesList | ImportFailure {
-  const layers: ValuesLayerSource[] = []
+  const layers: ValuesOrFile[] = []
   const notes: ImportNote[] = []
   let lastHeredoc: Heredoc | null = null
   for (const [index, item] of items.entries()) {

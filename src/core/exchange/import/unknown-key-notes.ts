@@ -34,7 +34,7 @@ export function listUnknownKeyNotes(
 ): readonly ImportNote[] {
   const chart: TargetChart = { minor, knownSettings }
   const isCurrentFormat = detectValuesFormat(values, knownSettings) === 'current'
-  const isInTargetChart = (key: SettingKey): boolean => existsInMinor(key.knownSetting, minor)
+  const isInTargetChart = (key: SettingKey): boolean => existsInMinor(key.settingInAnyMinor, minor)
   // The walk only descends into keys of the target chart, so an unknown section gets a single note.
   const visitedKeys = walkSettingKeys(values, knownSettings, isInTargetChart)
   const notes: ImportNote[] = []
@@ -58,7 +58,7 @@ export function listUnknownKeyNotes(
  * Checks whether a key exists only in the legacy format, and the chart has its setting under another path.
  */
 function isRenamedLegacyKey(key: SettingKey, chart: TargetChart): boolean {
-  return !key.knownSetting && findReplacementPath(key.path, chart) !== null
+  return !key.settingInAnyMinor && findReplacementPath(key.path, chart) !== null
 }
 
 /**
@@ -74,12 +74,12 @@ function findReplacementPath(path: Path, { minor, knownSettings }: TargetChart):
 
 /** Returns the first and the last minor version with the key; undefined if no version since 0.20 has it. */
 function findLifetime(key: SettingKey): Lifetime | undefined {
-  return key.knownSetting?.data ?? undefined
+  return key.settingInAnyMinor?.data ?? undefined
 }
 
 function explainUnknownKey(key: SettingKey, value: Json, chart: TargetChart): string {
   const { minor } = chart
-  const setting = key.knownSetting
+  const setting = key.settingInAnyMinor
   const lifetime = findLifetime(key)
   if (!setting || !lifetime) return explainTypoOrLegacyKey(key, chart)
   const firstMinor = lifetime.first

@@ -39,7 +39,7 @@ interface DecodedValues {
 export interface ValueLayers {
   readonly baseValues?: JsonObject
   /** The values that the object itself contains. `path` leads from the object to a map or a YAML string. */
-  readonly mainValuesSource: { readonly path: Path } | DecodedValues
+  readonly mainValues: { readonly path: Path } | DecodedValues
   readonly overridingValues?: JsonObject
   readonly setOptions?: readonly SetOption[]
 }
@@ -60,11 +60,11 @@ export function buildRelease(
   objectInDocument: ObjectInDocument,
   { layers, ...release }: DescribedRelease,
 ): FoundRelease | ImportFailure {
-  const { baseValues = {}, mainValuesSource, overridingValues = {}, setOptions = [] } = layers
+  const { baseValues = {}, mainValues, overridingValues = {}, setOptions = [] } = layers
   const mainLayer =
-    'decodedValues' in mainValuesSource
-      ? toMainLayer(mainValuesSource)
-      : readMainLayer(objectInDocument, mainValuesSource.path, release.kind)
+    'decodedValues' in mainValues
+      ? toMainLayer(mainValues)
+      : readMainLayer(objectInDocument, mainValues.path, release.kind)
   if (!mainLayer.ok) return mainLayer
   const mergedLayers = mergeValues(mergeValues(baseValues, mainLayer.values), overridingValues)
   const { values, notes: setOptionNotes } = applySetOptions(mergedLayers, setOptions)

@@ -65,7 +65,7 @@ interface PlainDocuments {
  * Selects the maps that hold the values for vCluster, and merges them into one release. Returns null if no
  * map has vCluster settings.
  */
-export function mergeVclusterMapsIntoRelease(
+export function findReleaseInPlainMaps(
   text: string,
   plainDocuments: PlainDocuments,
   knownSettings: KnownSettingsTree,

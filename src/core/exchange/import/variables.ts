@@ -16,7 +16,7 @@ import {
 // is known only if all of its assignments give it the same value.
 //
 // A `ShellVariable` is the value of a variable. It has a `text`, and for an array also the items in `words`.
-// Most values are set by the shell. A value has `isSetBeforeShellRuns` if a tool such as Make or GitHub
+// Most values are set by the shell. A value has `isSetByTool` if a tool such as Make or GitHub
 // Actions sets it instead.
 
 interface RecordedAssignment {
@@ -93,14 +93,14 @@ function findApplicableAssignment(
   const previousAssignment = assignments[earlierCount - 1]
   const nextAssignment = assignments[earlierCount]
 
-  const isInBlockOfPrevious = previousAssignment && lineIndex < previousAssignment.block.lineIndexBelow
+  const isInBlockOfPrevious = previousAssignment && lineIndex < previousAssignment.block.exclusiveEndLineIndex
   if (isInBlockOfPrevious) return previousAssignment
 
   // A variable that a tool sets also applies in the earlier lines of its block. For example, the `env:` of a
   // pipeline step may stand below its `run:`. The line just above the block opens the block, so that line
   // counts too.
-  const isNextSetByTool = nextAssignment?.value?.isSetBeforeShellRuns
-  if (isNextSetByTool && lineIndex >= nextAssignment.block.lineIndexAbove) return nextAssignment
+  const isNextSetByTool = nextAssignment?.value?.isSetByTool
+  if (isNextSetByTool && lineIndex >= nextAssignment.block.openingLineIndex) return nextAssignment
 
   // Outside the blocks of its assignments, a variable is only known if it always has the same value.
   if (history.namesWithSeveralValues.has(name)) return undefined
@@ -138,7 +138,7 @@ function isInBranch(
   previousAssignment: RecordedAssignment,
 ): boolean {
   // `followsCondition` means that a condition stands in the same line, as in `test && NAME=b`.
-  return assignment.followsCondition === true || line.block.indent > previousAssignment.block.indent
+  return assignment.hasConditionInSameLine === true || line.block.indent > previousAssignment.block.indent
 }
 
 /** Matches a value that starts with an argument of the script: `${1}` or `${OPTARG}`. */
@@ -178,7 +178,7 @@ function recordInBranch(
 
   // 4. An indented branch has a block of its own, in which the new value is certain. `test && NAME=b` has no
   //    such block, so in the following lines the variable can have the old or the new value.
-  recordNewValue(history, assignment, line, { isUncertain: assignment.followsCondition === true })
+  recordNewValue(history, assignment, line, { isUncertain: assignment.hasConditionInSameLine === true })
 }
 
 interface Certainty {
@@ -236,15 +236,15 @@ function appendToVariable(
   const addedText = isUncertain ? createShellPlaceholder(addition.text.trim()) : addition.text
   const textWithSpace = `${oldValue.text} ${addedText}`
 
-  const arrayItems = addition.words
+  const arrayItems = addition.arrayItems
   if (arrayItems) {
-    const oldItems = oldValue.words ?? [oldValue.text]
+    const oldItems = oldValue.arrayItems ?? [oldValue.text]
     const addedItems = isUncertain ? [addedText] : arrayItems
-    return { text: textWithSpace, words: [...oldItems, ...addedItems] }
+    return { text: textWithSpace, arrayItems: [...oldItems, ...addedItems] }
   }
   // The `+=` of a shell joins two strings directly, but the `+=` of Make puts a space between them. Our
   // placeholder gets a space too.
-  const isAppendedByTool = addition.isSetBeforeShellRuns === true
+  const isAppendedByTool = addition.isSetByTool === true
   return { ...oldValue, text: isAppendedByTool || isUncertain ? textWithSpace : oldValue.text + addedText }
 }
 
@@ -261,7 +261,7 @@ const solePlaceholderPattern = /^\$\{[^{}]*\}$/
  * stays the placeholder `${TEAM}`, which tells the user more than `${1}`.
  */
 function isOnlyKnownAtRunTime(history: VariableHistory, { name, value }: ParsedAssignment): boolean {
-  const isArray = value.words !== undefined
+  const isArray = value.arrayItems !== undefined
   if (isArray) return false
   // An empty variable that the script tests later is waiting for its real value.
   if (value.text === '') return history.namesTestedForEmptiness.has(name)

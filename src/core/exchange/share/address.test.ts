@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findValuesToFillFromComments } from '../../checks/values-to-fill.ts'
-import { isChangeImpactUnknown, listLeftOutSettings } from '../../cluster/secrets/left-out.ts'
+import { isChangeImpactUnknown, listOmittedSettings } from '../../cluster/secrets/left-out.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import {
@@ -8,7 +8,7 @@ import {
   formatOmittedContentList,
   recordOmittedContent,
   type OmittedContent,
-  omitFreeTextForUrl,
+  omitPossibleSecretsForUrl,
   findStillOmittedContent,
 } from './address.ts'
 import { writeFragment } from './codecs.ts'
@@ -100,7 +100,7 @@ test.each<[Partial<Config>, string]>([
   [{ invalidText: 'a: [' }, 'text with errors'],
   [{ text: '# Ask Ana\n' }, 'comments'],
 ])('an address of %j lacks %s', (parts, words) => {
-  const { omittedContent } = omitFreeTextForUrl({ ...defaultConfig, ...parts })
+  const { omittedContent } = omitPossibleSecretsForUrl({ ...defaultConfig, ...parts })
   expect(omittedContent && formatOmittedContentList(omittedContent)).toBe(words)
 })
 
@@ -152,7 +152,7 @@ test('running values are no longer missing when the running cluster is removed',
 test('the next address adds new gaps to the earlier ones', () => {
   const marked = recordOmittedContent(running, { settings: [env], parts: ['running'] })
   const overrides = { controlPlane: { statefulSet: { args: ['Open Sesame'] } } }
-  expect(omitFreeTextForUrl({ ...marked, overrides }).omittedContent).toEqual({
+  expect(omitPossibleSecretsForUrl({ ...marked, overrides }).omittedContent).toEqual({
     settings: ['controlPlane.statefulSet.args', env],
     parts: expect.arrayContaining(['running']),
   })
@@ -169,7 +169,7 @@ test("the comments begin on a new line after the user's text", () => {
 test('beyond 20 missing settings, the others are still named, without a to-do comment', () => {
   const settings = Array.from({ length: 22 }, (_, index) => `s${index}`)
   const { text } = recordOmittedContent(defaultConfig, { settings, parts: [] })
-  expect(listLeftOutSettings(text, {}).map(({ path, isPartial }) => [path[0], isPartial])).toEqual(
+  expect(listOmittedSettings(text, {}).map(({ path, isPartial }) => [path[0], isPartial])).toEqual(
     settings.map((setting, index) => [setting, index >= 20]),
   )
   expect(text.split('\n').filter((line) => !line.startsWith('#'))).toEqual([''])

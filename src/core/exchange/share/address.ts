@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { separatePossibleSecrets } from '../../cluster/secrets/possible-secrets.ts'
-import { listLeftOutSettings, incompletePreviousValuesMarker } from '../../cluster/secrets/left-out.ts'
+import { listOmittedSettings, omittedRunningValuesMarker } from '../../cluster/secrets/left-out.ts'
 import { isKnownSetting } from '../../cluster/secrets/places.ts'
 import type { Config } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
@@ -41,7 +41,7 @@ interface ConfigForUrl {
 }
 
 /** Returns the config as it may appear in the address bar, and what is omitted from it. */
-export function omitFreeTextForUrl(config: Config): ConfigForUrl {
+export function omitPossibleSecretsForUrl(config: Config): ConfigForUrl {
   const { safeConfig, possibleSecrets, omittedSettings } = separatePossibleSecrets(config)
   // The config itself may have been opened from a URL that omitted something.
   const omittedEarlier = findStillOmittedContent(config)
@@ -135,7 +135,7 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
   // file does not reset that list.
   return {
     ...configWithComments,
-    confirmedChecks: [...config.confirmedChecks, incompletePreviousValuesMarker],
+    confirmedChecks: [...config.confirmedChecks, omittedRunningValuesMarker],
   }
 }
 
@@ -149,9 +149,9 @@ export function findStillOmittedContent({
   confirmedChecks,
   cluster,
 }: Config): OmittedContent | null {
-  const settings = listLeftOutSettings(text, overrides).map(({ path }) => path.join('.'))
+  const settings = listOmittedSettings(text, overrides).map(({ path }) => path.join('.'))
   const areRunningValuesOmitted =
-    cluster.previous !== null && confirmedChecks.includes(incompletePreviousValuesMarker)
+    cluster.previous !== null && confirmedChecks.includes(omittedRunningValuesMarker)
   if (areRunningValuesOmitted) return normalizeOmittedContent({ settings, parts: [runningValuesPart] })
   if (settings.length > 0) return normalizeOmittedContent({ settings, parts: [] })
   return null

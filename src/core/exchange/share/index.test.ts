@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Config, defaultConfig, emptyStartingPoint } from '../../config.ts'
 import type { Json } from '../../text/json.ts'
-import { decodeLink, encodeLink, senderTextLimits, redact, toSparseConfig } from './index.ts'
+import { decodeLink, encodeLink, senderTextLimits, redact, buildLinkContent } from './index.ts'
 import { runsOf } from '../../../testing/test-depth.setup.ts'
 
 const open = (fragment: string): ReturnType<typeof decodeLink> => decodeLink(fragment, defaultConfig)
@@ -226,9 +226,9 @@ describe('notes of the sender', () => {
 
 test('a link contains only what differs from the base, and its values only once', () => {
   const config = { ...defaultConfig, release: { ...defaultConfig.release, name: 'own' }, overrides: { a: 1 } }
-  expect(toSparseConfig(config, config, {})).toStrictEqual({ c: config.chart, v: { a: 1 } })
+  expect(buildLinkContent(config, config, {})).toStrictEqual({ c: config.chart, v: { a: 1 } })
   const n = { file: 'a: 1' }
-  expect(toSparseConfig(config, defaultConfig, {}, n)).toStrictEqual({
+  expect(buildLinkContent(config, defaultConfig, {}, n)).toStrictEqual({
     c: config.chart,
     r: { name: 'own' },
     n,

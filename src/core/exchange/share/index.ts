@@ -11,7 +11,7 @@ import { writeOverridesIntoText } from '../../revise-text.ts'
 import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { linkLimits, writeFragment, type LinkBase, type LinkPlace, type LinkContent } from './codecs.ts'
-import { omitFreeTextForUrl, findStillOmittedContent } from './address.ts'
+import { omitPossibleSecretsForUrl, findStillOmittedContent } from './address.ts'
 import { senderTextLimits, linkContentSchema } from './config-schema.ts'
 import { redactConfigForLink, redactUserText } from './redact-for-link.ts'
 import { redactConfig, type RedactedSecret } from '../../cluster/secrets/redact.ts'
@@ -72,7 +72,7 @@ export function encodeLink(
   // The user may have opened this config from an address-bar URL. The settings that this URL left out are
   // missing from the link too, unless the user has filled them in since.
   const linkContent = addOmittedContent(
-    toSparseConfig(safeConfig, base, place, senderTexts),
+    buildLinkContent(safeConfig, base, place, senderTexts),
     findStillOmittedContent(config),
   )
   const fragment = writeFragment(linkContent)
@@ -86,9 +86,9 @@ export function encodeLink(
 
 /** Returns the fragment for the address bar, or null if it exceeds the limits of a link. */
 export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
-  const { safeConfig: configWithoutFreeText, omittedContent } = omitFreeTextForUrl(config)
+  const { safeConfig: configWithoutFreeText, omittedContent } = omitPossibleSecretsForUrl(config)
   const { safeConfig } = redactConfigForLink(configWithoutFreeText)
-  const linkContent = addOmittedContent(toSparseConfig(safeConfig, base, {}), omittedContent)
+  const linkContent = addOmittedContent(buildLinkContent(safeConfig, base, {}), omittedContent)
   const fragment = writeFragment(linkContent)
   return describeExceededLimit(linkContent, fragment) === null ? fragment : null
 }
@@ -98,7 +98,7 @@ export function encodeAddressBarFragment(config: Config, base: LinkBase): string
  * @param senderTexts may have the sender's `note`, and `file`, which is the values file with its comments. A
  *   link with `file` needs no separate overrides.
  */
-export function toSparseConfig(
+export function buildLinkContent(
   config: Config,
   base: LinkBase,
   place: LinkPlace,

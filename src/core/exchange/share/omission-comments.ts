@@ -1,7 +1,7 @@
 import {
-  listLeftOutSettings,
-  leftOutTodoText,
-  buildIncompleteSettingComment,
+  listOmittedSettings,
+  omittedSettingTodoText,
+  buildPartlyOmittedComment,
 } from '../../cluster/secrets/left-out.ts'
 import type { Config } from '../../config.ts'
 import { writeOverridesIntoText } from '../../revise-text.ts'
@@ -43,12 +43,12 @@ export function addOmissionComments({ text, overrides }: Config, omittedSettings
     .filter((path) => getAtPath(overrides, path) === undefined)
     .slice(0, maxTodoComments)
   for (const path of todoPaths) {
-    valuesText = addTodoComment(valuesText, path, leftOutTodoText)
+    valuesText = addTodoComment(valuesText, path, omittedSettingTodoText)
   }
 
   const endComments = omittedPaths
     .filter((path) => !todoPaths.includes(path))
-    .map((path) => buildIncompleteSettingComment(path.join('.')))
+    .map((path) => buildPartlyOmittedComment(path.join('.')))
   const hasFileComment = unwrapComments(valuesText).includes(unwrappedFileComment)
   if (!hasFileComment) endComments.push(fileComment)
   return ensureFinalNewline(valuesText) + endComments.join('')
@@ -60,7 +60,7 @@ function listUncommentedPaths(
   valuesText: string,
   overrides: JsonObject,
 ): readonly Path[] {
-  const comments = [...findTodoComments(valuesText), ...listLeftOutSettings(valuesText, overrides)]
+  const comments = [...findTodoComments(valuesText), ...listOmittedSettings(valuesText, overrides)]
   const commentedPaths = new Set(comments.map(({ path }) => path.join('.')))
   return dottedPaths
     .filter((dottedPath) => !commentedPaths.has(dottedPath))

@@ -3,7 +3,7 @@ import { buildDataBackupBlocks } from '../runbook/back-up.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import {
   listRequiredStepIds,
-  findRunbookContextOfRelease,
+  buildRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
 } from './input.ts'
@@ -33,7 +33,7 @@ export function buildUpgradeBackupBlocks(
   input: PlanInput,
   { from }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  const runbookContext = findRunbookContextOfRelease(input, from)
+  const runbookContext = buildRunbookContextOfState(input, from)
   if (runbookContext) return buildDataBackupBlocks(runbookContext)
   // Standalone and the Docker driver run without a host cluster, so they have no runbook context.
   return [

@@ -6,7 +6,7 @@ import type { RunbookBlock } from '../runbook/write.ts'
 import { effectStepWriters, type UpgradeContext } from './effect-steps.ts'
 import {
   listRequiredStepIds,
-  findRunbookContextOfRelease,
+  buildRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
@@ -72,15 +72,15 @@ function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly
 function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
   // An installation has what commands must know about a release, such as the names of its objects. It is null
   // if the control plane does not run in pods.
-  const oldInstallation = findRunbookContextOfRelease(input, upgrade.from)
-  const newInstallation = findRunbookContextOfRelease(input, upgrade.to)
+  const oldInstallation = buildRunbookContextOfState(input, upgrade.from)
+  const newInstallation = buildRunbookContextOfState(input, upgrade.to)
   if (!oldInstallation || !newInstallation) return []
 
   const stepIds = listStepIdsInOrder(upgrade)
   const pause = planPause(stepIds, input, upgrade, { isAlreadyPaused: oldInstallation.isGitOpsPaused })
   const fileUpdate = planFileUpdate(stepIds, input, upgrade)
   const writerInput: UpgradeContext = {
-    before: oldInstallation,
+    contextBeforeChange: oldInstallation,
     contextAfterChange: newInstallation,
     effects: upgrade.effects,
     installer: getInstallerForCommands(input),

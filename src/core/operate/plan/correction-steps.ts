@@ -10,7 +10,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { isPathPrefix } from '../../text/values/tree.ts'
 import { runbookBlock } from '../runbook/write.ts'
 import { findAutomaticCorrections, type CorrectionWithReason } from './automatic-corrections.ts'
-import { type PlanInput, type PlanStep, renderWithOverrides } from './input.ts'
+import { type PlanInput, type PlanStep, renderStateWithOtherValues } from './input.ts'
 import { findErrorsNotInRunningRelease } from './findings.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
@@ -26,7 +26,7 @@ export interface CorrectedValues {
   /** One step for each correction. */
   readonly correctionSteps: readonly PlanStep[]
   /** The result of the corrections for the main upgrade: its new `release`, and the `effects` that remain. */
-  readonly lastUpgrade: CorrectedRelease
+  readonly outcome: CorrectedRelease
   /** The version errors that no correction removes. */
   readonly remainingErrors: readonly Finding[]
 }
@@ -53,7 +53,7 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
   const correctionResult = correctHarmfulEffects(
     precedingRelease,
     partlyCorrectedRelease,
-    (overrides: JsonObject) => renderWithOverrides(input, newRelease, overrides),
+    (overrides: JsonObject) => renderStateWithOtherValues(input, newRelease, overrides),
   )
   const fullyCorrectedRelease = correctionResult.release
   const effectCorrections = correctionResult.corrections.map((correction) => ({
@@ -64,7 +64,7 @@ export function correctNewValues(input: PlanInput, precedingRelease: RenderedRel
   const corrections = [...imageTagCorrections, ...errorCorrections, ...effectCorrections]
   return {
     correctionSteps: corrections.map((correction, index) => buildCorrectionStep(input, correction, index)),
-    lastUpgrade: correctionResult,
+    outcome: correctionResult,
     remainingErrors: hasVersionErrors
       ? findErrorsNotInRunningRelease(input, fullyCorrectedRelease).filter(isVersionError)
       : [],
@@ -81,7 +81,7 @@ function findVersionErrorRuleIds(input: PlanInput): ReadonlySet<string> {
   const { runningRelease, newRelease } = input
   if (runningRelease.catalog.minor === newRelease.catalog.minor) return new Set()
   const { values: runningValues } = migrateRunningOverrides(runningRelease.overrides, newRelease.catalog)
-  const newChartWithRunningValues = renderWithOverrides(input, newRelease, runningValues)
+  const newChartWithRunningValues = renderStateWithOtherValues(input, newRelease, runningValues)
   const errors = findErrorsNotInRunningRelease(input, newChartWithRunningValues)
   return new Set(errors.map(({ rule }) => rule))
 }
@@ -99,7 +99,7 @@ function renderWithCorrections(
   const { newRelease } = input
   const edits = corrections.flatMap((correction) => correction.edits)
   if (edits.length === 0) return newRelease
-  return renderWithOverrides(input, newRelease, edits.reduce(applyEditToValues, newRelease.overrides))
+  return renderStateWithOtherValues(input, newRelease, edits.reduce(applyEditToValues, newRelease.overrides))
 }
 
 function buildCorrectionStep(

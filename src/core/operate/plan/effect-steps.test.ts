@@ -12,7 +12,7 @@ const [sqlite, deployed, embedded] = [
   await factsOf('embedded etcd'),
 ]
 const usual: UpgradeContext = {
-  before: sqlite,
+  contextBeforeChange: sqlite,
   contextAfterChange: sqlite,
   installer: { tool: 'helm', name: 'shop', namespace: 'team' },
   isInstallerPaused: false,
@@ -29,7 +29,7 @@ test.each(remedyStepIds.filter((name) => name in effectStepWriters))(
   (name) => {
     const context = {
       ...usual,
-      before: deployed,
+      contextBeforeChange: deployed,
       effects: [createEffect('rolling', [], { remedySteps: [name] })],
     }
     expect(effectStepWriters[name]?.title(context)).toMatch(/^[A-Z]/)
@@ -51,7 +51,7 @@ test.each([
   ],
   ['both', [ofEtcd, ofControlPlane], ['deployment/shop', 'statefulset/shop-etcd']],
 ])('a step that is needed for %s leaves other workloads alone', (_, effects, refs) => {
-  expect(callsOf('orphan-statefulset', { before: deployed, effects })).toEqual(
+  expect(callsOf('orphan-statefulset', { contextBeforeChange: deployed, effects })).toEqual(
     refs.map((ref) => `kubectl delete ${ref}`),
   )
 })
@@ -63,10 +63,10 @@ test('the claims of etcd get the size of etcd', async () => {
   )
   const effects = [createEffect('claims-grow-by-hand', [], { affectedComponent: 'etcd' })]
   const script = commandsIn(
-    blocksOf('expand-claims', { before: deployed, contextAfterChange: after, effects }),
+    blocksOf('expand-claims', { contextBeforeChange: deployed, contextAfterChange: after, effects }),
   ).join()
   expect(script.match(/"storage":"\w+"/g)).toEqual([0, 1, 2].map(() => '"storage":"20Gi"'))
-  expect(callsOf('expand-claims', { before: deployed, effects })).toEqual([
+  expect(callsOf('expand-claims', { contextBeforeChange: deployed, effects })).toEqual([
     expect.stringContaining('get pvc/'),
   ])
 })
@@ -95,23 +95,27 @@ test.each([
 })
 
 test('the latest etcd 3.5 comes from an image if it is deployed, and from the chart if it is embedded', () => {
-  expect([deployed, embedded].map((before) => wordsIn(blocksOf('newest-etcd-35-first', { before })))).toEqual(
-    [
-      expect.stringContaining('controlPlane.backingStore.etcd.deploy.statefulSet.image'),
-      expect.stringContaining('0.28.2'),
-    ],
-  )
+  expect(
+    [deployed, embedded].map((before) =>
+      wordsIn(blocksOf('newest-etcd-35-first', { contextBeforeChange: before })),
+    ),
+  ).toEqual([
+    expect.stringContaining('controlPlane.backingStore.etcd.deploy.statefulSet.image'),
+    expect.stringContaining('0.28.2'),
+  ])
 })
 
 test('only a database is dumped before its data is migrated', async () => {
-  expect(callsOf('move-data-first', { before: await factsOf('PostgreSQL') })).toContain('pg_dump')
-  expect(wordsIn(blocksOf('move-data-first', { before: deployed }))).toMatch(/^Copy the data/)
+  expect(callsOf('move-data-first', { contextBeforeChange: await factsOf('PostgreSQL') })).toContain(
+    'pg_dump',
+  )
+  expect(wordsIn(blocksOf('move-data-first', { contextBeforeChange: deployed }))).toMatch(/^Copy the data/)
 })
 
 test('pods on private nodes outlive the Service, so there is no hurry', async () => {
-  expect(wordsIn(blocksOf('orphan-service', { before: await factsOf('private nodes') }))).not.toContain(
-    'at once',
-  )
+  expect(
+    wordsIn(blocksOf('orphan-service', { contextBeforeChange: await factsOf('private nodes') })),
+  ).not.toContain('at once')
 })
 
 test.each([

@@ -32,7 +32,7 @@ import { buildDeleteCopiesBlocks } from './synced-copies.ts'
  */
 export interface UpgradeContext extends ChangeToApply {
   /** The installation that runs before the upgrade. */
-  readonly before: RunbookContext
+  readonly contextBeforeChange: RunbookContext
   readonly effects: readonly ChangeEffect[]
   /** The instructions to roll the upgrade back; empty if only a restore of the backup can undo it. */
   readonly rollback: readonly RunbookBlock[]
@@ -67,14 +67,14 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
   },
   'check-data-node': {
     title: () => t`Keep the pod on the node with the data`,
-    blocks: ({ before }) => [
+    blocks: ({ contextBeforeChange }) => [
       runbookBlock.titledCommand(
         t`Show the node of each pod`,
         kubectl(
-          before,
+          contextBeforeChange,
           'get',
           'pods',
-          ['--selector', `release=${before.config.release.name}`],
+          ['--selector', `release=${contextBeforeChange.config.release.name}`],
           ['--output', 'wide'],
         ),
         t`Select the NODE of the store with kubernetes.io/hostname in the node selector of the new values.`,
@@ -91,9 +91,9 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
   },
   'newest-etcd-35-first': {
     title: () => t`Upgrade etcd to the latest 3.5 release first`,
-    blocks: ({ before }) => [
+    blocks: ({ contextBeforeChange }) => [
       runbookBlock.text(
-        before.deployedEtcd
+        contextBeforeChange.deployedEtcd
           ? t`Do this in a separate upgrade with the current chart: set ${`${etcdPath}.deploy.statefulSet.image`} to the latest 3.5 release from quay.io/coreos/etcd, 3.5.26 or later. Continue when all members are healthy, and remove the setting in the next upgrade.`
           : t`Upgrade to 0.26.5, 0.27.3 or 0.28.2 first, and continue when all members are healthy.`,
       ),
@@ -119,13 +119,16 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
           t`Keep the claims of ${workload.name}`,
           [
             kubectl(
-              context.before,
+              context.contextBeforeChange,
               'patch',
               workload.kindAndName,
               ['--type', 'merge'],
               ['--patch', '{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain"}}}'],
             ),
-            kubectl(context.before, 'get', ...listVolumeClaimRefs(workload), ['--output', claimOwnerColumns]),
+            kubectl(context.contextBeforeChange, 'get', ...listVolumeClaimRefs(workload), [
+              '--output',
+              claimOwnerColumns,
+            ]),
           ],
           t`You should see <none> as the OWNER of every volume. Wait until you do.`,
         ),
@@ -139,7 +142,7 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
           t`Expand the claims of ${workload.name}`,
           [
             ...buildExpandCommands(context, workload),
-            kubectl(context.before, 'get', ...listVolumeClaimRefs(workload)),
+            kubectl(context.contextBeforeChange, 'get', ...listVolumeClaimRefs(workload)),
           ],
           t`You should see the new size under CAPACITY. Wait until you do. The storage class must allow expansion.`,
         ),
@@ -151,7 +154,7 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
       runbookBlock.titledCommand(
         t`Delete the StatefulSet`,
         findAffectedWorkloads(context, 'orphan-statefulset').map(({ kindAndName }) =>
-          kubectl(context.before, 'delete', kindAndName, ['--cascade', 'orphan']),
+          kubectl(context.contextBeforeChange, 'delete', kindAndName, ['--cascade', 'orphan']),
         ),
         t`The pods keep running. Without --cascade=orphan, Kubernetes would delete them.`,
       ),
@@ -163,7 +166,7 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
   },
   'stop-first': {
     title: () => t`Stop the control plane, which frees its volume`,
-    blocks: ({ before }) => [buildStopControlPlaneBlock(before)],
+    blocks: ({ contextBeforeChange }) => [buildStopControlPlaneBlock(contextBeforeChange)],
   },
   upgrade: {
     title: getUpgradeTitle,
@@ -216,13 +219,13 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
   },
   'recreate-tenant-pods': {
     title: () => t`Restart the workloads`,
-    blocks: ({ before }) => [
+    blocks: ({ contextBeforeChange }) => [
       runbookBlock.titledCommand(
         t`Restart the workloads of a namespace`,
         [
           declarePlaceholderVariable('TENANT_NAMESPACE', 'default'),
           buildConnectCommand(
-            before.config,
+            contextBeforeChange.config,
             commandAfterDoubleDash('kubectl', 'rollout', 'restart', 'deployment,statefulset,daemonset', [
               '--namespace',
               wordWithShellVariables('$TENANT_NAMESPACE'),
@@ -235,11 +238,11 @@ export const effectStepWriters: Readonly<Partial<Record<RemedyStepId, StepWriter
   },
   'delete-copies': {
     title: () => t`Delete the copies on the host cluster`,
-    blocks: ({ before, effects }) => {
+    blocks: ({ contextBeforeChange, effects }) => {
       const syncSwitchPaths = listEffectsNeedingStep(effects, 'delete-copies').flatMap(
         (effect) => effect.paths,
       )
-      return buildDeleteCopiesBlocks(before, syncSwitchPaths)
+      return buildDeleteCopiesBlocks(contextBeforeChange, syncSwitchPaths)
     },
   },
 }
@@ -257,7 +260,7 @@ function needsStep(effects: readonly ChangeEffect[], stepId: RemedyStepId): bool
 
 /** Lists the running workloads (control plane, etcd) that a step applies to. */
 function findAffectedWorkloads(
-  { before, effects }: UpgradeContext,
+  { contextBeforeChange, effects }: UpgradeContext,
   stepId: RemedyStepId,
 ): readonly NamedWorkload[] {
   // An effect that names no component concerns the control plane.
@@ -265,8 +268,9 @@ function findAffectedWorkloads(
     ({ affectedComponent }) => affectedComponent ?? 'control-plane',
   )
   const workloads: NamedWorkload[] = []
-  if (components.includes('control-plane')) workloads.push(before.controlPlane)
-  if (components.includes('etcd') && before.deployedEtcd) workloads.push(before.deployedEtcd)
+  if (components.includes('control-plane')) workloads.push(contextBeforeChange.controlPlane)
+  if (components.includes('etcd') && contextBeforeChange.deployedEtcd)
+    workloads.push(contextBeforeChange.deployedEtcd)
   return workloads
 }
 
@@ -277,13 +281,13 @@ function buildStopControlPlaneBlock(installation: RunbookContext): RunbookBlock 
   )
 }
 
-function buildMoveDataBlocks({ before }: UpgradeContext): readonly RunbookBlock[] {
-  const blocks = [buildStopControlPlaneBlock(before)]
-  if (before.topology.store === 'external-database') {
+function buildMoveDataBlocks({ contextBeforeChange }: UpgradeContext): readonly RunbookBlock[] {
+  const blocks = [buildStopControlPlaneBlock(contextBeforeChange)]
+  if (contextBeforeChange.topology.store === 'external-database') {
     // A backup can also save the Helm values. This step needs only the database, so it passes no commands for
     // that.
     const saveValuesCommands: readonly PrintedCommand[] = []
-    blocks.push(...databaseProcedures.backUp(before, saveValuesCommands))
+    blocks.push(...databaseProcedures.backUp(contextBeforeChange, saveValuesCommands))
   }
   blocks.push(
     runbookBlock.text(
@@ -300,7 +304,9 @@ function buildExpandCommands(context: UpgradeContext, workload: NamedWorkload): 
   for (const podName of workload.pods) {
     for (const [templateName, size] of sizesByTemplateName) {
       const patch = JSON.stringify({ spec: { resources: { requests: { storage: size } } } })
-      commands.push(kubectl(context.before, 'patch', `pvc/${templateName}-${podName}`, ['--patch', patch]))
+      commands.push(
+        kubectl(context.contextBeforeChange, 'patch', `pvc/${templateName}-${podName}`, ['--patch', patch]),
+      )
     }
   }
   return commands
@@ -323,13 +329,16 @@ function readNewClaimSizes(
   )
 }
 
-function buildDeleteServiceBlocks({ before }: UpgradeContext): readonly RunbookBlock[] {
+function buildDeleteServiceBlocks({ contextBeforeChange }: UpgradeContext): readonly RunbookBlock[] {
   const deleteBlock = runbookBlock.titledCommand(
     t`Delete the Service`,
-    kubectl(before, 'delete', `service/${before.config.release.name}`, ['--cascade', 'orphan']),
+    kubectl(contextBeforeChange, 'delete', `service/${contextBeforeChange.config.release.name}`, [
+      '--cascade',
+      'orphan',
+    ]),
     t`Without --cascade=orphan, Kubernetes would delete all synced objects. A later uninstall leaves existing ones behind: delete them manually.`,
   )
-  const hasPrivateNodes = isEffectiveSettingTrue(before, ['privateNodes', 'enabled'])
+  const hasPrivateNodes = isEffectiveSettingTrue(contextBeforeChange, ['privateNodes', 'enabled'])
   if (hasPrivateNodes) return [deleteBlock]
   const lostPodsWarning = runbookBlock.warning(
     t`Upgrade at once: until the control plane has restarted, Kubernetes deletes every new workload pod. Pods without a controller are lost in the virtual cluster as well.`,
@@ -358,10 +367,10 @@ function buildApplyAndRestartBlocks(context: UpgradeContext): readonly RunbookBl
  * control planes. Neither a rollback nor an upgrade with the old values deletes the new one.
  */
 function buildTwoControlPlanesWarning({
-  before,
+  contextBeforeChange,
   contextAfterChange,
 }: UpgradeContext): readonly RunbookBlock[] {
-  if (before.controlPlane.kind === contextAfterChange.controlPlane.kind) return []
+  if (contextBeforeChange.controlPlane.kind === contextAfterChange.controlPlane.kind) return []
   return [
     runbookBlock.warning(
       t`The old and the new control plane then both keep running. Finish the upgrade at once, or delete ${contextAfterChange.controlPlane.kindAndName} before you roll back.`,
@@ -414,15 +423,15 @@ function buildRemoveMigrationFlagBlocks({
   ]
 }
 
-function buildDeleteEtcdClaimsBlocks({ before }: UpgradeContext): readonly RunbookBlock[] {
-  const oldEtcd = before.deployedEtcd
+function buildDeleteEtcdClaimsBlocks({ contextBeforeChange }: UpgradeContext): readonly RunbookBlock[] {
+  const oldEtcd = contextBeforeChange.deployedEtcd
   if (!oldEtcd) return []
   return [
     runbookBlock.titledCommand(
       t`Delete the claims of the old etcd`,
       [
-        buildWaitForNoPodsCommand(before, oldEtcd),
-        kubectl(before, 'delete', ...listVolumeClaimRefs(oldEtcd)),
+        buildWaitForNoPodsCommand(contextBeforeChange, oldEtcd),
+        kubectl(contextBeforeChange, 'delete', ...listVolumeClaimRefs(oldEtcd)),
       ],
       t`This deletes the old data. Make sure that the migration worked.`,
     ),

@@ -4,7 +4,7 @@ import type { Config } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Path } from '../../text/json.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
-import { findChartOfState, type PlanInput } from './input.ts'
+import { findMatchingChart, type PlanInput } from './input.ts'
 
 // Finds out which findings an upgrade adds. For that, it lints the releases of an upgrade plan and compares
 // their findings. A release is a chart version with its values. A plan leads from the running release to the
@@ -39,7 +39,7 @@ function lintRelease(input: FindingsInput, release: RenderedRelease): readonly F
   }
   const { findings } = derive(
     buildNewInstallationConfig(input, release),
-    findChartOfState(input, release),
+    findMatchingChart(input, release),
     lintOptions,
   )
   const errorsAndWarnings = findings.filter(({ severity }) => severity !== 'info')

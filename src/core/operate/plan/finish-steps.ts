@@ -1,6 +1,6 @@
 import { addWrongClusterGuards } from '../runbook/host-guard.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
-import { type PlanInput, type PlanStep, getReleaseForCommands } from './input.ts'
+import { type PlanInput, type PlanStep, getPrintedNames } from './input.ts'
 
 /**
  * Prepares the steps of an upgrade plan for output: it guards their commands against the wrong cluster, and
@@ -18,7 +18,7 @@ export const addGuardsAndRemoveRepeats = (
 function addHostGuards(input: PlanInput, steps: readonly PlanStep[]): readonly PlanStep[] {
   const hasHostCluster = !input.runningRelease.deploymentMode
   if (!hasHostCluster) return steps
-  const commandTarget = { config: { release: getReleaseForCommands(input) } }
+  const commandTarget = { config: { release: getPrintedNames(input) } }
   return steps.map((step) => ({ ...step, blocks: addWrongClusterGuards(commandTarget, step.blocks) }))
 }
 

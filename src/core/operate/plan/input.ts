@@ -4,7 +4,7 @@ import type { Upgrade, RollbackAnalysis } from '../../cluster/changes/upgrade.ts
 import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import type { RemedyStepId } from '../../cluster/changes/remedy-steps.ts'
-import { renderReleaseWithGivenPatchVersion } from '../../cluster/running-changes.ts'
+import { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
 import type { Config, Edit, InstallerDetails, Release } from '../../config.ts'
 import type { DeriveOptions } from '../../derive.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
@@ -61,7 +61,7 @@ export interface LockedChart {
 }
 
 /** The change to the user's own files for one upgrade. */
-export interface FilePatch {
+export interface HowToApplyUpgrade {
   /**
    * The name of the patch file for `git apply`. Null if there is none, and the user has to follow
    * `instructions`.
@@ -100,7 +100,7 @@ export interface PlanInput {
   readonly hasInstallerFile?: boolean
   readonly files?: InputFiles
   /** The patch for each upgrade, by upgrade ID. Set if the plan edits the user's files in place. */
-  readonly patchesByUpgradeId?: ReadonlyMap<string, FilePatch>
+  readonly patchesByUpgradeId?: ReadonlyMap<string, HowToApplyUpgrade>
   /**
    * Describes the settings that were migrated in the user's values, because the new chart would reject them.
    */
@@ -144,7 +144,7 @@ export const listRequiredStepIds = ({ effects }: Upgrade): ReadonlySet<RemedySte
   new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ remedySteps }) => remedySteps))
 
 /** Returns the loaded chart that belongs to a state. */
-export function findChartOfState(
+export function findMatchingChart(
   { chart }: Pick<PlanInput, 'chart'>,
   { catalog }: RenderedRelease,
 ): LoadedChart {
@@ -162,22 +162,22 @@ export function findChartOfState(
  * state inherits the deployment mode of the running state, because `overrides` may not show that mode.
  * @param names the name and namespace of the release
  */
-export const renderChartForPlan = (
+export const renderNewState = (
   { config, codec, runningRelease }: PlanInput,
   chart: LoadedChart,
   overrides: JsonObject,
   names = config.release,
 ): RenderedRelease => ({
-  ...renderReleaseWithGivenPatchVersion({ ...config, release: names }, chart, overrides, codec),
+  ...renderReleaseWithExactChart({ ...config, release: names }, chart, overrides, codec),
   deploymentMode: runningRelease.deploymentMode,
 })
 
 /** Renders an existing state again, with other values. */
-export const renderWithOverrides = (
+export const renderStateWithOtherValues = (
   input: PlanInput,
   state: RenderedRelease,
   overrides: JsonObject,
-): RenderedRelease => renderChartForPlan(input, findChartOfState(input, state), overrides)
+): RenderedRelease => renderNewState(input, findMatchingChart(input, state), overrides)
 
 /** The name and namespace of the release as printed commands show them. */
 type PrintedNames = Release
@@ -186,7 +186,7 @@ type PrintedNames = Release
  * Returns the names for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could
  * reach another virtual cluster.
  */
-export function getReleaseForCommands({ config, assumedReleaseFields = [] }: PlanInput): PrintedNames {
+export function getPrintedNames({ config, assumedReleaseFields = [] }: PlanInput): PrintedNames {
   const { release } = config
   return {
     ...release,
@@ -201,7 +201,7 @@ export function getReleaseForCommands({ config, assumedReleaseFields = [] }: Pla
  */
 export function getInstallerForCommands(input: PlanInput): InstallerDetails {
   const { installer, config } = input
-  const { name, namespace } = getReleaseForCommands(input)
+  const { name, namespace } = getPrintedNames(input)
   const printedInstaller = { ...installer, fileName: input.files?.newStateFile ?? installer.fileName }
   if (installer.name === config.release.name) printedInstaller.name = name
   if (installer.namespace === config.release.namespace) printedInstaller.namespace = namespace
@@ -212,30 +212,30 @@ export function getInstallerForCommands(input: PlanInput): InstallerDetails {
  * Renders an existing state again with the names of the printed commands, so that its objects are called
  * `NAME-etcd`, for example. If the commands have the real names, the state is returned as it is.
  */
-export function renderWithNamesForCommands(
+export function renderStateWithPrintedNames(
   input: PlanInput,
   state: RenderedRelease,
-  printedNames = getReleaseForCommands(input),
+  printedNames = getPrintedNames(input),
 ): RenderedRelease {
   const { name, namespace } = input.config.release
   const hasSameNames = printedNames.name === name && printedNames.namespace === namespace
   return hasSameNames
     ? state
-    : renderChartForPlan(input, findChartOfState(input, state), state.overrides, printedNames)
+    : renderNewState(input, findMatchingChart(input, state), state.overrides, printedNames)
 }
 
 /**
  * Returns what the commands of a runbook need to know about a state, such as object names and the backing
  * store. Returns null for a virtual cluster without a host cluster.
  */
-export function findRunbookContextOfRelease(
+export function buildRunbookContextOfState(
   input: PlanInput,
   state: RenderedRelease,
-  printedNames = getReleaseForCommands(input),
+  printedNames = getPrintedNames(input),
 ): RunbookContext | null {
   const hasHostCluster = !input.runningRelease.deploymentMode
   if (!hasHostCluster) return null
-  const stateForCommands = renderWithNamesForCommands(input, state, printedNames)
+  const stateForCommands = renderStateWithPrintedNames(input, state, printedNames)
   const { catalog, overrides, topology } = stateForCommands
   const installer = getInstallerForCommands(input)
   const cluster = buildClusterWithInstaller(input, installer)

@@ -1,12 +1,12 @@
 import { isTestedKubernetesVersion } from '../../chart/facts/support.ts'
 import {
   isKubernetesPinChanged,
-  planKubernetesUpgrades,
-  planUpgradesOfUntestedKubernetes,
+  listKubernetesMinorsToTarget,
+  listKubernetesMinorsIfUntested,
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import type { CorrectedValues } from './correction-steps.ts'
-import { type PlanInput, type PlannedUpgrade, renderWithOverrides } from './input.ts'
-import { planKubernetesMinorUpgrades } from './upgrades.ts'
+import { type PlanInput, type PlannedUpgrade, renderStateWithOtherValues } from './input.ts'
+import { toPlannedKubernetesUpgrades } from './upgrades.ts'
 
 // A plan first upgrades the chart. This file plans the upgrades of Kubernetes that follow, one for each of
 // its minor versions. There are two reasons for such upgrades:
@@ -32,26 +32,26 @@ export function planKubernetesAfterChart(
   { correctedValues, isOnlyKubernetesLeft, file }: ChartUpgradeResult,
 ): readonly PlannedUpgrade[] {
   const { runningRelease, newRelease } = input
-  const { release: correctedRelease, corrections } = correctedValues.lastUpgrade
+  const { release: correctedRelease, corrections } = correctedValues.outcome
   const isHeldBack = corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
   const changesChartMinor = runningRelease.catalog.minor !== newRelease.catalog.minor
 
   // First list the minor versions of Kubernetes to go through, each with the edit of the values that selects
   // it.
-  let kubernetesMinors: ReturnType<typeof planKubernetesUpgrades> = []
+  let kubernetesMinors: ReturnType<typeof listKubernetesMinorsToTarget> = []
   if (isHeldBack) {
-    kubernetesMinors = planKubernetesUpgrades(correctedRelease, newRelease)
+    kubernetesMinors = listKubernetesMinorsToTarget(correctedRelease, newRelease)
   } else if (changesChartMinor) {
     // If the pinned version is untested, the list leads to the default version of the chart. Otherwise it is
     // empty.
-    kubernetesMinors = planUpgradesOfUntestedKubernetes(
+    kubernetesMinors = listKubernetesMinorsIfUntested(
       correctedRelease,
-      (overrides) => renderWithOverrides(input, newRelease, overrides),
+      (overrides) => renderStateWithOtherValues(input, newRelease, overrides),
       isTestedKubernetesVersion,
     )
   }
   // Then turn each minor version into a complete upgrade, with its effects and a way to undo it.
-  const upgrades = planKubernetesMinorUpgrades(input, correctedRelease, kubernetesMinors, file)
+  const upgrades = toPlannedKubernetesUpgrades(input, correctedRelease, kubernetesMinors, file)
 
   // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
   // changed its pinned version, or changed nothing else.

@@ -8,7 +8,7 @@ import { formatPath } from '../../text/values/tree.ts'
 import { buildLicenceBlocks } from '../runbook/install.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { findFindingsOnlyInRelease } from './findings.ts'
-import { type PlanInput, type PlannedUpgrade, type PlanStep, getReleaseForCommands } from './input.ts'
+import { type PlanInput, type PlannedUpgrade, type PlanStep, getPrintedNames } from './input.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
 // Builds the steps of a plan that come before the backup of an upgrade: providing a licence, and resolving
@@ -22,7 +22,7 @@ export function buildLicenceSteps(input: PlanInput, { from, to }: PlannedUpgrade
   const platformConnection = buildPlatformConnection(installerSupportById[input.installer.tool], {
     values: to.effectiveValues,
     chartMinor: getChartMinorNumber(to),
-    release: getReleaseForCommands(input),
+    release: getPrintedNames(input),
   })
   if (!platformConnection) return []
   const hasLicenceAlready = oldFeatures.length > 0

@@ -12,7 +12,7 @@ import {
 } from '../../text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
-import type { FilePatch, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
+import type { HowToApplyUpgrade, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 
 // An upgrade plan can edit the user's repository through one patch for each upgrade. This file writes the
 // instructions to check, apply, commit and reverse these patches. Most patches are files for `git apply`. A
@@ -83,16 +83,16 @@ export function buildReversePatchBlocks(
   ]
 }
 
-function listPatches({ patchesByUpgradeId }: PlanInput): readonly FilePatch[] {
+function listPatches({ patchesByUpgradeId }: PlanInput): readonly HowToApplyUpgrade[] {
   return patchesByUpgradeId ? [...patchesByUpgradeId.values()] : []
 }
 
 /** The `name` of a patch is that of its file. A change that the user makes by hand has no file. */
-function hasPatchFile(patch: FilePatch): patch is FilePatch & { readonly name: string } {
+function hasPatchFile(patch: HowToApplyUpgrade): patch is HowToApplyUpgrade & { readonly name: string } {
   return patch.name !== null
 }
 
-function getEditFilesTitle(patch: FilePatch): string {
+function getEditFilesTitle(patch: HowToApplyUpgrade): string {
   if (!hasPatchFile(patch)) return t`Change your files`
   const { files } = patch
   return files.length === 1 ? t`Change ${files[0] ?? ''}` : t`Change ${files.length} files`
@@ -100,7 +100,7 @@ function getEditFilesTitle(patch: FilePatch): string {
 
 function buildApplyPatchBlocks(
   input: PlanInput,
-  patch: FilePatch,
+  patch: HowToApplyUpgrade,
   { targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
   if (!hasPatchFile(patch)) return runbookBlock.list(patch.instructions)
@@ -174,12 +174,12 @@ function buildGitApplyCommand(
  * Brings each Chart.lock in line with the patched Chart.yaml. Helm and Argo CD reject a chart whose lock is
  * outdated.
  */
-function buildLockUpdateCommands(patches: readonly FilePatch[]): readonly PrintedCommand[] {
+function buildLockUpdateCommands(patches: readonly HowToApplyUpgrade[]): readonly PrintedCommand[] {
   const folders = new Set(listChartsWithLockFile(patches).map(({ folder }) => folder))
   return [...folders].map((folder) => buildShellCommand('helm dependency update', folder))
 }
 
-function listChartsWithLockFile(patches: readonly FilePatch[]): readonly LockedChart[] {
+function listChartsWithLockFile(patches: readonly HowToApplyUpgrade[]): readonly LockedChart[] {
   return patches.flatMap(({ lockedCharts = [] }) => lockedCharts)
 }
 
@@ -202,7 +202,7 @@ function buildApplySecretsBlocks(input: PlanInput, changedFiles: readonly string
  */
 function buildCommitBlocks(
   input: PlanInput,
-  patches: readonly FilePatch[],
+  patches: readonly HowToApplyUpgrade[],
   message: string,
 ): readonly RunbookBlock[] {
   const charts = listChartsWithLockFile(patches)

@@ -5,11 +5,11 @@ import { read, unsetAtPath } from '../../text/values/tree.ts'
 import type { RunbookContext } from '../runbook/runbook-context.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import {
-  findRunbookContextOfRelease,
+  buildRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
-  renderWithOverrides,
+  renderStateWithOtherValues,
 } from './input.ts'
 
 // Users can maintain the RBAC rules of the control plane themselves. If a new version or setting needs more
@@ -49,7 +49,7 @@ export function buildPermissionSteps(
     const missingPermissions = findMissingPermissions(input, upgradedReleases, role)
     if (missingPermissions.size === 0) continue
     const finalRelease = upgradedReleases.at(-1) ?? input.newRelease
-    const runbookContext = findRunbookContextOfRelease(input, finalRelease)
+    const runbookContext = buildRunbookContextOfState(input, finalRelease)
     if (!runbookContext) continue
     steps.push({
       id: `permissions-${role.kind.toLowerCase()}`,
@@ -159,7 +159,7 @@ function isRoleDisabled(values: RenderedRelease['overrides'], { valuesKey }: Cha
 function readChartPermissions(input: PlanInput, release: RenderedRelease, role: ChartRole): VerbsByResource {
   let overrides = unsetAtPath(release.overrides, ['rbac', role.valuesKey, 'enabled'])
   overrides = unsetAtPath(overrides, ['rbac', role.valuesKey, 'overwriteRules'])
-  return readPermissions(renderWithOverrides(input, release, overrides), role)
+  return readPermissions(renderStateWithOtherValues(input, release, overrides), role)
 }
 
 /** Returns the permissions that the rendered objects of the role's kind grant. */

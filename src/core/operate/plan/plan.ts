@@ -12,13 +12,7 @@ import {
 } from './findings.ts'
 import { planKubernetesAfterChart } from './kubernetes-after-chart.ts'
 import { planChartUpgrades } from './upgrades.ts'
-import {
-  type PlanFile,
-  type PlanInput,
-  type PlannedUpgrade,
-  type PlanStep,
-  renderChartForPlan,
-} from './input.ts'
+import { type PlanFile, type PlanInput, type PlannedUpgrade, type PlanStep, renderNewState } from './input.ts'
 import {
   buildImpossibleUpgradeSteps,
   buildHarmfulFilesStep,
@@ -39,14 +33,14 @@ import { mergeUpgradesIntoTables } from './table.ts'
 import { findAutomaticCorrections } from './automatic-corrections.ts'
 import { switchesToOrFromGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
 
-export { renderReleaseWithGivenPatchVersion } from '../../cluster/running-changes.ts'
+export { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
 export { listMutatingCommands } from '../../text/shell/excerpt.ts'
 export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { describePlanRestarts } from './restarts.ts'
 export { doesCommandTakeValuesFile, getDefaultInstallerFileName } from './files.ts'
 export { isRecoveryStep } from './recovery-steps.ts'
 export { collectFindingsForReport, type PlanReportWarning } from './findings.ts'
-export type { FilePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
+export type { HowToApplyUpgrade, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
 export { describeVersionChange } from './main-step.ts'
 
 // Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values, and
@@ -137,7 +131,7 @@ function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrad
   const conversion = input.hasLegacyValuesFormat ? [planLegacyConversion(input.runningRelease)] : []
   const upgrades = planIntermediateUpgrades(input.runningRelease, input.newRelease, {
     targetChart: input.chart,
-    render: (chart, overrides) => renderChartForPlan(input, chart, overrides),
+    render: (chart, overrides) => renderNewState(input, chart, overrides),
     listRuleCorrections: (state) => findAutomaticCorrections(input, state),
   })
   return [...conversion, ...upgrades]
@@ -193,7 +187,7 @@ function correctAndCompletePlan(input: PlanInput, draft: PlanWithoutSteps): Plan
   const { correctionSteps, remainingErrors } = correctedValues
   // The outcome of the corrections is the state to which the main upgrade leads, and the effects of that
   // upgrade.
-  const { release: correctedState, effects, unavoidableEffects } = correctedValues.lastUpgrade
+  const { release: correctedState, effects, unavoidableEffects } = correctedValues.outcome
   const planSoFar = { ...draft, to: correctedState, effects }
   // These steps list the errors in the new values that the user must fix by hand.
   const invalidValuesSteps = buildInvalidValuesSteps(
@@ -283,7 +277,7 @@ function planUpgrades(
   correctedValues: CorrectedValues,
 ): UpgradesWithFiles {
   const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, intermediateUpgrades)
-  const correctedState = correctedValues.lastUpgrade.release
+  const correctedState = correctedValues.outcome.release
   const isMainUpgradeEmpty = isSameRenderedRelease(stateBeforeMainUpgrade, correctedState)
   const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
   if (!isMainUpgradeEmpty) statesToApply.push(correctedState)

@@ -20,14 +20,14 @@ import {
 import { buildFileNameHint } from './files.ts'
 import { buildMirrorSteps } from './image-steps.ts'
 import {
-  findRunbookContextOfRelease,
+  buildRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
   getInstallerForCommands,
-  getReleaseForCommands,
-  renderWithNamesForCommands,
-  renderWithOverrides,
+  getPrintedNames,
+  renderStateWithPrintedNames,
+  renderStateWithOtherValues,
 } from './input.ts'
 import { buildKnownDefectWarnings } from './known-defects.ts'
 import { buildPatchCheckBlocks } from './patch-steps.ts'
@@ -59,7 +59,7 @@ export function buildPreparationSteps(
 function buildCheckWhatRunsStep(input: PlanInput): PlanStep {
   const version = describeRunningVersion(input)
   // Only a release on a host cluster has a runbook context.
-  const runbookContext = findRunbookContextOfRelease(input, input.runningRelease)
+  const runbookContext = buildRunbookContextOfState(input, input.runningRelease)
   const checkBlocks = runbookContext
     ? buildReleaseCheckBlocks(input, runbookContext, version)
     : buildHostlessCheckBlocks(input, version)
@@ -136,8 +136,8 @@ export function findNewHostChecks(input: PlanInput, newRelease: RenderedRelease)
 function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
   // Each check prints a command. Like all commands of the plan, it needs the placeholders NAME and NAMESPACE
   // if the real names are unknown. So both the config and the manifests get those placeholders.
-  const config = { ...input.config, release: { ...getReleaseForCommands(input), isUpgrade: true } }
-  const { manifests, effectiveValues } = renderWithNamesForCommands(input, release)
+  const config = { ...input.config, release: { ...getPrintedNames(input), isUpgrade: true } }
+  const { manifests, effectiveValues } = renderStateWithPrintedNames(input, release)
   // A set-up, such as a proxy, can add checks of its own.
   const setUps = input.getLintEnvironment?.(release).setUps
   const lacksClusterRole = lacksNeededClusterRole(input, release)
@@ -150,7 +150,7 @@ function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
  */
 function lacksNeededClusterRole(input: PlanInput, release: RenderedRelease): boolean {
   const renderObjects = (overrides: JsonObject): readonly JsonObject[] => {
-    const { manifests } = renderWithOverrides(input, release, overrides)
+    const { manifests } = renderStateWithOtherValues(input, release, overrides)
     return manifests.map(({ object }) => object).filter((object) => !!object)
   }
   return needsDisabledClusterRole(release, renderObjects)

@@ -10,11 +10,11 @@ import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
 import { getRunningStateFile, doesCommandTakeValuesFile } from './files.ts'
 import {
-  findRunbookContextOfRelease,
+  buildRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   getInstallerForCommands,
-  renderWithNamesForCommands,
+  renderStateWithPrintedNames,
 } from './input.ts'
 import { chooseDeploymentEvidence } from './upgrades.ts'
 import { buildHostlessApplyBlocks } from './without-host.ts'
@@ -91,7 +91,7 @@ function buildInstallerCommands(
   const { from: previousState, to: failedState } = modelUpgrade
   const chartVersionVariable = findVersionVariable(upgrades)
   // Standalone and Docker have no host cluster, and therefore no runbook context.
-  const previousContext = findRunbookContextOfRelease(input, previousState)
+  const previousContext = buildRunbookContextOfState(input, previousState)
   if (!previousContext) {
     const changeBack = { oldRelease: failedState, newRelease: previousState }
     return buildHostlessApplyBlocks(input, changeBack, { valuesFile, chartVersionVariable })
@@ -113,8 +113,8 @@ function buildInstallerCommands(
 /** Lists the objects that an upgrade adds, which become obsolete when it is undone. */
 function listAddedObjects(input: PlanInput, { from, to }: PlannedUpgrade): readonly JsonObject[] {
   return findObsoleteObjects(
-    renderWithNamesForCommands(input, to).manifests,
-    renderWithNamesForCommands(input, from).manifests,
+    renderStateWithPrintedNames(input, to).manifests,
+    renderStateWithPrintedNames(input, from).manifests,
   )
 }
 
@@ -131,7 +131,7 @@ export function buildPreviousVersionCheck(
   const lastUpgrade = upgrades.at(-1)
   if (!lastUpgrade) return []
   const { from: previousState, to: failedState } = lastUpgrade
-  const previousContext = findRunbookContextOfRelease(input, previousState)
+  const previousContext = buildRunbookContextOfState(input, previousState)
   if (!previousContext) return []
   const waitCommands = shouldWaitForPods ? buildRolloutWaits(previousContext) : []
   // We cannot render a legacy chart, so we do not know which of its objects shows the version.

@@ -6,7 +6,7 @@ import type { RunbookContext } from '../runbook/runbook-context.ts'
 import { buildReleaseHelmCommand, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import {
   listRequiredStepIds,
-  findRunbookContextOfRelease,
+  buildRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
@@ -82,7 +82,7 @@ export function buildRollbackBlocks(
   upgrades: readonly PlannedUpgrade[],
 ): readonly RunbookBlock[] {
   const previousRelease = upgrades.at(-1)?.from ?? input.runningRelease
-  const runbookContext = findRunbookContextOfRelease(input, previousRelease)
+  const runbookContext = buildRunbookContextOfState(input, previousRelease)
   const fileUndo = describeFileUndo(input, upgrades)
   const blocks = [...buildRollbackCautions(input, upgrades)]
   // Standalone and Docker have no runbook context, and no Helm release to roll back.

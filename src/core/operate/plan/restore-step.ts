@@ -6,7 +6,7 @@ import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { needsBackupBeforeUpgrade } from './backups.ts'
 import { dependsOnCliVersion } from './cli-version.ts'
 import { buildRecreatedObjectsWarning } from './effect-steps.ts'
-import { findRunbookContextOfRelease, type PlanInput, type PlannedUpgrade, type PlanStep } from './input.ts'
+import { buildRunbookContextOfState, type PlanInput, type PlannedUpgrade, type PlanStep } from './input.ts'
 import { buildReversePatchBlocks } from './patch-steps.ts'
 import {
   buildApplyPreviousBlocks,
@@ -100,7 +100,7 @@ function listInPlaceBackups(
     if (upgrade.undoMethod.kind === 'reinstall') continue
     // A runbook context has what commands need to know, such as object names. A hostless virtual cluster has
     // no runbook context.
-    const runbookContext = findRunbookContextOfRelease(input, upgrade.from)
+    const runbookContext = buildRunbookContextOfState(input, upgrade.from)
     const loadBlocks = runbookContext
       ? buildDataRestoreBlocks(runbookContext)
       : buildHostlessRestoreBlocks(input, upgrade.from)

@@ -9,12 +9,7 @@ import { buildRolloutWaits } from '../runbook/installers.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
 import { doesCommandTakeValuesFile } from './files.ts'
-import {
-  findRunbookContextOfRelease,
-  type PlanInput,
-  type PlannedUpgrade,
-  getReleaseForCommands,
-} from './input.ts'
+import { buildRunbookContextOfState, type PlanInput, type PlannedUpgrade, getPrintedNames } from './input.ts'
 import { buildValuesVariableBlock, formatUpgradeTargets } from './previous-release.ts'
 
 // After some upgrades, a virtual cluster can no longer run its previous backing store or distribution. Its
@@ -35,12 +30,12 @@ export function explainSecondInstallation(
   )
   // The second installation gets the chart and values from before the upgrade, and the same release name.
   const oldChartAndValues = upgrade.from
-  const secondRelease = { ...getReleaseForCommands(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
+  const secondRelease = { ...getPrintedNames(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
   // Helm always installs the second release, whichever installer manages the first. An installer has a name
   // and a namespace too. For Helm, they are those of the release.
   const helmInstaller = { tool: 'helm', ...secondRelease } as const
   // A runbook context has what commands need to know about an installation, such as the names of its objects.
-  const runbookContext = findRunbookContextOfRelease(
+  const runbookContext = buildRunbookContextOfState(
     { ...input, installer: helmInstaller },
     oldChartAndValues,
     secondRelease,

@@ -67,7 +67,7 @@ function getTableKind({ kubernetesOnlyEdit, from, to }: PlannedUpgrade): TableKi
 const minTableRowCount = 3
 
 function chooseVariablesByKind(steps: readonly MergeableStep[]): VariablesByKind {
-  const upgrades = steps.flatMap((step) => step.appliedUpgrade ?? [])
+  const upgrades = steps.flatMap((step) => step.upgradeWithCommands ?? [])
   const variablesByKind = new Map<TableKind, CommandVariables>()
   for (const kind of ['chart', 'kubernetes'] as const) {
     const upgradesOfKind = upgrades.filter(({ upgrade }) => getTableKind(upgrade) === kind)
@@ -139,11 +139,11 @@ function findTableRowData(
   step: MergeableStep,
   variablesByKind: VariablesByKind,
 ): (UpgradeWithCommands & Pick<Table, 'kind' | 'variables'>) | null {
-  if (!step.appliedUpgrade) return null
-  const kind = getTableKind(step.appliedUpgrade.upgrade)
+  if (!step.upgradeWithCommands) return null
+  const kind = getTableKind(step.upgradeWithCommands.upgrade)
   if (kind === null) return null
   const variables = variablesByKind.get(kind)
-  return variables ? { ...step.appliedUpgrade, kind, variables } : null
+  return variables ? { ...step.upgradeWithCommands, kind, variables } : null
 }
 
 /**

@@ -32,7 +32,7 @@ export interface UpgradeWithCommands {
 export interface MergeableStep extends PlanStep {
   readonly isBackup?: boolean
   /** Set only for a main step. */
-  readonly appliedUpgrade?: UpgradeWithCommands
+  readonly upgradeWithCommands?: UpgradeWithCommands
 }
 
 /**
@@ -217,6 +217,6 @@ function buildMainStep(
     id: upgrade.id,
     title: chooseMainStepTitle(input, upgrade, fallbackTitle),
     blocks: [...buildMainStepIntroduction(input, upgrade), ...buildCommands(noVariables)],
-    appliedUpgrade,
+    upgradeWithCommands: appliedUpgrade,
   }
 }

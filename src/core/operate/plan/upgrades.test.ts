@@ -5,7 +5,7 @@ import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import type { Edit } from '../../config.ts'
 import { inputBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { PlanInput } from './plan.ts'
-import { planChartUpgrades, planKubernetesMinorUpgrades } from './upgrades.ts'
+import { planChartUpgrades, toPlannedKubernetesUpgrades } from './upgrades.ts'
 
 const noFiles = { perUpgrade: [], filesToCreate: [] }
 
@@ -90,7 +90,7 @@ test('each upgrade of Kubernetes starts where the previous one has ended', async
     edit: { op: 'set', path, value: `v${minor}.0` } as const,
     catalog: input.newRelease.catalog,
   }))
-  expect(planKubernetesMinorUpgrades(input, input.runningRelease, stages, 'mine.yaml')).toMatchObject(
+  expect(toPlannedKubernetesUpgrades(input, input.runningRelease, stages, 'mine.yaml')).toMatchObject(
     [
       ['v1.33.0', 'v1.34.0'],
       ['v1.34.0', 'v1.35.0'],

@@ -16,7 +16,7 @@ import type { Edit } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
 import type { ChangeToApply } from '../runbook/installers.ts'
 import { type StateFiles, getNewStateFile } from './files.ts'
-import { type PlanInput, type PlannedUpgrade, renderWithOverrides } from './input.ts'
+import { type PlanInput, type PlannedUpgrade, renderStateWithOtherValues } from './input.ts'
 import {
   readKubernetesTag,
   switchesToOrFromGuessedHostVersion,
@@ -72,7 +72,7 @@ export function planChartUpgrades(
  * Lists upgrades of Kubernetes by one minor version each, which keep the chart of `startRelease`.
  * @param fileName the file with the values of `startRelease`, which the user edits for each upgrade
  */
-export function planKubernetesMinorUpgrades(
+export function toPlannedKubernetesUpgrades(
   input: PlanInput,
   startRelease: RenderedRelease,
   minorUpgrades: readonly KubernetesMinorUpgrade[],
@@ -81,7 +81,7 @@ export function planKubernetesMinorUpgrades(
   const upgrades: PlannedUpgrade[] = []
   for (const { kubeMinor, edit } of minorUpgrades) {
     const from = upgrades.at(-1)?.to ?? startRelease
-    const to = renderWithOverrides(input, from, applyEditToValues(from.overrides, edit))
+    const to = renderStateWithOtherValues(input, from, applyEditToValues(from.overrides, edit))
     const upgrade = analyseUpgrade(from, to)
     upgrades.push({
       ...upgrade,

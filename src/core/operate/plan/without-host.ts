@@ -10,7 +10,7 @@ import { findHostlessInstaller } from '../../exchange/installers/shared/target.t
 import { buildShellCommand, type PrintedCommand } from '../../text/shell/command.ts'
 import { planMachines } from '../../cluster/assumptions/machines.ts'
 import type { ChangeToApply } from '../runbook/installers.ts'
-import { type PlanInput, getInstallerForCommands, getReleaseForCommands } from './input.ts'
+import { type PlanInput, getInstallerForCommands, getPrintedNames } from './input.ts'
 import { buildUntestedUpgradeWarning } from '../runbook/without-host.ts'
 import { type RunbookBlock, convertInstallerStepsToBlocks, runbookBlock } from '../runbook/write.ts'
 import {
@@ -41,7 +41,7 @@ export const buildHostlessCheckBlocks = (input: PlanInput, version: string): rea
     t`Check the service and its nodes`,
     buildHealthCheckCommands(input),
     input.runningRelease.deploymentMode === 'docker'
-      ? t`You should see ${getReleaseForCommands(input).name} in the list, and all nodes Ready. If the name is not there, stop: this plan is for the Docker driver.`
+      ? t`You should see ${getPrintedNames(input).name} in the list, and all nodes Ready. If the name is not there, stop: this plan is for the Docker driver.`
       : t`On a control-plane machine, you should see "active", and all nodes Ready.`,
   ),
   runbookBlock.text(t`Continue only if it runs vCluster ${version}. These commands do not check that.`),
@@ -104,7 +104,7 @@ function describeTarget(
   { valuesFile = 'values.yaml', overridingValuesFiles = [], chartVersionVariable }: FilesAndVersion,
 ) {
   const chart = { chartVersion: chartVersionVariable ?? catalog.chartVersion }
-  return { release: getReleaseForCommands(input), chart, overrides, valuesFile, overridingValuesFiles }
+  return { release: getPrintedNames(input), chart, overrides, valuesFile, overridingValuesFiles }
 }
 
 type Target = ReturnType<typeof describeTarget>
@@ -142,7 +142,7 @@ function findHostlessCluster(
   input: PlanInput,
   { catalog, overrides }: RenderedRelease,
 ): HostlessCluster | null {
-  const config = { ...input.config, release: getReleaseForCommands(input) }
+  const config = { ...input.config, release: getPrintedNames(input) }
   // The machines must be those of the running deployment mode, but `planMachines` has no parameter for the
   // mode. It takes the mode from the installer: from that of `previous`, or else from `tool`. So we clear
   // `previous`, and set `tool` to the installer that has the same ID as the mode.

@@ -100,7 +100,7 @@ function buildCoreDnsCheck({ minor, view }: RunbookContext): readonly RunbookBlo
 
 /** Explains how to connect without the vCluster CLI, with the kubeconfig from its Secret. */
 function buildKubectlConnectionBlocks(context: RunbookContext): readonly RunbookBlock[] {
-  const service = context.rendered.firstOfTemplate('service.yaml')
+  const service = context.rendered.findFirstObjectOfTemplate('service.yaml')
   if (!service) return []
   return [
     runbookBlock.text(t`Or with kubectl alone:`),
@@ -144,7 +144,7 @@ function buildServerAddressBlock(context: RunbookContext, service: JsonObject): 
 
 /** Returns the check of the API server's Service; empty unless it is a LoadBalancer or a NodePort. */
 function buildExposedServiceCheck(context: RunbookContext): readonly RunbookBlock[] {
-  const service = context.rendered.firstOfTemplate('service.yaml')
+  const service = context.rendered.findFirstObjectOfTemplate('service.yaml')
   if (!service) return []
   const notesByServiceType: Readonly<Record<string, string>> = {
     LoadBalancer: t`EXTERNAL-IP is the address of the API server. <pending>: the load balancer could not be created.`,

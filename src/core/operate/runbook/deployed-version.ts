@@ -90,7 +90,7 @@ function buildChartVersionCheck(goal: DeploymentGoal): readonly PrintedCommand[]
  */
 function chooseChartLabelSource({ controlPlane, rendered }: RunbookContext): ChartLabelSource {
   const workloadLabel = readChartLabel(controlPlane.object)
-  const secret = rendered.firstOfTemplate('config-secret.yaml')
+  const secret = rendered.findFirstObjectOfTemplate('config-secret.yaml')
   if (secret && readChartLabel(secret) !== workloadLabel) {
     return { kindAndName: `secret/${readObjectName(secret)}`, chartLabel: readChartLabel(secret) }
   }

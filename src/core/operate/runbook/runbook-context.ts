@@ -94,7 +94,7 @@ const defaultEtcdClientPort = '2379'
  */
 export function findEtcdClientPort({ rendered }: RunbookContext): string {
   const services = ['etcd-headless-service.yaml', 'headless-service.yaml'].map((name) =>
-    rendered.firstOfTemplate(name),
+    rendered.findFirstObjectOfTemplate(name),
   )
   const ports = services.flatMap((service) => (service ? read.objectList(service, ['spec', 'ports']) : []))
   const etcdPort = ports.find(({ name }) => name === 'etcd')
@@ -131,14 +131,14 @@ export function joinAndShortenName(...parts: readonly string[]): string {
 /** Rendered objects by chart template and by kind. */
 interface RenderedObjects {
   /** Returns the first object of a template (`etcd-service.yaml`); null if there is none. */
-  firstOfTemplate(template: string): JsonObject | null
+  findFirstObjectOfTemplate(template: string): JsonObject | null
   /** Returns all objects of a kind, in the order of the chart. */
   ofKind(kind: string): readonly JsonObject[]
 }
 
 function indexManifests(manifests: readonly Manifest[]): RenderedObjects {
   return {
-    firstOfTemplate: (template) => findRenderedObject(manifests, template),
+    findFirstObjectOfTemplate: (template) => findRenderedObject(manifests, template),
     ofKind: (kind) => manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [object] : [])),
   }
 }

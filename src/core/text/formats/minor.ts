@@ -23,7 +23,7 @@ export function parsePatchNumber(version: string): number | null {
 export const isChartPackageId = (chartId: string): boolean => chartId.includes('@')
 
 /** Returns the version to show for a chart ID: `0.36` for `0.36`, and `5.1.0` for `0.36+5.1.0@<hash>`. */
-export function formatChartTitle(chartId: string): string {
+export function formatChartVersion(chartId: string): string {
   // Only the ID of a fork has a `+`, which its own version follows.
   const versionAndHash = chartId.replace(/^[^@]*\+/, '')
   return versionAndHash.replace(/@.*$/, '')

@@ -74,8 +74,8 @@ function measureIndent(line: string): number {
 function hasOnlyChartSettings(lines: readonly string[], knownSettings: KnownSettingsTree): boolean {
   const parsed = readValues(lines.join('\n'))
   if (!parsed.ok) return false
-  for (const { knownSetting } of walkSettingKeys(parsed.values, knownSettings)) {
-    if (!knownSetting) return false
+  for (const { settingInAnyMinor } of walkSettingKeys(parsed.values, knownSettings)) {
+    if (!settingInAnyMinor) return false
   }
   return true
 }

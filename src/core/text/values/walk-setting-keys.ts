@@ -11,7 +11,7 @@ const listItemSegment = '[]'
 export interface SettingKey {
   readonly path: Path
   /** Its node in the tree of settings, or null if no chart version has it. */
-  readonly knownSetting: KnownSettingsTree | null
+  readonly settingInAnyMinor: KnownSettingsTree | null
   /** The node of the map or list that contains it. */
   readonly parent: KnownSettingsTree
 }
@@ -35,7 +35,11 @@ export function* walkSettingKeys(
   if (isList && !itemSetting) return
   for (const [key, value] of Object.entries(values)) {
     const setting = isList ? itemSetting : findChildForSegment(tree, key)
-    const settingKey: SettingKey = { path: [...parentPath, key], knownSetting: setting ?? null, parent: tree }
+    const settingKey: SettingKey = {
+      path: [...parentPath, key],
+      settingInAnyMinor: setting ?? null,
+      parent: tree,
+    }
     yield settingKey
     if (setting && shouldDescend(settingKey))
       yield* walkSettingKeys(value, setting, shouldDescend, settingKey.path)

@@ -120,7 +120,7 @@ export function parseYaml(text: string): YamlResult {
   )
   try {
     const value = constructJson(source)
-    const valueCount = countValuesWithinLimits(value, inputLimits.depth)
+    const valueCount = countNestedValues(value, inputLimits.depth)
     const isTooDeep = valueCount === Infinity
     if (isTooDeep) return createYamlError(limitMessages.depth())
     if (valueCount > inputLimits.expandedValues) return createYamlError(limitMessages.expandedValues())
@@ -149,12 +149,12 @@ function constructJson(source: string): Json {
  * Counts the maps, lists and scalars in a tree, and stops soon after `inputLimits.expandedValues`. Returns
  * Infinity if the tree has more than `maxDepth` levels, so that it exceeds any limit.
  */
-export function countValuesWithinLimits(value: Json, maxDepth: number): number {
+export function countNestedValues(value: Json, maxDepth: number): number {
   if (typeof value !== 'object' || value === null) return 1
   if (maxDepth === 0) return Infinity
   let valueCount = 1
   for (const child of Object.values(value)) {
-    valueCount += countValuesWithinLimits(child, maxDepth - 1)
+    valueCount += countNestedValues(child, maxDepth - 1)
     if (valueCount > inputLimits.expandedValues) break
   }
   return valueCount

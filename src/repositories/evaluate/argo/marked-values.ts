@@ -80,17 +80,17 @@ export function unwrapMarkedValue(value: unknown): unknown {
 }
 
 /** Removes the wrapper of a scalar, and the markers in its text. A list or map is returned unchanged. */
-export function unmarkScalar(value: unknown): unknown {
+export function removeTopLevelMarkers(value: unknown): unknown {
   const unwrappedValue = unwrapMarkedValue(value)
   return typeof unwrappedValue === 'string' ? stripMarkers(unwrappedValue) : unwrappedValue
 }
 
 /** Removes all wrappers and markers from a value, at any depth. */
-export function unmarkDeeply(markedValue: unknown): GoValue {
-  const value = unmarkScalar(markedValue) as GoValue
-  if (isGoList(value)) return value.map(unmarkDeeply)
+export function removeAllMarkers(markedValue: unknown): GoValue {
+  const value = removeTopLevelMarkers(markedValue) as GoValue
+  if (isGoList(value)) return value.map(removeAllMarkers)
   if (isGoMap(value))
-    return createGoMap(Object.entries(value).map(([key, item]) => [key, unmarkDeeply(item)]))
+    return createGoMap(Object.entries(value).map(([key, item]) => [key, removeAllMarkers(item)]))
   return value
 }
 

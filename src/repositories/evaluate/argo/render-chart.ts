@@ -31,7 +31,7 @@ import { NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import {
   canRenderInstallerObjects,
   isChartFolder,
-  packRepositoryChart,
+  parseRepositoryChart,
   type RepositoryChart,
 } from './repository-chart.ts'
 import { MarkedValueFactory } from './marked-values.ts'
@@ -95,7 +95,7 @@ function renderDocuments(
   release: ReleaseIdentity,
 ): readonly TracedValue[] {
   const { chart, values: effectiveValues } = resolveChartValues(
-    packRepositoryChart(repository, folder),
+    parseRepositoryChart(repository, folder),
     toPlainJson(tracedValues),
   )
   const input: RenderInput = { chart, folder, release }

@@ -81,7 +81,7 @@ export function readDependencyEntries(
  * implicit dependency is a subchart in the folder `charts` that the chart does not declare. Helm installs
  * such a subchart too.
  */
-export function listChartDependencies(repository: Repository, folder: string): readonly TracedMap[] {
+export function listAllDependencies(repository: Repository, folder: string): readonly TracedMap[] {
   const declaredDependencies = readDependencyEntries(repository, folder, declarationFileNames)
   const declaredNames = new Set(
     declaredDependencies.map((dependency) => getStringOrEmpty(dependency, ['name'])),
@@ -123,7 +123,7 @@ export function findDependencyFolder(
 
 /** Lists the folders of a chart's dependencies that are in this repository. */
 export function listLocalSubchartFolders(repository: Repository, folder: string): readonly string[] {
-  return listChartDependencies(repository, folder)
+  return listAllDependencies(repository, folder)
     .map((dependency) => findDependencyFolder(repository, folder, dependency))
     .filter((subchartFolder) => subchartFolder !== null)
 }
@@ -149,7 +149,7 @@ export function findVclusterCopyVersion(repository: Repository, folder: string):
  * Parses the files of a chart and its subcharts, as Helm does. Dependencies that are not in the repository
  * are left out.
  */
-export function packRepositoryChart(repository: Repository, folder: string): ParsedChart {
+export function parseRepositoryChart(repository: Repository, folder: string): ParsedChart {
   const chart = readChart(collectChartFiles(repository, folder))
   const isAvailable = ({ name }: ChartDependency): boolean =>
     chart.subcharts.some((subchart) => subchart.name === name)

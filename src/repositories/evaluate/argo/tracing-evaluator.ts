@@ -13,8 +13,8 @@ import {
   markAllScalars,
   type MarkedValueFactory,
   markSerializedValue,
-  unmarkDeeply,
-  unmarkScalar,
+  removeAllMarkers,
+  removeTopLevelMarkers,
   unwrapMarkedValue,
 } from './marked-values.ts'
 import {
@@ -155,7 +155,7 @@ export class TracingEvaluator extends Evaluator {
   private callSerializer(call: FunctionCall): GoValue {
     const [value] = call.args as readonly GoValue[]
     if (!isGoList(value) && !isGoMap(value)) return callAndMarkResult(call)
-    const text = formatGoValue(call.invoke([unmarkDeeply(value)]))
+    const text = formatGoValue(call.invoke([removeAllMarkers(value)]))
     return markSerializedValue(text, value, (scalar) => {
       const ownMarker = findMarkerInValue(scalar)
       return ownMarker === noMarker ? this.getActionMarker() : ownMarker
@@ -226,7 +226,7 @@ function callSortAlpha(call: FunctionCall): GoValue {
 function callAndMarkResult({ name, args, invoke }: FunctionCall): GoValue {
   const marker = findLastArgumentMarker(args)
   // A shallow function never sees the markers inside a list or map, so we save the work of removing them.
-  const removeMarkers = shallowFunctions.has(name) ? unmarkScalar : unmarkDeeply
+  const removeMarkers = shallowFunctions.has(name) ? removeTopLevelMarkers : removeAllMarkers
   const result = invoke(args.map((argument) => removeMarkers(argument)))
   return marker === noMarker ? result : markAllScalars(result, marker)
 }

@@ -20,7 +20,7 @@ import {
 import {
   findVclusterCopyVersion,
   findDependencyFolder,
-  listChartDependencies,
+  listAllDependencies,
   openRepositoryChart,
   readDependencyEntries,
   type RepositoryChart,
@@ -69,7 +69,7 @@ export function findVclusterDependencies(
   repository.chargeWorkBudget(workStepsPerChart)
   const valuesFile = toNormalizedPath(chart.folder, 'values.yaml')
   const vclusters: VclusterDependency[] = []
-  const declarations = listChartDependencies(repository, chart.folder)
+  const declarations = listAllDependencies(repository, chart.folder)
   for (const { declaration, occurrenceIndex } of numberOccurrences(declarations)) {
     const dependency = resolveDependency(repository, chart, declaration)
     if (!isDependencyEnabled(dependency, chart.values)) continue
@@ -160,7 +160,7 @@ function listTopLevelKeys(condition: string): readonly string[] {
  */
 function mayWrapVcluster(repository: Repository, name: string, subchart: RepositoryChart): boolean {
   if (!isVclusterChart(name)) return true
-  return listChartDependencies(repository, subchart.folder).length > 0
+  return listAllDependencies(repository, subchart.folder).length > 0
 }
 
 /**

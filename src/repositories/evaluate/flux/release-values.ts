@@ -6,7 +6,7 @@ import {
   type ValuesReference,
 } from '../../../core/exchange/import/flux-helm-call.ts'
 import {
-  hasEncryptedPlaceholder,
+  hasUnreadableTextPlaceholder,
   createUnreadableTextPlaceholder,
   replaceEncryptedValues,
 } from '../encrypted.ts'
@@ -194,7 +194,7 @@ function setAtTargetPath(
   // `--set` splits a text at its commas, which would break a placeholder such as `${Secret db, key url}`.
   // Even a text that we have not masked can contain one, if it uses a Flux variable whose value is masked.
   const isTakenVerbatim =
-    isLiteral || isMasked(referencedText) || hasEncryptedPlaceholder(referencedText.value)
+    isLiteral || isMasked(referencedText) || hasUnreadableTextPlaceholder(referencedText.value)
   const setOption = buildTargetPathOption(targetPath, referencedText.value, isTakenVerbatim)
   let values = baseValues
   for (const { pathSegments, value } of parseSetOption(setOption.text, setOption.kind).assignments) {

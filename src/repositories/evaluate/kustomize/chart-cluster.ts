@@ -29,7 +29,7 @@ import { helmChartPlaceholderKind } from './resource.ts'
 // - `missing`: the values files that could not be read, because they are encrypted or absent
 // - `folder`: the folder in which the chart may be stored
 
-export const isChartPlaceholder = (object: TracedMap): boolean =>
+export const isKustomizeHelmChart = (object: TracedMap): boolean =>
   getTracedString(object, ['kind'])?.value === helmChartPlaceholderKind
 
 /**
@@ -37,7 +37,7 @@ export const isChartPlaceholder = (object: TracedMap): boolean =>
  * stored in the repository. The folder of such a chart is added to `installedPaths`.
  * @throws NotEvaluatedError if Helm rejects a chart of the repository
  */
-export function evaluateChartPlaceholder(
+export function evaluateKustomizeHelmChart(
   placeholder: TracedMap,
   { repository, installedPaths }: EvaluationContext,
 ): InstalledContent {

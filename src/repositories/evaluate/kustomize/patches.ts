@@ -83,7 +83,7 @@ function applyPatch(patch: TracedValue, entry: TracedValue, run: PatchRun): void
   const mayMatchNothing = target !== undefined || run.hasUnknownObjects
   if (matches.length === 0 && !mayMatchNothing) {
     const kind = getTracedString(patch, ['kind'])?.value
-    throw new BuildError(`${file}:${line}: there is no ${kind} ${selector.name} to patch`)
+    throw new BuildError(`${file}:${line}: there is no ${kind} ${selector.exactName} to patch`)
   }
   for (const { position, resource } of matches) {
     run.resourceList.set(position, patchResource(resource, patch, entry, run.editableNodes))

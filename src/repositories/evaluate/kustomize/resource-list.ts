@@ -62,10 +62,11 @@ export class ResourceList {
    * Uses the index that leaves fewer candidates. Without an exact name or namespace, every position is a
    * candidate.
    */
-  private listCandidatePositions({ name, namespace }: Selector): readonly number[] {
+  private listCandidatePositions({ exactName, exactNamespace }: Selector): readonly number[] {
     const candidateSets: Set<number>[] = []
-    if (name !== null) candidateSets.push(this.positionsByName.get(name) ?? new Set())
-    if (namespace !== null) candidateSets.push(this.positionsByNamespace.get(namespace) ?? new Set())
+    if (exactName !== null) candidateSets.push(this.positionsByName.get(exactName) ?? new Set())
+    if (exactNamespace !== null)
+      candidateSets.push(this.positionsByNamespace.get(exactNamespace) ?? new Set())
     const [smallestSet] = candidateSets.toSorted((a, b) => a.size - b.size)
     return [...(smallestSet ?? this.resourcesByPosition.keys())]
   }

@@ -130,8 +130,8 @@ export interface Selector {
    * The next two fields only speed up the search: a caller can look up the resources with this name and
    * namespace, instead of testing all resources. A field is null if the selector allows more than one value.
    */
-  readonly name: string | null
-  readonly namespace: string | null
+  readonly exactName: string | null
+  readonly exactNamespace: string | null
 }
 
 /**
@@ -144,7 +144,7 @@ export function createIdentitySelector(object: TracedMap): Selector {
     listCurrentAndFormerIdentities(resource).some(
       (identity) => identity.name === name && identity.namespace === namespace,
     )
-  return { name, namespace, matches: hasSameTypeAndIdentity }
+  return { exactName: name, exactNamespace: namespace, matches: hasSameTypeAndIdentity }
 }
 
 /**
@@ -220,7 +220,11 @@ export function parseKustomizeSelector(selector: TracedValue, place: SelectorPla
       matchesAnnotations(object)
     )
   }
-  return { name: nameField.exactText, namespace: namespaceField.exactText, matches: matchesResource }
+  return {
+    exactName: nameField.exactText,
+    exactNamespace: namespaceField.exactText,
+    matches: matchesResource,
+  }
 }
 
 function listVisibleIdentities(

@@ -7,11 +7,11 @@ import {
   listTracedChildren,
 } from '../../evaluate/traced.ts'
 import {
-  harmlessIfOneOfElse,
+  harmlessOnlyFor,
   assignRoleToFields,
   type FieldRole,
   type FieldTable,
-  uncheckedUnlessFalse,
+  harmlessIfFalse,
   roleUnlessPlaceholder,
 } from './field-table.ts'
 import { createObjectTableFromSpec, syncOptions } from './metadata.ts'
@@ -28,7 +28,7 @@ import { createObjectTableFromSpec, syncOptions } from './metadata.ts'
 // - `unchecked`: we know nothing about the field. This is also the role of all fields that are not listed.
 //
 // Some roles depend on the field's value:
-// - `harmlessIfOneOfElse(values, role)` is `harmless` for the listed values. For any other value it is
+// - `harmlessOnlyFor(values, role)` is `harmless` for the listed values. For any other value it is
 //   `role`, which defaults to `unchecked`.
 // - `roleUnlessPlaceholder(role)` is `role`, unless another tool fills in the value, as in `${NAME}`. Then it
 //   is `origin`.
@@ -85,8 +85,8 @@ const applicationSpecFields: FieldTable = {
   project: 'origin',
   destination: {
     namespace: roleUnlessPlaceholder('input'),
-    server: harmlessIfOneOfElse(['https://kubernetes.default.svc'], 'origin'),
-    name: harmlessIfOneOfElse(['in-cluster'], 'origin'),
+    server: harmlessOnlyFor(['https://kubernetes.default.svc'], 'origin'),
+    name: harmlessOnlyFor(['in-cluster'], 'origin'),
   },
   syncPolicy: {
     automated: classifyAutomatedSync,
@@ -103,7 +103,7 @@ const applicationSetSpecFields: FieldTable = {
   template: 'input',
   ...assignRoleToFields('folder-input', ['generators', 'goTemplate', 'goTemplateOptions', 'templatePatch']),
   syncPolicy: assignRoleToFields('policy', ['applicationsSync', 'preserveResourcesOnDeletion']),
-  strategy: { type: harmlessIfOneOfElse(['AllAtOnce']) },
+  strategy: { type: harmlessOnlyFor(['AllAtOnce']) },
 }
 
 /** The key `*` stands for every item of the list. */
@@ -118,9 +118,9 @@ const commonSourceFields: FieldTable = {
     ...assignRoleToFields('input', ['valueFiles', 'values', 'valuesObject']),
     parameters: assignRoleToFields('input', ['forceString', 'name', 'value']),
     ...assignRoleToFields('folder-input', ['fileParameters', 'ignoreMissingValueFiles']),
-    passCredentials: harmlessIfOneOfElse(['false'], 'origin'),
-    skipSchemaValidation: uncheckedUnlessFalse,
-    version: harmlessIfOneOfElse(['v3']),
+    passCredentials: harmlessOnlyFor(['false'], 'origin'),
+    skipSchemaValidation: harmlessIfFalse,
+    version: harmlessOnlyFor(['v3']),
     // The chart has no CRDs, and Argo CD does not run tests.
     skipCrds: 'harmless',
     skipTests: 'harmless',
@@ -146,5 +146,5 @@ export const argoFieldRoles = {
   ApplicationSet: createObjectTableFromSpec(applicationSetSpecFields, argoMetadataFields),
   // A source of an Application has either a chart, or files from Git.
   chartSource: { ...commonSourceFields, chart: 'origin', targetRevision: roleUnlessPlaceholder('version') },
-  gitSource: { ...commonSourceFields, targetRevision: harmlessIfOneOfElse(['HEAD'], 'origin') },
+  gitSource: { ...commonSourceFields, targetRevision: harmlessOnlyFor(['HEAD'], 'origin') },
 } as const satisfies Record<string, FieldTable>

@@ -49,13 +49,13 @@ export const assignRoleToFields = (roleSpec: FieldRoleSpec, fieldNames: readonly
  * Makes a field `harmless` while it has one of `harmlessValues`, usually its default. With any other value,
  * it has `roleOtherwise`. Values are compared as text, so the boolean false is `'false'`.
  */
-export const harmlessIfOneOfElse =
+export const harmlessOnlyFor =
   (harmlessValues: readonly string[], roleOtherwise: FieldRole = 'unchecked'): FieldRoleSpec =>
   (value) =>
     harmlessValues.includes(readFieldText(value)) ? 'harmless' : roleOtherwise
 
 /** Makes a boolean field `harmless` while it is false, and `unchecked` otherwise. */
-export const uncheckedUnlessFalse = harmlessIfOneOfElse(['false'])
+export const harmlessIfFalse = harmlessOnlyFor(['false'])
 
 /**
  * Gives `role` to a field with a name or version, unless its value is a placeholder that another tool fills

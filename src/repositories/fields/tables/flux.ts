@@ -1,8 +1,8 @@
 import {
-  harmlessIfOneOfElse,
+  harmlessOnlyFor,
   assignRoleToFields,
   type FieldTable,
-  uncheckedUnlessFalse,
+  harmlessIfFalse,
   roleUnlessPlaceholder,
 } from './field-table.ts'
 import { createObjectTableFromSpec, labelAndAnnotationTable } from './metadata.ts'
@@ -17,10 +17,10 @@ import { createObjectTableFromSpec, labelAndAnnotationTable } from './metadata.t
 // - `harmless`: a change is ignored.
 // - `unchecked`: its effect is unknown. This is also the role of a field that is not listed.
 //
-// `harmlessIfOneOfElse(values, otherRole)` makes a field harmless if its value, as text, is one of `values`.
+// `harmlessOnlyFor(values, otherRole)` makes a field harmless if its value, as text, is one of `values`.
 // Any other value gets `otherRole`, which is `unchecked` by default.
 //
-// `uncheckedUnlessFalse` makes a field harmless while it is false, and `unchecked` otherwise.
+// `harmlessIfFalse` makes a field harmless while it is false, and `unchecked` otherwise.
 //
 // `roleUnlessPlaceholder(role)` gives `origin` instead of `role` to a placeholder such as `${VERSION}`, from
 // which we can compute nothing.
@@ -42,8 +42,8 @@ const sourceAccessFields = assignRoleToFields('origin', [
 
 const commonSourceFields: FieldTable = {
   ...sourceAccessFields,
-  provider: harmlessIfOneOfElse(['generic'], 'origin'),
-  suspend: uncheckedUnlessFalse,
+  provider: harmlessOnlyFor(['generic'], 'origin'),
+  suspend: harmlessIfFalse,
   interval: 'harmless',
   timeout: 'harmless',
 }
@@ -55,7 +55,7 @@ const chartSpecFields: FieldTable = {
   version: roleUnlessPlaceholder('version'),
   ...assignRoleToFields('folder-input', ['ignoreMissingValuesFiles', 'valuesFiles']),
   // With `Revision`, Flux adds the commit to the chart's version, which the chart uses as its image tag.
-  reconcileStrategy: harmlessIfOneOfElse(['ChartVersion']),
+  reconcileStrategy: harmlessOnlyFor(['ChartVersion']),
   interval: 'harmless',
 }
 
@@ -71,14 +71,14 @@ const helmActionFields: FieldTable = {
     'disableWaitForJobs',
     'timeout',
   ]),
-  ...assignRoleToFields(uncheckedUnlessFalse, [
+  ...assignRoleToFields(harmlessIfFalse, [
     'disableHooks',
     'disableOpenAPIValidation',
     'disableSchemaValidation',
     'disableTakeOwnership',
     'force',
   ]),
-  serverSideApply: harmlessIfOneOfElse(['auto']),
+  serverSideApply: harmlessOnlyFor(['auto']),
 }
 
 const helmReleaseSpecFields: FieldTable = {
@@ -92,33 +92,33 @@ const helmReleaseSpecFields: FieldTable = {
   chart: { metadata: commonMetadata, spec: chartSpecFields },
   chartRef: 'origin',
   kubeConfig: 'host',
-  suspend: uncheckedUnlessFalse,
-  driftDetection: { mode: harmlessIfOneOfElse(['disabled', 'warn']) },
+  suspend: harmlessIfFalse,
+  driftDetection: { mode: harmlessOnlyFor(['disabled', 'warn']) },
   test: {
-    enable: uncheckedUnlessFalse,
+    enable: harmlessIfFalse,
     ...assignRoleToFields('harmless', ['filters', 'ignoreFailures', 'timeout']),
   },
   // The fields of `install` have no effect once the release is installed, so most of them are harmless.
   install: {
     ...helmActionFields,
     ...assignRoleToFields('harmless', ['createNamespace', 'remediation', 'skipCRDs', 'strategy']),
-    replace: uncheckedUnlessFalse,
+    replace: harmlessIfFalse,
   },
   upgrade: {
     ...helmActionFields,
     chartNameChangeStrategy: 'policy',
-    preserveValues: harmlessIfOneOfElse(['false'], 'policy'),
+    preserveValues: harmlessOnlyFor(['false'], 'policy'),
     remediation: {
       ...assignRoleToFields('policy', ['remediateLastFailure', 'retries']),
-      strategy: harmlessIfOneOfElse(['rollback'], 'policy'),
+      strategy: harmlessOnlyFor(['rollback'], 'policy'),
       ignoreTestFailures: 'harmless',
     },
     strategy: { name: 'policy', retryInterval: 'harmless' },
   },
-  rollback: { ...helmActionFields, recreate: uncheckedUnlessFalse },
+  rollback: { ...helmActionFields, recreate: harmlessIfFalse },
   uninstall: {
     ...helmActionFields,
-    deletionPropagation: harmlessIfOneOfElse(['background']),
+    deletionPropagation: harmlessOnlyFor(['background']),
     keepHistory: 'harmless',
   },
   ...assignRoleToFields('harmless', [
@@ -153,8 +153,8 @@ const kustomizationSpecFields: FieldTable = {
   // We assume that Flux can decrypt what is encrypted. `encrypted.ts` finds the values that depend on it.
   decryption: 'origin',
   commonMetadata,
-  force: uncheckedUnlessFalse,
-  suspend: uncheckedUnlessFalse,
+  force: harmlessIfFalse,
+  suspend: harmlessIfFalse,
   ...assignRoleToFields('harmless', [
     'buildMetadata',
     'dependsOn',
@@ -174,7 +174,7 @@ const resourceSetSpecFields: FieldTable = {
   resources: 'input',
   ...assignRoleToFields('folder-input', ['inputs', 'resourcesTemplate']),
   steps: { resources: 'input', resourcesTemplate: 'folder-input', name: 'harmless', timeout: 'harmless' },
-  inputStrategy: { name: harmlessIfOneOfElse(['Flatten']) },
+  inputStrategy: { name: harmlessOnlyFor(['Flatten']) },
   commonMetadata,
   dependsOn: 'harmless',
   wait: 'harmless',
@@ -210,10 +210,10 @@ export const fluxFieldRolesByKind: Readonly<Record<string, FieldTable>> = {
   Kustomization: createObjectTableFromSpec(kustomizationSpecFields),
   ResourceSet: createObjectTableFromSpec(resourceSetSpecFields),
   FluxInstance: createObjectTableFromSpec(fluxInstanceSpecFields),
-  HelmChart: createObjectTableFromSpec({ ...chartSpecFields, suspend: uncheckedUnlessFalse }),
+  HelmChart: createObjectTableFromSpec({ ...chartSpecFields, suspend: harmlessIfFalse }),
   HelmRepository: createObjectTableFromSpec({
     ...commonSourceFields,
-    type: harmlessIfOneOfElse(['default'], 'origin'),
+    type: harmlessOnlyFor(['default'], 'origin'),
   }),
   OCIRepository: createObjectTableFromSpec({
     ...commonSourceFields,

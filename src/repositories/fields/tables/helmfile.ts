@@ -1,8 +1,8 @@
 import {
-  harmlessIfOneOfElse,
+  harmlessOnlyFor,
   assignRoleToFields,
   type FieldTable,
-  uncheckedUnlessFalse,
+  harmlessIfFalse,
   roleUnlessPlaceholder,
 } from './field-table.ts'
 
@@ -21,15 +21,15 @@ import {
 // one of the listed values. With any other value, such a field is `unchecked`, unless a second argument gives
 // it another role.
 
-const harmlessIfFalseElseOrigin = harmlessIfOneOfElse(['false'], 'origin')
+const harmlessIfFalseElseOrigin = harmlessOnlyFor(['false'], 'origin')
 
 /** The fields that a release can also get from `helmDefaults`. */
 const helmDefaultsFields: FieldTable = {
   kubeContext: 'host',
   keyring: 'origin',
   ...assignRoleToFields(harmlessIfFalseElseOrigin, ['devel', 'insecureSkipTLSVerify', 'plainHttp', 'verify']),
-  cascade: harmlessIfOneOfElse(['background']),
-  ...assignRoleToFields(uncheckedUnlessFalse, [
+  cascade: harmlessOnlyFor(['background']),
+  ...assignRoleToFields(harmlessIfFalse, [
     'atomic',
     'disableOpenAPIValidation',
     'enableDNS',
@@ -91,7 +91,7 @@ const releaseFields: FieldTable = {
     'unitTests',
     'waitTemplate',
   ]),
-  missingFileHandler: harmlessIfOneOfElse(['Error']),
+  missingFileHandler: harmlessOnlyFor(['Error']),
 }
 
 const topLevelFields: FieldTable = {
@@ -110,7 +110,7 @@ const topLevelFields: FieldTable = {
   bases: 'folder-input',
   kubeContext: 'host',
   namespace: 'origin',
-  missingFileHandler: harmlessIfOneOfElse(['Error']),
+  missingFileHandler: harmlessOnlyFor(['Error']),
   ...assignRoleToFields('harmless', ['commonLabels', 'helmfiles', 'llm']),
 }
 

@@ -1,16 +1,11 @@
-import {
-  harmlessIfOneOfElse,
-  assignRoleToFields,
-  type FieldTable,
-  roleUnlessPlaceholder,
-} from './field-table.ts'
+import { harmlessOnlyFor, assignRoleToFields, type FieldTable, roleUnlessPlaceholder } from './field-table.ts'
 
 // Gives each field in the metadata of Flux and Argo CD objects a role, which says what a change of the field
 // means for a release:
 // - `input`: we compute the release from it, and compare the result.
 // - `policy`: it decides removals or syncs, so a change is mentioned.
 // - `harmless`: a change is ignored.
-// - `unchecked`: its effect is unknown. `harmlessIfOneOfElse` gives this role to all values that it does not
+// - `unchecked`: its effect is unknown. `harmlessOnlyFor` gives this role to all values that it does not
 //   list.
 //
 // In a table, `*` stands for all other keys.
@@ -36,8 +31,8 @@ export const syncOptions: FieldTable = {
     'SkipDryRunOnMissingResource',
     'Validate',
   ]),
-  PrunePropagationPolicy: harmlessIfOneOfElse(['foreground', 'background']),
-  ...assignRoleToFields(harmlessIfOneOfElse(['false']), [
+  PrunePropagationPolicy: harmlessOnlyFor(['foreground', 'background']),
+  ...assignRoleToFields(harmlessOnlyFor(['false']), [
     'Force',
     'Replace',
     'RespectIgnoreDifferences',
@@ -61,11 +56,11 @@ export const labelAndAnnotationTable: FieldTable = {
     'kustomize.toolkit.fluxcd.io/prune',
     'kustomize.toolkit.fluxcd.io/substitute',
   ]),
-  'fluxcd.controlplane.io/reconcile': harmlessIfOneOfElse(['enabled']),
-  'kustomize.toolkit.fluxcd.io/reconcile': harmlessIfOneOfElse(['enabled']),
-  'kustomize.toolkit.fluxcd.io/force': harmlessIfOneOfElse(['disabled', 'Disabled']),
-  'kustomize.toolkit.fluxcd.io/ssa': harmlessIfOneOfElse(['override', 'Override']),
-  'argocd.argoproj.io/skip-reconcile': harmlessIfOneOfElse(['false']),
+  'fluxcd.controlplane.io/reconcile': harmlessOnlyFor(['enabled']),
+  'kustomize.toolkit.fluxcd.io/reconcile': harmlessOnlyFor(['enabled']),
+  'kustomize.toolkit.fluxcd.io/force': harmlessOnlyFor(['disabled', 'Disabled']),
+  'kustomize.toolkit.fluxcd.io/ssa': harmlessOnlyFor(['override', 'Override']),
+  'argocd.argoproj.io/skip-reconcile': harmlessOnlyFor(['false']),
   ...assignRoleToFields('harmless', [
     // These decide when the tool looks at the object.
     'argocd.argoproj.io/application-set-refresh',

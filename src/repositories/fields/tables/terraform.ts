@@ -1,8 +1,8 @@
 import {
-  harmlessIfOneOfElse,
+  harmlessOnlyFor,
   assignRoleToFields,
   type FieldTable,
-  uncheckedUnlessFalse,
+  harmlessIfFalse,
   roleUnlessPlaceholder,
 } from './field-table.ts'
 
@@ -18,7 +18,7 @@ import {
 //   the key `*`, which stands for all other arguments.
 //
 // A role can depend on the value of the argument:
-// - `harmlessIfOneOfElse(['false'], 'policy')` is `harmless` for the value false, and otherwise `policy`.
+// - `harmlessOnlyFor(['false'], 'policy')` is `harmless` for the value false, and otherwise `policy`.
 //   Without a second role, any other value is `unchecked`.
 // - `roleUnlessPlaceholder('version')` is `version`, but `origin` if another tool fills in the value.
 
@@ -43,15 +43,15 @@ const helmReleaseArguments: FieldTable = {
     'repository_password',
     'repository_username',
   ]),
-  ...assignRoleToFields(harmlessIfOneOfElse(['false'], 'origin'), ['devel', 'pass_credentials', 'verify']),
-  atomic: harmlessIfOneOfElse(['false'], 'policy'),
+  ...assignRoleToFields(harmlessOnlyFor(['false'], 'origin'), ['devel', 'pass_credentials', 'verify']),
+  atomic: harmlessOnlyFor(['false'], 'policy'),
   lifecycle: {
-    prevent_destroy: harmlessIfOneOfElse(['false'], 'policy'),
-    create_before_destroy: uncheckedUnlessFalse,
+    prevent_destroy: harmlessOnlyFor(['false'], 'policy'),
+    create_before_destroy: harmlessIfFalse,
     precondition: 'harmless',
     postcondition: 'harmless',
   },
-  ...assignRoleToFields(uncheckedUnlessFalse, [
+  ...assignRoleToFields(harmlessIfFalse, [
     'disable_openapi_validation',
     'disable_webhooks',
     'force_update',
@@ -105,7 +105,7 @@ const helmProviderArguments: FieldTable = {
       'username',
     ]),
   },
-  helm_driver: harmlessIfOneOfElse(['secret']),
+  helm_driver: harmlessOnlyFor(['secret']),
   ...assignRoleToFields('origin', [
     'registries',
     'registry',

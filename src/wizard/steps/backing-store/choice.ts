@@ -12,7 +12,7 @@ import {
 import { translate } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import type { Question } from '../../actions/question-input.ts'
-import { readIntendedToleranceAnswer } from '../high-availability/failures.ts'
+import { readCurrentFailuresAnswer } from '../high-availability/failures.ts'
 import { scaleToSurviveFailures } from '../high-availability/scale-replicas.ts'
 import { patchAndRegeneratePreset } from '../start/regenerate-preset.ts'
 import { buildStartingPointInput } from '../start/write.ts'
@@ -34,7 +34,7 @@ export const backingStoreQuestion: Question = {
   applyAnswer: (state, store, charts) => {
     const newConfig = switchStore(state.config, store as Store)
     // The new store is sized for one node failure, so scale it up if the user chose that two nodes may fail.
-    const mustSurviveTwoFailures = store !== 'sqlite' && readIntendedToleranceAnswer(state) === 'two'
+    const mustSurviveTwoFailures = store !== 'sqlite' && readCurrentFailuresAnswer(state) === 'two'
     return mustSurviveTwoFailures ? scaleToSurviveFailures(newConfig, 2, charts) : newConfig
   },
 }

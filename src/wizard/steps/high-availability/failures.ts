@@ -51,7 +51,7 @@ function computeIntendedTolerance(installation: InstallationModel): number | nul
  * Returns the answer that matches the replica counts. Returns null if they are higher than for any answer, or
  * if the control plane cannot run, because it has no replicas or several with SQLite.
  */
-export function readIntendedToleranceAnswer(state: ConfigWithView): string | null {
+export function readCurrentFailuresAnswer(state: ConfigWithView): string | null {
   const installation = buildModelWithEnoughNodes(state)
   if (!installation) return null
   const intendedTolerance = computeIntendedTolerance(installation)

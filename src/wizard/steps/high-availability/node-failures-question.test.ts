@@ -21,7 +21,7 @@ import {
 import { podComponentPaths, countComponentReplicas } from '../../form/pod-components.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { describeAvailability, describeReplicas } from './node-failures-question.ts'
-import { readIntendedToleranceAnswer } from './failures.ts'
+import { readCurrentFailuresAnswer } from './failures.ts'
 import { pairwise, sampleOf } from '../../../testing/test-depth.setup.ts'
 
 const small = clicked(firstVisit(), 'preset: try-out')
@@ -64,7 +64,7 @@ test.each(
   const from = clicked(firstVisit(), `platform: ${platform}`, `preset: ${preset}`, `chart: ${chart}`)
   for (const answer of ['one', 'two']) {
     const next = clicked(from, `failures: ${answer}`)
-    expect(readIntendedToleranceAnswer(inputOf(next))).toBe(answer)
+    expect(readCurrentFailuresAnswer(inputOf(next))).toBe(answer)
     expect(faultsOf(next).filter((rule) => !faultsOf(from).includes(rule))).toEqual([])
   }
 })
@@ -84,7 +84,7 @@ test('the answer is the one that the replicas ask for', () => {
     typed(firstVisit(), replicas, 0),
     typed(small, replicas, 3),
     typed(clicked(firstVisit(), 'failures: two'), replicas, 2),
-  ].map((config) => readIntendedToleranceAnswer(inputOf(config)))
+  ].map((config) => readCurrentFailuresAnswer(inputOf(config)))
   expect(answers).toEqual(['one', null, null, 'one'])
 })
 

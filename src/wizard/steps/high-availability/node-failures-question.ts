@@ -28,7 +28,7 @@ import { withDataClaimAllowed } from '../backing-store/with-store.ts'
 import { disruptionBudgetsSwitch, withoutDisruptionBudgets } from './budgets.ts'
 import {
   describeMissedFailureTolerance,
-  readIntendedToleranceAnswer,
+  readCurrentFailuresAnswer,
   toleratedFailuresAnswers,
   findMissedFailureTolerance,
   isFailureToleranceMissed,
@@ -50,7 +50,7 @@ const noneWithSqliteAnswer = 'sqlite'
 export const nodeFailuresQuestion: Question = {
   id: 'failures',
   read: (state) => {
-    const answer = readIntendedToleranceAnswer(state)
+    const answer = readCurrentFailuresAnswer(state)
     const isNoneWithSqlite = answer === 'none' && readStoreId(state.view.effectiveValues) === 'sqlite'
     return isNoneWithSqlite ? noneWithSqliteAnswer : answer
   },
@@ -109,7 +109,7 @@ function turnOnBudgets(config: Config, environment: ActionEnvironment): Config {
  * Returns the answer for a click in the form. The form has only three cards to click: `none`, `one` and
  * `two`. So the card `none` also stands for the answer `sqlite`.
  */
-export function convertCardToFailuresAnswer(config: Config, card: string): string {
+export function addSqliteToFailuresAnswer(config: Config, card: string): string {
   if (card !== 'none') return card
   const wantsSqlite = readStoreId(config.overrides) === 'sqlite' || hasQuestionReplacedSqlite(config)
   return wantsSqlite ? noneWithSqliteAnswer : 'none'

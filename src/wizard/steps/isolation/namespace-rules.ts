@@ -19,9 +19,9 @@ export const namespacesLensName = 'namespaces'
 export const buildNamespacesLens = (peersKey: PeersKey): Lens => ({
   partName: namespacesLensName,
   type: 'string',
-  read: (rules) => listAdmittedNamespaces(asList(rules), peersKey).join(', ') || undefined,
+  read: (rules) => listAllowedNamespaces(asList(rules), peersKey).join(', ') || undefined,
   write: (rules, text) => {
-    const newRules = withAdmittedNamespaces(asList(rules), peersKey, splitNames(text))
+    const newRules = withAllowedNamespaces(asList(rules), peersKey, splitNames(text))
     return newRules.length > 0 ? newRules : undefined
   },
   findValidationError: (text) => {
@@ -31,13 +31,13 @@ export const buildNamespacesLens = (peersKey: PeersKey): Lens => ({
 })
 
 /** Lists the namespaces that the rules admit as a whole, without duplicates. */
-export function listAdmittedNamespaces(rules: readonly Json[], peersKey: PeersKey): readonly string[] {
+export function listAllowedNamespaces(rules: readonly Json[], peersKey: PeersKey): readonly string[] {
   const namespaces = rules.flatMap((rule) => listRuleNamespaces(rule, peersKey))
   return [...new Set(namespaces)]
 }
 
 /** Makes the rules admit exactly these whole namespaces. Each missing one gets a new rule at the end. */
-export function withAdmittedNamespaces(
+export function withAllowedNamespaces(
   rules: readonly Json[],
   peersKey: PeersKey,
   namespaces: readonly string[],
@@ -54,7 +54,7 @@ export function withAdmittedNamespaces(
     // A rule that has lost all its peers is dropped, because it would admit everyone.
     if (keptNamespaces.length > 0) newRules.push(buildNamespaceRule(peersKey, keptNamespaces))
   }
-  const admittedNamespaces = listAdmittedNamespaces(newRules, peersKey)
+  const admittedNamespaces = listAllowedNamespaces(newRules, peersKey)
   for (const name of new Set(namespaces)) {
     if (!admittedNamespaces.includes(name)) newRules.push(buildNamespaceRule(peersKey, [name]))
   }

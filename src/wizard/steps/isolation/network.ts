@@ -11,7 +11,7 @@ import {
   mayUseCloudIdentity,
   type Platform,
 } from '../../../core/index.ts'
-import { listAdmittedNamespaces, withAdmittedNamespaces } from './namespace-rules.ts'
+import { listAllowedNamespaces, withAllowedNamespaces } from './namespace-rules.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { withDnsServerEgressRule } from '../workloads/dns-zones.ts'
 
@@ -160,7 +160,7 @@ export const readDottedList = (values: JsonObject, path: string): readonly Json[
  * an ingress rule or an address range adds no namespace.
  */
 const listDestinationNamespaces = (items: readonly Json[]): readonly string[] =>
-  listAdmittedNamespaces(items, 'to')
+  listAllowedNamespaces(items, 'to')
 
 /**
  * Removes `outdatedItems` from a list in the values, and puts the required items after the user's items. A
@@ -199,14 +199,14 @@ function listApiIngressRules({ chartMinor }: NetworkContext): readonly Json[] {
 
 function listControlPlaneEgressRules(context: NetworkContext, values: JsonObject): readonly Json[] {
   const rules = [...listDnsRules(context), ...listExternalServiceRules(context, values)]
-  return withAdmittedNamespaces(rules, 'to', listMetricsNamespaces(values))
+  return withAllowedNamespaces(rules, 'to', listMetricsNamespaces(values))
 }
 
 function listWorkloadEgressRules(context: NetworkContext, values: JsonObject): readonly Json[] {
   // Before 0.31, the chart itself opens port 53 for workloads. OpenShift's DNS pods listen on another port.
   const needsDnsRule = context.platform === 'openshift' || isMinorAtLeast(context.chartMinor, '0.31')
   const dnsRules = needsDnsRule ? listDnsRules(context) : []
-  return withAdmittedNamespaces(
+  return withAllowedNamespaces(
     dnsRules,
     'to',
     listReplicatedServiceNamespaces(values, context.releaseNamespace),

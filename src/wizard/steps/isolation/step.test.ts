@@ -22,7 +22,7 @@ import { allPresets } from '../start/presets.ts'
 import { generateStartingPointFile } from '../start/write.ts'
 import { summariseIsolation } from './step.ts'
 import { endsOf, pairwise, sampleOf } from '../../../testing/test-depth.setup.ts'
-import { listAdmittedNamespaces, buildNamespacesLens } from './namespace-rules.ts'
+import { listAllowedNamespaces, buildNamespacesLens } from './namespace-rules.ts'
 
 function start(presetId: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {
   const cluster = { platform, nodes: 30, zones: 3, licence: 'paid' } as const
@@ -170,7 +170,7 @@ describe('under network isolation', () => {
   const { workloadEgress, publicEgress } = getNetworkPolicyPaths(defaultConfig.chart)
   const except = `${publicEgress}.except`
   const admitted = ({ overrides }: Config) =>
-    listAdmittedNamespaces(readDottedList(overrides, workloadEgress ?? ''), 'to')
+    listAllowedNamespaces(readDottedList(overrides, workloadEgress ?? ''), 'to')
 
   test('the exception follows a replicated Service, but not into the namespace of the release', () => {
     const renamed = need(need(isolated('kind'), replicated('d/main')), replicated('db/main'))

@@ -58,7 +58,7 @@ const storageQuestion: QuestionEntry = {
     formatAnswer: describeBackupJob,
     // The description of the job already includes these three settings, so the summary hides their fields. A
     // field is identified by the name of its lens.
-    hiddenLensNames: [toLensName('schedule'), toLensName('bucket'), toLensName('keep')],
+    lensPartsWithoutRow: [toLensName('schedule'), toLensName('bucket'), toLensName('keep')],
   },
   paths: [manifestsPath],
   title: 'Scheduled backups',

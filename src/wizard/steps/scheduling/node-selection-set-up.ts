@@ -16,7 +16,7 @@ import type { SetUp } from '../../set-ups/set-up.ts'
 import { withEtcdAntiAffinity } from './anti-affinity.ts'
 import { findNodePool, poolNameLens, withNodePool } from './node-pool.ts'
 import {
-  listSchedulingPaths,
+  listActiveSchedulingPaths,
   readComponentNodesAnswer,
   readNodesAnswer,
   schedulingPathByComponent,
@@ -60,8 +60,8 @@ function applyAnswerToEtcdAndCoreDns(before: FormState, after: FormState): JsonO
   const answer = findKeptAnswer(before, after)
   if (answer === null) return values
 
-  const pathsBefore = listSchedulingPaths(before)
-  const pathsAfter = listSchedulingPaths(after)
+  const pathsBefore = listActiveSchedulingPaths(before)
+  const pathsAfter = listActiveSchedulingPaths(after)
   // If the change names the pool of the control plane, etcd and CoreDNS need that name too.
   const wasPoolJustNamed = answer === 'pool' && !hasPoolName(before) && hasPoolName(after)
   for (const schedulingPath of [schedulingPathByComponent.etcd, schedulingPathByComponent.coredns]) {

@@ -45,7 +45,7 @@ export const schedulingPathByComponent = {
 // Which components follow the answer.
 
 /** Lists the scheduling paths of the components to which the answer applies. */
-export function listSchedulingPaths({ config, view }: ConfigWithView): readonly string[] {
+export function listActiveSchedulingPaths({ config, view }: ConfigWithView): readonly string[] {
   const schedulingPaths = [schedulingPathByComponent.controlPlane]
   if (hasEtcdPods(config, view)) schedulingPaths.push(schedulingPathByComponent.etcd)
   // CoreDNS has no affinity or tolerations before chart 0.21.
@@ -87,7 +87,7 @@ export function readNodesAnswer(state: ConfigWithView): NodesAnswer | null {
   const matchesControlPlane = (schedulingPath: string): boolean =>
     readComponentNodesAnswer(overrides, schedulingPath) === answer &&
     JSON.stringify(findComponentPool(overrides, schedulingPath)) === poolJson
-  return listSchedulingPaths(state).every(matchesControlPlane) ? answer : null
+  return listActiveSchedulingPaths(state).every(matchesControlPlane) ? answer : null
 }
 
 /** Returns the answer for one component, or null if it has a custom node affinity. */
@@ -145,8 +145,8 @@ export function writeNodesAnswer(state: ConfigWithView, answer: NodesAnswer): Js
     sourceConfig: config,
   })
   const trialState = { config: { ...config, overrides: trialOverrides }, view: state.view }
-  const pathsAfterChange = listSchedulingPaths(trialState)
-  const pathsBeforeChange = listSchedulingPaths(state)
+  const pathsAfterChange = listActiveSchedulingPaths(trialState)
+  const pathsBeforeChange = listActiveSchedulingPaths(state)
 
   // A component that no longer follows the answer is reset to any node.
   let values = config.overrides

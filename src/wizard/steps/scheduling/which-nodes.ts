@@ -12,7 +12,7 @@ import { poolLabelLens, poolNameLens, poolTaintLens } from './node-pool.ts'
 import {
   autoModeTitleByPlatform,
   hasTenantNodePool,
-  listSchedulingPaths,
+  listActiveSchedulingPaths,
   type NodesAnswer,
   readNodesAnswer,
   schedulingPathByComponent,
@@ -36,7 +36,7 @@ export const whichNodesQuestion: QuestionEntry = {
     // So the answer needs no line of its own,
     isShownInStepRow: true,
     // and neither does the field with the pool's name.
-    hiddenLensNames: [poolNameLens.partName],
+    lensPartsWithoutRow: [poolNameLens.partName],
   },
   title: 'Nodes',
   help: 'For the control plane, etcd, CoreDNS and backups.',
@@ -88,7 +88,7 @@ function switchNodeLabels(state: ConfigWithView, mode: { readonly isAutoMode: bo
   const { platform } = state.config.cluster
   const selectsPool = readNodesAnswer(state) === 'pool'
   let values = state.config.overrides
-  for (const schedulingPath of listSchedulingPaths(state)) {
+  for (const schedulingPath of listActiveSchedulingPaths(state)) {
     if (selectsPool) {
       values = updateDottedValue(values, `${schedulingPath}.nodeSelector`, (selector) =>
         poolLabelLens.write(selector, getPoolLabel(platform, mode)),
@@ -110,7 +110,7 @@ const isPoolSelected: ConfigCondition = (config, view) => readNodesAnswer({ conf
 const bindToAllComponents = (key: string): Pick<FieldEntry, 'path' | 'listMirroredPaths'> => ({
   path: `${schedulingPathByComponent.controlPlane}.${key}`,
   listMirroredPaths: (config, view) =>
-    listSchedulingPaths({ config, view })
+    listActiveSchedulingPaths({ config, view })
       .filter((schedulingPath) => schedulingPath !== schedulingPathByComponent.controlPlane)
       .map((schedulingPath) => `${schedulingPath}.${key}`),
 })

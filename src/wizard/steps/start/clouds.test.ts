@@ -10,7 +10,7 @@ import {
 import { environment, clicked, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from './adapt-to-cluster.ts'
-import { isStartingPointEdited } from './regenerate-preset.ts'
+import { isPresetEdited } from './regenerate-preset.ts'
 import { parseValuesOrEmpty } from './starting-point-diff.ts'
 import { withDetectedPreset } from './detect-preset.ts'
 
@@ -65,7 +65,7 @@ test.each([
   ['file', withDetectedPreset({ ...oldDraft, start: emptyStartingPoint })],
   ['link', withDetectedPreset({ ...oldDraft, start: emptyStartingPoint, text: '' })],
 ])('a %s of 1.2.0 stays "Highly available", and keeps its values with another name', (_, config) => {
-  const isChanged = isStartingPointEdited(config, environment.getCatalog(config.chart))
+  const isChanged = isPresetEdited(config, environment.getCatalog(config.chart))
   expect([config.start.presetId, isChanged, faultsOf(config)]).toEqual(['ha', false, faultsOf(onGke)])
   const renamed = applyPatchAndAdapt(config, buildRenamePatch(config, 'larch'))
   expect(JSON.stringify(renamed.overrides).replaceAll('larch', config.release.name)).toBe(

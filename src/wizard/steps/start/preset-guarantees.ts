@@ -92,7 +92,7 @@ export interface PresetCardAnswers {
   readonly ownValuesAnswer: string | null
 }
 
-export function readPresetCardAnswers(state: ConfigWithView): PresetCardAnswers {
+export function readSelectedAndOwnValuesAnswers(state: ConfigWithView): PresetCardAnswers {
   const selectedAnswer = readSelectedPresetAnswer(state)
   const ownValuesAnswer = isOwnValuesAnswer(selectedAnswer)
     ? selectedAnswer

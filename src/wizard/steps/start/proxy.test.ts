@@ -4,7 +4,7 @@ import {
   defaultConfig,
   encodeLink,
   type JsonArray,
-  omitFreeTextForUrl,
+  omitPossibleSecretsForUrl,
   type Config,
 } from '../../../core/index.ts'
 import {
@@ -86,7 +86,7 @@ test.each([
   'me:hunter2@proxy:3128',
 ])('keeps the password of %s out of the address and of links', (secret) => {
   const config = clicked(withProxyUrl(firstVisit(), secret), 'preset: large')
-  expect(JSON.stringify(omitFreeTextForUrl(config))).not.toContain('hunter2')
+  expect(JSON.stringify(omitPossibleSecretsForUrl(config))).not.toContain('hunter2')
   const { fragment } = encodeLink(config, defaultConfig, {}, { withComments: true })
   const opened = JSON.stringify(decodeLink(fragment, defaultConfig, [config.chart]))
   expect(opened).toContain(',.svc,')

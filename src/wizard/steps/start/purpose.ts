@@ -70,7 +70,7 @@ export function markPurposeAsUserChosen(config: Config): Config {
  * a switch to SQLite. If the user has just chosen a starting point, the purpose of that starting point is
  * used instead.
  */
-export function preventPurposeSideEffect(
+export function keepPurposeOrAdoptFromStartingPoint(
   oldConfig: Config,
   newConfig: Config,
   { hasNewStartingPoint }: { readonly hasNewStartingPoint: boolean },

@@ -96,7 +96,7 @@ export function applyValueChanges(values: JsonObject, changes: readonly PathChan
 }
 
 /** Checks whether the values differ from those that the preset writes. */
-export function isStartingPointEdited(config: Config, { defaults }: Catalog): boolean {
+export function isPresetEdited(config: Config, { defaults }: Catalog): boolean {
   const presetValues = generateStartingPointValues(config.start, config)
   const currentValues = normaliseOldPresetValues(config.overrides, buildStartingPointInput(config))
   return !isSameJson(minimiseOverrides(defaults, presetValues), minimiseOverrides(defaults, currentValues))

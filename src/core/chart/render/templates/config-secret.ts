@@ -5,7 +5,7 @@ import { compareGoYamlKeys } from '../../../text/go/key-order.ts'
 import { type Json, type JsonObject, isObject } from '../../../text/json.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { type TemplateContext, type Template, HelmError } from '../context.ts'
-import { decodedConfigYamlCache } from '../manifests.ts'
+import { configYamlBySecret } from '../manifests.ts'
 import { emulateToYamlIfSet, emulateUnquotedValue } from './helm-idioms.ts'
 
 // The vCluster chart passes all values to the control plane as YAML in a Secret, and restarts its pods when a
@@ -28,7 +28,7 @@ export const configSecretTemplate: Template = (context) => {
     data: { 'config.yaml': context.encodings.base64(configYaml) },
   } satisfies Secret
   // Remember the plain text, so that readers of the Secret need not decode it again.
-  decodedConfigYamlCache.set(secret, configYaml)
+  configYamlBySecret.set(secret, configYaml)
   return [secret]
 }
 

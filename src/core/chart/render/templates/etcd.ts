@@ -25,7 +25,7 @@ import {
   emulateUnquotedValue,
   emulateSingleQuotedValue,
 } from './helm-idioms.ts'
-import { getReleaseLabelForPlace, renderServiceAccountName } from './statefulset.ts'
+import { renderReleaseLabel, renderServiceAccountName } from './statefulset.ts'
 import { buildDataClaim } from './volumes.ts'
 
 // The StatefulSet of "deployed etcd", which runs in its own pods next to the control plane. It is a
@@ -121,7 +121,7 @@ function readSetting(context: TemplateContext, relativePath: string): Json | und
  * places, so the label depends on the place in the chart, here `etcd`.
  */
 function buildSelectorLabels(context: TemplateContext): { app: string; release: string } {
-  return { app: 'vcluster-etcd', release: getReleaseLabelForPlace(context, 'etcd') }
+  return { app: 'vcluster-etcd', release: renderReleaseLabel(context, 'etcd') }
 }
 
 /** The chart sets a retention policy only if the claims are to be deleted. */

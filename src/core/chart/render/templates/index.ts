@@ -43,7 +43,11 @@ import {
 import { roleTemplate, roleBindingTemplate } from './role.ts'
 import { roleRules } from './role-rules.ts'
 import { configSecretTemplate, computeConfigHash } from './config-secret.ts'
-import { chooseWorkloadKind, controlPlaneWorkloadTemplate, buildDeploymentStrategy } from './statefulset.ts'
+import {
+  chooseWorkloadKindOfNewestChart,
+  controlPlaneWorkloadTemplate,
+  buildDeploymentStrategyOfNewestChart,
+} from './statefulset.ts'
 import {
   buildAddedVolumes,
   buildBaseVolumeMounts,
@@ -93,8 +97,8 @@ const workloadParts: WorkloadParts = {
     validateKubeVirtStorage,
     validateLogVolume,
   ],
-  chooseWorkloadKind,
-  buildDeploymentStrategy,
+  chooseWorkloadKind: chooseWorkloadKindOfNewestChart,
+  buildDeploymentStrategy: buildDeploymentStrategyOfNewestChart,
   isVolumeClaimEnabled,
   backingStores: ['etcd.embedded', 'etcd.deploy', 'etcd.external', 'database.embedded', 'database.external'],
   // The lookup through `context` lets an older chart replace `chooseDistro` alone.

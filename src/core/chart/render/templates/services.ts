@@ -3,7 +3,7 @@ import { isTruthyInGo, printAndParseInQuotes } from '../../../text/go/print.ts'
 import { type Template, type TemplateContext, HelmError } from '../context.ts'
 import { deploysEtcd, buildEtcdMetadata, buildEtcdPorts } from './etcd.ts'
 import { emulateToYaml, emulateUnquotedValue } from './helm-idioms.ts'
-import { getReleaseLabelForPlace } from './statefulset.ts'
+import { renderReleaseLabel } from './statefulset.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 import { buildMonitorLabel } from './monitoring.ts'
@@ -152,7 +152,7 @@ export const etcdServiceTemplate: Template = (context) => {
       type: 'ClusterIP',
       ports: buildEtcdPorts(),
       // Some older charts print the name without quotes in the objects of etcd.
-      selector: { app: 'vcluster-etcd', release: getReleaseLabelForPlace(context, 'etcd') },
+      selector: { app: 'vcluster-etcd', release: renderReleaseLabel(context, 'etcd') },
     },
   } satisfies Service
   return [object]

@@ -49,7 +49,7 @@ export function buildControlPlaneWorkload(context: TemplateContext): KubernetesO
       ? buildStatefulSetFields(context)
       : { strategy: context.versionSpecific.buildDeploymentStrategy(context) }
   const spec = {
-    selector: { matchLabels: { app: 'vcluster', release: getReleaseLabelForPlace(context, 'selector') } },
+    selector: { matchLabels: { app: 'vcluster', release: renderReleaseLabel(context, 'selector') } },
     ...kindSpecificFields,
     replicas: emulateUnquotedValue<number>(readSetting(context, 'highAvailability.replicas')),
     template: buildPodTemplate(context),
@@ -61,7 +61,7 @@ export function buildControlPlaneWorkload(context: TemplateContext): KubernetesO
  * Ports the Helm helper `vcluster.kind`. Embedded etcd needs the stable pod names of a StatefulSet even
  * without a volume claim.
  */
-export function chooseWorkloadKind(context: TemplateContext): 'StatefulSet' | 'Deployment' {
+export function chooseWorkloadKindOfNewestChart(context: TemplateContext): 'StatefulSet' | 'Deployment' {
   const needsStatefulSet =
     context.versionSpecific.isVolumeClaimEnabled(context) ||
     isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.enabled'))
@@ -69,7 +69,7 @@ export function chooseWorkloadKind(context: TemplateContext): 'StatefulSet' | 'D
 }
 
 /** Chooses `Recreate` for SQLite, so that two pods never use the database at the same time. */
-export function buildDeploymentStrategy(context: TemplateContext): DeploymentStrategy {
+export function buildDeploymentStrategyOfNewestChart(context: TemplateContext): DeploymentStrategy {
   return usesEmbeddedDatabase(context) ? { type: 'Recreate' } : buildRollingUpdateStrategy(context)
 }
 
@@ -83,7 +83,7 @@ export function buildRollingUpdateStrategy(context: TemplateContext): Deployment
  * Returns the value of the label `release` in one place of the chart. Older charts omit the quotes in some
  * places, where a release name like `123` then becomes a number.
  */
-export function getReleaseLabelForPlace(context: TemplateContext, place: ReleaseLabelPlace): string {
+export function renderReleaseLabel(context: TemplateContext, place: ReleaseLabelPlace): string {
   const isUnquoted = context.versionSpecific.placesWithUnquotedReleaseName.includes(place)
   return isUnquoted ? emulateUnquotedValue(context.release.name) : context.release.name
 }
@@ -106,7 +106,7 @@ function buildWorkloadMetadata(context: TemplateContext): ObjectMeta {
     labels: {
       app: 'vcluster',
       chart: context.versionSpecific.formatChartLabel(context),
-      release: getReleaseLabelForPlace(context, 'workload'),
+      release: renderReleaseLabel(context, 'workload'),
       heritage: 'Helm',
       ...emulateToYaml<Record<string, string>>(readSetting(context, 'labels')),
     },
@@ -158,7 +158,7 @@ function buildPodMetadata(context: TemplateContext): ObjectMeta {
     },
     labels: {
       app: 'vcluster',
-      release: getReleaseLabelForPlace(context, 'pods'),
+      release: renderReleaseLabel(context, 'pods'),
       ...emulateToYaml<Record<string, string>>(readSetting(context, 'pods.labels')),
     },
   }

@@ -21,7 +21,7 @@ interface KubernetesImage {
 }
 
 /** Lists the Kubernetes versions for which the chart has images, newest first. */
-export function listKubernetesImageTags(catalog: Catalog): readonly KubernetesImage[] {
+export function listKubernetesImages(catalog: Catalog): readonly KubernetesImage[] {
   const imagesByProgram = catalog.kubernetesVersionSupport
   // Charts up to 0.24 have an image for each component, so the image of the API server stands for all.
   const imagesByVersion = imagesByProgram['k8s'] ?? imagesByProgram['k8sApiServer'] ?? {}
@@ -32,7 +32,7 @@ export function listKubernetesImageTags(catalog: Catalog): readonly KubernetesIm
 
 /** Returns the tag of the chart's image for a Kubernetes minor version, such as `v1.35.0` for 35. */
 export function findKubernetesImageTag(catalog: Catalog, kubeMinor: number | null): string | undefined {
-  const images = listKubernetesImageTags(catalog)
+  const images = listKubernetesImages(catalog)
   return images.find((image) => parseKubeMinor(image.kubeVersion) === kubeMinor)?.tag
 }
 

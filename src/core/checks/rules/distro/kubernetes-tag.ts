@@ -11,7 +11,7 @@ import {
   k8sDistroExample,
   k8sImageTagPath,
   k8sVersionPath,
-  listKubernetesImageTags,
+  listKubernetesImages,
 } from './kubernetes-images.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -193,7 +193,7 @@ function checkTagExists(context: RuleContext, { path, imagePath }: TagSetting): 
   const closestTag = findClosestTag(context, tag)
   if (closestTag === null) return [finding]
 
-  const chartImages = listKubernetesImageTags(context.catalog)
+  const chartImages = listKubernetesImages(context.catalog)
   const isVersionInChart = chartImages.some(({ kubeVersion }) => closestTag.startsWith(`v${kubeVersion}.`))
   // The fix is safe only if the chart itself has an image of that Kubernetes minor version.
   const createFix = isVersionInChart ? fix.safe : fix.toConfirm

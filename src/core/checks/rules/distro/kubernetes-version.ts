@@ -22,7 +22,7 @@ import {
   k8sDistroExample,
   k8sImageTagPath,
   k8sVersionPath,
-  listKubernetesImageTags,
+  listKubernetesImages,
 } from './kubernetes-images.ts'
 import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -276,7 +276,7 @@ function checkVersionHasImage(context: RuleContext): readonly RawFinding[] {
   const { catalog } = context
   const { kubeMinor: tenantMinor, path } = resolveTenantKubernetesVersion(context)
   if (tenantMinor === null || findKubernetesImageTag(catalog, tenantMinor) !== undefined) return []
-  const images = listKubernetesImageTags(catalog)
+  const images = listKubernetesImages(catalog)
   const [newestImage] = images
   const oldestVersion = images.at(-1)?.kubeVersion ?? ''
   const newestVersion = newestImage?.kubeVersion ?? ''

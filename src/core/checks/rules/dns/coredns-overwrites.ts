@@ -6,7 +6,7 @@ import { corednsExample, isCorednsDisabled, runsPods } from './coredns.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import {
-  containsTextFilledLater,
+  containsMaskedPlaceholder,
   buildInitManifestExample,
   initManifestPaths,
   type InitManifest,
@@ -230,7 +230,7 @@ function mayBeDnsService(object: JsonObject): boolean {
 
 /** A placeholder, such as `${DNS_NAME}`, may become the expected text. */
 function isEqualOrPlaceholder(text: string, expectedText: string): boolean {
-  return text === expectedText || containsTextFilledLater(text)
+  return text === expectedText || containsMaskedPlaceholder(text)
 }
 
 function corefileExample(...plugins: readonly string[]): RuleExample {

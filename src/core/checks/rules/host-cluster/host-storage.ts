@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { StorageClassSetting } from '../../../cluster/topology/volumes.ts'
-import { cloudDiskDrivers, hyperdiskTypeAndClassName, isDiskType } from '../../../chart/facts/disks.ts'
+import { cloudDiskDrivers, hyperdiskBalanced, isDiskType } from '../../../chart/facts/disks.ts'
 import type { HostFacts, HostStorageClass } from '../../../cluster/host/host-facts.ts'
 import {
   getGoogleDiskType,
@@ -11,7 +11,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   formatUseOrCreateClassAdvice,
-  suggestBetterClass,
+  buildBetterClassFixField,
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
@@ -128,7 +128,7 @@ export const hostStorageRules: readonly Rule[] = [
         storageClassExample('premium-rwo', n4HostFacts),
         storageClassExample('fast', {
           nodes: [{ ...n4WorkerNode, machine: 'e2-standard-4' }],
-          storageClasses: [buildGoogleClass('fast', hyperdiskTypeAndClassName)],
+          storageClasses: [buildGoogleClass('fast', hyperdiskBalanced)],
         }),
       ],
       good: [
@@ -146,13 +146,13 @@ function checkClassesExist(context: RuleContext): readonly RawFinding[] {
   const hostClasses = context.host?.storageClasses ?? []
   const hasDefaultClass = hostClasses.some(({ isDefault }) => isDefault)
   const findings: RawFinding[] = []
-  for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
+  for (const { hostClass, classSetting } of resolveEffectiveStorageClasses(context)) {
     if (hostClass) continue
     // The class name is empty if the values name no class, and the host cluster has no default class or
     // several. Of several, Kubernetes picks one, so the claim does get a class.
-    const getsOneOfSeveralDefaults = claimClass.className === '' && hasDefaultClass
+    const getsOneOfSeveralDefaults = classSetting.className === '' && hasDefaultClass
     if (getsOneOfSeveralDefaults) continue
-    findings.push(reportUnusableClass(context, claimClass, describeMissingClass(context, claimClass)))
+    findings.push(reportUnusableClass(context, classSetting, describeMissingClass(context, classSetting)))
   }
   return findings
 }
@@ -167,8 +167,7 @@ function describeMissingClass(
   }
   // Users sometimes give a disk type instead of a class name. `hyperdisk-balanced` does not count as this
   // mistake, because it is also the usual name of the class for that disk type.
-  const isMistakenDiskType =
-    isDiskType(className, cluster.platform) && className !== hyperdiskTypeAndClassName
+  const isMistakenDiskType = isDiskType(className, cluster.platform) && className !== hyperdiskBalanced
   if (isMistakenDiskType) return t`${className} is a disk type, not a storage class.`
   return t`The host cluster has no storage class ${className}.`
 }
@@ -178,13 +177,13 @@ function checkDriversInstalled(context: RuleContext): readonly RawFinding[] {
   if (!host) return []
   const isEksAutoMode = host.csiDrivers?.includes(cloudDiskDrivers.ebsAutoMode)
   const findings: RawFinding[] = []
-  for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
+  for (const { hostClass, classSetting } of resolveEffectiveStorageClasses(context)) {
     const missingDriver = hostClass ? findMissingCsiDriver(hostClass, host) : null
     if (!missingDriver) continue
     const explanation = isEksAutoMode
-      ? t`${claimClass.className} needs the driver ${missingDriver}, which Auto Mode does not use.`
-      : t`${claimClass.className} needs the driver ${missingDriver}, which is not installed.`
-    findings.push(reportUnusableClass(context, claimClass, explanation))
+      ? t`${classSetting.className} needs the driver ${missingDriver}, which Auto Mode does not use.`
+      : t`${classSetting.className} needs the driver ${missingDriver}, which is not installed.`
+    findings.push(reportUnusableClass(context, classSetting, explanation))
   }
   return findings
 }
@@ -193,10 +192,11 @@ function findIncompatibleClaims(context: RuleContext): readonly IncompatibleClai
   const { host } = context
   if (!host) return []
   const claims: IncompatibleClaim[] = []
-  for (const { hostClass, claimClass } of resolveEffectiveStorageClasses(context)) {
+  for (const { hostClass, classSetting } of resolveEffectiveStorageClasses(context)) {
     if (!hostClass) continue
     const { machines, affectsAllNodes } = findIncompatibleMachines(getGoogleDiskType(hostClass), host)
-    if (machines.length > 0) claims.push({ claimClass, machineTypes: machines, affectsAllNodes })
+    if (machines.length > 0)
+      claims.push({ claimClass: classSetting, machineTypes: machines, affectsAllNodes })
   }
   return claims
 }
@@ -214,6 +214,6 @@ function reportUnusableClass(
   return {
     paths: [claimClass.path],
     message: `${explanation} ${advice}`,
-    ...suggestBetterClass(claimClass, context),
+    ...buildBetterClassFixField(claimClass, context),
   }
 }

@@ -15,7 +15,7 @@ import {
   listInitManifests,
   listInitObjects,
   initManifestPaths,
-  containsTextFilledLater,
+  containsMaskedPlaceholder,
 } from './parse-init-manifests.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
@@ -297,7 +297,7 @@ function mayManifestsHideObjects(values: JsonObject): boolean {
   return listInitObjects(values).some(({ kind, name, mayBeChangedByTemplate }) => {
     if (mayBeChangedByTemplate) return true
     const isDependency = kind === 'Namespace' || kind === 'CustomResourceDefinition'
-    return isDependency && containsTextFilledLater(name)
+    return isDependency && containsMaskedPlaceholder(name)
   })
 }
 

@@ -10,7 +10,7 @@ import {
   buildInitManifestExample,
   type InitObject,
   listInitObjects,
-  containsTextFilledLater,
+  containsMaskedPlaceholder,
 } from './parse-init-manifests.ts'
 import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { toShortText } from '../../engine/wording.ts'
@@ -155,7 +155,7 @@ function checkFields(context: RuleContext, initObject: InitObject, kubeMinor: nu
 function isFieldPlaceholder(object: JsonObject, { path: fieldPath }: ApiServerRejection): boolean {
   const fieldValue = getAtPath(object, fieldPath) ?? null
   // To get valid YAML, our parser has masked most placeholders with a fixed word.
-  const hasMaskedPlaceholder = containsTextFilledLater(fieldValue) || containsTextFilledLater(fieldPath)
+  const hasMaskedPlaceholder = containsMaskedPlaceholder(fieldValue) || containsMaskedPlaceholder(fieldPath)
   if (hasMaskedPlaceholder) return true
   const hasUnmaskedPlaceholder = findPlaceholderPaths(fieldValue, fieldPath).length > 0
   return hasUnmaskedPlaceholder

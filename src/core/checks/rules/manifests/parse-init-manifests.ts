@@ -124,7 +124,7 @@ function listManifestObjects({
   for (const object of objects) {
     const apiVersion = read.string(object, ['apiVersion'])
     const kind = read.string(object, ['kind'])
-    const isTypeKnown = apiVersion !== '' && kind !== '' && !containsTextFilledLater([apiVersion, kind])
+    const isTypeKnown = apiVersion !== '' && kind !== '' && !containsMaskedPlaceholder([apiVersion, kind])
     // The items of a List follow it in `objects`, so the List itself is left out.
     const isList = kind.endsWith('List') && 'items' in object
     if (!isTypeKnown || isList) continue
@@ -230,6 +230,6 @@ function hasMaskedLines(maskedText: string): boolean {
 }
 
 /** Checks whether a part of a parsed manifest contained a placeholder. */
-export function containsTextFilledLater(value: Json): boolean {
+export function containsMaskedPlaceholder(value: Json): boolean {
   return JSON.stringify(value).includes(placeholderMask)
 }

@@ -1,12 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { listStorageClassSettings, type StorageClassSetting } from '../../../cluster/topology/volumes.ts'
 import type { StatedClusterFacts } from '../../../config.ts'
-import {
-  cloudDiskDrivers,
-  hyperdiskTypeAndClassName,
-  isDiskType,
-  guessDiskType,
-} from '../../../chart/facts/disks.ts'
+import { cloudDiskDrivers, hyperdiskBalanced, isDiskType, guessDiskType } from '../../../chart/facts/disks.ts'
 import { findUnmetKubeVersionForClass } from '../../../chart/facts/platform.ts'
 import {
   recommendStorageClass,
@@ -19,7 +14,7 @@ import { ruleExample } from '../../engine/example.ts'
 import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   formatUseOrCreateClassAdvice,
-  suggestBetterClass,
+  buildBetterClassFixField,
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 
@@ -69,11 +64,11 @@ export const cloudDiskRules: readonly Rule[] = [
       bad: [
         storageClassExample('pd-ssd', gke),
         storageClassExample('pd-standard', gkeWithoutDynamicClass),
-        storageClassExample(hyperdiskTypeAndClassName, gke),
+        storageClassExample(hyperdiskBalanced, gke),
       ],
       good: [
         storageClassExample('dynamic-rwo', gke),
-        storageClassExample(hyperdiskTypeAndClassName, gkeWithoutDynamicClass),
+        storageClassExample(hyperdiskBalanced, gkeWithoutDynamicClass),
         storageClassExample('pd-ssd', { platform: 'eks' }),
       ],
     },
@@ -146,7 +141,7 @@ function checkDiskTypeAsClass(context: RuleContext, setting: StorageClassSetting
   // The disk type of Hyperdisk is also the usual name of a class that users create themselves. Newer machines
   // need such a class where the dynamic class is not available, so the name is not reported there.
   const canUseDynamicClass = recommendStorageClass(context, className) === gkeDynamicClassName
-  if (className === hyperdiskTypeAndClassName && !canUseDynamicClass) return []
+  if (className === hyperdiskBalanced && !canUseDynamicClass) return []
   return [reportUnusableClass(context, setting, t`${className} is a disk type, not a storage class.`)]
 }
 
@@ -167,7 +162,7 @@ function reportUnusableClass(context: RuleContext, setting: StorageClassSetting,
   return {
     paths: [setting.path],
     message: `${reason} ${advice}`,
-    ...suggestBetterClass(setting, context),
+    ...buildBetterClassFixField(setting, context),
   }
 }
 
@@ -194,7 +189,7 @@ function describeEbsDriverNeeds(driver: string | null): string {
 function checkPersistentDisks(context: RuleContext): readonly RawFinding[] {
   if (areHostFactsConclusive(context)) return []
   return resolveEffectiveStorageClasses(context)
-    .map(({ claimClass }) => claimClass)
+    .map(({ classSetting }) => classSetting)
     .filter(({ className }) => guessDiskType(className, context.cluster.platform)?.startsWith('pd-'))
     .map((claimClass) => reportPersistentDisk(context, claimClass))
 }
@@ -213,14 +208,14 @@ function reportPersistentDisk(context: RuleContext, setting: StorageClassSetting
   const reason = t`N4, C4 and newer machines of Google Cloud cannot attach the disks of ${setting.className}.`
   const recommendedClass = recommendStorageClass(context, setting.className)
   if (recommendedClass !== gkeDynamicClassName) {
-    const advice = t`For those, create a storage class with the disk type ${hyperdiskTypeAndClassName}.`
+    const advice = t`For those, create a storage class with the disk type ${hyperdiskBalanced}.`
     return { paths: [setting.path], message: `${reason} ${advice}` }
   }
   const advice = t`Use ${recommendedClass}`
   return {
     paths: [setting.path],
     message: `${reason} ${advice}.`,
-    ...suggestBetterClass(setting, context),
+    ...buildBetterClassFixField(setting, context),
   }
 }
 

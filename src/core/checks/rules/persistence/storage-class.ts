@@ -5,8 +5,8 @@ import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { findSsdAlternative, type StorageKind } from '../../../chart/facts/storage-classes.ts'
 import { ruleExample } from '../../engine/example.ts'
 import {
-  formatUseHostClassSuffix,
-  suggestBetterClass,
+  formatBetterHostClassAdvice,
+  buildBetterClassFixField,
   resolveEffectiveStorageClasses,
 } from '../workloads/used-classes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
@@ -69,10 +69,10 @@ export const storageClassRules: readonly Rule[] = [
     docs: ['kubernetes-sigs/aws-ebs-csi-driver docs/parameters.md'],
     check(context) {
       if (context.cluster.platform !== 'eks') return []
-      return findClassesOfKind(context, 'ssd-burst').map(({ claimClass }) => ({
-        paths: [claimClass.path],
-        message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatClaimOwner(claimClass)} once its burst credits are used up.`,
-        ...suggestBetterClass(claimClass, context),
+      return findClassesOfKind(context, 'ssd-burst').map(({ classSetting }) => ({
+        paths: [classSetting.path],
+        message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatClaimOwner(classSetting)} once its burst credits are used up.`,
+        ...buildBetterClassFixField(classSetting, context),
       }))
     },
     examples: {
@@ -115,9 +115,9 @@ export const storageClassRules: readonly Rule[] = [
     why: 'On SSD pools, that is usually fast enough. etcd replicates its data itself, so a single copy in the storage layer is enough.',
     docs: etcdDocs,
     check: (context) =>
-      findClassesOfKind(context, 'net-block').map(({ claimClass }) => ({
-        paths: [claimClass.path],
-        message: t`Measure the fsync latency of ${claimClass.className} before ${formatClaimOwner(claimClass)} depends on it.`,
+      findClassesOfKind(context, 'net-block').map(({ classSetting }) => ({
+        paths: [classSetting.path],
+        message: t`Measure the fsync latency of ${classSetting.className} before ${formatClaimOwner(classSetting)} depends on it.`,
       })),
     examples: { bad: [etcdClassExample('longhorn')], good: [etcdClassExample('gp3')] },
   },
@@ -231,13 +231,15 @@ function findClassesOfKind(
   context: RuleContext,
   ...kinds: readonly StorageKind[]
 ): readonly EffectiveClass[] {
-  return resolveEffectiveStorageClasses(context).filter(({ kind }) => kind !== null && kinds.includes(kind))
+  return resolveEffectiveStorageClasses(context).filter(
+    ({ storageKind }) => storageKind !== null && kinds.includes(storageKind),
+  )
 }
 
 function findHardDiskClasses(context: RuleContext): readonly EffectiveClass[] {
   const hardDiskClasses: EffectiveClass[] = []
   for (const effectiveClass of resolveEffectiveStorageClasses(context)) {
-    if (effectiveClass.kind === 'hdd') {
+    if (effectiveClass.storageKind === 'hdd') {
       hardDiskClasses.push(effectiveClass)
     } else if (mayBeStandardHardDisk(context, effectiveClass)) {
       hardDiskClasses.push({ ...effectiveClass, isSure: false })
@@ -251,10 +253,10 @@ function findHardDiskClasses(context: RuleContext): readonly EffectiveClass[] {
  * is unknown, we take several etcd members as a sign of a cloud, since they make little sense on one
  * computer.
  */
-function mayBeStandardHardDisk(context: RuleContext, { kind, claimClass }: EffectiveClass): boolean {
+function mayBeStandardHardDisk(context: RuleContext, { storageKind, classSetting }: EffectiveClass): boolean {
   const isProbablyCloud = context.cluster.platform === null && context.topology.etcdReplicas > 1
-  const isUnknownStandardClass = kind === null && claimClass.className === 'standard'
-  return isProbablyCloud && isUnknownStandardClass && holdsEtcdData(context, claimClass)
+  const isUnknownStandardClass = storageKind === null && classSetting.className === 'standard'
+  return isProbablyCloud && isUnknownStandardClass && holdsEtcdData(context, classSetting)
 }
 
 function holdsEtcdData({ topology }: RuleContext, { claimSettings }: StorageClassSetting): boolean {
@@ -263,17 +265,17 @@ function holdsEtcdData({ topology }: RuleContext, { claimSettings }: StorageClas
 }
 
 function reportHardDisk(context: RuleContext, effectiveClass: EffectiveClass): RawFinding {
-  const { claimClass, isSure } = effectiveClass
-  const { className } = claimClass
-  const owner = formatClaimOwner(claimClass)
+  const { classSetting, isSure } = effectiveClass
+  const { className } = classSetting
+  const owner = formatClaimOwner(classSetting)
   // This is a sentence such as " Use fast.", or empty if no better class of the host cluster is known.
-  const advice = isSure ? formatUseHostClassSuffix(context, className) : ''
+  const advice = isSure ? formatBetterHostClassAdvice(context, className) : ''
   const verdict = isSure
     ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.`
     : t`Judging by its name, ${className} may use hard disks, which are too slow for ${owner}.`
   const message = verdict + advice
-  const finding = { paths: [claimClass.path], message, ...buildHardDiskFixField(context, claimClass) }
-  return holdsEtcdData(context, claimClass)
+  const finding = { paths: [classSetting.path], message, ...buildHardDiskFixField(context, classSetting) }
+  return holdsEtcdData(context, classSetting)
     ? finding
     : { ...finding, title: t`HDD storage for the control plane` }
 }
@@ -293,35 +295,35 @@ function buildHardDiskFixField(
   const { platform } = context.cluster
   const isSpecificPlatform = platform !== null && platform !== 'other'
   const areAvailableClassesKnown = Boolean(context.host?.storageClasses) || isSpecificPlatform
-  if (areAvailableClassesKnown) return suggestBetterClass(classSetting, context)
+  if (areAvailableClassesKnown) return buildBetterClassFixField(classSetting, context)
 
   const ssdClassName = findSsdAlternative(classSetting.className)
   if (ssdClassName !== undefined) {
     return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(classSetting.path, ssdClassName)) }
   }
 
-  if (platform === 'other') return suggestBetterClass(classSetting, context)
+  if (platform === 'other') return buildBetterClassFixField(classSetting, context)
 
   return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(classSetting.path)) }
 }
 
 function reportFileStorage(context: RuleContext, effectiveClass: EffectiveClass): RawFinding {
-  const { claimClass, isSure } = effectiveClass
-  const { className } = claimClass
-  const owner = formatClaimOwner(claimClass)
+  const { classSetting, isSure } = effectiveClass
+  const { className } = classSetting
+  const owner = formatClaimOwner(classSetting)
   const message = isSure
     ? t`${className} is not block storage, which ${owner} needs for reliable locks and writes.` +
-      formatUseHostClassSuffix(context, className)
+      formatBetterHostClassAdvice(context, className)
     : t`Judging by its name, ${className} is not block storage, which ${owner} needs for reliable locks and writes.`
-  return { paths: [claimClass.path], message, ...suggestBetterClass(claimClass, context) }
+  return { paths: [classSetting.path], message, ...buildBetterClassFixField(classSetting, context) }
 }
 
-function reportLocalDisk({ claimClass, isSure }: EffectiveClass): RawFinding {
-  const owner = formatClaimOwner(claimClass)
+function reportLocalDisk({ classSetting, isSure }: EffectiveClass): RawFinding {
+  const owner = formatClaimOwner(classSetting)
   const message = isSure
-    ? t`${claimClass.className} uses local disks: if a node is lost, ${owner} loses the data on it.`
-    : t`${claimClass.className} appears to use local disks: if a node is lost, ${owner} loses the data on it.`
-  return { paths: [claimClass.path], message }
+    ? t`${classSetting.className} uses local disks: if a node is lost, ${owner} loses the data on it.`
+    : t`${classSetting.className} appears to use local disks: if a node is lost, ${owner} loses the data on it.`
+  return { paths: [classSetting.path], message }
 }
 
 /** Checks whether the platform is known, and is not one whose new clusters lack a default storage class. */
@@ -338,7 +340,7 @@ function reportUnsetClass(context: RuleContext, classSetting: StorageClassSettin
     message: t`Unless the host cluster has a default class, ${formatClaimOwner(classSetting)} will stay Pending.`,
   }
   if (context.cluster.platform === null) return { ...finding, missingFact: 'platform' }
-  return { ...finding, ...suggestBetterClass(classSetting, context) }
+  return { ...finding, ...buildBetterClassFixField(classSetting, context) }
 }
 
 /** Returns "etcd" or "the control plane". */

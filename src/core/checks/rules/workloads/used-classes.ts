@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { type StorageClassSetting, listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
-import { cloudDiskDrivers, hyperdiskTypeAndClassName } from '../../../chart/facts/disks.ts'
+import { cloudDiskDrivers, hyperdiskBalanced } from '../../../chart/facts/disks.ts'
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind } from '../../../chart/facts/storage-classes.ts'
 import type { HostStorageClass } from '../../../cluster/host/host-facts.ts'
@@ -22,9 +22,9 @@ interface EffectiveStorageClass {
    * The setting that chooses the class, with its `path` and `className`. If the values name no class,
    * `className` is the name of the default class, or empty if the default is not known.
    */
-  readonly claimClass: StorageClassSetting
+  readonly classSetting: StorageClassSetting
   /** The storage behind the class, such as `ssd`, `hdd` or `local`. Null if that is unknown. */
-  readonly kind: StorageKind | null
+  readonly storageKind: StorageKind | null
   /**
    * False if the storage kind is only a weak guess from the name of the class. A message should then say
    * "appears to". An unknown storage kind is no guess, so the flag is true for it.
@@ -71,8 +71,8 @@ function resolveClass(
   const guessFromName = isClassNameKnown ? classifyStorageClass(className, cluster.platform) : null
   const isWeakGuess = !kindOnHost && guessFromName?.confidence === 'low'
   return {
-    claimClass: { ...setting, className },
-    kind: kindOnHost ?? guessFromName?.kind ?? null,
+    classSetting: { ...setting, className },
+    storageKind: kindOnHost ?? guessFromName?.kind ?? null,
     isSure: !isWeakGuess,
     hostClass,
   }
@@ -83,7 +83,7 @@ function resolveClass(
  * The result is `{}` if there is none. The fix needs confirmation, because the class of an existing volume
  * cannot be changed.
  */
-export function suggestBetterClass(
+export function buildBetterClassFixField(
   { path, className }: StorageClassSetting,
   context: RuleContext,
 ): Pick<RawFinding, 'fix'> {
@@ -96,7 +96,7 @@ export function suggestBetterClass(
  * Returns a sentence to append to a message, such as ` Use fast.`, if the host cluster is known to have a
  * better class.
  */
-export function formatUseHostClassSuffix(context: RuleContext, currentClass: string): string {
+export function formatBetterHostClassAdvice(context: RuleContext, currentClass: string): string {
   if (!context.host?.storageClasses) return ''
   const recommendedClass = recommendStorageClass(context, currentClass)
   return recommendedClass === null ? '' : ` ${t`Use ${recommendedClass}`}.`
@@ -116,6 +116,6 @@ export function formatUseOrCreateClassAdvice(context: RuleContext, currentClass:
 
   // Machines that cannot attach Persistent Disks (`pd-ssd`) need Hyperdisk.
   const needsHyperdisk = host && findIncompatibleMachines('pd-ssd', host).machines.length > 0
-  if (needsHyperdisk) return t`Create a storage class with the disk type ${hyperdiskTypeAndClassName}.`
+  if (needsHyperdisk) return t`Create a storage class with the disk type ${hyperdiskBalanced}.`
   return `${t`Create a storage class`}.`
 }

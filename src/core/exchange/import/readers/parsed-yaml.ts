@@ -5,7 +5,7 @@ import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
 import { findReleasesInObjects } from '../object-releases.ts'
 import { type ObjectInDocument, type ParsedDocument, readDocuments } from '../read-documents.ts'
 import type { ImportFailure, ImportOptions } from '../result.ts'
-import { mergeVclusterMapsIntoRelease } from '../values-file.ts'
+import { findReleaseInPlainMaps } from '../values-file.ts'
 import { memoizeRecent } from '../../../text/memoize-recent.ts'
 import { chooseRelease } from '../choose-release.ts'
 
@@ -62,7 +62,7 @@ export function parseYamlReleases(
   )
   const canBeValuesFile = contents.kubernetesObjects.length === 0 && contents.firstSyntaxFailure === null
   // All plain values of the text together form one release.
-  const plainValuesRelease = mergeVclusterMapsIntoRelease(
+  const plainValuesRelease = findReleaseInPlainMaps(
     text,
     { documents: unparsedDocuments, plainMaps: contents.plainMaps, canBeValuesFile },
     knownSettings,

@@ -27,7 +27,7 @@ export interface FleetRequest {
    * The values that the form produces for a release with a made-up name. A setting that contains the made-up
    * name differs between the virtual clusters.
    */
-  readonly valuesForPlaceholderName: JsonObject
+  readonly valuesForMadeUpName: JsonObject
   /** The paths of the secret settings, which go into files that Git ignores. */
   readonly secretPaths?: readonly Path[]
 }
@@ -61,7 +61,7 @@ export function buildFleetOutput(fleetSupport: FleetSupport | null, request: Fle
 function buildFleetInput(request: FleetRequest): FleetInput {
   const secretPaths = request.secretPaths ?? []
   const { plain: nonSecretValues, secret: secretValues } = splitSecrets(
-    request.valuesForPlaceholderName,
+    request.valuesForMadeUpName,
     secretPaths,
   )
   const { sharedValues, getClusterOverrides } = splitFleetValues(nonSecretValues)
@@ -83,9 +83,5 @@ function formatSharedValuesFile(sharedValues: JsonObject, request: FleetRequest)
   const editedYaml = hasSharedValues ? writeOverridesIntoText(request.valuesYaml, sharedValues) : dumpYaml({})
   // The file header names a single release, so it does not fit a fleet.
   const yamlWithoutHeader = removeFileHeader(editedYaml)
-  return appendSecretsFileComment(
-    yamlWithoutHeader,
-    request.valuesForPlaceholderName,
-    request.secretPaths ?? [],
-  )
+  return appendSecretsFileComment(yamlWithoutHeader, request.valuesForMadeUpName, request.secretPaths ?? [])
 }

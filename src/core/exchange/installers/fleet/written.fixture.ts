@@ -33,7 +33,7 @@ export function written(
     config,
     catalog: { chartVersion: '0.36.1' },
     valuesYaml: '',
-    valuesForPlaceholderName: probed,
+    valuesForMadeUpName: probed,
     secretPaths: Object.keys(secrets).map((path) => path.split('.')),
   })
   if (!result.ok) throw new Error(result.message)
