@@ -55,17 +55,17 @@ export interface ReleaseInput extends HelmSetOptionValues {
   // A scan of a folder sets one of the next two fields. Which one depends on where the values are.
 
   /** The values are spread over several files, and the scan has merged them. Nothing is left to import. */
-  readonly releaseFromRepository?: ImportedRelease | undefined
+  readonly finishedImport?: ImportedRelease | undefined
   /**
    * The values are in one file, which is imported as usual. Only the name, namespace, chart version and
    * installer are taken from this field, because the scan may have found them in other files.
    */
-  readonly releaseFromSingleFile?: ImportedRelease | undefined
+  readonly identityFromFolder?: ImportedRelease | undefined
 }
 
 /** Checks whether the release was found by a scan of a folder. */
-export const isFromFolderScan = ({ releaseFromRepository, releaseFromSingleFile }: ReleaseInput): boolean =>
-  (releaseFromRepository ?? releaseFromSingleFile) !== undefined
+export const isFromFolderScan = ({ finishedImport, identityFromFolder }: ReleaseInput): boolean =>
+  (finishedImport ?? identityFromFolder) !== undefined
 
 type NameAndNamespace = Pick<Release, 'name' | 'namespace'>
 
@@ -131,8 +131,8 @@ export async function loadRelease(
       hasChartOption,
       vclusterPath: userChart?.valuesPrefix,
       ignoresHeaderVersion: hasChartOption || input.ignoresHeader === true,
-      finishedImport: input.releaseFromRepository,
-      identityFromFolder: input.releaseFromSingleFile,
+      finishedImport: input.finishedImport,
+      identityFromFolder: input.identityFromFolder,
     })
   // Register the secrets in the values, so that they are hidden in the output.
   if (importResult.ok) io.secrets?.addInput(importResult.values)

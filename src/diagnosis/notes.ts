@@ -117,9 +117,9 @@ function askForOutputOfCheck(report: CauseReport): string | null {
  * error.
  */
 function describeSettingVersions({ problemDetails }: ProblemInvestigation): string | null {
-  const { settingPath, settingVersionRemark } = problemDetails
-  if (!settingPath || settingVersionRemark === null) return null
-  return t`${settingPath.join('.')} exists ${settingVersionRemark}.`
+  const { settingPath, settingVersionRange } = problemDetails
+  if (!settingPath || settingVersionRange === null) return null
+  return t`${settingPath.join('.')} exists ${settingVersionRange}.`
 }
 
 /**

@@ -37,7 +37,7 @@ export interface CodePaneProps {
   /** Underlines for the findings of the rules. */
   readonly markers?: readonly EditorMarker[]
   /** Underlines for problems in the text that the user is typing, such as syntax errors. */
-  readonly draftMarkers?: readonly EditorMarker[]
+  readonly problemMarkers?: readonly EditorMarker[]
   /** Highlighted lines, starting at 1. */
   readonly highlightedLines?: readonly number[]
   /** Lines with a divider below them, where other lines were removed. */
@@ -150,7 +150,7 @@ const problemsOwner = 'problems'
 
 /** Keeps the editor's syntax, underlines, position, line marks and theme in step with the props. */
 function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
-  const { languageService, markers: findings = noMarkers, draftMarkers: problems = noMarkers } = props
+  const { languageService, markers: findings = noMarkers, problemMarkers: problems = noMarkers } = props
   useEffect(() => showSyntax(editor, props.syntax ?? 'yaml'), [editor, props.syntax])
   useEffect(() => showMarkers(editor, findingsOwner, findings), [editor, findings])
   useEffect(() => showMarkers(editor, problemsOwner, problems), [editor, problems])

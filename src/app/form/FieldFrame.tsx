@@ -207,7 +207,7 @@ function CellLayout(props: CellLayoutProps): React.JSX.Element {
 
 /** Renders content into the full-width element below the row of a cell. */
 function renderBelowRow(cell: FieldCell, content: React.ReactNode): React.ReactNode {
-  return cell.findingsContainer && createPortal(content, cell.findingsContainer)
+  return cell.elementBelowRow && createPortal(content, cell.elementBelowRow)
 }
 
 interface CellContentProps extends CellLayoutProps {

@@ -65,11 +65,11 @@ function FormFieldTableRow({ row, columns, helpElement }: FormFieldTableRowProps
   const shownColumnIds = useDeepEqualSelector((state) =>
     Object.keys(row.cells).filter((id) => isCellShown(row.cells[id], state)),
   )
-  const [findingsContainer, setFindingsContainer] = useState<HTMLElement | null>(null)
+  const [elementBelowRow, setFindingsContainer] = useState<HTMLElement | null>(null)
   const rowTitle = translate(row.title)
   const fieldLayout = useMemo(
-    () => ({ tableCell: { rowTitle, findingsContainer, elementBelowTable: helpElement }, note: null }),
-    [rowTitle, findingsContainer, helpElement],
+    () => ({ tableCell: { rowTitle, elementBelowRow, elementBelowTable: helpElement }, note: null }),
+    [rowTitle, elementBelowRow, helpElement],
   )
   const fieldsByColumnId: Record<string, React.ReactNode> = {}
   for (const { id } of columns) {

@@ -35,12 +35,12 @@ export function buildFormRowKey({ entries }: FormRow): string {
  * full-width element below.
  */
 function InlineFields({ title, entries }: Pick<FormRow, 'title' | 'entries'>): React.JSX.Element {
-  const [findingsContainer, setFindingsContainer] = useState<HTMLElement | null>(null)
+  const [elementBelowRow, setFindingsContainer] = useState<HTMLElement | null>(null)
   const rowTitle = translate(title)
   // The fields use the layout of table cells, without a note after their help.
   const fieldLayout = useMemo(
-    () => ({ tableCell: { rowTitle, findingsContainer, isInline: true as const }, note: null }),
-    [rowTitle, findingsContainer],
+    () => ({ tableCell: { rowTitle, elementBelowRow, isInline: true as const }, note: null }),
+    [rowTitle, elementBelowRow],
   )
   return (
     <FieldLayoutContext value={fieldLayout}>

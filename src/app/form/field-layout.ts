@@ -6,7 +6,7 @@ import { createContext } from 'react'
 export interface FieldCell {
   readonly rowTitle: string
   /** The element below the row in which the field shows its errors and findings. */
-  readonly findingsContainer: HTMLElement | null
+  readonly elementBelowRow: HTMLElement | null
   /** The line below a table, for the help of the field that had the focus last. */
   readonly elementBelowTable?: HTMLElement | null
   /** Set if the field stands beside others outside a table. It then shows its own title. */

@@ -23,7 +23,7 @@ import { createValuesLanguageService } from './values-language-service.ts'
 //
 // A `textCheck` is the worker's latest result. It is null until the worker has answered.
 
-type ValuesEditorProps = Omit<CodePaneProps, 'markers' | 'draftMarkers' | 'languageService'>
+type ValuesEditorProps = Omit<CodePaneProps, 'markers' | 'problemMarkers' | 'languageService'>
 
 const FixDialog = createLazyComponent(
   async () => ({ default: (await import('../base/components/FixDialog.tsx')).FixDialog }),
@@ -36,13 +36,13 @@ export default function ValuesEditor(props: ValuesEditorProps): React.JSX.Elemen
   const textCheck = useLatestTextCheck()
   const findingMarkers = useFindingMarkers(props.text, textCheck)
   const problemMarkers = useMemo(() => buildProblemMarkers(textCheck), [textCheck])
-  // The editor has one prop for each source. The "draft" in `draftMarkers` is the text that is being typed.
+  // The editor has one prop for each source. The "draft" in `problemMarkers` is the text that is being typed.
   return (
     <>
       <CodePane
         {...props}
         markers={findingMarkers}
-        draftMarkers={problemMarkers}
+        problemMarkers={problemMarkers}
         languageService={languageService}
       />
       {previewedFix && (

@@ -14,7 +14,7 @@ import styles from './TextPane.module.css'
 // Shows a file in the output pane. It appears as plain text at once, and is replaced by the code editor once
 // that has loaded. Phones never load the editor.
 
-interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'draftMarkers' | 'languageService'> {
+interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'problemMarkers' | 'languageService'> {
   /** Replaces the basic code editor, for example by one with completion. Pass a lazily loaded component. */
   readonly editor?: React.ComponentType<CodePaneProps>
 }

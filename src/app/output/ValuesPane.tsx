@@ -59,7 +59,7 @@ export default function ValuesPane(): React.JSX.Element {
       {isMemberSelected ? <FleetMemberValues /> : <EditableValues />}
       {isFleet && (
         <p className={styles['clusters']}>
-          <FleetMemberSelect defaultView="shared-values" />
+          <FleetMemberSelect defaultSelection="shared-values" />
           {isMemberSelected
             ? messages.mergedValuesReadOnly()
             : messages.clusterNamePlaceholderHint(namePlaceholder)}

@@ -143,7 +143,7 @@ function Toolbar({ runbook }: RunbookProps): React.JSX.Element {
   const copyMarkdownLabel = copyButtonAriaLabels.idle(t`Markdown`)
   return (
     <div className={styles['actions']}>
-      <FleetMemberSelect defaultView="first-member" />
+      <FleetMemberSelect defaultSelection="first-member" />
       <CopyButton getText={getMarkdown} label={copyMarkdownLabel} variant="plain" />
       <DownloadButton fileName={buildRunbookFileName()} getText={getMarkdown} size="small">
         {t`Download Markdown`}

@@ -38,7 +38,7 @@ export interface LintRequest
     LintInput,
     Pick<
       ReleaseInput,
-      'release' | 'valuesSources' | 'releaseFromRepository' | 'releaseFromSingleFile' | 'alreadyReadFile'
+      'release' | 'valuesSources' | 'finishedImport' | 'identityFromFolder' | 'alreadyReadFile'
     > {
   /** The files of a repository that contain the values of the release. */
   readonly repositoryValuesFiles?: readonly NamedFile[] | undefined
@@ -71,8 +71,8 @@ export async function checkTarget(
     release: target.releaseIdInFile,
     // The scan has already imported the release, from several files of a repository or from a single file. It
     // may also have kept the text of the file. The next three fields pass that work on.
-    releaseFromRepository: target.releaseFromRepository,
-    releaseFromSingleFile: target.releaseFromSingleFile,
+    finishedImport: target.finishedImport,
+    identityFromFolder: target.identityFromFolder,
     alreadyReadFile: target.alreadyReadFile,
     repositoryValuesFiles: target.repositoryValuesFiles,
     folderFiles: target.folderFiles,
@@ -89,7 +89,7 @@ export async function checkTarget(
  */
 function mayBeMergedWithOtherFiles(target: LintTarget): boolean {
   // A plain values file has no installer of its own, unlike a HelmRelease.
-  const isPlainValuesFile = target.releaseFromSingleFile?.installer === null
+  const isPlainValuesFile = target.identityFromFolder?.installer === null
   // `isInstallerFound` is neither true nor false if the scan had to skip a part of the repository.
   const isInstallerUnknown = target.cluster?.isInstallerFound === null
   return isPlainValuesFile && isInstallerUnknown

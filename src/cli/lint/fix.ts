@@ -157,7 +157,7 @@ function buildSingleFileRequest(
     // A file can install several virtual clusters. The ID selects one of them.
     release: target.releaseIdInFile,
     // The release as the search for targets has imported it, with the name and chart version found there.
-    releaseFromSingleFile: target.releaseFromSingleFile,
+    identityFromFolder: target.identityFromFolder,
     folderFiles: target.folderFiles,
     valuesSources: foundTargets.valuesSources,
   }

@@ -38,13 +38,13 @@ export interface LintTarget {
 
   // Group 2: if all values come from one file.
   /** The release name and chart version may come from another file, such as a script with `helm install`. */
-  readonly releaseFromSingleFile?: ImportedRelease
+  readonly identityFromFolder?: ImportedRelease
 
   // Group 3: if the folder was evaluated as a repository, the way Flux, Argo CD or Kustomize would do it.
   /** Those files of the folder that contribute values. */
   readonly repositoryValuesFiles?: readonly NamedFile[]
   /** The release with the merged values of those files. */
-  readonly releaseFromRepository?: ImportedRelease
+  readonly finishedImport?: ImportedRelease
   /** Everything that is needed to find the place where a value is set. */
   readonly repository?: {
     /** The result of the evaluation, in which each value knows its file and line. */
@@ -99,13 +99,13 @@ export async function findFolderTargets(files: readonly NamedFile[]): Promise<Fo
 function toLintTarget(importedCluster: ImportedCluster, folderFiles: readonly NamedFile[]): LintTarget {
   const { tracedCluster, importedRelease } = importedCluster
   const target = buildCommonFields(importedCluster, folderFiles)
-  if (!tracedCluster) return { ...target, releaseFromSingleFile: importedRelease }
+  if (!tracedCluster) return { ...target, identityFromFolder: importedRelease }
 
   const placesWithValues = listPlacesWithValues(tracedCluster)
   return {
     ...target,
     // Merging the values has lost duplicate keys and the spelling of scalars, which some rules need.
-    releaseFromRepository: addDuplicateKeysAndSpellings(importedRelease, tracedCluster, placesWithValues),
+    finishedImport: addDuplicateKeysAndSpellings(importedRelease, tracedCluster, placesWithValues),
     repositoryValuesFiles: [...new Set(placesWithValues.map((place) => place.file))],
     repository: { traced: tracedCluster, files: folderFiles },
   }

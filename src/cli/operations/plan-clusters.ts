@@ -61,7 +61,7 @@ async function assessInputs(
   }
   const { today = '' } = createCliDeriveOptions()
   const runningClusters = hostFacts?.virtualClusters ?? []
-  const options = { today, fallbackChartVersion, runningClusters, codec: nodeJsEncodings }
+  const options = { today, fallbackChartVersion, runningClusters, fastEncodings: nodeJsEncodings }
   const filesAssessment = await assessClusters(files, {
     ...options,
     onProgress: (_, readCount) => {

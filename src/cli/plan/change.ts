@@ -103,7 +103,7 @@ export async function planUpgrade(change: LoadedChange): Promise<UpgradeAnalysis
     runningRelease: change.runningRelease,
     newRelease,
     chart: await loadUpgradeCharts(change),
-    codec: nodeJsEncodings,
+    fastEncodings: nodeJsEncodings,
     getLintEnvironment: createLintEnvironmentGetter(change, newRelease),
     installer: completeInstallerDetails(change),
     files: listFilesForPlanCommands(change),

@@ -18,7 +18,7 @@ export interface ProblemDetails {
   /** The setting that the error message names. */
   readonly settingPath: Path | null
   /** The chart versions that have this setting, if only some do: "from 0.24 on". */
-  readonly settingVersionRemark: string | null
+  readonly settingVersionRange: string | null
   readonly failedDnsLookup: FailedDnsLookup | null
   /** Whether the pasted text links the problem to a virtual cluster. */
   readonly involvesVirtualCluster: boolean
@@ -64,7 +64,7 @@ export function collectProblemDetails(
     problem,
     nearbyText,
     settingPath,
-    settingVersionRemark:
+    settingVersionRange:
       settingPath && mayBeVersionMismatch
         ? describeVersionsWithSetting(settingPath, findSettingVersions)
         : null,

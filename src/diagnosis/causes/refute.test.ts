@@ -94,7 +94,7 @@ function shownBy(symptom: Symptom, index: number): ProblemDetails {
     problem: problem as ProblemDetails['problem'],
     nearbyText: 'shown',
     settingPath: null,
-    settingVersionRemark: 'from 0.24 on',
+    settingVersionRange: 'from 0.24 on',
     failedDnsLookup: null,
     involvesVirtualCluster: true,
   }

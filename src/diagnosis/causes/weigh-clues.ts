@@ -103,9 +103,9 @@ export function arePatternsMissing({ supportingPatterns }: Cause, { nearbyText }
 }
 
 /** Checks whether the message names a setting that some chart versions have and others lack. */
-export function isSettingOnlyInSomeVersions({ settingVersionRemark }: ProblemDetails): boolean {
+export function isSettingOnlyInSomeVersions({ settingVersionRange }: ProblemDetails): boolean {
   // Only such a setting has a remark, such as "from 0.24 on".
-  return settingVersionRemark !== null
+  return settingVersionRange !== null
 }
 
 function findRoleClue(cause: Cause, details: ProblemDetails): Clue | null {

@@ -36,7 +36,7 @@ export interface FileChangeRequest extends ClusterSource {
   readonly yieldToPage?: () => Promise<void>
 }
 
-export interface FileChangePlan extends Omit<WrittenUpgrades, 'editByUpgradeId'> {
+export interface FileChangePlan extends Omit<WrittenUpgrades, 'patchesByUpgradeId'> {
   /** The plan of each virtual cluster that changes, the requested one first. */
   readonly clusterPlans: readonly ClusterUpgradePlan[]
   /** The labels of the other virtual clusters that share a file with the requested one. */
@@ -140,7 +140,7 @@ function planCluster(
 async function planAgainWithPatches(
   { yieldToPage }: FileChangeRequest,
   draftPlans: readonly ClusterUpgradePlan[],
-  { editByUpgradeId: patchesByUpgradeId }: WrittenUpgrades,
+  { patchesByUpgradeId }: WrittenUpgrades,
 ): Promise<readonly ClusterUpgradePlan[]> {
   const clusterPlans: ClusterUpgradePlan[] = []
   for (const draftPlan of draftPlans) {

@@ -42,7 +42,7 @@ export interface WrittenUpgrades {
   /** The changes to make by hand, because no edit could be verified to give the desired result. */
   readonly manualInstructions: readonly string[]
   /** Tells the plan how the user applies each upgrade: with `git apply`, or by following instructions. */
-  readonly editByUpgradeId: ReadonlyMap<string, HowToApplyUpgrade>
+  readonly patchesByUpgradeId: ReadonlyMap<string, HowToApplyUpgrade>
 }
 
 type Upgrade = Plan['upgrades'][number]
@@ -107,7 +107,7 @@ export async function writeUpgrades(
 
   const { howToApplyByUpgradeId, patches, manualInstructions, requiredChangeByFileName } = progress
   const files = manualInstructions.length > 0 ? [] : [...requiredChangeByFileName.values()]
-  return { editByUpgradeId: howToApplyByUpgradeId, patches, manualInstructions, files }
+  return { patchesByUpgradeId: howToApplyByUpgradeId, patches, manualInstructions, files }
 }
 
 async function addManualInstructions(

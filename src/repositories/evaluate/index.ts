@@ -48,7 +48,7 @@ export interface EvaluatedRepository {
   readonly unreferencedClusters: readonly TracedCluster[]
   /** The gaps that can hide or change a virtual cluster. */
   readonly relevantGaps: readonly RepositoryGap[]
-  readonly irrelevantGapCount: number
+  readonly unrelatedGapCount: number
   /** Whether a relevant gap uses a file, so that we cannot tell what effect the file has. */
   readonly isFileUsedByRelevantGap: (path: string) => boolean
   /**
@@ -97,7 +97,7 @@ export function evaluateRepository(
     clusters: assignDistinctFiles(clusters),
     unreferencedClusters: assignDistinctFiles(unreferencedClusters),
     relevantGaps,
-    irrelevantGapCount: repository.gaps.length - relevantGaps.length,
+    unrelatedGapCount: repository.gaps.length - relevantGaps.length,
     isFileUsedByRelevantGap: (path) => filesUsedByGaps.has(path),
     isChartYamlOfVcluster: (path) =>
       isChartYamlFilePath(path) && findVclusterCopyVersion(repository, getFolderPath(path)) !== null,

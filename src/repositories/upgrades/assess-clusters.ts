@@ -82,10 +82,10 @@ export interface AssessmentOptions {
    */
   readonly runningClusters?: readonly RunningVirtualCluster[] | undefined
   /**
-   * Faster implementations of the encoders and decoders ("codec") that the chart's templates use, such as
+   * Faster implementations of the encoders and decoders that the chart's templates use, such as
    * Base64.
    */
-  readonly codec?: ChartRenderEncoders
+  readonly fastEncodings?: ChartRenderEncoders
   /**
    * Called after each batch of files with the result so far and the number of files read. Return false to
    * stop.
@@ -321,7 +321,7 @@ async function assessUpgrade(
       nameAndNamespace: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
     },
     advisedMinor,
-    options.codec,
+    options.fastEncodings,
   )
 }
 

@@ -68,7 +68,7 @@ export async function* importClustersInBatches(files: readonly NamedFile[]): Asy
     ...emptyBatch,
     importProblems: fileProblems,
     // The repository calls the gaps that have nothing to do with vCluster "irrelevant".
-    unrelatedGapCount: repository.irrelevantGapCount,
+    unrelatedGapCount: repository.unrelatedGapCount,
     filesRead: estimateFilesRead(0),
   }
 

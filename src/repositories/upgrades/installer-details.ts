@@ -15,7 +15,7 @@ import type { InstallerDetails } from '../../core/index.ts'
 //   but values files, as `helm upgrade` does.
 //
 // A `tracedCluster` is a virtual cluster that was found by evaluating a repository. Its "start file" is the
-// outermost file that leads to it. The field `startFileAndRemoteHost` has the path of that file, such as
+// outermost file that leads to it. The field `comparisonKey` has the path of that file, such as
 // `apps/lab.yaml`. If an owner installs into a remote host cluster, the name of that host cluster follows:
 // `apps/lab.yaml production`.
 //
@@ -92,7 +92,7 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
 function findStartFilePath(cluster: TracedClusterWithFiles): string {
   const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (outermostOwner) return outermostOwner.file
-  // Without an owner, there is no remote host cluster, so `startFileAndRemoteHost` is just a path.
+  // Without an owner, there is no remote host cluster, so `comparisonKey` is just a path.
   return cluster.comparisonKey ?? cluster.file
 }
 

@@ -201,7 +201,7 @@ describe('whole repositories', () => {
     }
     expect(evaluateRepository(new Map(Object.entries(files)))).toMatchObject({
       relevantGaps: [],
-      irrelevantGapCount: 0,
+      unrelatedGapCount: 0,
     })
   })
 

@@ -89,7 +89,7 @@ interface UpgradeContext extends ReleaseToUpgrade {
   /** The chart of the exact version in the repository, such as 0.36.0. */
   readonly installedChart: LoadedChart
   /** The encoders that rendering the chart needs. */
-  readonly codec: ChartRenderEncoders | undefined
+  readonly fastEncodings: ChartRenderEncoders | undefined
   /** Renders a chart with some values, under the name and namespace of this virtual cluster. */
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** What `installedChart` renders for the values in the repository. */
@@ -115,7 +115,7 @@ interface Migration {
 export async function findUpgradeOutlook(
   releaseToUpgrade: ReleaseToUpgrade,
   latestMinor: string,
-  codec?: ChartRenderEncoders,
+  fastEncodings?: ChartRenderEncoders,
 ): Promise<UpgradeOutlook> {
   const { importedRelease, chartMinor, nameAndNamespace } = releaseToUpgrade
   const { exactChartVersion, values } = importedRelease
@@ -129,7 +129,7 @@ export async function findUpgradeOutlook(
       chart: chart.catalog.minor,
       overrides,
     }
-    return renderReleaseForComparison(config, chart, codec)
+    return renderReleaseForComparison(config, chart, fastEncodings)
   }
   const runningRelease = render(installedChart, values)
   const [rejection] = runningRelease.helmRejections
@@ -146,7 +146,7 @@ export async function findUpgradeOutlook(
     ...releaseToUpgrade,
     bundledChart,
     installedChart,
-    codec,
+    fastEncodings,
     render,
     runningRelease,
   }
@@ -308,7 +308,7 @@ function buildUpgradePlan(
     nameAndNamespace,
     knownInstallerDetails,
     bundledChart,
-    codec,
+    fastEncodings,
     runningRelease,
   } = context
   const assumedInstaller = resolveInstaller({
@@ -325,7 +325,7 @@ function buildUpgradePlan(
     newRelease: context.render(chart, newValues),
     // If the minor version changes, the plan needs the chart of the running minor version too.
     chart: kind === 'minor' ? { ...chart, runningChart: bundledChart } : chart,
-    codec,
+    fastEncodings,
     installer: { ...assumedInstaller, ...knownInstallerDetails },
   })
 }

@@ -112,11 +112,11 @@ function restoreAfterWriting(savedAnswer: SavedAnswer, writtenConfig: Config, ch
  * Writes an answer into `startConfig` only to see the result.
  *
  * Some answers call `changeAnswer` for other questions. Such a nested call would run simulations of its own
- * for each earlier saved answer, which would multiply the cost. `skipsSavedAnswerUpdate` turns those
+ * for each earlier saved answer, which would multiply the cost. `skipsSavedAnswerRefresh` turns those
  * simulations off.
  */
 function simulateWriting(startConfig: Config, answer: string, change: AnswerChange): Config {
-  const environment = { ...change.environment, skipsSavedAnswerUpdate: true }
+  const environment = { ...change.environment, skipsSavedAnswerRefresh: true }
   return writeAnswer(startConfig, change.question, answer, environment)
 }
 
@@ -172,7 +172,7 @@ export function updateSavedAnswers(newConfig: Config, change: AnswerChange): Con
     answersToSave.push(buildSavedAnswer(oldAnswer, { newConfig, userConfig: oldConfig }, change))
   }
 
-  const shouldRefresh = !environment.skipsSavedAnswerUpdate
+  const shouldRefresh = !environment.skipsSavedAnswerRefresh
   for (const [index, savedAnswer] of change.savedAnswers.entries()) {
     // The values of the new answer have been restored, so they are no longer saved.
     if (savedAnswer.answer === newAnswer) continue

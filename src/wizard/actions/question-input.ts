@@ -32,7 +32,7 @@ export interface ActionEnvironment {
    * Set while an answer is only tried out, to see which values it would give. The saved values of other
    * answers are then not updated. Updating them would try out further answers, and the cost would multiply.
    */
-  readonly skipsSavedAnswerUpdate?: boolean
+  readonly skipsSavedAnswerRefresh?: boolean
 }
 
 /**

@@ -39,7 +39,7 @@ export function changeAnswerWithRebase(
   const takeBackStep = { question, answer }
   const undoSteps = listUndoSteps(config, takeBackStep)
   // Updating the saved answers is too slow for every step of a rebase, so it is done once at the end.
-  const environmentForSteps = { ...environment, skipsSavedAnswerUpdate: true } as const
+  const environmentForSteps = { ...environment, skipsSavedAnswerRefresh: true } as const
   const rebasedConfig = rebase(config, takeBackStep, undoSteps, environmentForSteps)
   if (rebasedConfig === null) return changeAnswer(config, question, answer, environment)
 

@@ -183,7 +183,7 @@ function buildMadeUpMemberSteps(
   // In the values, the user can write `each-vcluster` for the name of a member. `buildFleetOutput` replaces
   // that word in the files. For the steps, we must replace it here.
   const config = { ...madeUpConfig, overrides: insertMadeUpName(madeUpConfig.overrides) }
-  const mayOverwriteExistingRelease =
+  const mayOverwriteFleetMember =
     hasListOfNames(fleet) && !findFleetSupport(installerId)?.failsIfReleaseExists
   const stepInput = {
     ...operations.deriveView(config),
@@ -193,7 +193,7 @@ function buildMadeUpMemberSteps(
     hasSecrets: false,
     setUps,
     // This makes the steps ask the user to check that no release exists yet under any of the names.
-    mayOverwriteExistingRelease,
+    mayOverwriteFleetMember,
   }
   // The reused steps are the same for all installers, so those of Helm serve for all.
   const commonSteps = buildInstallSteps(getDownloadFormat('helm'), stepInput, shell)

@@ -15,19 +15,19 @@ const messages = {
 
 interface FleetMemberSelectProps {
   /** What is shown until the user selects a virtual cluster. */
-  readonly defaultView: DefaultFleetSelection
+  readonly defaultSelection: DefaultFleetSelection
 }
 
 /**
  * A drop-down that selects which virtual cluster of a fleet is shown. If the default view is the shared
  * values, the drop-down has an extra option for them, whose value is the empty string.
  */
-export function FleetMemberSelect({ defaultView }: FleetMemberSelectProps): React.JSX.Element | null {
+export function FleetMemberSelect({ defaultSelection }: FleetMemberSelectProps): React.JSX.Element | null {
   const memberNames = useDeepEqualSelector(({ config }) => listFleetNames(config))
-  const shownMemberName = useShownMemberName(defaultView)
+  const shownMemberName = useShownMemberName(defaultSelection)
   if (memberNames.length === 0) return null
   const options = memberNames.map((name) => ({ value: name, label: name }))
-  if (defaultView === 'shared-values') options.unshift({ value: '', label: messages.sharedValues() })
+  if (defaultSelection === 'shared-values') options.unshift({ value: '', label: messages.sharedValues() })
   return (
     <SelectInput
       aria-label={messages.title()}

@@ -126,7 +126,7 @@ export function computeConfigAfterAnswer(
     renderManifests: () => [],
     // The config remembers the values of earlier answers, in case the user returns to one. A preview need not
     // update those values.
-    skipsSavedAnswerUpdate: true,
+    skipsSavedAnswerRefresh: true,
   }
   return computeConfigAfterAction({ type: 'answer', question, answer }, config, fastEnvironment)
 }

@@ -71,7 +71,7 @@ export default function ManifestsPane(): React.JSX.Element {
   return (
     <>
       <div className={styles['bar']}>
-        <FleetMemberSelect defaultView="first-member" />
+        <FleetMemberSelect defaultSelection="first-member" />
         <ObjectCombobox
           objects={objects}
           currentObject={currentObject}

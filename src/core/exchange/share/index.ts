@@ -26,7 +26,7 @@ export {
   redactConfig,
   type RedactedConfig,
 } from '../../cluster/secrets/redact.ts'
-export { listValidNotSecretMarks, createNotSecretMark } from '../../cluster/secrets/marks.ts'
+export { listValidNotSecretMarks } from '../../cluster/secrets/marks.ts'
 export { secretPlaceholder } from '../../text/values/placeholders.ts'
 
 /** The extras that the sender adds to a link. */

@@ -18,7 +18,7 @@ import { findMatchingChart, type PlanInput } from './input.ts'
 /** The parts of the plan's input that are needed to lint a release. */
 export type FindingsInput = Pick<
   PlanInput,
-  'config' | 'chart' | 'codec' | 'getLintEnvironment' | 'runningRelease'
+  'config' | 'chart' | 'fastEncodings' | 'getLintEnvironment' | 'runningRelease'
 >
 
 // Part 1: linting a release, and comparing findings.
@@ -32,9 +32,8 @@ function lintRelease(input: FindingsInput, release: RenderedRelease): readonly F
   const cachedFindings = findingsByRelease.get(cacheKey)
   if (cachedFindings) return cachedFindings
 
-  // `codec` has optional encoders, such as for base64. They only speed up the rendering of the chart.
   const lintOptions = {
-    ...(input.codec ? { fastEncodings: input.codec } : {}),
+    ...(input.fastEncodings ? { fastEncodings: input.fastEncodings } : {}),
     ...input.getLintEnvironment?.(release),
   }
   const { findings } = derive(

@@ -87,7 +87,7 @@ export interface PlanInput {
   readonly chart: LoadedChart
   readonly installer: InstallerDetails
   /** Optional encoders, such as for base64, that render the chart faster than the built-in ones. */
-  readonly codec?: ChartRenderEncoders | undefined
+  readonly fastEncodings?: ChartRenderEncoders | undefined
   /** The date and the team's rules with which a state is linted. */
   readonly getLintEnvironment?: (state: RenderedRelease) => DeriveOptions
   /** Parts of `config.release` that are only assumed. Commands have NAME and NAMESPACE instead. */
@@ -163,12 +163,12 @@ export function findMatchingChart(
  * @param names the name and namespace of the release
  */
 export const renderNewState = (
-  { config, codec, runningRelease }: PlanInput,
+  { config, fastEncodings, runningRelease }: PlanInput,
   chart: LoadedChart,
   overrides: JsonObject,
   names = config.release,
 ): RenderedRelease => ({
-  ...renderReleaseWithExactChart({ ...config, release: names }, chart, overrides, codec),
+  ...renderReleaseWithExactChart({ ...config, release: names }, chart, overrides, fastEncodings),
   deploymentMode: runningRelease.deploymentMode,
 })
 

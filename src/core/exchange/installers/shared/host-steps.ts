@@ -21,7 +21,7 @@ interface HostRequirements {
    * Only a fleet sets this field. This file uses it only to recognise a fleet, whose members each have their
    * own name.
    */
-  readonly mayOverwriteExistingRelease?: boolean
+  readonly mayOverwriteFleetMember?: boolean
 }
 
 /**
@@ -100,7 +100,7 @@ function buildUnusedNamespaceCheck(requirements: HostRequirements): HostCheck {
     ? formatCommandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace])
     : formatCommandText('kubectl get', 'namespace', namespace)
   const kubectlMessage = canNamespaceExist ? 'No resources found' : 'not found'
-  const isFleet = requirements.mayOverwriteExistingRelease === true
+  const isFleet = requirements.mayOverwriteFleetMember === true
   return {
     id: 'free-name',
     requiredObject: { kind: 'Namespace', namespace: null, name: namespace },

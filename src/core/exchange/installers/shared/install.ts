@@ -38,7 +38,7 @@ export interface InstallRequest extends FilesToInstall {
   /** Pods that will wait for a node. */
   readonly nodeShortage?: NodeShortage | null
   /** Set for a fleet whose installer would overwrite an existing release of the same name. */
-  readonly mayOverwriteExistingRelease?: boolean
+  readonly mayOverwriteFleetMember?: boolean
 }
 
 /** Returns all steps from the downloaded files to a virtual cluster that the user can reach. */
@@ -77,7 +77,7 @@ export function buildInstallSteps(
   // If the commands could overwrite a release of the same name, the user must first check that none exists.
   // An upgrade stage could, because it upgrades any release of that name.
   const canOverwriteRelease =
-    request.mayOverwriteExistingRelease === true ||
+    request.mayOverwriteFleetMember === true ||
     installer.takesOverExistingRelease(config.release) ||
     hasUpgradeStage
   const requestWithoutLicenceCheck = omitLicenceSecretCheck(request, platformConnection)
