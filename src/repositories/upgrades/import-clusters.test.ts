@@ -214,7 +214,7 @@ test.each<[boolean, string, string, string?]>([
   [false, 'vcluster/talconfig.yaml', 'clusterName: a\ncontrolPlane: {patches: []}'],
   [false, 'kuma.yaml', 'controlPlane: {mode: zone, ingress: {enabled: true}}'],
   [true, 'old.yaml', '# vcluster\nsyncer: {replicas: 3}'],
-  [false, 'vcluster/presets/values.yaml', 'fastEncodings: av1\nreplicas: 12'],
+  [false, 'vcluster/presets/values.yaml', 'codec: av1\nreplicas: 12'],
   [false, 'capi.yaml', 'controlPlane: {replicas: 3}'],
   [false, 'mirror.yaml', 'sync: {interval: 5m}'],
 ])('is about vCluster: %s, for %s with %j', async (expected, name, text, chart) => {
