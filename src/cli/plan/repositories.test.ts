@@ -105,10 +105,7 @@ test('a list of Helm says what runs, and each virtual cluster is listed once', a
 })
 
 test('values of other software are not checked, whatever their folder is called', async () => {
-  const files = {
-    ...folder('old', '5Gi'),
-    'old/vcluster/presets/values.yaml': 'codec: av1\nreplicas: 12\n',
-  }
+  const files = { ...folder('old', '5Gi'), 'old/vcluster/presets/values.yaml': 'codec: av1\nreplicas: 12\n' }
   expect((await tryRun(['lint', 'old'], files)).code).toBe(0)
 })
 
