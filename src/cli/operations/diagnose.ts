@@ -1,20 +1,8 @@
 import { describeUnreadyPods } from '../../core/cluster/host/index.ts'
 import { derive } from '../../core/derive.ts'
-import {
-  defaultConfig,
-  type Finding,
-  isPathPrefix,
-  type JsonObject,
-  type LoadedChart,
-  deriveTopology,
-} from '../../core/index.ts'
+import { defaultConfig, type JsonObject, type LoadedChart, deriveTopology } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import {
-  type DiagnosisInput,
-  diagnoseInput,
-  loadDiagnosisReferenceData,
-  type SettingAtFault,
-} from '../../diagnosis/index.ts'
+import { type DiagnosisInput, diagnoseInput, loadDiagnosisReferenceData } from '../../diagnosis/index.ts'
 import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
 import {
   type PathOrText,
@@ -24,17 +12,15 @@ import {
 } from '../command.ts'
 import { loadHostFactsAndPrintSummary } from '../host-files.ts'
 import { type LoadedRelease, loadRelease, chooseInstaller, getExplicitReleaseNames } from '../load-release.ts'
-import { checkValues } from '../lint/check-values.ts'
 import { hostFactFilesOption, defineInstallerOption, valuesOptions } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
-import { type TeamFile, loadTeamFile } from '../team-file.ts'
+import { loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
-import type { DiagnosisReport, SettingInValuesFile } from '../diagnosis-report.ts'
+import type { DiagnosisReport } from '../diagnosis-report.ts'
 import { collectStderrLines, type OperationIo, type WithStderrLines } from './stderr-lines.ts'
 import { readPathOrText, getInputName } from '../read-input.ts'
 import { printRemarksAndGetRelease } from '../print-remarks.ts'
-import { buildConfigWithoutValues } from '../lint/config-without-values.ts'
-import { addTeamDefaults } from '../team-options.ts'
+import { createSettingLookup } from './setting-lookup.ts'
 
 // The work behind `diagnose`, shared by the command, the library and the MCP server. It reads the pasted
 // output, and optionally a values file and host facts, which narrow down the cause.
@@ -63,8 +49,6 @@ export const diagnoseOptions = {
   },
 } as const satisfies OptionTable
 
-type DiagnosisInstaller = Required<DiagnosisInput>['installer']
-
 type CommandLineOptions = OptionValues<typeof diagnoseOptions>
 
 /**
@@ -88,26 +72,30 @@ export function runDiagnosis(
 
 async function findCause(request: DiagnoseRequest, io: ReadingIo): Promise<DiagnosisReport> {
   const teamFile = await loadTeamFile(io, request, request.file?.[0])
-  const valuesFiles = await loadValuesFiles(request, io)
+  const loadedRelease = await loadReleaseFromValuesFiles(request, io)
   const pastedFile = await readPathOrText(io, request.text)
   if (pastedFile.encoding === null) throw new UsageError(`${pastedFile.name} is not a text file`)
+  // Tells the user about problems in the values files, such as a duplicate key or invalid YAML.
+  if (loadedRelease) printRemarksAndGetRelease(io, loadedRelease.inputFiles, loadedRelease.importResult)
 
-  const valuesContent = valuesFiles && getContentAndPrintProblems(valuesFiles, io)
-  const input = buildDiagnosisInput(pastedFile.text, request, valuesFiles, valuesContent)
+  const input = buildDiagnosisInput(pastedFile.text, request, loadedRelease)
   const diagnosis = await diagnoseWithHostFacts(input, request, io)
   return {
     diagnosis,
     input,
     inputFileName: pastedFile.name,
-    lookUpSetting: createSettingLookup(valuesFiles, teamFile),
+    lookUpSetting: createSettingLookup(loadedRelease, teamFile),
   }
 }
 
 /**
- * Returns the user's values files with their chart, and the result of importing them. Returns null if the
- * user gave no file.
+ * Loads the release that the files of `--file` describe, with its chart. Returns null if the user gave no
+ * file.
  */
-async function loadValuesFiles(request: DiagnoseRequest, io: ReadingIo): Promise<LoadedRelease | null> {
+async function loadReleaseFromValuesFiles(
+  request: DiagnoseRequest,
+  io: ReadingIo,
+): Promise<LoadedRelease | null> {
   if (!request.file) return null
   if (request.text === '-' && request.file.includes('-')) {
     throw new UsageError('standard input can be the text or the values file, not both')
@@ -121,91 +109,56 @@ async function loadValuesFiles(request: DiagnoseRequest, io: ReadingIo): Promise
 }
 
 /**
- * Returns what the values files contain, or null if their import has failed. It prints the reason for a
- * failure, or else remarks on the files, such as a duplicate key.
- */
-function getContentAndPrintProblems(
-  { inputFiles, importResult }: LoadedRelease,
-  io: ReadingIo,
-): ImportedRelease | null {
-  return printRemarksAndGetRelease(io, inputFiles, importResult)
-}
-
-/** Diagnoses the text, and adds the pods that are not ready according to the files of `--cluster`. */
-async function diagnoseWithHostFacts(
-  input: DiagnosisInput,
-  request: DiagnoseRequest,
-  io: ReadingIo,
-): Promise<DiagnosisReport['diagnosis']> {
-  const hostFactFiles = request.cluster
-  // Standard input (`-`) can be read only once. The loader rejects it if another input uses it too.
-  const otherInputs = [request.text, ...(request.file ?? [])]
-  const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, otherInputs)
-  const diagnosis = diagnoseInput(input, await loadDiagnosisReferenceData())
-  if (diagnosis.kind === 'too-long') throw new UsageError(diagnosis.message)
-
-  const podSentences = hostFacts ? describeUnreadyPods(hostFacts, input.text, input.release) : []
-  if (diagnosis.kind === 'healthy') {
-    // The pasted text may be newer than the host facts. So the diagnosis stays healthy, and the pods are only
-    // mentioned on standard error.
-    for (const sentence of podSentences) {
-      io.err(`${hostFactFiles?.map(getInputName).join(', ')}: ${sentence}\n`)
-    }
-    return diagnosis
-  }
-  // `state` is a list of sentences, such as "Control plane of lab: 1 of 1 ready".
-  return { ...diagnosis, state: [...diagnosis.state, ...podSentences] }
-}
-
-/**
- * Combines the pasted text with what the values file reveals, if there is one.
+ * Combines the pasted text with what the options and the values files reveal.
  * @throws UsageError
  */
 function buildDiagnosisInput(
   text: string,
   request: DiagnoseRequest,
-  valuesFiles: LoadedRelease | null,
-  valuesContent: ImportedRelease | null,
+  loadedRelease: LoadedRelease | null,
 ): DiagnosisInput {
-  const { name, namespace } = valuesFiles ? getExplicitReleaseNames(valuesFiles) : request
-  const chartVersion = valuesContent?.exactChartVersion
-  const input: DiagnosisInput = {
+  const { name, namespace } = loadedRelease ? getExplicitReleaseNames(loadedRelease) : request
+  const inputWithoutValues: DiagnosisInput = {
     text,
-    values: valuesContent?.values ?? null,
-    valuesFileNames: valuesFiles?.inputFiles.map((file) => file.name) ?? [],
+    values: null,
+    valuesFileNames: loadedRelease?.inputFiles.map((file) => file.name) ?? [],
     // An empty name or namespace is left out, so that the pasted text can supply it.
     release: { ...(name && { name }), ...(namespace && { namespace }) },
-    ...(chartVersion && { chartVersion }),
-    installer: resolveInstallerDetails(request, valuesContent),
+    installer: chooseInstaller(request.installer, null),
   }
-  if (!valuesFiles || !valuesContent) return input
+  // There are no values if the user gave no file, or if a file is invalid.
+  if (!loadedRelease?.importResult.ok) return inputWithoutValues
+
+  const { chart, importResult } = loadedRelease
+  const { values, exactChartVersion } = importResult
   return {
-    ...input,
-    valuesAnalysis: renderAsNewInstallation(valuesFiles.chart, valuesContent.values),
-    buildRunbook: createRunbookBuilder(valuesFiles.chart, valuesContent.values),
+    ...inputWithoutValues,
+    values,
+    ...(exactChartVersion && { chartVersion: exactChartVersion }),
+    installer: resolveInstallerDetails(request, importResult),
+    valuesAnalysis: renderAsNewInstallation(chart, values),
+    buildRunbook: createRunbookBuilder(chart, values),
   }
 }
 
-/** Returns the installer that `--installer` or the values file names, with what the file reveals about it. */
+/**
+ * Returns the installer that `--installer` or the values files name, with the details that printed commands
+ * need. Returns null if nothing is known about the installer.
+ */
 function resolveInstallerDetails(
   request: DiagnoseRequest,
-  valuesContent: ImportedRelease | null,
-): DiagnosisInstaller {
-  const namedInstaller = chooseInstaller(request.installer, valuesContent?.installer ?? null)
-  // An installer such as Helmfile can pass more to Helm than the values that we have read.
-  const hasUnknownInputs = valuesContent?.hasUnknownInputs
-  // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
-  const wrapperKey = valuesContent?.wrapperKey
-  if (!hasUnknownInputs && wrapperKey === undefined) return namedInstaller
-
-  // These details need an installer to belong to. If none is named, we assume Helm.
-  const tool = namedInstaller?.tool ?? 'helm'
-  return {
-    tool,
-    ...namedInstaller,
+  { installer: installerInFiles, hasUnknownInputs, wrapperKey }: ImportedRelease,
+): Required<DiagnosisInput>['installer'] {
+  const namedInstaller = chooseInstaller(request.installer, installerInFiles)
+  const details = {
+    // An installer such as Helmfile can pass more to Helm than the values that we have read.
     ...(hasUnknownInputs && { areInputsKnown: false }),
+    // A wrapper chart, which has vCluster as a dependency, keeps the values of vCluster under this key.
     ...(wrapperKey !== undefined && { wrapper: wrapperKey }),
   }
+  if (Object.keys(details).length === 0) return namedInstaller
+  // The details need an installer to belong to. If none is named, we assume Helm.
+  return namedInstaller ? { ...namedInstaller, ...details } : { tool: 'helm', ...details }
 }
 
 /**
@@ -244,40 +197,28 @@ function createRunbookBuilder(
   }
 }
 
-/**
- * Returns a function that looks up a setting: its line in the values file, and the findings of `lint` about
- * it. If a rule detects the diagnosed cause, the caller passes its `ruleId`, and also gets the title of its
- * fix. `lint` runs only once, at the first lookup.
- */
-function createSettingLookup(
-  valuesFiles: LoadedRelease | null,
-  teamFile: TeamFile | null,
-): DiagnosisReport['lookUpSetting'] {
-  if (!valuesFiles?.importResult.ok)
-    return (): SettingInValuesFile => ({ fileAndLine: null, findingTitles: [], fixTitle: null })
-  const { importResult, inputFiles } = valuesFiles
-  let allFindings: readonly Finding[] | null = null
-  return ({ path }: SettingAtFault, ruleId: string | null): SettingInValuesFile => {
-    const location = importResult.locateValue(path)
-    // If the setting is not in the file, the location is that of its nearest parent, so fewer keys are found.
-    const isSetInFile = location?.foundKeyCount === path.length
-    allFindings ??= lintAsUpgrade(valuesFiles, teamFile)
-    const settingFindings = allFindings.filter(({ paths }) =>
-      paths.some((findingPath) => isPathPrefix(path, findingPath)),
-    )
-    return {
-      fileAndLine: isSetInFile ? `${location.file ?? inputFiles[0]?.name}:${location.startLine}` : null,
-      fixTitle: allFindings.find((finding) => finding.rule === ruleId)?.fix?.title ?? null,
-      findingTitles: settingFindings.map(({ title }) => title),
-    }
-  }
-}
+/** Diagnoses the text, and adds the pods that are not ready according to the files of `--cluster`. */
+async function diagnoseWithHostFacts(
+  input: DiagnosisInput,
+  request: DiagnoseRequest,
+  io: ReadingIo,
+): Promise<DiagnosisReport['diagnosis']> {
+  const hostFactFiles = request.cluster
+  // Standard input (`-`) can be read only once. The loader rejects it if another input uses it too.
+  const otherInputs = [request.text, ...(request.file ?? [])]
+  const hostFacts = await loadHostFactsAndPrintSummary(io, hostFactFiles, otherInputs)
+  const diagnosis = diagnoseInput(input, await loadDiagnosisReferenceData())
+  if (diagnosis.kind === 'too-long') throw new UsageError(diagnosis.message)
 
-/** Finds what `lint --upgrade` would, so that the findings and fixes suit a release that exists already. */
-function lintAsUpgrade(valuesFiles: LoadedRelease, teamFile: TeamFile | null): readonly Finding[] {
-  const { importResult, inputFiles, chart } = valuesFiles
-  const options = addTeamDefaults({ upgrade: true }, 'diagnose', teamFile)
-  const configWithoutValues = buildConfigWithoutValues(options, valuesFiles)
-  const team = teamFile?.team ?? null
-  return checkValues(importResult, configWithoutValues, chart, { files: inputFiles, team }).findings
+  const podSentences = hostFacts ? describeUnreadyPods(hostFacts, input.text, input.release) : []
+  if (diagnosis.kind === 'healthy') {
+    // The pasted text may be newer than the host facts. So the diagnosis stays healthy, and the pods are only
+    // mentioned on standard error.
+    for (const sentence of podSentences) {
+      io.err(`${hostFactFiles?.map(getInputName).join(', ')}: ${sentence}\n`)
+    }
+    return diagnosis
+  }
+  // `state` is a list of sentences, such as "Control plane of lab: 1 of 1 ready".
+  return { ...diagnosis, state: [...diagnosis.state, ...podSentences] }
 }

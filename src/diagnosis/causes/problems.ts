@@ -6,7 +6,7 @@ import type { ParsedOutput } from '../evidence/evidence.ts'
 import { type SubjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { getSymptomById } from './symptom-lookup.ts'
 import { comparePrecedenceGroups } from '../symptoms/precedence-groups.ts'
-import type { PastedObject } from '../evidence/seen-object.ts'
+import { findOldAddressCall } from './old-address-call.ts'
 import type { SymptomMatch } from './match-collector.ts'
 import { compareDistances, type Distance, findClosestOccurrence } from './closest-occurrence.ts'
 
@@ -29,15 +29,15 @@ export interface ObservedProblem extends Pick<SymptomMatch, 'symptom' | 'logSour
 export interface OutputWithClusters {
   /** The lines and objects of the pasted text. */
   readonly evidence: ParsedOutput
-  /** The virtual clusters whose names appear in the pasted text. */
-  readonly clustersNamedInText: VirtualClusters
   /**
-   * The virtual cluster that the user asks about, with a values file or with options. Null if there is none.
+   * The virtual cluster that the user names with a values file or with options. Null if the user names none.
    */
   readonly requestedCluster: VirtualCluster | null
+  /** The virtual clusters that the pasted text names. */
+  readonly clustersNamedInText: VirtualClusters
   /**
-   * The virtual clusters to which objects in the text can belong. These are the clusters named in the text,
-   * and usually the requested cluster. That cluster is left out if the text is only about other clusters.
+   * All virtual clusters to which an object in the text may belong, whether the text or the user names them.
+   * A cluster that the user names is left out if the text is only about other clusters.
    */
   readonly knownClusters: VirtualClusters
   /** Null if the control plane runs in a host cluster, or if that is unknown. */
@@ -113,8 +113,7 @@ const programStartPattern = /\tvCluster version\t|"msg":"starting an etcd server
 
 /** Returns the index of the last line at which vCluster or etcd starts, or -1 if there is none. */
 function findLatestRestartLineIndex({ evidence }: OutputWithClusters): number {
-  // `faultCandidateLines` is the whole text, line for line. Only lines that cannot report a current fault,
-  // such as configuration, are blanked out.
+  // `messageLines` has one entry for each line of the pasted text.
   return evidence.messageLines.findLastIndex((text) => programStartPattern.test(text))
 }
 
@@ -141,46 +140,12 @@ function belongsToVirtualCluster({ distance }: RankedProblem): boolean {
   return distance === 'part-of-cluster' || distance === 'workload'
 }
 
-/**
- * Finds a pod that calls the Kubernetes API at an address that the Service of the control plane no longer
- * has.
- */
+/** Finds a pod that calls the Kubernetes API at an address that the control plane's Service no longer has. */
 function findOldAddressProblem(outputWithClusters: OutputWithClusters): ObservedProblem | null {
-  const { objects, messageLines } = outputWithClusters.evidence
-  const services = objects.filter(isControlPlaneService)
-  if (services.length === 0) return null
-  const failedCalls = [...messageLines.entries()].filter(([, text]) => isFailedCallOfPod(text))
-  for (const { name, cellsByColumn } of services) {
-    const address = cellsByColumn['CLUSTER-IP'] ?? ''
-    for (const [lineIndex, text] of failedCalls) {
-      if (text.includes(address)) continue
-      return {
-        ...createProblemAtLine('old-service-address', lineIndex, outputWithClusters),
-        proofNote: t`The Service ${name} has the address ${address}.`,
-      }
-    }
+  const call = findOldAddressCall(outputWithClusters.evidence)
+  if (!call) return null
+  return {
+    ...createProblemAtLine('old-service-address', call.lineIndex, outputWithClusters),
+    proofNote: t`The Service ${call.serviceName} has the address ${call.currentAddress}.`,
   }
-  return null
-}
-
-const ipAddressStartPattern = /^\d+\./
-/** Matches the names of the Services that the chart creates besides that of the control plane. */
-const extraServicePattern = /-(?:headless|lb|etcd)$/
-
-function isControlPlaneService({ kind, name, cellsByColumn }: PastedObject): boolean {
-  if (kind !== 'service') return false
-  const hasIpAddress = ipAddressStartPattern.test(cellsByColumn['CLUSTER-IP'] ?? '')
-  return hasIpAddress && !extraServicePattern.test(name)
-}
-
-/** Matches a failed request to the Kubernetes API at an IP address. */
-const failedApiCallPattern =
-  /Get "https:\/\/\d+\.\d+\.\d+\.\d+:443\/api\/v1\/.*(?:no route to host|i\/o timeout|refused)/
-/**
- * Matches a line of vCluster's own log, which has a `"component"`, or of its CLI, such as `12:00:00 fatal …`.
- */
-const vclusterLogLinePattern = /"component"|^\S* ?\S* (?:fatal|debug)/
-
-function isFailedCallOfPod(lineText: string): boolean {
-  return !vclusterLogLinePattern.test(lineText) && failedApiCallPattern.test(lineText)
 }

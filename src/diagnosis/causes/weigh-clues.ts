@@ -7,8 +7,7 @@ import type { ProblemDetails } from './problem-details.ts'
 // Collects the clues for and against one possible cause of an error message, and adds up their scores. The
 // clues come from the pasted text and from the user's values file.
 //
-// Only a cause that nothing rules out is weighed. So whatever a cause requires is either true or unknown
-// here.
+// Causes that the evidence contradicts have been ruled out before, and do not get here.
 //
 // The "role" of the faulty object is the component of vCluster to which it belongs, such as `control-plane`.
 // The role is `other` if the object does not belong to vCluster, and `unknown` if the text does not show it.
@@ -90,11 +89,12 @@ function findLogSourceClue({ likelyFromSources }: Cause, { problem }: ProblemDet
 function findPatternsClue(cause: Cause, details: ProblemDetails): Clue | null {
   if (!cause.supportingPatterns) return null
   if (!arePatternsMissing(cause, details)) return 'patternsFoundInText'
-  // Some messages are so vague that only more output can tell their causes apart. The check command of the
-  // most frequent cause prints that output. So this cause is not penalised, and stays first.
-  const { needsEvidenceToPickCause: isMessageVague, causes } = details.problem.symptom
-  const isMostFrequentCause = causes?.[0] === cause
-  return isMessageVague && isMostFrequentCause ? null : 'patternsMissingInText'
+  // Many faults produce some messages, so that a text with only the message has the patterns of no cause. The
+  // best guess is then the most frequent cause, which therefore gets no penalty.
+  const { symptom } = details.problem
+  // A symptom lists its most frequent cause first.
+  const isBestGuess = symptom.needsEvidenceToPickCause && symptom.causes?.[0] === cause
+  return isBestGuess ? null : 'patternsMissingInText'
 }
 
 /** Checks whether the cause has `supportingPatterns`, but none of them matches the text. */
@@ -104,7 +104,7 @@ export function arePatternsMissing({ supportingPatterns }: Cause, { nearbyText }
 
 /** Checks whether the message names a setting that some chart versions have and others lack. */
 export function isSettingOnlyInSomeVersions({ settingVersionRange }: ProblemDetails): boolean {
-  // Only such a setting has a remark, such as "from 0.24 on".
+  // The range is a text such as "from 0.24 on". There is no range for a setting that all versions have.
   return settingVersionRange !== null
 }
 
@@ -150,19 +150,21 @@ function listCluesInFile(cause: Cause, fileFacts: ValuesFileFacts): readonly Clu
 }
 
 /**
- * Compares the user's overrides with all conditions of a cause: its `requiredConditions` and its
- * `supportingConditions`. The chart defaults are no clue, because every installation has them.
+ * Compares the user's overrides with the conditions of a cause, such as "this setting is false". A cause has
+ * required conditions, and supporting conditions that only make it more likely. The chart defaults are no
+ * clue, because every installation has them.
  */
 function findValuesClue(cause: Cause, fileFacts: ValuesFileFacts): Clue | null {
   // The conditions usually name settings of the control plane. If etcd is faulty, for example, they are
   // changed to the same settings of etcd.
   const allConditions = adaptConditionPaths(listValueConditions(cause), fileFacts.findEquivalentPath)
-  if (!fileFacts.values || allConditions.length === 0) return null
-  if (meetsSettingConditions(allConditions, fileFacts.values)) return 'valuesMeetConditions'
-  // Some condition is not met. A cause with only required conditions gets no penalty, because those serve to
-  // rule it out. Any other cause gets the penalty, whichever condition has failed.
-  const hasOnlyRequiredConditions = (cause.supportingConditions ?? []).length === 0
-  return hasOnlyRequiredConditions ? null : 'valuesMissConditions'
+  const overrides = fileFacts.values
+  if (!overrides || allConditions.length === 0) return null
+  if (meetsSettingConditions(allConditions, overrides)) return 'valuesMeetConditions'
+  // The overrides can miss a required condition without ruling the cause out, because a chart default may
+  // meet that condition. So a miss counts only against a cause that has supporting conditions.
+  const hasSupportingConditions = (cause.supportingConditions ?? []).length > 0
+  return hasSupportingConditions ? 'valuesMissConditions' : null
 }
 
 function findDefectClue(cause: Cause, { chartVersion }: ValuesFileFacts): Clue | null {
@@ -182,8 +184,8 @@ function findPermissionClue(cause: Cause, { doRolesGrantPermission }: ValuesFile
 
 /** Checks whether something besides the error message speaks for the cause. */
 function isSupportedByClues(cause: Cause, clues: readonly Clue[]): boolean {
-  // Some causes are only for a failed DNS lookup from inside a cluster, or only for one from outside. A
-  // lookup from the other side rules such a cause out. So one that is left always counts as supported.
+  // A cause with `dnsLookupOrigin` needs a DNS lookup that failed in a certain place: inside or outside a
+  // cluster. A lookup in the wrong place would have ruled the cause out, so the cause counts as supported.
   if (cause.dnsLookupOrigin !== undefined) return true
   // The cause rests on whether the chart grants a permission. While that is unknown, no other clue can show
   // the cause.

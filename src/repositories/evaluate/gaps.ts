@@ -18,12 +18,7 @@ import type { RepositoryGap } from './traced-cluster.ts'
 //   not run.
 
 /**
- * Lists the gaps that can hide or change a virtual cluster, each with the files that belong to it. Each gap
- * goes through three steps:
- * 1. It is dropped if it has the mark `isAboutVcluster`, but the files that it uses disprove that mark.
- * 2. It is kept if it has that mark, if it uses a file of vCluster, or if references link it to a virtual
- *    cluster.
- * 3. A gap that is kept gets the complete list of its files.
+ * Lists the gaps that can hide or change a virtual cluster, each with the files that belong to it.
  * @param filesOfEvaluatedClusters the files from which the successfully evaluated virtual clusters take their
  *   name, version or values
  */
@@ -37,10 +32,12 @@ export function findRelevantGaps(
   const relevantGaps: RepositoryGap[] = []
   for (const gap of gaps) {
     if (isMarkDisproved(gap, index)) continue
-    // The assessment follows the references to and from the gap's file.
-    const assessment = assessGap(gap, index)
-    const shouldKeep = assessment.isRelevant || gap.isAboutVcluster || usesVclusterFile(gap, index)
-    if (shouldKeep) relevantGaps.push(completeGap(gap, assessment.affectedPaths, index))
+    // `assessGap` follows the references to and from the gap's file, to see whether they reach a virtual
+    // cluster.
+    const { isRelevant: isLinkedToCluster, affectedPaths } = assessGap(gap, index)
+    if (isLinkedToCluster || gap.isAboutVcluster || usesVclusterFile(gap, index)) {
+      relevantGaps.push(completeGap(gap, affectedPaths, index))
+    }
   }
   return relevantGaps
 }
@@ -94,19 +91,17 @@ function completeGap(
   const reachedFiles = [...reachedPaths].filter((path) => index.repository.files.has(path))
   const usedFiles = [...new Set([gap.file, ...(gap.usedFiles ?? []), ...reachedFiles])]
 
-  // We cannot see a folder of another repository, which is our limitation. But a folder that is missing from
-  // this repository is a real mistake.
-  if (isMissingFolderOfOwnRepository(gap, index)) return { ...gap, isOurLimitation: false, usedFiles }
-  return { ...gap, usedFiles }
+  // A gap about a missing folder has the URL of the repository that should contain the folder. In any other
+  // gap, the URL is unknown: `?`.
+  const url = gap.expectedRepositoryUrl ?? '?'
+  // A folder of another repository is merely out of our sight. But a folder that is missing from this
+  // repository is a real mistake, and not our limitation.
+  return isUrlOfThisRepository(url, index)
+    ? { ...gap, isOurLimitation: false, usedFiles }
+    : { ...gap, usedFiles }
 }
 
-/** Checks whether a gap is about a folder that should be in this repository, but is not. */
-function isMissingFolderOfOwnRepository(gap: RepositoryGap, index: RepositoryReferenceIndex): boolean {
-  // A gap about a missing folder has the URL of the repository that should contain the folder. Any other gap
-  // has no URL, and gets an invalid one here, so that the result is false.
-  const invalidUrl = '?'
-  const url = gap.expectedRepositoryUrl ?? invalidUrl
-  // The index has learned the URL of this repository from YAML fields such as
-  // `repoURL: https://example.com/fleet`, and compares whole fields.
-  return index.isOwnRepoUrlField(`repoURL:${url}`)
+function isUrlOfThisRepository(url: string, index: RepositoryReferenceIndex): boolean {
+  // The index expects the URL as a line of an Argo CD Application: `repoURL: https://example.com/fleet`.
+  return index.isOwnRepoUrlField(`repoURL: ${url}`)
 }

@@ -51,14 +51,17 @@ import {
 // Declares the wizard's main questions, such as the platform, the starting point and the backing store. Each
 // has its own React component, unlike the questions that are entries of a step's form.
 //
-// A question has two halves. Its `behaviour` reads and writes the answer, and knows nothing of the page. The
-// imported values and builders whose names end in `Question`, such as `presetQuestion`, supply only this
-// half. `defineQuestion` adds the other half, which says where and how the question is shown:
+// Each question is declared with `defineQuestion`, which takes these fields among others:
+// - `behaviour` reads and writes the answer. Most behaviours are imported, and have names such as
+//   `presetQuestion`.
 // - `paths` lists the settings that hold the answer. It is empty if no particular settings do.
 // - `dependsOnPaths` lists other settings that are read when an answer is applied.
 // - `describe` puts the current answer into words.
 // - `describeForStepList` does the same for the wizard's list of steps.
 // - `summary` adjusts how the wizard's summary shows the answer.
+//
+// A behaviour normally writes an answer with `applyAnswer`. If one answer also answers other questions, the
+// behaviour has `applyCombinedAnswer`, and the wizard calls that function instead.
 
 /** A possible answer, with its title in English. */
 interface AnswerRow {
@@ -114,7 +117,7 @@ function listChartVersionAnswers({ config }: ConfigWithView): readonly AnswerOpt
     .map((minor) => ({ value: minor, title: minor }))
 }
 
-/** What differs between the on/off options of a starting point (preset), by option ID. */
+/** How each on/off option of a starting point is shown, by option ID. */
 const displayByPresetOption = {
   offline: { paths: [defaultImageRegistryPath], answers: listOnOffAnswers },
   rootless: {
@@ -122,8 +125,8 @@ const displayByPresetOption = {
     dependsOnPaths: componentPaths,
     answers: listOnOffAnswers,
   },
-  // This option is not offered. It exists so that links and drafts from earlier releases of the wizard still
-  // open.
+  // The Isolation step has replaced this option. Old links and drafts may still have it turned on, so its
+  // question must exist. With no answers to offer, the question is never asked.
   untrusted: { paths: [], answers: () => [] },
 }
 
@@ -137,11 +140,10 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
     behaviour: {
       id: 'mode',
       read: ({ config }) => resolveDeploymentMode(config) ?? '',
-      // Every behaviour must have `applyAnswer`. But a new mode also needs new answers to two other
-      // questions: the starting point and the platform. For such a "combined answer", the wizard calls
-      // `applyCombinedAnswer` instead.
-      applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
+      // Switching the mode also picks a starting point and a platform, so the answer is a combined one.
       applyCombinedAnswer: switchDeploymentMode,
+      // The type of a behaviour requires this field too, so it repeats the line above.
+      applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
     },
     step: 'start',
     title: 'Platform',
@@ -167,7 +169,7 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
   }),
 
   defineQuestion({
-    // Choosing a platform also leaves Standalone or Docker, which `switchPlatform` does in one go.
+    // Choosing a platform also switches from Standalone or Docker to a host cluster.
     behaviour: { ...platformQuestion, applyCombinedAnswer: switchPlatform },
     step: 'start',
     title: 'Platform',
@@ -239,9 +241,8 @@ export const mainQuestions: readonly DisplayedQuestion[] = [
       id: 'failures',
       read: readCurrentFailuresAnswer,
       targetQuestion: nodeFailuresQuestion,
-      // The target question has a fourth, hidden answer: "none, with SQLite". The answer `none` is passed on
-      // as that one if the user has SQLite, or had it before trying high availability. So the user gets
-      // SQLite back.
+      // High availability replaces SQLite with etcd. A user who had SQLite, and returns to the answer `none`
+      // below, should get SQLite back. For such a user, `none` is passed on as `sqlite`.
       toTargetAnswer: addSqliteToFailuresAnswer,
     }),
     step: 'high-availability',

@@ -60,12 +60,12 @@ export interface LockedChart {
   readonly hasPackedDependencies: boolean
 }
 
-/** The change to the user's own files for one upgrade. */
+/**
+ * A patch to the user's own files for one upgrade. It is either a file for `git apply`, or instructions for
+ * editing by hand.
+ */
 export interface HowToApplyUpgrade {
-  /**
-   * The name of the patch file for `git apply`. Null if there is none, and the user has to follow
-   * `instructions`.
-   */
+  /** The name of the patch file. Null if the user has to follow `instructions` instead. */
   readonly name: string | null
   /** The files that change. */
   readonly files: readonly string[]
@@ -244,7 +244,7 @@ export function buildRunbookContextOfState(
     view: { ...stateForCommands, findings: [], manualHostChecks: [] },
     catalog,
     topology,
-    isGitOpsPaused: isInstallerPausedByPlan(installer),
+    isGitOpsPaused: doesPlanPauseInstaller(installer),
   })
 }
 
@@ -259,10 +259,11 @@ function buildClusterWithInstaller(
 }
 
 /**
- * Checks whether the plan has already stopped the installer from undoing manual changes. A plan turns off the
- * installer's automatic rollback or sync. For Argo CD, for example, that also pauses the installer.
+ * Checks whether the plan pauses the installer as a side effect. A plan turns off the installer's automatic
+ * rollback or sync before it upgrades. Argo CD then does nothing by itself, so a runbook need not pause Argo
+ * CD again.
  */
-function isInstallerPausedByPlan(installer: InstallerDetails): boolean {
+function doesPlanPauseInstaller(installer: InstallerDetails): boolean {
   const { automaticRollbackOrSync } = getInstallerOperations(installer)
   return automaticRollbackOrSync?.turningOffPausesInstaller === true
 }
