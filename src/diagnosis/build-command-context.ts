@@ -2,11 +2,7 @@ import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
 import type { ProblemInvestigation } from './case.ts'
 import { canShowRootCause } from './cause-proof.ts'
 import type { CommandContext } from './command-context.ts'
-import {
-  type PlaceholderSources,
-  type PlaceholderValues,
-  resolvePlaceholderValues,
-} from './command-placeholders.ts'
+import { type PlaceholderValues, resolvePlaceholderValues } from './command-placeholders.ts'
 import { keepIfValidWord } from './command-words.ts'
 import type { VirtualCluster } from './evidence/clusters.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
@@ -20,64 +16,6 @@ import { usesVclusterConnectContext } from './diagnosed-cluster.ts'
 interface CommandTarget {
   readonly namespace: string | undefined
   readonly kubeContext: string | undefined
-}
-
-const defaultValuesFileName = 'vcluster.yaml'
-
-/**
- * Works out the values of placeholders such as `$NS` and `$POD` in the texts and commands of a cause. Most of
- * these values are names, so a `CommandContext` calls them `names`.
- */
-export function resolveNamesForCause(
-  investigation: ProblemInvestigation,
-  causeDetails: Required<Pick<PlaceholderSources, 'valueOfCausingSetting' | 'isUnrelatedToVcluster'>>,
-): PlaceholderValues {
-  const { input, outputWithClusters, problemDetails, diagnosedCluster } = investigation
-  const { problem, failedDnsLookup, settingPath } = problemDetails
-  const hasSeveralClusters = outputWithClusters.knownClusters.size > 1
-  return resolvePlaceholderValues({
-    subject: problem.subject,
-    cluster: diagnosedCluster.cluster ?? findDockerCluster(investigation),
-    namespace: chooseCommandTarget(investigation).namespace,
-    errorLine: outputWithClusters.evidence.messageLines[problem.lineIndex] ?? '',
-    // With several clusters in the pasted text, a chart version found there could be that of the wrong
-    // cluster.
-    evidence: hasSeveralClusters ? undefined : outputWithClusters.evidence,
-    values: input.values,
-    chartVersion: input.chartVersion,
-    settingPathInMessage: settingPath?.join('.'),
-    valueOfCausingSetting: causeDetails.valueOfCausingSetting,
-    unresolvedHostname: failedDnsLookup?.hostname,
-    isUnrelatedToVcluster: causeDetails.isUnrelatedToVcluster,
-    hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
-  })
-}
-
-/** Collects everything that is needed to turn the command templates of a cause into real commands. */
-export function buildCommandContext(
-  investigation: ProblemInvestigation,
-  { names, isProven }: { readonly names: PlaceholderValues; readonly isProven: boolean },
-): CommandContext {
-  const { input, diagnosedCluster, outputWithClusters } = investigation
-  const [firstFileName, ...laterFileNames] = input.valuesFileNames ?? []
-  return {
-    installer: diagnosedCluster.installer,
-    isInstallerStatedByUser: Boolean(input.installer),
-    deploymentMode: outputWithClusters.deploymentMode,
-    valuesFileNames: [firstFileName ?? defaultValuesFileName, ...laterFileNames],
-    names,
-    hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
-    kubeContext: chooseCommandTarget(investigation).kubeContext,
-    isCauseProven: isProven,
-    getRunbookSection: (sectionId) => buildRunbookSection(sectionId, investigation),
-  }
-}
-
-/** Returns the virtual cluster whose containers the pasted text names, if the Docker driver runs it. */
-function findDockerCluster({ outputWithClusters }: ProblemInvestigation): VirtualCluster | null {
-  if (outputWithClusters.deploymentMode !== 'docker') return null
-  const name = findDockerClusterName(outputWithClusters.evidence)
-  return name === null ? null : { name, namespace: undefined }
 }
 
 /**
@@ -97,6 +35,75 @@ function chooseCommandTarget({ problemDetails, diagnosedCluster }: ProblemInvest
   return { namespace: subject.virtualNamespace ?? hostNamespace, kubeContext }
 }
 
+interface CauseDetails {
+  /** The value of the setting that causes the problem; null if no such value is known. */
+  readonly valueOfCausingSetting: string | null
+  /**
+   * Nothing in the pasted text belongs to a virtual cluster, so the text could be from any Kubernetes
+   * cluster.
+   */
+  readonly isUnrelatedToVcluster: boolean
+}
+
+/** Works out the values of placeholders such as `$NS` and `$POD` in the texts and commands of a cause. */
+export function resolveNamesForCause(
+  investigation: ProblemInvestigation,
+  causeDetails: CauseDetails,
+): PlaceholderValues {
+  const { input, outputWithClusters, problemDetails, diagnosedCluster } = investigation
+  const { problem, failedDnsLookup, settingPath } = problemDetails
+  const { evidence: parsedText, knownClusters } = outputWithClusters
+  const hasSeveralClusters = knownClusters.size > 1
+  return resolvePlaceholderValues({
+    subject: problem.subject,
+    cluster: diagnosedCluster.cluster ?? findDockerCluster(investigation),
+    namespace: chooseCommandTarget(investigation).namespace,
+    errorLine: parsedText.messageLines[problem.lineIndex] ?? '',
+    // The `evidence` is searched for further details, such as the chart version and the number of replicas.
+    // If the text shows several clusters, those details could belong to the wrong cluster.
+    evidence: hasSeveralClusters ? undefined : parsedText,
+    values: input.values,
+    chartVersion: input.chartVersion,
+    settingPathInMessage: settingPath?.join('.'),
+    valueOfCausingSetting: causeDetails.valueOfCausingSetting,
+    unresolvedHostname: failedDnsLookup?.hostname,
+    isUnrelatedToVcluster: causeDetails.isUnrelatedToVcluster,
+    hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
+  })
+}
+
+/** Returns the virtual cluster whose containers the pasted text names, if the Docker driver runs it. */
+function findDockerCluster({ outputWithClusters }: ProblemInvestigation): VirtualCluster | null {
+  if (outputWithClusters.deploymentMode !== 'docker') return null
+  const name = findDockerClusterName(outputWithClusters.evidence)
+  return name === null ? null : { name, namespace: undefined }
+}
+
+const defaultValuesFileName = 'vcluster.yaml'
+
+/**
+ * Collects everything that is needed to turn the command templates of a cause into real commands. `names` has
+ * the names of the namespace, the pod and so on, which replace the placeholders.
+ */
+export function buildCommandContext(
+  investigation: ProblemInvestigation,
+  { names, isProven }: { readonly names: PlaceholderValues; readonly isProven: boolean },
+): CommandContext {
+  const { input, diagnosedCluster, outputWithClusters } = investigation
+  const [firstFileName, ...laterFileNames] = input.valuesFileNames ?? []
+  return {
+    installer: diagnosedCluster.installer,
+    isInstallerStatedByUser: Boolean(input.installer),
+    deploymentMode: outputWithClusters.deploymentMode,
+    valuesFileNames: [firstFileName ?? defaultValuesFileName, ...laterFileNames],
+    names,
+    hasEmbeddedEtcd: diagnosedCluster.hasEmbeddedEtcd,
+    kubeContext: chooseCommandTarget(investigation).kubeContext,
+    isCauseProven: isProven,
+    getRunbookSection: (sectionId) => buildRunbookSection(sectionId, investigation),
+  }
+}
+
 /**
  * Returns a section of the virtual cluster's runbook, its manual for operations. The section is empty if the
  * release or its values are unknown, or if there is no host cluster.
@@ -109,7 +116,11 @@ function buildRunbookSection(
   const { cluster, namespace, installer } = diagnosedCluster
   const runsWithoutHost = Boolean(outputWithClusters.deploymentMode)
   if (!cluster || namespace === undefined || runsWithoutHost) return []
-  const kubeContext = keepIfValidWord('context', chooseCommandTarget(investigation).kubeContext)
-  const runbook = input.buildRunbook?.({ name: cluster.name, namespace }, installer, kubeContext)
+  // A malformed context name, such as `a; rm b`, is dropped, so that pasted text cannot inject a command. The
+  // command templates make the same check when they are filled in, but the runbook does not use those
+  // templates.
+  const { kubeContext: pastedContext } = chooseCommandTarget(investigation)
+  const wellFormedContext = keepIfValidWord('context', pastedContext)
+  const runbook = input.buildRunbook?.({ name: cluster.name, namespace }, installer, wellFormedContext)
   return runbook?.sections.find((section) => section.id === sectionId)?.blocks ?? []
 }

@@ -7,18 +7,20 @@ import {
 } from '../../core/index.ts'
 import { PathSet } from '../../core/text/values/path-set.ts'
 import { hasExternalPlaceholder } from '../../core/text/values/placeholders.ts'
-import { listClusterFiles } from '../upgrades/imported-cluster.ts'
+import { listClusterFiles, type TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import type { FileEdit } from './apply-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import type { FileSharing } from './file-sharing.ts'
 import { createTextToBooleanEdit, createParameterEdit } from './line-edits.ts'
-import { type ClusterChange, findSafePlaces, readWrittenValue } from './safe-places.ts'
+import { findSafePlaces, readWrittenValue } from './safe-places.ts'
 import { isWritableFile, formatPlaceKey, findPlaceOfSetting, type ValuesPlace } from './values-places.ts'
 import { restoreVariablesInBackupJob } from './substituted-job.ts'
 
-// Decides in which of the user's files a changed setting is written. A "place" is a block of YAML from which
-// a virtual cluster takes values. Several virtual clusters can read the same place, such as a Kustomize base.
-// A place is "safe" if editing it harms none of the other clusters.
+// Decides in which of the user's files a changed setting is written.
+//
+// A "place" is a block of YAML from which a virtual cluster takes values. Several virtual clusters can read
+// the same place, such as a Kustomize base. A place is "safe" if an edit there harms none of the other
+// clusters, for example because the user wants the same change for all of them.
 //
 // Editing can take several attempts. The caller applies the chosen edits, and then evaluates the edited
 // files. If a setting still has a wrong value, for example because another place overrides it, the caller
@@ -34,7 +36,12 @@ import { restoreVariablesInBackupJob } from './substituted-job.ts'
 export type EditObstacle = 'secret' | 'unreadable' | 'shared' | 'indirect'
 
 /** One changed setting of one virtual cluster, for which a place must be chosen. */
-interface EditRequest extends ClusterChange {
+interface EditRequest {
+  readonly cluster: TracedClusterWithFiles
+  /** The path of the setting, with its value `before` and `after`. A value is undefined if it is not set. */
+  readonly change: PathChange
+  /** Tells which virtual clusters read a place. */
+  readonly sharing: FileSharing
   /** The defaults of the chart that the cluster has after the edit. */
   readonly chartDefaults: JsonObject
   readonly failedAttemptCount: number
@@ -44,11 +51,13 @@ interface EditRequest extends ClusterChange {
  * Checks whether a setting that looks new may already be among values that we cannot read, such as encrypted
  * ones.
  */
-export function mayBeInUnreadableValues({ cluster }: ClusterEditTask, change: PathChange): boolean {
+export function mayBeInUnreadableValues(
+  { cluster }: Pick<ClusterEditTask, 'cluster'>,
+  change: PathChange,
+): boolean {
   const unreadableSettings = listUnreadableSettings(cluster.importedRelease, listClusterFiles(cluster))
-  return (
-    change.before === undefined && new PathSet(unreadableSettings).hasPathAncestorOrDescendant(change.path)
-  )
+  const looksNew = change.before === undefined
+  return looksNew && new PathSet(unreadableSettings).hasPathAncestorOrDescendant(change.path)
 }
 
 /**
@@ -64,15 +73,35 @@ export function chooseEditForChange(request: EditRequest): FileEdit | EditObstac
   if (replacesVariable(change)) return 'indirect'
   const currentPlace = findPlaceOfSetting(cluster, change.path)
   const isNewSetting = change.before === undefined
-  if (isNewSetting || isOldValueWrittenLiterally(currentPlace, change))
-    return chooseKeyEdit(request, currentPlace)
-  if (currentPlace) return editTransformedValue(request, currentPlace) ?? 'indirect'
+  if (isNewSetting) return chooseKeyEdit(request, currentPlace)
+
   // An existing setting that is in no place may come from a parameter such as `--set`.
-  return createParameterEdit(cluster, change) ?? 'indirect'
+  if (!currentPlace) return createParameterEdit(cluster, change) ?? 'indirect'
+
+  // Usually, Helm gets exactly the value that the file has.
+  const valueInFile = readWrittenValue(currentPlace, change.path)
+  const valueGivenToHelm = change.before
+  if (isSameJson(valueInFile, valueGivenToHelm)) return chooseKeyEdit(request, currentPlace)
+
+  // The file may have a word such as `yes`. We read that word as a boolean, but Kustomize gives Helm a
+  // string.
+  const isBooleanWord = typeof valueInFile === 'boolean' && typeof valueGivenToHelm === 'string'
+  if (isBooleanWord) return createTextToBooleanEdit(cluster, change) ?? 'indirect'
+
+  // Otherwise, the value in the file usually has a variable such as `${TEAM}`, which the installer fills in.
+  // Writing the new value would lose that variable, so the variable must be put back.
+  return createEditThatKeepsVariables(currentPlace, change) ?? 'indirect'
 }
 
-function isOldValueWrittenLiterally(place: ValuesPlace | null, { path, before }: PathChange): boolean {
-  return place !== null && isSameJson(readWrittenValue(place, path), before)
+/**
+ * Returns an edit that writes the new value with the variables of the old value. That is supported for only
+ * one kind of value, the shell script of a backup job. For any other value, the result is null.
+ */
+function createEditThatKeepsVariables(place: ValuesPlace, change: PathChange): FileEdit | null {
+  const valueInFile = readWrittenValue(place, change.path)
+  const newScript = restoreVariablesInBackupJob(valueInFile, change)
+  if (newScript === null || !isWritableFile(place.file)) return null
+  return { ...place, path: change.path, value: newScript }
 }
 
 /**
@@ -80,80 +109,44 @@ function isOldValueWrittenLiterally(place: ValuesPlace | null, { path, before }:
  * @param currentPlace the place that has the setting now; null if no place has it
  */
 function chooseKeyEdit(request: EditRequest, currentPlace: ValuesPlace | null): FileEdit | EditObstacle {
+  const { change, sharing, failedAttemptCount } = request
+  // `safePlaces` is sorted with the best place first.
   const { safePlaces, hasUnsafePlace } = findSafePlaces(request)
-  const edit =
-    request.failedAttemptCount === 0
-      ? chooseFirstAttemptEdit(request, safePlaces, currentPlace)
-      : chooseRetryEdit(request, safePlaces)
-  if (edit) return edit
-  return hasUnsafePlace ? 'shared' : 'indirect'
-}
+  const obstacle = hasUnsafePlace ? 'shared' : 'indirect'
+  const isReadByThisClusterAlone = (place: ValuesPlace): boolean =>
+    sharing.listClustersUsingPlace(place).length === 1
 
-/** Changes the setting where it is, if that is safe. `safePlaces` is sorted with the best place first. */
-function chooseFirstAttemptEdit(
-  request: EditRequest,
-  safePlaces: readonly ValuesPlace[],
-  currentPlace: ValuesPlace | null,
-): FileEdit | null {
-  const { change, sharing } = request
-  if (!currentPlace) {
-    const [bestPlace] = safePlaces
-    return bestPlace ? createOverrideEdit(request, bestPlace) : null
+  // After a failed attempt, we go through the places that belong to this cluster alone, one for each retry.
+  // The first retry takes the best of these places, even if the failed attempt has used that place too.
+  if (failedAttemptCount > 0) {
+    const retryIndex = failedAttemptCount - 1
+    const retryPlace = safePlaces.filter(isReadByThisClusterAlone)[retryIndex]
+    return retryPlace ? createOverrideEdit(request, retryPlace) : obstacle
   }
 
+  // A setting that is in no place yet goes to the best place. One edit there may serve several clusters.
+  if (!currentPlace) {
+    const [bestPlace] = safePlaces
+    return bestPlace ? createOverrideEdit(request, bestPlace) : obstacle
+  }
+
+  // Any other setting is changed where it is, if that place is safe.
   const safeCurrentPlace = safePlaces.find((place) => formatPlaceKey(place) === formatPlaceKey(currentPlace))
   if (safeCurrentPlace) return { ...safeCurrentPlace, path: change.path, value: change.after }
 
-  // The current place must stay as it is, so the setting is overridden for this cluster alone.
-  const bestUnsharedPlace = safePlaces.find((place) => isReadByOneCluster(place, sharing))
-  return bestUnsharedPlace ? createOverrideEdit(request, bestUnsharedPlace) : null
+  // The current place must keep the old value. For example, it is a Kustomize base that other clusters still
+  // need. This cluster then gets an exception in a place of its own, such as its overlay.
+  const ownPlace = safePlaces.find(isReadByThisClusterAlone)
+  return ownPlace ? createOverrideEdit(request, ownPlace) : obstacle
 }
 
 /**
- * Tries another place on each retry, until one takes effect or none is left. Only the places that this
- * cluster alone reads are tried: the best one on the first retry, the second best on the second retry, and so
- * on. The first retry may choose the same place as the first attempt.
- */
-function chooseRetryEdit(request: EditRequest, safePlaces: readonly ValuesPlace[]): FileEdit | null {
-  const unsharedPlaces = safePlaces.filter((place) => isReadByOneCluster(place, request.sharing))
-  const retryIndex = request.failedAttemptCount - 1
-  const place = unsharedPlaces[retryIndex]
-  return place ? createOverrideEdit(request, place) : null
-}
-
-function isReadByOneCluster(place: ValuesPlace, sharing: FileSharing): boolean {
-  return sharing.listClustersUsingPlace(place).length === 1
-}
-
-/**
- * Writes the setting to `place`, while its old value may stay in another place. Leaving the key out would not
- * undo that old value, so a removal is written as the chart default.
+ * Returns an edit that writes the setting to `place`, while the old value may stay in another place. Leaving
+ * the key out would not undo that old value, so a removal is written as the chart default.
  */
 function createOverrideEdit({ change, chartDefaults }: EditRequest, place: ValuesPlace): FileEdit {
   const { path, after } = change
   const isRemoval = after === undefined
   const value = isRemoval ? (getAtPath(chartDefaults, path) ?? null) : after
   return { ...place, path, value }
-}
-
-/**
- * Edits a value that the installer transforms, so that Helm gets something other than what the file says.
- * Usually the file has a variable that the installer fills in. An edit would overwrite that variable, so the
- * result is null. Only the two cases below can be edited.
- */
-function editTransformedValue({ cluster, change }: EditRequest, place: ValuesPlace): FileEdit | null {
-  const valueInFile = readWrittenValue(place, change.path)
-  // Case 1: the file has a word such as `yes`. Our YAML parser reads that as a boolean, but Kustomize passes
-  // it to Helm as a string.
-  const isBooleanWord = typeof valueInFile === 'boolean' && typeof change.before === 'string'
-  if (isBooleanWord) return createTextToBooleanEdit(cluster, change)
-
-  // Case 2: the values can contain the shell script of a job that backs up to S3, and one of our fixes
-  // repairs a faulty line in that script. The fix works on the script in which Flux has filled in variables
-  // such as `${TEAM}`. So the variables are put back before the script is written.
-  const scriptWithVariables = restoreVariablesInBackupJob(valueInFile, change)
-  const isRepairedScript = scriptWithVariables !== null
-  if (isRepairedScript && isWritableFile(place.file))
-    return { ...place, path: change.path, value: scriptWithVariables }
-  return null
 }

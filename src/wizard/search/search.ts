@@ -1,12 +1,11 @@
 import { findGoalsInQuery } from './match-goals.ts'
-import { formatFullPath } from './path-text.ts'
+import { removeRedundantResults } from './redundant-results.ts'
 import { isPathQuery, maxQueryLength, removeFillerWords } from './query.ts'
 import type { SearchEntry } from './search-entries.ts'
 import { findFullTextHits, type FullTextHit, type SearchIndex } from './search-index.ts'
 
-// The search for settings. It combines full-text hits with exact paths and with goals, ranks them, and
-// removes repeats. A goal is something that users want, in their own words ("expose app"), for which we know
-// the setting.
+// The search for settings. It combines full-text hits with exact paths and with goals, and ranks them. A goal
+// is something that users want, in their own words ("expose app"), for which we know the setting.
 
 /** A result of a search. */
 export interface FoundSetting extends SearchEntry {
@@ -26,11 +25,6 @@ const chartVersionPattern = /^(?:vcluster |chart )?v?0\.\d\d(?:\.\d*)?$/
 
 /** The chart version is not a setting, so the index has its entry under this ID instead of a path. */
 const chartVersionEntryId = 'set-up/chart'
-
-/**
- * A word such as `name` is the key of dozens of settings, which would push all other results off the screen.
- */
-const maxOrdinaryWordMatches = 3
 
 /** Finds settings by path, title, help, synonym or goal, best first. `isIncluded` limits the results. */
 export function searchSettings(
@@ -59,7 +53,7 @@ export function searchSettings(
   // Then come the goals that only a part of the query describes, and last all full-text hits.
   const partialGoalResults = rankPartialGoals(goalEntries.partialQueryEntries, hits)
   const rankedResults = [...directMatches, ...partialGoalResults, ...hitEntries].filter(isIncluded)
-  return removeRepeats(rankedResults, hits)
+  return removeRedundantResults(rankedResults, hits)
 }
 
 function markAsDirectMatch(entry: SearchEntry): FoundSetting {
@@ -96,6 +90,11 @@ function findBestEntry(indexes: readonly SearchIndex[], paths: readonly string[]
 }
 
 /**
+ * A word such as `name` is the key of dozens of settings, which would push all other results off the screen.
+ */
+const maxOrdinaryWordMatches = 3
+
+/**
  * Picks entries whose path ends with the query, such as `dnsConfig` or `limits.memory`. Settings of this
  * chart version are preferred, and an ordinary word gets only the first few.
  */
@@ -106,11 +105,12 @@ function pickBestPathEndMatches(entries: readonly SearchEntry[], query: string):
     `.${path.join('.')}`.toLowerCase().endsWith(`.${lowerCaseQuery}`),
   )
   const matchesInThisVersion = matches.filter(({ onlyInOtherVersions }) => !onlyInOtherVersions)
-  // A key in camel case, such as `dnsConfig`, is specific. A key in lowercase, such as `name`, may be meant
-  // as an ordinary word.
+  // A query is not an ordinary word if it is a path, or if the chart spells it with capitals. For example,
+  // the query `dnsconfig` has matched the key `dnsConfig`, whereas the query `name` has only matched the key
+  // `name`.
   const matchedKeys = matches.map(({ path }) => path.at(-1))
-  const isQueryALowerCaseKey = matchedKeys.every((key) => key === lowerCaseQuery)
-  const isOrdinaryWord = isQueryALowerCaseKey && !isPathQuery(query)
+  const isSpelledDifferentlyInChart = matchedKeys.some((key) => key !== lowerCaseQuery)
+  const isOrdinaryWord = !isSpelledDifferentlyInChart && !isPathQuery(query)
   if (isOrdinaryWord) return matchesInThisVersion.slice(0, maxOrdinaryWordMatches)
   return matchesInThisVersion.length > 0 ? matchesInThisVersion : matches
 }
@@ -137,8 +137,8 @@ function findEntriesOfGoals(indexes: readonly SearchIndex[], query: string): Goa
 
 /**
  * Ranks the entries for goals that only a part of the query describes. A full-text hit is a better result if
- * its path, title or synonyms contain every word of the query. Such hits are put before the goals. Without
- * such hits, the goals count as direct matches.
+ * it contains every word of the query outside its help text, for example in its title. Such hits are put
+ * before the goals. Without such hits, the goals count as direct matches.
  */
 function rankPartialGoals(
   goalEntries: readonly SearchEntry[],
@@ -150,56 +150,4 @@ function rankPartialGoals(
     .map(({ entry }) => entry)
   if (betterEntries.length === 0) return goalEntries.map(markAsDirectMatch)
   return [...betterEntries, ...goalEntries]
-}
-
-/** The last segment in the path that stands for the items of a list, as in `env[]`. */
-const listItemSegment = '[]'
-
-/** Keeps the first result for each path, and drops the results that add nothing to another result. */
-function removeRepeats(
-  rankedResults: readonly FoundSetting[],
-  hits: readonly FullTextHit[],
-): readonly FoundSetting[] {
-  const allResultPaths = new Set(rankedResults.map(({ pathText }) => pathText))
-  // The query "ingress" finds `ingress` by its own name, but `ingress.host` only by the name of its parent.
-  const hitsByOwnName = hits.filter(({ matchesOwnKey }) => matchesOwnKey)
-  const pathsFoundByOwnName = new Set(hitsByOwnName.map(({ entry }) => entry.pathText))
-
-  const keptResultsByPath = new Map<string, FoundSetting>()
-  for (const result of replaceSwitchesBySections(rankedResults)) {
-    const { path, pathText, isDirectMatch } = result
-    if (keptResultsByPath.has(pathText)) continue
-    if (!isDirectMatch) {
-      // `env[]` adds nothing to `env`.
-      const isListItem = path.at(-1) === listItemSegment
-      if (isListItem && allResultPaths.has(formatFullPath(path.slice(0, -1)))) continue
-      // For the query "ingress", `ingress.host` adds nothing to `ingress`.
-      const isFoundByOwnName = pathsFoundByOwnName.has(pathText)
-      if (!isFoundByOwnName && hasAncestorAmong(result, keptResultsByPath)) continue
-    }
-    keptResultsByPath.set(pathText, result)
-  }
-  return [...keptResultsByPath.values()]
-}
-
-function hasAncestorAmong({ path }: SearchEntry, resultsByPath: ReadonlyMap<string, FoundSetting>): boolean {
-  return path.some((_, depth) => resultsByPath.has(formatFullPath(path.slice(0, depth))))
-}
-
-/**
- * If both the section `telemetry` and its switch `telemetry.enabled` are results, the section takes the place
- * of the switch, unless the switch is a direct match.
- */
-function replaceSwitchesBySections(results: readonly FoundSetting[]): readonly FoundSetting[] {
-  const sectionsBySwitchPath = new Map<string, FoundSetting>()
-  for (const result of results) {
-    // A section with a switch has the path of that switch as its `editedPath`. For all other entries,
-    // `editedPath` equals `path`.
-    const isSectionWithSwitch = result.editedPath.length > result.path.length
-    if (isSectionWithSwitch) sectionsBySwitchPath.set(formatFullPath(result.editedPath), result)
-  }
-  return results.map((result) => {
-    if (result.isDirectMatch) return result
-    return sectionsBySwitchPath.get(result.pathText) ?? result
-  })
 }

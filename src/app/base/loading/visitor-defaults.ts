@@ -6,55 +6,11 @@ import {
 } from './precomputed-results.ts'
 import { initialConfig, setInitialConfig } from '../state/initial-config.ts'
 
-// Provides the configuration that a new visitor starts with. The build computes it and embeds it in the page
-// as JSON, so that it can be shown before most code has loaded.
+// Provides the config that a new visitor starts with. The build computes that config, runs the checks on it,
+// and embeds both in the page as JSON. The page can thus show them before most code has loaded.
 
 /** The fields of the config that a starting point sets, and the chart version that they are for. */
 type DefaultConfigFields = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
-
-/** The JSON that the build embeds in the page. */
-export interface VisitorDefaults {
-  readonly values: DefaultConfigFields
-  /** The values file as the page shows it: the config's `text` with a header comment above it. */
-  readonly file: string
-  /** The results of the checks, which the build has run on the config. */
-  readonly verdict?: PrecomputedResults
-}
-
-/** The ID of the script element that contains the JSON. */
-export const visitorDefaultsElementId = 'first-start'
-
-/** The embedded values file; null if there is none for the default chart version. */
-let embeddedValuesFile: string | null = null
-
-/**
- * Sets the initial config and its check results. They are taken from the embedded JSON if that is for the
- * default chart version. Otherwise, the config is computed.
- */
-export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults()): Promise<void> {
-  const embeddedConfigFields = defaults?.values
-  const isForDefaultChart = embeddedConfigFields?.chart === initialConfig.chart
-  embeddedValuesFile = isForDefaultChart ? (defaults?.file ?? null) : null
-
-  // React's first render must match the HTML from the build, which shows the check results. The first render
-  // therefore needs the results even if they are wrong for this visit.
-  setPrecomputedResults(defaults?.verdict)
-  // Discarding the results affects only the renders after the first one.
-  if (!isForDefaultChart || areResultsMarkedAsDoubtful()) discardPrecomputedResults()
-
-  const configFields = isForDefaultChart
-    ? embeddedConfigFields
-    : await computeDefaultConfigFields(initialConfig)
-  setInitialConfig({ ...initialConfig, ...configFields })
-}
-
-/**
- * A script in the page (see `scripts/build/verdict-guard.ts`) marks the check results as doubtful if they may
- * not apply to this visit. For example, the site may have rules of a team that the build did not know.
- */
-function areResultsMarkedAsDoubtful(): boolean {
-  return Boolean(globalThis.document?.querySelector('[data-in-doubt]'))
-}
 
 /**
  * Returns the config fields for the starting point "Highly available". New visitors get that starting point
@@ -65,9 +21,60 @@ export async function computeDefaultConfigFields(config: Config): Promise<Defaul
   const { generateStartingPointFile } = await import('../../../wizard/steps/start/write.ts')
   const highlyAvailable = { presetId: 'ha', presetOptions: [] }
   const { text, values: overrides } = generateStartingPointFile(highlyAvailable, config)
-  // The stored field `isGiven` means that the page has chosen the starting point, and not the user.
-  const start = { ...highlyAvailable, text, isGiven: true }
+  const isChosenByPage = true
+  const start = { ...highlyAvailable, text, isGiven: isChosenByPage }
   return { chart: config.chart, overrides, text, start }
+}
+
+/** The JSON that the build embeds in the page. */
+export interface VisitorDefaults {
+  readonly values: DefaultConfigFields
+  /** The values file as the page shows it: the config's `text` with a header comment above it. */
+  readonly file: string
+  /** The results of the checks. */
+  readonly verdict?: PrecomputedResults
+}
+
+/** The ID of the script element that contains the JSON. */
+export const visitorDefaultsElementId = 'first-start'
+
+function readEmbeddedDefaults(): VisitorDefaults | null {
+  const json = globalThis.document?.getElementById(visitorDefaultsElementId)?.textContent
+  return json ? (JSON.parse(json) as VisitorDefaults) : null
+}
+
+/** The embedded values file; null if there is none for the default chart version. */
+let embeddedValuesFile: string | null = null
+
+/**
+ * Sets the initial config and its check results. Both are taken from the embedded JSON if that JSON is for
+ * the default chart version. Otherwise, the config is computed.
+ */
+export async function initialiseVisitorDefaults(defaults = readEmbeddedDefaults()): Promise<void> {
+  const embeddedConfigFields = defaults?.values
+  const isForDefaultChart = embeddedConfigFields?.chart === initialConfig.chart
+  embeddedValuesFile = isForDefaultChart ? (defaults?.file ?? null) : null
+
+  // The HTML from the build shows the check results, and React's first render must match that HTML. So the
+  // results are always stored, even if they are wrong for this visit.
+  const checkResults = defaults?.verdict
+  setPrecomputedResults(checkResults)
+  // Discarding does not delete the stored results. It sets a flag that hides them, and React reads that flag
+  // only after the first render.
+  if (!isForDefaultChart || areResultsMarkedAsDoubtful()) discardPrecomputedResults()
+
+  const configFields = isForDefaultChart
+    ? embeddedConfigFields
+    : await computeDefaultConfigFields(initialConfig)
+  setInitialConfig({ ...initialConfig, ...configFields })
+}
+
+/**
+ * Checks whether a script in the page (`scripts/build/verdict-guard.ts`) has found that the check results may
+ * not apply to this visit. For example, the site may have rules of a team that the build did not know.
+ */
+function areResultsMarkedAsDoubtful(): boolean {
+  return Boolean(globalThis.document?.querySelector('[data-in-doubt]'))
 }
 
 /**
@@ -78,9 +85,4 @@ export function getValuesFileWhileLoading(config: Config): string {
   const isUnedited = config === initialConfig
   if (isUnedited && embeddedValuesFile) return embeddedValuesFile
   return config.text
-}
-
-function readEmbeddedDefaults(): VisitorDefaults | null {
-  const json = globalThis.document?.getElementById(visitorDefaultsElementId)?.textContent
-  return json ? (JSON.parse(json) as VisitorDefaults) : null
 }

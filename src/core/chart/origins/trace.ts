@@ -27,19 +27,44 @@ export interface SettingTrace {
    */
   readonly manifestPath: Path
   readonly role:
-    | 'value' // The setting decides the field's value, or the block is a copy of the setting.
-    | 'presence' // The block or object exists because of the setting.
-    | 'extension' // The setting is empty, and its items would be added to this block.
-    | 'absence' // Another value of the setting would add lines somewhere in this block.
+    | 'value' // The setting decides the value of the field, or the block is a copy of the setting.
+    | 'presence' // The field or block exists only because of the setting.
+    | 'extension' // The setting is an empty list or map. Its items would be copied into the block.
+    | 'absence' // The block lacks some lines that another value of the setting would add.
+  /** Where the value of the setting comes from. */
   readonly source:
     | 'yours' // The user has changed the setting.
-    | 'default' // The setting has its chart default.
-    | 'unset' // The setting has its chart default, and that default is off or empty.
+    | 'default' // A chart default that is in use, such as `true` or `5Gi`.
+    | 'unset' // A chart default that is off or empty, such as `false` or `[]`.
   /**
-   * True if several settings each suffice to produce the field, so that it only changes when all of them
-   * change.
+   * True if several settings each suffice to produce the field, so that the field only changes when all of
+   * them change.
    */
   readonly isOneOfSeveralCauses?: boolean
+}
+
+/**
+ * Deduces the role of a setting from what a trial did to one field or block of the real manifests.
+ * @param triedValue the value that the trial gave the setting; missing if the trial removed the setting
+ */
+function deduceRole(difference: TrialDifference, triedValue?: Json): SettingTrace['role'] {
+  switch (difference.kind) {
+    // The field has another value in the trial.
+    case 'changed':
+      return 'value'
+    // The trial lacks the field or block.
+    case 'gone':
+      return 'presence'
+    // The trial lacks one of several equal list items, and we cannot tell which.
+    case 'ambiguous':
+      return 'presence'
+    // The block has more lines in the trial.
+    case 'added': {
+      const addedContent = difference.trialValue
+      const isCopyOfTriedValue = isSameJson(addedContent, triedValue)
+      return isCopyOfTriedValue ? 'extension' : 'absence'
+    }
+  }
 }
 
 export interface TraceInput extends Pick<RenderInput, 'release' | 'kubeVersion'> {
@@ -112,13 +137,6 @@ export function* streamTraceProgress(
   yield 'all'
 }
 
-// These tests tell how a part of a trial differs from the real manifests. If none applies, the part exists
-// only in the trial.
-const hasOtherValueInTrial = ({ kind }: TrialDifference): boolean => kind === 'changed'
-const isMissingInTrial = ({ kind }: TrialDifference): boolean => kind === 'gone'
-/** The trial lacks one of several equal list items, and we cannot tell which. */
-const isAmbiguousListItem = ({ kind }: TrialDifference): boolean => kind === 'ambiguous'
-
 /**
  * Returns a function that renders other overrides, and lists how the manifests differ from the real ones. It
  * returns null if the chart rejects those overrides.
@@ -143,7 +161,7 @@ function createTrialRunner(loadedChart: LoadedChart, { overrides, ...input }: Tr
   const equivalentManifests = render({ ...overrides, trial: true }) ?? realManifests
   const volatilePaths = new PathSet(compareTrial(realManifests, equivalentManifests).map(({ path }) => path))
   const isVolatileChange = (difference: TrialDifference): boolean =>
-    hasOtherValueInTrial(difference) && volatilePaths.hasPathAncestorOrDescendant(difference.path)
+    difference.kind === 'changed' && volatilePaths.hasPathAncestorOrDescendant(difference.path)
   return (trialOverrides) => {
     const manifests = render(trialOverrides)
     if (!manifests) return null
@@ -196,8 +214,9 @@ function traceByMarking(
 ): readonly SettingTrace[] {
   const { markedValue, findMarkedPaths } = markScalars(setting)
   const differences = runTrial(setAtPath(overrides, setting.path, markedValue)) ?? []
+  const changedFields = differences.filter(({ kind }) => kind === 'changed')
   const traces: SettingTrace[] = []
-  for (const { path: manifestPath, realValue, trialValue } of differences.filter(hasOtherValueInTrial)) {
+  for (const { path: manifestPath, realValue, trialValue } of changedFields) {
     // If the real value already looks like a mark, a mark in the trial proves nothing.
     const hasAccidentalMark = findMarkedPaths(realValue).length > 0
     if (hasAccidentalMark) continue
@@ -215,43 +234,30 @@ function traceFirstAcceptedValue(
   alternatives: readonly Json[],
   source: SettingTrace['source'],
 ): readonly SettingTrace[] {
-  for (const triedSettingValue of alternatives) {
-    const differences = runTrial(setAtPath(overrides, settingPath, triedSettingValue))
+  for (const triedValue of alternatives) {
+    const differences = runTrial(setAtPath(overrides, settingPath, triedValue))
     if (!differences) continue
     return differences
       .filter((difference) => isUsefulDifference(difference, source))
       .map((difference) => ({
         settingPath,
         manifestPath: difference.path,
-        role: deduceRole(difference, triedSettingValue),
+        role: deduceRole(difference, triedValue),
         source,
       }))
   }
   return []
 }
 
-function isUsefulDifference(difference: TrialDifference, source: SettingTrace['source']): boolean {
-  if (isAmbiguousListItem(difference)) return false
-  // If a setting is off by default, its trial turns it on, and that can remove many lines. For example,
-  // private nodes do so. We do not tell the user for each such line that it exists because private nodes are
-  // off.
+function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['source']): boolean {
+  const isOneOfEqualListItems = kind === 'ambiguous'
+  if (isOneOfEqualListItems) return false
+  // If a setting is off by default, its trial turns it on. That can remove many lines, as turning on private
+  // nodes does. It would not help the user to hear, for each such line, that it exists because private nodes
+  // are off.
   const isOffOrEmptyByDefault = source === 'unset'
-  const isRemovedByTurningOn = isOffOrEmptyByDefault && isMissingInTrial(difference)
+  const isRemovedByTurningOn = isOffOrEmptyByDefault && kind === 'gone'
   return !isRemovedByTurningOn
-}
-
-/**
- * Deduces how a setting affects a part of the manifests from what a trial did to that part.
- * @param triedSettingValue the value that the trial gave the setting; missing if the trial removed the
- *   setting
- */
-function deduceRole(difference: TrialDifference, triedSettingValue?: Json): SettingTrace['role'] {
-  if (hasOtherValueInTrial(difference)) return 'value'
-  if (isMissingInTrial(difference) || isAmbiguousListItem(difference)) return 'presence'
-  // The part exists only in the trial. If the part is exactly the tried value, the chart copies the setting
-  // to this place, so the setting extends the block. Otherwise, we only know that some lines are absent now.
-  const isCopyOfTriedValue = isSameJson(difference.trialValue, triedSettingValue)
-  return isCopyOfTriedValue ? 'extension' : 'absence'
 }
 
 /**
@@ -268,20 +274,26 @@ function traceByRemoving(
   const valueTraces = changeTraces.filter(({ role }) => role === 'value')
   const pathsWithValueFromSetting = new PathSet(valueTraces.map((trace) => trace.manifestPath))
   const isCausedBySetting = (difference: TrialDifference): boolean => {
-    if (!isAmbiguousListItem(difference)) return true
+    const isOneOfEqualListItems = difference.kind === 'ambiguous'
+    if (!isOneOfEqualListItems) return true
     // For example, a list has `--v=2` twice, and removing the setting removes one of the two. The right item
     // is the one whose value changed when we changed the setting.
     return pathsWithValueFromSetting.hasPathAncestorOrDescendant(difference.path)
   }
   const differences = runTrial(unsetAtPath(overrides, settingPath)) ?? []
   return differences.filter(isCausedBySetting).map((difference) => {
-    // A multi-line text may be split into lines or parsed in the manifest, so it cannot be compared as a
-    // whole.
-    const isCopyOfSetting =
-      isMissingInTrial(difference) && (isMultilineText(value) || isSameJson(difference.realValue, value))
-    const role = isCopyOfSetting ? 'value' : deduceRole(difference)
+    const role = hasRemovedCopyOfSetting(difference, value) ? 'value' : deduceRole(difference)
     return { settingPath, manifestPath: difference.path, role, source: 'yours' }
   })
+}
+
+/** Checks whether a trial lacks a field or block that the chart had copied from the value of a setting. */
+function hasRemovedCopyOfSetting({ kind, realValue }: TrialDifference, settingValue: Json): boolean {
+  if (kind !== 'gone') return false
+  // The chart may parse a multi-line text, such as a manifest, so a copy need not equal the text. We
+  // therefore assume that whatever disappears together with the text was copied from it.
+  if (isMultilineText(settingValue)) return true
+  return isSameJson(realValue, settingValue)
 }
 
 /**

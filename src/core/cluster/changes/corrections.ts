@@ -15,10 +15,12 @@ import { getReleaseDistro } from './distro-effects.ts'
 import { readKubernetesTag, readEtcdTagWithDigest } from './release-versions.ts'
 
 // Some changes would damage a running virtual cluster, for example a smaller volume. Each such effect lists
-// the IDs of its "remedy steps", which say what the user must do about it. This file derives two things from
-// those steps:
-// - A correction is an edit of the new values that avoids the effect, usually by keeping the running value.
-// - A workaround is a way to get the change anyway, such as creating a new virtual cluster.
+// the IDs of its "remedy steps", which say what the user must do about it. From those steps, this file
+// answers two questions:
+// 1. How can the user avoid the effect? A "correction" edits the new values, usually back to the running
+//    value.
+// 2. How can the user get the change anyway? A "workaround" does that, for example with a new virtual
+//    cluster.
 
 /** A change to the new values that removes an effect. */
 export interface ValueCorrection {
@@ -107,10 +109,7 @@ export function needsValueCorrection({ remedySteps }: ChangeEffect): boolean {
   return remedySteps.some((step) => correctingSteps.has(step))
 }
 
-/**
- * Returns the correction that avoids an effect, or null if no value can avoid it. It also accepts an effect
- * that has no correcting step.
- */
+/** Returns the correction that avoids an effect, or null if no value can avoid it. */
 export function findValueCorrection(
   runningRelease: RenderedRelease,
   newRelease: RenderedRelease,
@@ -122,7 +121,9 @@ export function findValueCorrection(
   if (firstStep === 'keep-kubernetes') return buildKubernetesCorrection(runningRelease, newRelease)
   if (firstStep === 'keep-etcd') return buildEtcdCorrection(runningRelease)
   if (firstStep === 'set-fsgroup') return buildFsGroupCorrection(newRelease)
-  // The step is `keep-value`, or the effect has no correcting step. In both cases, we undo the change.
+  // Any other effect is avoided by going back to the running values. The step `keep-value` demands that. For
+  // an effect without a correcting step, going back is only an offer, in case the user did not intend the
+  // change.
   return buildRestoringCorrection(runningRelease, newRelease, effect)
 }
 
@@ -257,10 +258,13 @@ export function buildEtcdMigration(
 export type UpgradeWorkaround = 'steps' | 'new-cluster'
 
 /**
- * These remedy steps mean that only a new virtual cluster can have the change. `keep-kubernetes` is not among
- * them: it is also the remedy for skipping a Kubernetes version, which needs no new virtual cluster.
+ * With these remedy steps, the running virtual cluster must keep its old value for good. A user who wants the
+ * new value therefore needs a new virtual cluster.
+ *
+ * `keep-kubernetes` is not among these steps. It is also the remedy for skipping a Kubernetes version, which
+ * needs no new virtual cluster.
  */
-const stepsThatNeedNewCluster: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
+const stepsThatKeepValueForGood: ReadonlySet<RemedyStepId> = new Set(['keep-value', 'keep-etcd'])
 
 /** These remedy steps make the change possible. The user carries them out by hand. */
 const manualSteps: ReadonlySet<RemedyStepId> = new Set([
@@ -276,7 +280,7 @@ const manualSteps: ReadonlySet<RemedyStepId> = new Set([
  * none.
  */
 export function findUpgradeWorkaround({ remedySteps }: ChangeEffect): UpgradeWorkaround | undefined {
-  if (remedySteps.some((step) => stepsThatNeedNewCluster.has(step))) return 'new-cluster'
+  if (remedySteps.some((step) => stepsThatKeepValueForGood.has(step))) return 'new-cluster'
   if (remedySteps.some((step) => manualSteps.has(step))) return 'steps'
   return undefined
 }

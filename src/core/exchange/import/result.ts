@@ -12,20 +12,6 @@ import type { HclBody } from './hcl.ts'
 // The types that the import takes and returns, and the constructors of its failures and notes. The import
 // reads the values of a virtual cluster from a text, such as a values file, a HelmRelease or a shell script.
 
-/**
- * Creates a failed result. `line` and `column` count from 1. If the reason is `unreadable`, they are also
- * added to the message.
- */
-export function createImportFailure(
-  reason: 'unreadable' | 'unrecognised',
-  message: string,
-  line = 1,
-  column = 1,
-): ImportFailure {
-  const fullMessage = reason === 'unreadable' ? createYamlError(message, line, column).message : message
-  return { ok: false, reason, message: fullMessage, line, column }
-}
-
 /** A field is absent if the imported text does not state it. */
 export interface ReleaseNameAndNamespace {
   readonly name?: string
@@ -102,12 +88,13 @@ export type ImportKind =
 export type LegacyDistro = 'k3s' | 'k8s' | 'k0s' | 'eks'
 
 /**
+ * What an import note says about a part of the text:
  * - `unknown`: the target version has no such setting; the value is kept.
  * - `not-included`: the text only refers to these values.
  * - `converted`: the setting was moved to its current path.
  * - `not-converted`: the setting was dropped, because there is no equivalent.
- * - `changed`: the meaning of the text may differ from what the user expects. Such a note is called a
- *   caution.
+ * - `changed`: the import may give the text another meaning than the user expects. For example, the text asks
+ *   for an unsupported chart version, so the import uses another version.
  */
 export type ImportNoteKind = 'unknown' | 'not-included' | 'converted' | 'not-converted' | 'changed'
 
@@ -134,7 +121,7 @@ export interface ImportNote {
   readonly file?: string
 }
 
-/** Creates a caution: the meaning of the text may differ from what the user expects. */
+/** Creates a note that the import may have changed the meaning of the text. */
 export const createCautionNote = (message: string, path: Path = []): ImportNote => ({
   kind: 'changed',
   path,
@@ -161,7 +148,7 @@ export const createMissingValuesNote = (message: string, path: Path = []): Impor
 export type ValueLocator = (path: Path) => (LocatedSpan & { readonly file?: string }) | null
 
 /** The chart version that an imported text asks for. */
-interface DeclaredChart {
+interface ChartVersionInText {
   readonly minor: string
   /** Tells the user where the version comes from, such as "the version in the command". */
   readonly versionSource: string
@@ -184,10 +171,11 @@ export interface ImportedRelease {
   /** Null if the text does not show which tool installs the release. */
   readonly installer: InstalledBy | null
   /**
-   * The installer passes more to Helm than `values`, as a Helmfile may do. A Helm command that we print would
-   * lack those inputs.
+   * True if the installer has further inputs that we could not read, as a Helmfile may have. A Helm command
+   * that we print would lack those inputs.
    */
   readonly hasUnknownInputs?: true | undefined
+  /** The object or block that installs the release, if the text has one. */
   readonly definition?: ReleaseDeclaration | undefined
   /**
    * The key above vCluster's values, such as `vcluster`, if they belong to a wrapper chart that has vCluster
@@ -199,7 +187,7 @@ export interface ImportedRelease {
   /** The minor version of a range that is not supported: `0.19` for `0.19.*`. */
   readonly unsupportedMinor?: string
   /** Null if the text names no chart version, or one that is not supported. */
-  readonly declaredChart: DeclaredChart | null
+  readonly declaredChart: ChartVersionInText | null
   /**
    * The minor version for which the values were converted and the notes were written. It is the version that
    * the caller has requested, or else the one in the text, or else one that fits the values.
@@ -215,8 +203,8 @@ export interface ImportedRelease {
    */
   readonly valuesFileText: string | null
   /**
-   * The original text (not the name) of the installer's file: a HelmRelease, an Application or a Terraform
-   * file. It is kept so that changed values can be written back into it. Null for any other text.
+   * The whole content of the imported file, if it is a HelmRelease, an Application or a Terraform file.
+   * Otherwise null. The content is kept so that changed values can be written back into it.
    */
   readonly file: string | null
   /**
@@ -256,6 +244,20 @@ export type ImportFailure = {
   | { readonly reason: 'ambiguous'; readonly options: readonly LegacyDistro[] }
   | { readonly reason: 'several'; readonly options: readonly string[] }
 )
+
+/**
+ * Creates a failed result. `line` and `column` count from 1. If the reason is `unreadable`, they are also
+ * added to the message.
+ */
+export function createImportFailure(
+  reason: 'unreadable' | 'unrecognised',
+  message: string,
+  line = 1,
+  column = 1,
+): ImportFailure {
+  const fullMessage = reason === 'unreadable' ? createYamlError(message, line, column).message : message
+  return { ok: false, reason, message: fullMessage, line, column }
+}
 
 export type ImportResult = ImportedRelease | ImportFailure
 
