@@ -13,10 +13,6 @@ import { toLogSafeText, toPrintableLine } from './safe-text.ts'
 // Formats the result of `diagnose` for the terminal. The diagnosis has examined an input, such as a log. It
 // has found that all is healthy, found a cause with steps to repair it, or remained inconclusive. A report is
 // a diagnosis together with the name of the input file and access to the user's values file.
-//
-// A symptom is a message in the input that we recognise; the main one is the `recognizedMessage`. What a
-// symptom `means` is a sentence that explains the message. Its `answers` are its possible causes, the
-// likeliest first.
 
 export function formatDiagnosis(report: DiagnosisReport): string {
   const { diagnosis } = report
@@ -31,20 +27,23 @@ function formatHealthy(diagnosis: HealthyDiagnosis, report: DiagnosisReport): st
   return `Healthy, because:\n${proofs}${formatParagraph('These lines are harmless:', harmlessLines)}`
 }
 
-/** Explains the recognised message, and says how to confirm and repair its most likely cause. */
+/** Explains the main symptom, and says how to confirm and repair its likeliest cause. */
 function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisReport): string {
   const symptom = diagnosis.recognizedMessage
-  const [likeliestCause] = symptom.answers
-  const doesTitleRepeatExplanation = likeliestCause.title === symptom.means
+  // `means` is a sentence that explains the symptom. `answers` lists the possible causes, the likeliest
+  // first.
+  const explanation = symptom.means
+  const [cause] = symptom.answers
+  const doesTitleRepeatExplanation = cause.title === explanation
   return [
-    `${toPrintableLine(symptom.means)}\n${formatExcerpt(symptom, report)}`,
-    doesTitleRepeatExplanation ? '' : formatCauseTitle(likeliestCause),
-    ...likeliestCause.notes.map((remark) => `${toPrintableLine(remark)}\n`),
+    `${toPrintableLine(explanation)}\n${formatExcerpt(symptom, report)}`,
+    doesTitleRepeatExplanation ? '' : formatCauseTitle(cause),
+    ...cause.notes.map((note) => `${toPrintableLine(note)}\n`),
     formatClusterState(diagnosis.state),
-    formatSettingAndCheck(likeliestCause, report),
-    formatThingsNeverToDo(likeliestCause.never),
-    formatSteps(likeliestCause.steps),
-    formatAlsoSeenSymptoms(diagnosis.also, report),
+    formatSettingAndCheck(cause, report),
+    formatWarnings(cause),
+    formatRepairSteps(cause.steps),
+    formatOtherSymptoms(diagnosis, report),
   ].join('')
 }
 
@@ -53,23 +52,24 @@ function formatKnownCause(diagnosis: KnownCauseDiagnosis, report: DiagnosisRepor
  * repair. Of the likeliest cause, it prints only the notes and warnings.
  */
 function formatInconclusive(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): string {
-  const { setting, reason, isResolved: isFailureOver } = diagnosis
+  const { setting, reason } = diagnosis
+  // The symptom is null if we have recognised nothing in the input.
   const symptom = diagnosis.recognizedMessage
   const likeliestCause = symptom?.answers.at(0)
   return [
-    // The failure is over if a later revision of the release is deployed. Nobody then needs the cause.
-    isFailureOver ? '' : 'The cause is not known yet.\n',
+    // A failure is resolved if a later revision of the release is deployed. Nobody then needs the cause.
+    diagnosis.isResolved ? '' : 'The cause is not known yet.\n',
     symptom ? formatSymptomWithoutCause(symptom, report) : '',
-    formatList(likeliestCause?.notes ?? []),
-    formatUnrecognizedError(diagnosis.message, report),
+    likeliestCause ? formatList(likeliestCause.notes) : '',
+    formatUnknownError(diagnosis, report),
     // The reason says why the input proves nothing.
     reason === null ? '' : `${reason}\n`,
     setting ? formatParagraph('Setting:', formatSetting({ setting, ruleId: null }, report)) : '',
     formatClusterState(diagnosis.state),
-    formatNextCommand(diagnosis.next),
-    formatSymptomChoices(diagnosis.choices),
-    formatThingsNeverToDo(likeliestCause?.never ?? []),
-    formatAlsoSeenSymptoms(diagnosis.also, report),
+    formatNextCommand(diagnosis),
+    formatSymptomChoices(diagnosis),
+    likeliestCause ? formatWarnings(likeliestCause) : '',
+    formatOtherSymptoms(diagnosis, report),
   ].join('')
 }
 
@@ -78,53 +78,55 @@ function formatSymptomWithoutCause(symptom: SeenSymptom, report: DiagnosisReport
   return `${formatExcerpt(symptom, report)}  This only shows: ${toPrintableLine(symptom.means)}\n`
 }
 
-/** Quotes the error that matches no symptom, if there is one, and names the program that wrote it. */
-function formatUnrecognizedError(error: InconclusiveDiagnosis['message'], report: DiagnosisReport): string {
-  if (!error) return ''
-  const programLine = error.from === null ? '' : `  From: ${error.from}\n`
-  return `\n  ${report.inputFileName}:${error.line}: ${toPrintableLine(error.text)}\n${programLine}`
+/** Quotes the error message that matches no symptom, if there is one, and names the program that wrote it. */
+function formatUnknownError({ message }: InconclusiveDiagnosis, report: DiagnosisReport): string {
+  if (!message) return ''
+  const programLine = message.from === null ? '' : `  From: ${message.from}\n`
+  return `\n  ${report.inputFileName}:${message.line}: ${toPrintableLine(message.text)}\n${programLine}`
 }
 
-function formatNextCommand(command: string): string {
+function formatNextCommand({ next: command }: InconclusiveDiagnosis): string {
   return formatParagraph('Run this, and diagnose its output together with this text:', indentLines(command))
 }
 
 /** Lists the symptoms that the user may mean, if the input is a description in their own words. */
-function formatSymptomChoices(choices: InconclusiveDiagnosis['choices']): string {
+function formatSymptomChoices({ choices }: InconclusiveDiagnosis): string {
   return formatParagraph('Or is it one of these?', formatList(choices.map(({ title }) => title)))
 }
 
-function formatAlsoSeenSymptoms(symptoms: readonly SeenSymptom[], report: DiagnosisReport): string {
-  return formatParagraph('Also seen:', formatSymptoms(symptoms, report))
+/** Lists the symptoms that were also seen in the input, besides the main one. */
+function formatOtherSymptoms(
+  diagnosis: KnownCauseDiagnosis | InconclusiveDiagnosis,
+  report: DiagnosisReport,
+): string {
+  return formatParagraph('Also seen:', formatSymptoms(diagnosis.also, report))
 }
 
-/** Names the cause. It is only probable, unless the input has evidence for it besides the symptom. */
-function formatCauseTitle({ title, isShown: hasEvidence }: CauseAnswer): string {
-  const certainty = hasEvidence ? 'Cause' : 'Probably'
+/** Names the cause. It is only probable, unless it is shown by more evidence than the symptom alone. */
+function formatCauseTitle({ title, isShown }: CauseAnswer): string {
+  const certainty = isShown ? 'Cause' : 'Probably'
   return `\n${certainty}: ${toPrintableLine(title)}\n`
 }
 
-/**
- * Formats the setting behind a cause, and the "check", which is the command that confirms the cause.
- *
- * The input does not always show that it comes from a virtual cluster. A cause may then have a "condition":
- * the sentence "Only if this belongs to a virtual cluster: …", which limits everything that is printed below
- * it.
- */
+/** Formats the setting behind a cause, and the "check", which is the command that confirms the cause. */
 function formatSettingAndCheck(cause: CauseAnswer, report: DiagnosisReport): string {
-  const { condition } = cause
-  const conditionLine = condition ? `\n${toPrintableLine(condition.text)}\n` : ''
-  const conditionAndSetting = conditionLine + formatCauseSetting(cause, report)
+  const setting = formatCauseSetting(cause, report)
   const check = formatCheck(cause.check)
-  // The check normally comes last. But a check that works in any cluster must not stand below the condition.
-  const isCheckExemptFromCondition = condition && !condition.includesCheck
-  return isCheckExemptFromCondition ? check + conditionAndSetting : conditionAndSetting + check
+  if (!cause.condition) return setting + check
+
+  // We are not sure that the input comes from a virtual cluster. The condition is a sentence that says so:
+  // "Only if this belongs to a virtual cluster: …". Everything that needs a virtual cluster goes below that
+  // sentence.
+  const condition = `\n${toPrintableLine(cause.condition.text)}\n`
+  const doesCheckNeedVirtualCluster = cause.condition.includesCheck
+  if (doesCheckNeedVirtualCluster) return condition + setting + check
+  return check + condition + setting
 }
 
 function formatCauseSetting(cause: CauseAnswer, report: DiagnosisReport): string {
   const { setting, rule: ruleId, isAssumed: assumesVirtualCluster, condition } = cause
   if (!setting) return ''
-  // If no condition tells the user that we assume a virtual cluster, the title must do so.
+  // The user must learn that we assume a virtual cluster. If there is no condition to say so, the title does.
   const title = assumesVirtualCluster && !condition ? 'Setting of a virtual cluster:' : 'Setting:'
   return formatParagraph(title, formatSetting({ setting, ruleId }, report))
 }
@@ -155,23 +157,28 @@ function formatSetting(
   return formatList(lines)
 }
 
-function formatThingsNeverToDo(warnings: readonly string[]): string {
-  return formatParagraph('Warning:', formatList(warnings))
+/** Lists what the user must never do, because it would lose data or access. */
+function formatWarnings(cause: CauseAnswer): string {
+  return formatParagraph('Warning:', formatList(cause.never))
 }
 
 type RepairStep = CauseAnswer['steps'][number]
 
-function formatSteps(steps: readonly RepairStep[]): string {
-  const changesCluster = steps.some((step) => step.changes)
-  const title = changesCluster ? 'Steps, only if that confirms the cause:' : 'Steps:'
+function formatRepairSteps(steps: readonly RepairStep[]): string {
+  const title = steps.some(changesCluster) ? 'Steps, only if that confirms the cause:' : 'Steps:'
   return formatParagraph(title, steps.map(formatStep).join(''))
+}
+
+/** Checks whether a step changes something in the cluster, instead of only reading from it. */
+function changesCluster(step: RepairStep): boolean {
+  return Boolean(step.changes)
 }
 
 /** Aligns a command with the text of its numbered step. */
 const stepCommandIndent = 5
 
 function formatStep(step: RepairStep, index: number): string {
-  const marker = step.changes ? '[changes the cluster] ' : ''
+  const marker = changesCluster(step) ? '[changes the cluster] ' : ''
   const commandLines = step.commands.map((command) => indentLines(command, stepCommandIndent)).join('')
   return `  ${index + 1}. ${marker}${toPrintableLine(step.text)}${formatRunbookHint(step)}\n${commandLines}`
 }
@@ -197,7 +204,7 @@ function formatExcerpt({ excerpt }: SeenSymptom, report: DiagnosisReport): strin
   return `\n  ${report.inputFileName}:${excerpt.line}: ${toPrintableLine(excerpt.text)}\n`
 }
 
-/** Lists symptoms as `FILE:LINE: EXPLANATION`. */
+/** Lists symptoms, each with its line in the input and a sentence on what it means. */
 function formatSymptoms(symptoms: readonly SeenSymptom[], report: DiagnosisReport): string {
   const lines = symptoms.map(({ means, excerpt }) => `${report.inputFileName}:${excerpt.line}: ${means}`)
   return formatList(lines)

@@ -25,12 +25,12 @@ import { hasOnlySentences, isWrittenByPerson } from './prose.ts'
 // - `outputWithClusters` has the `evidence`: the pasted text, parsed into lines and Kubernetes objects.
 // - `referenceData` is what we know about vCluster, such as its messages and settings.
 //
-// `evidence.faultCandidateLines` has an entry for every line. A line that cannot report a fault is empty
-// there.
+// `evidence.messageLines` has an entry for every line of the pasted text. The entry is empty if the line
+// cannot report a fault, such as a line of configuration.
 
 /** A line that reports a fault, but matches no known symptom. */
 export interface UnknownFailure {
-  /** An index into `evidence.faultCandidateLines`. */
+  /** An index into `evidence.messageLines`. */
   readonly lineIndex: number
   readonly message: string
   /** The matching message in vCluster's source code; null if another program wrote the line. */
@@ -70,24 +70,32 @@ function readFirstUnreadyObject({ objects, messageLines }: ParsedOutput): Unknow
 /** Builds the diagnosis for a text that has no failure to report, such as a question. */
 export function describeTextWithoutFailure(parsedInput: ParsedDiagnosisInput): InconclusiveDiagnosis {
   const { outputWithClusters } = parsedInput
+  // The field names are short because they are published in the JSON output.
   return {
     kind: 'unknown',
+    // The message of a known symptom.
     recognizedMessage: null,
+    // An error message that matches no symptom.
     message: null,
     setting: null,
+    // Why the text proves nothing.
     reason: isWrittenByPerson(outputWithClusters.evidence)
       ? t`This text describes or asks. It contains no output that could prove a cause.`
       : t`This text shows neither a failure nor a healthy state.`,
     next: suggestNextCommand(outputWithClusters),
     choices: suggestSymptomChoices(parsedInput),
+    // A summary of the cluster's state, such as "1 of 3 ready".
     state: [],
+    // Other symptoms in the text.
     also: [],
+    // A warning that the text is about another virtual cluster than the user's values.
     conflict: null,
   }
 }
 
 /**
- * Returns the known symptoms that fit a description in words. For the output of a program, the list is empty.
+ * Returns the known symptoms that fit a description in words, such as "The pods stay pending". The list is
+ * empty if the text has tables, log lines or other typical output of a program.
  */
 function suggestSymptomChoices({
   input,
@@ -122,7 +130,6 @@ export function describeUnknownFailure(
     requestedClusterName !== faultyClusterName
   return {
     kind: 'unknown',
-    // `recognizedMessage` is for the message of a known symptom, and `message` is for any other error.
     recognizedMessage: null,
     message: quoteFailure(failure, evidence),
     setting: findRelatedSetting(failure, parsedInput, { isOtherCluster }),

@@ -21,11 +21,11 @@ import { type FieldCell, FieldLayoutContext } from './field-layout.ts'
 // control's error, its findings and its requirements for the host cluster.
 //
 // A field either has a row of the form to itself (`RowLayout`), or is a "cell" in a row that it shares with
-// other fields (`CellLayout`). A cell is too narrow for feedback, so that goes below the row. There are two
-// kinds of cell:
+// other fields (`CellLayout`). A cell is too narrow for feedback, so the feedback goes below the row. There
+// are two kinds of cell:
 // - An "inline" cell stands in a row without headings. It shows its own label and help.
-// - A cell of a table stands under a column heading, so only screen readers get its label. Its help appears
-//   below the table while it has the focus.
+// - A cell of a table stands under a column heading, so only screen readers get its label. The whole table
+//   has one shared "help line" at its end, which shows the help of the focused cell.
 
 /** A valid text that is offered in place of an invalid one, such as `50Gi` for `50 GB`. */
 export interface SuggestedFix {
@@ -76,6 +76,7 @@ interface LayoutProps {
 }
 
 export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
+  // `cell` is null if the field has a row to itself.
   const { tableCell: cell } = use(FieldLayoutContext)
   const findings = useFieldFindings(field.anchors)
   const licenceTier = useWizard(({ catalog }) => findProFeatureOfSetting(field.path, catalog.minor)?.tier)
@@ -83,7 +84,7 @@ export function FieldFrame(field: FieldFrameProps): React.JSX.Element {
   const [ownAnchor] = field.anchors
   const isLastFocusedField = useLastFocusedField((lastField) => lastField.rowAnchor === ownAnchor)
   // A button that is removed while it has the focus causes no blur event, so `isFocusInside` can stay true.
-  // The second test corrects that as soon as another field gets the focus.
+  // `isLastFocusedField` corrects that as soon as another field gets the focus.
   const hasFocus = isFocusInside && isLastFocusedField
   const containerProps = buildContainerProps(field, findings, setFocusInside)
   const layoutProps: LayoutProps = { field, containerProps, findings, licenceTier, hasFocus }
@@ -126,7 +127,7 @@ function RowLayout({
   hasFocus,
 }: LayoutProps): React.JSX.Element {
   const ids = buildFieldIds(field.id)
-  // The step can give a field a note on what its current value leads to.
+  // The step of the form can add a note to the help, which says what the current value leads to.
   const { note } = use(FieldLayoutContext)
   const isAllSettingsView = useIsAllSettingsView()
   // In the view of all settings, the buttons are always shown, beside the setting's path. In the form, they
@@ -185,23 +186,30 @@ interface CellLayoutProps extends LayoutProps {
 function CellLayout(props: CellLayoutProps): React.JSX.Element {
   const { field, findings, cell } = props
   const feedback = <FieldFeedback field={field} findings={findings} />
-  // An inline cell: only the feedback moves below the row.
-  if (cell.isInline)
-    return <CellContent {...props} isLabelVisible feedback={renderBelowRow(cell, feedback)} />
-  // A cell of a table: the same, but the column heading serves as its label.
-  if (!field.isTextArea)
-    return <CellContent {...props} isLabelVisible={false} feedback={renderBelowRow(cell, feedback)} />
-
-  // A text area does not fit into a table. The whole field moves below the row, with its label and its
-  // feedback.
-  const wholeField = (
-    <CellContent {...props} isLabelVisible feedback={<div className={styles['messages']}>{feedback}</div>} />
-  )
+  if (field.isTextArea && !cell.isInline) {
+    // A text area does not fit into a table. The whole field moves below the row, with its label and its
+    // feedback.
+    const wholeField = (
+      <CellContent
+        {...props}
+        isLabelVisible
+        feedback={<div className={styles['messages']}>{feedback}</div>}
+      />
+    )
+    return (
+      <>
+        <small>{t`see below`}</small>
+        {renderBelowRow(cell, wholeField)}
+      </>
+    )
+  }
+  // Any other field stays in its cell, and only the feedback moves below the row.
   return (
-    <>
-      <small>{t`see below`}</small>
-      {renderBelowRow(cell, wholeField)}
-    </>
+    <CellContent
+      {...props}
+      isLabelVisible={Boolean(cell.isInline)}
+      feedback={renderBelowRow(cell, feedback)}
+    />
   )
 }
 
@@ -229,24 +237,25 @@ function CellContent(props: CellContentProps): React.JSX.Element {
       <span id={ids.help} hidden={isHelpHidden} className={styles['label']}>
         {field.help}
       </span>
-      {hasFocus && renderHelpBelowTable(cell, field)}
+      {hasFocus && renderInHelpLine(cell, field)}
       {feedback}
     </div>
   )
 }
 
 /**
- * Renders the help and buttons of a field into the element below its table. An inline cell has no such
- * element.
+ * Renders the help and the buttons of a field into the help line of its table. An inline cell has no table,
+ * so nothing is rendered.
  */
-function renderHelpBelowTable({ elementBelowTable }: FieldCell, field: FieldFrameProps): React.ReactNode {
-  if (!elementBelowTable) return null
+function renderInHelpLine(cell: FieldCell, field: FieldFrameProps): React.ReactNode {
+  const helpLine = cell.elementBelowTable
+  if (!helpLine) return null
   return createPortal(
     <>
       {field.help}
       <ActionButtons>{field.actionButtons}</ActionButtons>
     </>,
-    elementBelowTable,
+    helpLine,
   )
 }
 

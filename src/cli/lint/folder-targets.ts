@@ -14,42 +14,44 @@ import type { Coverage } from './coverage.ts'
 import { type EvaluatedCluster, addDuplicateKeysAndSpellings } from './value-sources.ts'
 import type { NamedText } from '../command.ts'
 
-// Turns the files of a folder into the list of virtual clusters that `lint` checks, and reports the parts of
-// the folder that `lint` cannot check.
+// Turns the files of a folder into the list of virtual clusters that `lint` checks. It also lists the
+// "problems", which are the parts of the folder that `lint` cannot check. A problem is either a file whose
+// import has failed, or a gap, such as a remote Kustomize base.
 
-/**
- * One virtual cluster to check. A file that the user has named, or a broken file, needs none of the three
- * groups of fields below. A virtual cluster that was found in a folder has group 1, and either group 2 or
- * group 3.
- */
+/** One virtual cluster to check. */
 export interface LintTarget {
   /** The file that defines the virtual cluster. */
   readonly filePath: string
   /** Selects the virtual cluster, if the file installs several. */
   readonly releaseIdInFile?: string
-
-  // Group 1: for every virtual cluster in a folder.
-  /** All files of the folder. */
-  readonly folderFiles?: readonly NamedFile[] | undefined
   /** The content of the defining file, so that a file with many virtual clusters is read only once. */
   readonly alreadyReadFile?: NamedText | undefined
+
+  // The remaining fields are only for a virtual cluster that was found in a folder.
+
+  /** All files of the folder. */
+  readonly folderFiles?: readonly NamedFile[] | undefined
   /** The label of the virtual cluster, and whether anything in the folder installs it. */
   readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
-
-  // Group 2: if all values come from one file.
-  /** The release name and chart version may come from another file, such as a script with `helm install`. */
+  /**
+   * Set if all values are in the defining file. `lint` then reads the values from that file. From this field,
+   * it only takes the identity of the release: the name, namespace, chart version and installer. For example,
+   * the name may come from a script with `helm install` in the same folder.
+   */
   readonly identityFromFolder?: ImportedRelease
 
-  // Group 3: if the folder was evaluated as a repository, the way Flux, Argo CD or Kustomize would do it.
-  /** Those files of the folder that contribute values. */
-  readonly repositoryValuesFiles?: readonly NamedFile[]
-  /** The release with the merged values of those files. */
+  // Otherwise, the values were merged the way Flux, Argo CD or Kustomize would do it. The next three fields
+  // are then set.
+
+  /** The release with the merged values. */
   readonly finishedImport?: ImportedRelease
-  /** Everything that is needed to find the place where a value is set. */
+  /** The files that contribute to the merged values. */
+  readonly repositoryValuesFiles?: readonly NamedFile[]
+  /** What `lint --fix` needs to edit a value in the file that sets it. */
   readonly repository?: {
-    /** The result of the evaluation, in which each value knows its file and line. */
+    /** The virtual cluster with traced values. */
     readonly traced: EvaluatedCluster
-    /** The same list as `folderFiles`. */
+    /** All files of the folder. Virtual clusters with the same list are fixed together. */
     readonly files: readonly NamedFile[]
   }
 }
@@ -91,7 +93,7 @@ export async function findFolderTargets(files: readonly NamedFile[]): Promise<Fo
   return {
     targets: sortInFileOrder(targets, files),
     valuesSources: listValuesSources(files),
-    // The coverage lists every problem as a gap, whatever its cause.
+    // The output presents a failed import in the same way as a gap, so `gaps` takes both kinds of problem.
     coverage: { fileOutcomes, gaps: allProblems, unrelatedGapCount },
   }
 }
@@ -99,7 +101,8 @@ export async function findFolderTargets(files: readonly NamedFile[]): Promise<Fo
 function toLintTarget(importedCluster: ImportedCluster, folderFiles: readonly NamedFile[]): LintTarget {
   const { tracedCluster, importedRelease } = importedCluster
   const target = buildCommonFields(importedCluster, folderFiles)
-  if (!tracedCluster) return { ...target, identityFromFolder: importedRelease }
+  const areValuesInOneFile = !tracedCluster
+  if (areValuesInOneFile) return { ...target, identityFromFolder: importedRelease }
 
   const placesWithValues = listPlacesWithValues(tracedCluster)
   return {
@@ -116,7 +119,7 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
   const { name, text, encoding } = file
   const target: LintTarget = {
     filePath: name,
-    // A file without an encoding was not decoded as text. `lint` reads such a file again later.
+    // A binary or unread file has no encoding, and its `text` is empty. `lint` must read such a file itself.
     alreadyReadFile: encoding ? { name, text, encoding } : undefined,
     cluster: { uniqueLabel, isInstallerFound },
     folderFiles,
@@ -124,16 +127,15 @@ function buildCommonFields(importedCluster: ImportedCluster, folderFiles: readon
   return releaseIdInFile === null ? target : { ...target, releaseIdInFile }
 }
 
-/** Whether the file of a problem also fails when it is imported without the rest of its folder. */
+/** Checks whether the file of a problem also fails when it is imported without the rest of its folder. */
 async function isBrokenByItself({ file, isGap }: ImportProblem): Promise<boolean> {
-  // A gap, such as a remote Kustomize base, is no fault of the file. Any other problem is a failed import,
-  // whose cause may also lie in another file.
+  // A gap is no fault of the file. And of a file that was not read, we cannot tell whether it is broken.
   if (isGap || file.unreadReason) return false
-  // Import it as if the user had named it on the command line.
+  // The import has failed, but the cause may lie in another file. So we import the file alone, as if the user
+  // had named it on the command line. The result is null if the file is not about vCluster.
   const importResult = await importIfAboutVcluster(file, { isNamedByUser: true })
   if (importResult === null || importResult.ok) return false
-  // That import also fails if the file installs several releases, because it expects one. Such a file is
-  // fine.
+  // This import expects exactly one release. A file with several releases fails here, but is not broken.
   const hasSeveralReleases = importResult.reason === 'several'
   return !hasSeveralReleases
 }

@@ -25,15 +25,15 @@ import type { ConfigOperations, DeliveryRequest } from './request.ts'
 import { buildFleetReadme, withShareLink } from './file-notes.ts'
 import type { Fleet } from '../../core/index.ts'
 
-// Builds the install guide for one virtual cluster or for a fleet: the files for an installer such as Helm or
-// Flux, and the steps to apply them. A fleet is a group of virtual clusters with shared values: either a list
-// of names, or one for each pull request.
+// Builds the install guide for one virtual cluster or for a fleet. A guide has the files for an installer
+// such as Helm or Flux, and the steps to apply these files.
 //
-// The user can have secrets moved into the "secrets folder", which Git ignores. Some installers split the
-// secrets off into a file of their own there. With other installers, all files move into that folder.
+// A guide is built from two inputs:
+// - `request` has the user's choices, and the config as it is in the form.
+// - `fileInput` has the config that goes into the files. Secrets may be hidden in that config.
 //
-// The guides are built from two inputs. The `request` has the user's choices, and the config as it is in the
-// form. The `fileInput` has the config that goes into the files, in which secrets may be hidden.
+// The user can choose to put the secrets into the "secrets folder", which Git ignores.
+// `fileInput.secrets.redactedSecrets` then lists the secret settings. Otherwise, `fileInput.secrets` is null.
 
 /** Files, and how to install them. */
 export interface InstallGuide {
@@ -56,14 +56,11 @@ export function buildFailedGuide(problem: string): InstallGuide {
   return { ...buildFilesOnlyGuide([]), problem }
 }
 
-/**
- * Builds the files and steps for one virtual cluster. A running one gets no steps here, because its upgrade
- * plan has them.
- */
+/** Builds the files and steps for one virtual cluster. */
 export function buildSingleClusterGuide(
   request: DeliveryRequest,
   fileInput: DownloadInput,
-  { hasSecrets: doValuesHaveSecrets }: { readonly hasSecrets: boolean },
+  { hasSecrets }: { readonly hasSecrets: boolean },
 ): InstallGuide {
   const { config, catalog, view, shell } = request
   const result = buildDownloadFiles(request.installerId, fileInput)
@@ -73,44 +70,42 @@ export function buildSingleClusterGuide(
     .filter(({ language }) => language !== 'shell')
     .map((file) => withShareLink(file, request.shareLink))
   const guideWithoutSteps = { ...buildFilesOnlyGuide(files), notes: result.notes }
+  // A running virtual cluster gets its steps from the upgrade plan instead.
   const isRunning = Boolean(config.cluster.previous)
   if (isRunning) return guideWithoutSteps
 
   const downloadFormat = getDownloadFormat(request.installerId)
+  // The steps must not tell the user to commit a file in which secrets stand among the other values.
+  const isCommitUnsafe = hasSecrets && areSecretsAmongOtherValues(fileInput, files)
   const stepInput = {
     ...view,
     config,
     chart: catalog,
     files: listFilesToInstall(files),
-    hasSecrets: doValuesHaveSecrets && doSecretsStayInMainFiles(fileInput, files),
+    hasSecrets: isCommitUnsafe,
     setUps,
   }
-  // An installer such as Flux has the values in its own files.
-  const { valuesSource: howCommandReadsValues } = downloadFormat
-  if (!howCommandReadsValues) {
+  // An installer such as Flux has the values in its own files, so no command reads them.
+  const { valuesSource } = downloadFormat
+  if (!valuesSource) {
     return { ...guideWithoutSteps, steps: buildInstallSteps(downloadFormat, stepInput, shell) }
   }
 
-  // An installer such as Helm gets the values from a command. Choose whether the command contains the values
-  // or names a file.
-  const delivery = chooseValuesDelivery(
-    howCommandReadsValues,
-    buildDownloadValues(fileInput),
-    doValuesHaveSecrets,
-  )
+  // An installer such as Helm gets the values from a command, which either contains the values or names a
+  // file. If there are any secrets, the command names a file, because the shell would keep the secrets in its
+  // history.
+  const delivery = chooseValuesDelivery(valuesSource, buildDownloadValues(fileInput), hasSecrets)
   const steps = buildInstallSteps(downloadFormat, { ...stepInput, delivery }, shell)
   return { ...guideWithoutSteps, steps, valuesFileReason: delivery.reasonForFile }
 }
 
-/**
- * Checks whether the secrets stay with the other values, so that the steps must treat the main files as
- * secret.
- */
-function doSecretsStayInMainFiles(fileInput: DownloadInput, files: readonly DownloadFile[]): boolean {
-  // `secrets` lists the settings to move into the secrets folder.
-  const areNoSecretsMoved = fileInput.secrets === null
-  const areWholeFilesMoved = files.every(({ name }) => isInSecretsFolder(name))
-  return areNoSecretsMoved || areWholeFilesMoved
+/** Checks whether the secrets are in the same file as the other values, instead of a file of their own. */
+function areSecretsAmongOtherValues(fileInput: DownloadInput, files: readonly DownloadFile[]): boolean {
+  const usesSecretsFolder = fileInput.secrets !== null
+  if (!usesSecretsFolder) return true
+  // Some installers cannot read secrets from a separate file. We recognise this case because all files are
+  // then in the secrets folder.
+  return files.every(({ name }) => isInSecretsFolder(name))
 }
 
 /**
@@ -124,8 +119,10 @@ function listFilesToInstall(files: readonly DownloadFile[]): readonly string[] {
 }
 
 /**
- * Builds the files and steps for a fleet. Both are first derived for one member with a made-up name. Wherever
- * that name appears, each real member then gets its own name.
+ * Builds the files and steps for a fleet.
+ *
+ * We first derive the values for a single member with a made-up name. Each real member later gets its own
+ * name wherever the made-up name appears.
  */
 export function buildFleetGuide(
   fleet: Fleet,
@@ -134,20 +131,25 @@ export function buildFleetGuide(
   operations: ConfigOperations,
 ): InstallGuide {
   const { config, catalog, view, secrets } = fileInput
-  // Renaming the release makes the form update the settings that contain its name.
-  const madeUpConfig = operations.performAction(config, { type: 'edit', patch: { release: madeUpRelease } })
+  // The form has generated some settings from the release name. Renaming the release puts the made-up name
+  // into these settings.
+  const renamedConfig = operations.performAction(config, { type: 'edit', patch: { release: madeUpRelease } })
   const fleetResult = buildFleetOutput(findFleetSupport(request.installerId), {
     fleet,
     config,
     catalog,
     valuesYaml: view.valuesYaml,
-    valuesForMadeUpName: operations.deriveView(madeUpConfig).minimalOverrides,
+    valuesForMadeUpName: operations.deriveView(renamedConfig).minimalOverrides,
     secretPaths: secrets?.redactedSecrets.map(({ path }) => path) ?? [],
   })
   if (!fleetResult.ok) return buildFailedGuide(fleetResult.message)
-
   const { output } = fleetResult
-  const memberSteps = buildMadeUpMemberSteps({ config: madeUpConfig, catalog }, fleet, request, operations)
+
+  // The user may also have typed the placeholder `each-vcluster` into a setting, to mean "the name of the
+  // member". Renaming the release does not touch that placeholder. `buildFleetOutput` has replaced the
+  // placeholder in the files. For the steps, we replace it here.
+  const memberConfig = { ...renamedConfig, overrides: insertMadeUpName(renamedConfig.overrides) }
+  const memberSteps = buildMadeUpMemberSteps({ config: memberConfig, catalog }, fleet, request, operations)
   return {
     ...buildFilesOnlyGuide(listFleetFiles(fleet, output, request)),
     steps: buildFleetInstallSteps(fleet, output, memberSteps, request.shell),
@@ -155,7 +157,7 @@ export function buildFleetGuide(
   }
 }
 
-/** A fleet with a list of names also gets a README. */
+/** Lists the files of a fleet. A fleet that is given as a list of names also gets a README. */
 function listFleetFiles(
   fleet: Fleet,
   output: FleetOutput,
@@ -165,7 +167,7 @@ function listFleetFiles(
   return [...output.files, buildFleetReadme(getDownloadFormat(request.installerId).title, output.notes)]
 }
 
-/** The other kind of fleet has one virtual cluster for each pull request. */
+/** A fleet either has a fixed list of names, or one virtual cluster for each pull request. */
 function hasListOfNames(fleet: Fleet): boolean {
   return fleet.kind === 'several'
 }
@@ -175,14 +177,11 @@ function hasListOfNames(fleet: Fleet): boolean {
  * the installation, and replaces the installation itself.
  */
 function buildMadeUpMemberSteps(
-  { config: madeUpConfig, catalog }: Pick<DownloadInput, 'config' | 'catalog'>,
+  { config, catalog }: Pick<DownloadInput, 'config' | 'catalog'>,
   fleet: Fleet,
   { installerId, shell }: DeliveryRequest,
   operations: ConfigOperations,
 ): readonly InstallStep[] {
-  // In the values, the user can write `each-vcluster` for the name of a member. `buildFleetOutput` replaces
-  // that word in the files. For the steps, we must replace it here.
-  const config = { ...madeUpConfig, overrides: insertMadeUpName(madeUpConfig.overrides) }
   const mayOverwriteFleetMember =
     hasListOfNames(fleet) && !findFleetSupport(installerId)?.failsIfReleaseExists
   const stepInput = {

@@ -14,16 +14,22 @@ import { addOmissionComments } from './omission-comments.ts'
 // 3. When the page writes the next URL, we read these records, so that it reports the same omissions.
 
 /**
- * A URL names each omitted setting by its path. Everything else that a URL can omit belongs to one of six
- * "parts" of the config. The URL only stores the ID of such a part.
+ * A URL names each omitted setting by its path. Everything else that a URL can omit belongs to one of the six
+ * "parts" below. The URL only stores the ID of such a part.
  */
 type PartId = (typeof omittablePartNames)[number]
 
+/** Settings that no chart version has. Even their paths could be secret. */
 const unknownSettingsPart = 'unknown'
+/** The values of the release that runs now. */
 const runningValuesPart = 'running'
+/** The name and namespace of the release, and the Kubernetes version. */
 const namesAndVersionsPart = 'release'
+/** The text in the editor, while it cannot be parsed. */
 const invalidYamlPart = 'unread'
+/** The user's reasons for muting rules. */
 const muteReasonsPart = 'mutes'
+/** The user's comments in the values file. */
 const commentsPart = 'comments'
 
 /** Names what a URL omits. It contains no text of the user. */
@@ -47,7 +53,7 @@ export function omitPossibleSecretsForUrl(config: Config): ConfigForUrl {
   const omittedEarlier = findStillOmittedContent(config)
   if (possibleSecrets.length === 0) return { safeConfig, omittedContent: omittedEarlier }
 
-  const partsWithSecrets = new Set(possibleSecrets.map(({ path }) => findPartOfPossibleSecret(path)))
+  const partsWithSecrets = new Set(possibleSecrets.map(({ path }) => findPartOfLocation(path)))
   const parts = omittablePartNames.filter(
     (part) => partsWithSecrets.has(part) || omittedEarlier?.parts.includes(part),
   )
@@ -56,14 +62,19 @@ export function omitPossibleSecretsForUrl(config: Config): ConfigForUrl {
 }
 
 /**
- * Returns the part to which the path of a possible secret belongs, or undefined for the path of a setting.
+ * Returns the part in which a possible secret was found. Returns undefined if it was found in a setting.
+ *
+ * The location is a list of keys. It usually starts with the ID of its part. For example,
+ * `['comments', 'sync']` is the comment on the setting `sync`.
  */
-function findPartOfPossibleSecret([firstKey, secondKey]: Path): PartId | undefined {
-  // For example, `cluster.previous.values.foo`. No setting of the chart has `previous` as its second key.
+function findPartOfLocation(location: Path): PartId | undefined {
+  const [firstKey, secondKey] = location
+  // There are two exceptions, which both start with `cluster`:
+  // - `['cluster', 'previous', …]` is in the running release. No setting has `previous` as its second key.
   if (secondKey === 'previous') return runningValuesPart
-  // For example, `cluster.kubeVersion`.
+  // - `['cluster', 'kubeVersion']` is the Kubernetes version.
   if (firstKey === 'cluster') return namesAndVersionsPart
-  // In the remaining parts, a path starts with the ID of the part, as in `comments.sync` or `release.name`.
+
   return omittablePartNames.find((part) => part === firstKey)
 }
 
@@ -78,8 +89,11 @@ export function normalizeOmittedContent({ settings, parts }: OmittedContent): Om
   }
 }
 
-/** Checks whether any of the parts consists of Helm values. */
-function includesPartWithValues(parts: readonly PartId[]): boolean {
+/**
+ * Checks whether the omitted parts contain Helm values. Unlike for an omitted setting, the URL does not say
+ * which values these are.
+ */
+function areUnnamedValuesOmitted(parts: readonly PartId[]): boolean {
   return parts.includes(unknownSettingsPart) || parts.includes(runningValuesPart)
 }
 
@@ -90,7 +104,7 @@ export function listIncompleteUrlWarnings(omitted: OmittedContent, { cluster }: 
   const warnings = [
     t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${formatOmittedContentList(omitted)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
   ]
-  const areValuesOmitted = omitted.settings.length > 0 || includesPartWithValues(omitted.parts)
+  const areValuesOmitted = omitted.settings.length > 0 || areUnnamedValuesOmitted(omitted.parts)
   if (cluster.previous && areValuesOmitted) warnings.push(t`The effect on the running cluster is unknown.`)
   return warnings
 }
@@ -124,35 +138,33 @@ export function recordOmittedContent(config: Config, { settings, parts }: Omitte
     settings.length === 0 && parts.every((part) => part === commentsPart || part === muteReasonsPart)
   if (areOnlyRemarksOmitted) return config
 
-  // Each omitted setting gets a comment in the values file.
+  // `config.text` is the values file. Each omitted setting gets a comment there.
   const configWithComments = { ...config, text: addOmissionComments(config, settings) }
-  // Two parts contain values that the URL does not name: the unknown settings and the running values. These
-  // values cannot get comments. But if either part is omitted, we cannot compare the new values with the
-  // running release. One marker records this for both parts. Later URLs report it as omitted running values.
-  const needsMarker = config.cluster.previous !== null && includesPartWithValues(parts)
-  if (!needsMarker) return configWithComments
-  // The marker is not a check. It is stored in the list `confirmedChecks` only because editing the values
-  // file does not reset that list.
-  return {
-    ...configWithComments,
-    confirmedChecks: [...config.confirmedChecks, omittedRunningValuesMarker],
-  }
+
+  // The page compares the new values with the running values. That comparison is unreliable if unnamed values
+  // are missing on either side.
+  const isComparisonUnreliable = config.cluster.previous !== null && areUnnamedValuesOmitted(parts)
+  return isComparisonUnreliable ? markComparisonAsUnreliable(configWithComments) : configWithComments
 }
 
 /**
- * Reads the comments and the marker that `recordOmittedContent` has written. Skips the settings that the user
- * has filled in since. Returns null if nothing is missing.
+ * Adds a marker to the config. The marker is not a check. It is stored in the list `confirmedChecks` only
+ * because editing the values file does not reset that list.
  */
-export function findStillOmittedContent({
-  text,
-  overrides,
-  confirmedChecks,
-  cluster,
-}: Config): OmittedContent | null {
-  const settings = listOmittedSettings(text, overrides).map(({ path }) => path.join('.'))
-  const areRunningValuesOmitted =
-    cluster.previous !== null && confirmedChecks.includes(omittedRunningValuesMarker)
-  if (areRunningValuesOmitted) return normalizeOmittedContent({ settings, parts: [runningValuesPart] })
+function markComparisonAsUnreliable(config: Config): Config {
+  return { ...config, confirmedChecks: [...config.confirmedChecks, omittedRunningValuesMarker] }
+}
+
+/**
+ * Returns what an earlier URL has omitted, and the user has not filled in since. Reads the comments and the
+ * marker that `recordOmittedContent` has written. Returns null if nothing is missing.
+ */
+export function findStillOmittedContent(config: Config): OmittedContent | null {
+  const settings = listOmittedSettings(config.text, config.overrides).map(({ path }) => path.join('.'))
+  const isComparisonUnreliable =
+    config.cluster.previous !== null && config.confirmedChecks.includes(omittedRunningValuesMarker)
+  // The marker does not say which side of the comparison lacks values. We always name the running values.
+  if (isComparisonUnreliable) return normalizeOmittedContent({ settings, parts: [runningValuesPart] })
   if (settings.length > 0) return normalizeOmittedContent({ settings, parts: [] })
   return null
 }

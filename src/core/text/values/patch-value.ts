@@ -50,10 +50,12 @@ export function patchValue(state: PatchState, place: ValuePlace, oldValue: Json,
 }
 
 /**
- * Handles an unchanged value in a text with aliases. The value may define an anchor, or contain an alias
- * whose anchor changes.
+ * Walks through an unchanged value in a text with aliases. The value may define an anchor, or contain an
+ * alias whose anchor changes.
  */
 function visitUnchangedValue(state: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
+  // This call only serves to reach the anchors and aliases among the children. A value without children needs
+  // no edit, so the result does not matter.
   tryPatchChildren(state, place, oldValue, newValue)
   const { anchor } = place.node
   // Aliases further down in the text must know which value their anchor will have.
@@ -69,9 +71,13 @@ function patchChangedValue(state: PatchState, place: ValuePlace, oldValue: Json,
   if (isRewriteRequested || node.hasUnsupportedSyntax) return replaceWholeValue(state, place, newValue)
   const areChildrenPatched = tryPatchChildren(state, place, oldValue, newValue)
   if (!areChildrenPatched) return replaceWholeValue(state, place, newValue)
-  if (node.anchor === null) return
-  state.valuesByAnchor.set(node.anchor, newValue)
-  // From now on, even an unchanged map may inherit other entries through its merge key.
+  if (node.anchor !== null) recordChangedAnchor(state, node.anchor, newValue)
+}
+
+function recordChangedAnchor(state: PatchState, anchorName: string, newValue: Json): void {
+  state.valuesByAnchor.set(anchorName, newValue)
+  // If `&base` changes, a map with `<<: *base` inherits other entries than before. This flag makes the rest
+  // of the walk examine every merge key, even in an unchanged map.
   state.hasChangedAnchors = true
 }
 
@@ -127,26 +133,32 @@ function patchList(state: PatchState, place: ValuePlace, oldList: JsonArray, new
   // Added items go after the last child that stays. At the start of the list, that child is undefined.
   const addedItemsByPreviousChild = new Map<YamlChild | undefined, Json[]>()
   let previousChild: YamlChild | undefined
-  // Each pair of indexes matches an old item with a new one. An added item has no old index, and a removed
-  // item has no new index.
+  // Each pair of indexes matches an old item with a new one.
   for (const { oldIndex, newIndex } of alignLists(oldList, newList)) {
-    const oldChild = oldIndex === null ? undefined : place.node.children[oldIndex]
-    const newItem = newIndex === null ? undefined : newList[newIndex]
-    const isAddedItem = oldIndex === null || !oldChild
-    const isRemovedItem = newItem === undefined
-    if (isAddedItem) {
+    const child = oldIndex === null ? undefined : place.node.children[oldIndex]
+    if (!child) {
+      // The item is not in the text yet, so it is added.
       const addedItems = addedItemsByPreviousChild.get(previousChild) ?? []
-      addedItemsByPreviousChild.set(previousChild, [...addedItems, newItem ?? null])
-    } else if (isRemovedItem) {
-      dropAnchors(state, oldChild.value)
-      removedChildren.add(oldChild)
+      addedItemsByPreviousChild.set(previousChild, [...addedItems, getItem(newList, newIndex)])
+    } else if (newIndex === null) {
+      // The item is not in the new list, so it is removed.
+      dropAnchors(state, child.value)
+      removedChildren.add(child)
     } else {
-      patchValue(state, getChildPlace(state, place, oldChild), oldList[oldIndex] ?? null, newItem)
-      previousChild = oldChild
+      // The item stays, but its value may change.
+      const childPlace = getChildPlace(state, place, child)
+      patchValue(state, childPlace, getItem(oldList, oldIndex), getItem(newList, newIndex))
+      previousChild = child
     }
   }
   removeChildren(state, place.node, removedChildren)
   for (const [child, items] of addedItemsByPreviousChild) insertItems(state, place.node, child, items)
+}
+
+/** Returns the item at an index, or null if there is none. */
+function getItem(list: JsonArray, index: number | null): Json {
+  if (index === null) return null
+  return list[index] ?? null
 }
 
 /** Changes a map key by key: it renames, edits, removes and adds entries, in this order. */
@@ -232,8 +244,8 @@ function listOrdinaryEntries(map: YamlNode): readonly YamlChild[] {
 const simpleKeyPattern = /^[a-z][\w-]*$/i
 
 /**
- * Renames a removed key to an added one if they have the same value, or share a part of it. This keeps the
- * comments next to the key. Returns the new key for each renamed one.
+ * Finds the removed keys that were really renamed to an added key, and renames them in the text. This keeps
+ * the comments next to each key. Returns the new key for each renamed one.
  */
 function renameKeys(
   state: PatchState,
@@ -253,15 +265,31 @@ function renameKeys(
     // A key such as `"name":` or `name :` is not renamed.
     const isWrittenPlainly = state.document.source.slice(start, afterColon) === `${oldKey}:`
     if (!isWrittenPlainly) continue
-    const newKey =
-      unusedNewKeys.find((key) => isSameJson(newValue[key], oldValue[oldKey])) ??
-      unusedNewKeys.find((key) => hasValueMovedBetweenSections(oldValue[oldKey], newValue[key]))
+    const newKey = findNewKey(oldValue[oldKey], unusedNewKeys, newValue)
     if (newKey === undefined) continue
     unusedNewKeys = unusedNewKeys.filter((key) => key !== newKey)
     newKeysByOldKey.set(oldKey, newKey)
     state.replacements.push({ start, end: start + oldKey.length, text: newKey })
   }
   return newKeysByOldKey
+}
+
+/**
+ * Finds the added key that takes over the value of a removed key.
+ *
+ * The best match has exactly the same value. Otherwise, it is enough that one setting has moved from the
+ * removed section to the added one. For example, `timeout` moves if `a: {timeout: 30}` becomes
+ * `b: {timeout: 30, retries: 2}`.
+ */
+function findNewKey(
+  removedValue: Json | undefined,
+  addedKeys: readonly string[],
+  newMap: JsonObject,
+): string | undefined {
+  return (
+    addedKeys.find((key) => isSameJson(newMap[key], removedValue)) ??
+    addedKeys.find((key) => hasValueMovedBetweenSections(removedValue, newMap[key]))
+  )
 }
 
 function removeChildren(state: PatchState, node: YamlNode, removedChildren: ReadonlySet<YamlChild>): void {
