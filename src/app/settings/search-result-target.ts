@@ -26,19 +26,26 @@ interface SearchResultTarget {
   readonly settingPath: Path
 }
 
-/** Returns the lens field that a result stands for. Returns undefined for a setting or a section. */
-export function findLensField(result: SearchEntry): FieldEntry | undefined {
-  // One flag in a list has no path in the values. So the search uses the field's element ID as its path.
-  return lensFieldsByElementId.get(result.pathText)?.field
-}
-
 export function findSearchResultTarget(result: SearchEntry, formState: FormState): SearchResultTarget {
   const visibleLocation = listCandidateLocations(result).find(
     (location) => !isInSkippedStep(location, formState) && isFormLocationShown(location, formState),
   )
-  // "All settings" has no lens fields, so it opens the whole setting of which a lens field edits a part.
-  const wholeSettingPath = findLensField(result)?.path.split('.')
-  return { formLocation: visibleLocation ?? null, settingPath: wholeSettingPath ?? result.path }
+  return { formLocation: visibleLocation ?? null, settingPath: getSettingPath(result) }
+}
+
+/** Returns the lens field that a result stands for. Returns undefined for a setting or a section. */
+export function findLensField(result: SearchEntry): FieldEntry | undefined {
+  // The search identifies a lens field by the ID of its element in the page.
+  const possibleElementId = result.pathText
+  return lensFieldsByElementId.get(possibleElementId)?.field
+}
+
+function getSettingPath(result: SearchEntry): Path {
+  const lensField = findLensField(result)
+  if (!lensField) return result.path
+  // "All settings" has no lens fields, so it opens the whole setting, such as the list of arguments.
+  const dottedSettingPath = lensField.path
+  return dottedSettingPath.split('.')
 }
 
 /** Lists the fields in the steps that a result could lead to, best first. */
@@ -46,37 +53,38 @@ function listCandidateLocations(result: SearchEntry): readonly FormLocation[] {
   // The selected chart version does not have the setting, so no field shows it.
   if (result.onlyInOtherVersions) return []
 
-  // These fields edit the result itself. If there are none, they edit a path above or below the result.
+  // If no field edits the result itself, the lookup settles for a related field. For a section, that can be
+  // the field of any setting in the section.
   const nearestLocations = findFormLocations(result.path)
-  if (findLensField(result)) return addRevealingQuestions(nearestLocations)
-  const hasSwitch = result.editedPath.length > result.path.length
-  return hasSwitch ? listSectionLocations(result, nearestLocations) : nearestLocations
+
+  if (findLensField(result)) {
+    // A lens field may be hidden until a question is answered. For example, while the field "Bucket URL" is
+    // hidden, the result leads to the question "Backups".
+    const questionLocations = nearestLocations.flatMap(listRelatedQuestionLocations)
+    return [...nearestLocations, ...questionLocations]
+  }
+
+  // For a section with a switch, `editedPath` is the section's path plus `enabled`. For any other result, it
+  // equals `path`.
+  const isSectionWithSwitch = result.editedPath.length > result.path.length
+  if (!isSectionWithSwitch) return nearestLocations
+
+  const switchLocations = findFormLocations(result.editedPath)
+  if (mustLeadToSwitch(result, nearestLocations)) return switchLocations
+  return [...nearestLocations, ...switchLocations]
 }
 
-/**
- * Appends the questions that reveal the fields. For example, while the field "Bucket URL" is hidden, the
- * result leads to the question "Backups".
- */
-function addRevealingQuestions(fieldLocations: readonly FormLocation[]): readonly FormLocation[] {
-  return [...fieldLocations, ...fieldLocations.flatMap(listRelatedQuestionLocations)]
-}
-
-/** Lists the fields for a section that has a switch. `editedPath` is the path of that switch. */
-function listSectionLocations(
-  section: SearchEntry,
-  nearestLocations: readonly FormLocation[],
-): readonly FormLocation[] {
-  const switchLocations = findFormLocations(section.editedPath)
-
-  // A field for the whole section comes first, because that field can do more than the switch. The element ID
-  // (`anchor`) of such a field is the dotted path of the section.
+/** Checks whether the result for a section may lead only to the section's switch. */
+function mustLeadToSwitch(section: SearchEntry, nearestLocations: readonly FormLocation[]): boolean {
+  // A field that edits the whole section can do more than the switch, so it is the better target. A field's
+  // `anchor` is the ID of its element, which is the dotted path of what the field edits.
   const hasFieldForWholeSection = nearestLocations[0]?.anchor === section.pathText
-  if (hasFieldForWholeSection) return [...nearestLocations, ...switchLocations]
+  if (hasFieldForWholeSection) return false
 
-  // If a step edits the switch, the search shows the title of that step next to the result. A click must then
-  // lead to that step, and to no other.
-  const isSwitchEditedInStep = section.stepTitle !== null
-  return isSwitchEditedInStep ? switchLocations : [...nearestLocations, ...switchLocations]
+  // If a step has a field for the switch, the search shows that step's title next to the result. A click must
+  // then lead to that step. The field of another setting in the section could be in a different step.
+  const showsStepOfSwitch = section.stepTitle !== null
+  return showsStepOfSwitch
 }
 
 /** Standalone and Docker have no host cluster, so the steps that need one are skipped. */

@@ -31,59 +31,65 @@ interface RunContext {
 /**
  * Runs the entry points that no other entry point installs. For example, if the folder `clusters/prod`
  * installs the folder `apps`, only `clusters/prod` counts.
+ *
+ * Only a run shows what an entry point installs. So each of the three steps below runs a list of entry points
+ * in order, and skips those that an earlier run has installed.
  */
 export function runIndependentEntryPoints(repository: Repository): readonly EntryPointRun[] {
   const entryPoints = findEntryPoints(repository)
   const context: RunContext = { repository, runCache: new Map() }
-  const installedSourceIds = new Set<string>()
 
-  // The bootstrap of Flux always counts, so it comes first.
+  // 1. Run the bootstrap of Flux, which always counts.
   const bootstrapEntryPoints = entryPoints.filter(({ kind }) => kind === 'flux-bootstrap')
-  const bootstrapRuns = runAndMarkAsInstalled(bootstrapEntryPoints, installedSourceIds, context)
+  const bootstrapRuns = runUnlessInstalled(bootstrapEntryPoints, { earlierRuns: [] }, context)
 
-  // Only a run shows what an entry point installs. So going through a list can only drop the entry points
-  // that an earlier one installs. We therefore go through the list forward, and then through the survivors
-  // backward. The forward pass only selects, so it works on a copy of the set.
-  const forwardRuns = runAndMarkAsInstalled(entryPoints, new Set(installedSourceIds), context)
-  const survivors = forwardRuns.map(({ entryPoint }) => entryPoint)
-  const backwardRuns = runAndMarkAsInstalled(survivors.toReversed(), installedSourceIds, context)
+  // 2. Run the list in both directions. If `apps` is listed before `clusters/prod`, going forward runs both.
+  //    Going backward runs `clusters/prod` first, and therefore skips `apps`. Only the backward runs are
+  //    kept.
+  const forwardRuns = runUnlessInstalled(entryPoints, { earlierRuns: bootstrapRuns }, context)
+  const reversedEntryPoints = forwardRuns.map(({ entryPoint }) => entryPoint).toReversed()
+  const backwardRuns = runUnlessInstalled(reversedEntryPoints, { earlierRuns: bootstrapRuns }, context)
+  const keptRuns = [...bootstrapRuns, ...backwardRuns.toReversed()]
 
-  // The forward pass may have dropped an entry point because of a run that the backward pass has dropped in
-  // turn. If no remaining run installs that entry point, it counts after all.
-  const recoveredRuns = runAndMarkAsInstalled(entryPoints, installedSourceIds, context)
-  return [...bootstrapRuns, ...backwardRuns.toReversed(), ...recoveredRuns]
+  // 3. Run whatever is still not installed. For example, going forward has skipped `monitoring`, because
+  //    `apps` installs it. But `clusters/prod` applies `apps` with a patch that removes `monitoring`. So none
+  //    of the kept runs installs `monitoring`.
+  const leftoverRuns = runUnlessInstalled(entryPoints, { earlierRuns: keptRuns }, context)
+  return [...keptRuns, ...leftoverRuns]
 }
 
 /**
- * Runs the entry points in order, and adds what each run installs to `installedSourceIds`. A source that is
- * already in that set is left out. An entry point without remaining sources is skipped.
+ * Runs entry points in order, and returns the new runs. A source is left out if one of the `earlierRuns` or
+ * one of the new runs has installed it.
  */
-function runAndMarkAsInstalled(
+function runUnlessInstalled(
   entryPoints: readonly EntryPoint[],
-  installedSourceIds: Set<string>,
-  context: RunContext,
+  { earlierRuns }: { readonly earlierRuns: readonly EntryPointRun[] },
+  { repository, runCache }: RunContext,
 ): readonly EntryPointRun[] {
-  const runs: EntryPointRun[] = []
+  const installedSourceIds = new Set(earlierRuns.flatMap(listInstalledSourceIds))
+  const newRuns: EntryPointRun[] = []
   for (const entryPoint of entryPoints) {
-    const sourceIds = entryPoint.sourceIds.filter((sourceId) => !installedSourceIds.has(sourceId))
-    if (sourceIds.length === 0) continue
-    // The rest of a partly installed entry point is a new object, so it does not get the cached run of the
-    // whole.
-    const isPartlyInstalled = sourceIds.length < entryPoint.sourceIds.length
-    const remainingEntryPoint = isPartlyInstalled ? { ...entryPoint, sourceIds } : entryPoint
-    const run = runEntryPointOnce(remainingEntryPoint, context)
-    for (const sourceId of [...sourceIds, ...run.installedSourceIds]) {
-      installedSourceIds.add(sourceId)
-    }
-    runs.push(run)
+    const remainingEntryPoint = omitSources(entryPoint, installedSourceIds)
+    if (remainingEntryPoint.sourceIds.length === 0) continue
+    const run = runCache.get(remainingEntryPoint) ?? runEntryPoint(remainingEntryPoint, repository)
+    runCache.set(remainingEntryPoint, run)
+    newRuns.push(run)
+    for (const sourceId of listInstalledSourceIds(run)) installedSourceIds.add(sourceId)
   }
-  return runs
+  return newRuns
 }
 
-function runEntryPointOnce(entryPoint: EntryPoint, { repository, runCache }: RunContext): EntryPointRun {
-  const run = runCache.get(entryPoint) ?? runEntryPoint(entryPoint, repository)
-  runCache.set(entryPoint, run)
-  return run
+/** A run installs the sources of its own entry point, and all sources to which they lead. */
+function listInstalledSourceIds(run: EntryPointRun): readonly string[] {
+  return [...run.entryPoint.sourceIds, ...run.installedSourceIds]
+}
+
+function omitSources(entryPoint: EntryPoint, sourceIdsToOmit: ReadonlySet<string>): EntryPoint {
+  const sourceIds = entryPoint.sourceIds.filter((sourceId) => !sourceIdsToOmit.has(sourceId))
+  // An unchanged entry point is not copied, because `runCache` would not find the copy.
+  const isUnchanged = sourceIds.length === entryPoint.sourceIds.length
+  return isUnchanged ? entryPoint : { ...entryPoint, sourceIds }
 }
 
 function runEntryPoint(entryPoint: EntryPoint, repository: Repository): EntryPointRun {

@@ -1,8 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { HostCheck } from '../../checks/host-checks.ts'
 import { type ChangeEffect, createEffect } from '../../cluster/changes/effect.ts'
-import { isSameRenderedRelease } from '../../cluster/changes/effects.ts'
-import { analyseUpgrade } from '../../cluster/changes/upgrade.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { type IntermediateUpgrade, planIntermediateUpgrades } from '../../cluster/changes/intermediate.ts'
 import {
@@ -10,8 +8,6 @@ import {
   findErrorsNotInRunningRelease,
   collectFindingsForReport,
 } from './findings.ts'
-import { planKubernetesAfterChart } from './kubernetes-after-chart.ts'
-import { planChartUpgrades } from './upgrades.ts'
 import { type PlanFile, type PlanInput, type PlannedUpgrade, type PlanStep, renderNewState } from './input.ts'
 import {
   buildImpossibleUpgradeSteps,
@@ -25,13 +21,13 @@ import {
   type CorrectedValues,
   correctNewValues,
 } from './correction-steps.ts'
-import { chooseStateFiles, type StateFiles, doesCommandTakeValuesFile, getNewStateFile } from './files.ts'
 import { addGuardsAndRemoveRepeats } from './finish-steps.ts'
 import { buildDigestReplacementSteps } from './image-steps.ts'
 import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
 import { findAutomaticCorrections } from './automatic-corrections.ts'
 import { switchesToOrFromGuessedHostVersion } from '../../cluster/changes/release-versions.ts'
+import { planUpgradeSequence } from './upgrade-sequence.ts'
 
 export { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
 export { listMutatingCommands } from '../../text/shell/excerpt.ts'
@@ -44,16 +40,16 @@ export type { HowToApplyUpgrade, InputFiles, LockedChart, PlanFile, PlanInput, P
 export { describeVersionChange } from './main-step.ts'
 
 // Builds the plan for changing a running virtual cluster. A "state" is a chart version with its values, and
-// has the type `RenderedRelease`. An "upgrade" leads from one state to the next. The upgrades of a plan are,
-// in order:
-// 1. The intermediate upgrades, one for each chart version on the way.
-// 2. The "main upgrade", which applies the new chart and the new values.
-// 3. Upgrades of Kubernetes alone, one for each of its minor versions.
+// has the type `RenderedRelease`. An "upgrade" leads from one state to the next. For example, a plan from
+// chart 0.33 to 0.36 has these upgrades:
+// 1. The "intermediate upgrades" lead to 0.34 and 0.35.
+// 2. The "main upgrade" leads to 0.36 with the new values.
+// 3. Further upgrades may raise only Kubernetes, by one minor version each.
 //
 // The plan may ask the user for two kinds of edits of the new values:
 // - A "migration" rewrites settings that the new chart no longer accepts, such as a renamed key.
 // - A "correction" keeps the main upgrade from failing or doing harm. For example, if the new values skip a
-//   minor version of Kubernetes, a correction holds Kubernetes back, and the upgrades in 3 catch up.
+//   minor version of Kubernetes, a correction holds Kubernetes back, and the further upgrades catch up.
 
 /** The instructions that take a running virtual cluster to a new configuration or chart version. */
 export interface Plan {
@@ -157,6 +153,8 @@ const planLegacyConversion = (state: RenderedRelease): IntermediateUpgrade => ({
 function findPlanBlockedBeforeCorrections(input: PlanInput, draft: PlanWithoutSteps): Plan | null {
   if (input.newRelease.helmRejections.length > 0)
     return completePlanWithoutUpgrades(draft, [buildRejectedValuesStep(input.newRelease)])
+  // The user's other files can do harm even if the values are fine. For example, if the user has removed the
+  // manifest of the Namespace, Flux would delete the namespace.
   if (input.harmfulFileEffects?.length)
     return completePlanWithoutUpgrades(draft, input.harmfulFileEffects.map(buildHarmfulFilesStep))
   for (const { to, unavoidableEffects } of draft.intermediateUpgrades) {
@@ -183,63 +181,70 @@ const completePlanWithoutUpgrades = (plan: PlanWithoutSteps, steps: readonly Pla
 /** Corrects the new values. If that removes every obstacle, the plan gets its upgrades. */
 function correctAndCompletePlan(input: PlanInput, draft: PlanWithoutSteps): Plan {
   const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, draft.intermediateUpgrades)
-  const correctedValues = correctNewValues(input, stateBeforeMainUpgrade)
-  const { correctionSteps, remainingErrors } = correctedValues
-  // The outcome of the corrections is the state to which the main upgrade leads, and the effects of that
-  // upgrade.
-  const { release: correctedState, effects, unavoidableEffects } = correctedValues.outcome
+  const correctionReport = correctNewValues(input, stateBeforeMainUpgrade)
+  // The outcome is the state to which the corrected main upgrade leads, with the effects of that upgrade.
+  const { release: correctedState, effects, unavoidableEffects } = correctionReport.outcome
   const planSoFar = { ...draft, to: correctedState, effects }
-  // These steps list the errors in the new values that the user must fix by hand.
-  const invalidValuesSteps = buildInvalidValuesSteps(
+
+  // The user's own edits may have errors, such as an invalid value. Those errors do not block the plan,
+  // because the user can fix them by hand before the first upgrade.
+  const fixByHandSteps = buildInvalidValuesSteps(
     { from: stateBeforeMainUpgrade, to: input.newRelease },
     draft.findings.errors,
-    correctionSteps,
+    correctionReport.correctionSteps,
   )
 
-  const isBlockedDespiteCorrections = unavoidableEffects.length > 0 || remainingErrors.length > 0
-  if (isBlockedDespiteCorrections) {
+  // The new chart version may also cause errors by itself. Such an error blocks the plan if no correction has
+  // removed it.
+  const chartVersionErrors = correctionReport.remainingErrors
+  const isBlocked = unavoidableEffects.length > 0 || chartVersionErrors.length > 0
+  if (isBlocked) {
     return completePlanWithoutUpgrades(planSoFar, [
       ...buildMigrationSteps(input),
-      ...invalidValuesSteps,
-      ...correctionSteps,
+      ...fixByHandSteps,
+      ...correctionReport.correctionSteps,
       ...buildDigestReplacementSteps(input, [correctedState]),
-      ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, remainingErrors),
+      ...buildImpossibleUpgradeSteps(correctedState, unavoidableEffects, chartVersionErrors),
     ])
   }
-  return completePlanWithUpgrades(input, planSoFar, correctedValues, invalidValuesSteps)
+  return completePlanWithUpgrades(input, planSoFar, correctionReport, fixByHandSteps)
 }
 
 /** Completes a plan that nothing blocks, with its upgrades, their files, and all steps. */
 function completePlanWithUpgrades(
   input: PlanInput,
   draft: PlanWithoutSteps,
-  correctedValues: CorrectedValues,
-  invalidValuesSteps: readonly PlanStep[],
+  correctionReport: CorrectedValues,
+  fixByHandSteps: readonly PlanStep[],
 ): Plan {
-  const { correctionSteps } = correctedValues
-  const { upgrades, files, isMainUpgradeEmpty } = planUpgrades(
-    input,
-    draft.intermediateUpgrades,
-    correctedValues,
-  )
+  const { intermediateUpgrades } = draft
+  const { correctionSteps } = correctionReport
+  const { upgrades, filesToCreate, finalValuesFileName, isMainUpgradeEmpty } = planUpgradeSequence(input, {
+    intermediateUpgrades,
+    stateBeforeMainUpgrade: getStateBeforeMainUpgrade(input, intermediateUpgrades),
+    correctionReport,
+  })
   // If nothing is left to upgrade, the plan only lists the edits of the new values.
   if (upgrades.length === 0)
     return completePlanWithoutUpgrades(draft, [...buildMigrationSteps(input), ...correctionSteps])
 
   const hasHostCluster = !input.runningRelease.deploymentMode
   const newHostChecks = hasHostCluster ? findNewHostChecks(input, draft.to) : []
-  // Without intermediate upgrades, the user migrates their own file. With them, the plan provides a migrated
-  // file.
-  const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
-  const upgradedStates = upgrades.map((upgrade) => upgrade.to)
-  // The corrections only prepare the main upgrade, so they are not needed if there is no main upgrade. The
-  // remaining upgrades of Kubernetes each set their own version.
+  // A migration step normally lists the edits to make. But a plan with intermediate upgrades creates a file
+  // that already has the migrated values. The step then names that file instead.
+  const migrationSteps =
+    intermediateUpgrades.length > 0
+      ? buildMigrationSteps(input, finalValuesFileName)
+      : buildMigrationSteps(input)
+  // The corrections only prepare the main upgrade. An empty main upgrade is left out, and so are its
+  // corrections. The remaining upgrades of Kubernetes each set their own version.
   const neededCorrectionSteps = isMainUpgradeEmpty ? [] : correctionSteps
+  const upgradedStates = upgrades.map((upgrade) => upgrade.to)
   const allSteps = [
     // The files to create are derived from the user's own file, so they are saved before that file changes.
-    ...buildSaveFilesSteps(input, files.filesToCreate),
-    ...buildMigrationSteps(input, migratedFile),
-    ...invalidValuesSteps,
+    ...buildSaveFilesSteps(input, filesToCreate),
+    ...migrationSteps,
+    ...fixByHandSteps,
     ...neededCorrectionSteps,
     ...buildDigestReplacementSteps(input, upgradedStates),
     ...buildPreparationSteps(input, upgrades, newHostChecks),
@@ -253,54 +258,11 @@ function completePlanWithUpgrades(
   return {
     ...draft,
     upgrades,
-    files: files.filesToCreate,
+    files: filesToCreate,
     newHostChecks,
     steps: addGuardsAndRemoveRepeats(input, allSteps),
     stepsForDisplay: addGuardsAndRemoveRepeats(input, stepsForDisplay),
   }
-}
-
-interface UpgradesWithFiles {
-  readonly upgrades: readonly PlannedUpgrade[]
-  readonly files: StateFiles
-  /**
-   * True if the corrected values change nothing. For example, the user has changed only Kubernetes, and a
-   * correction holds Kubernetes back.
-   */
-  readonly isMainUpgradeEmpty: boolean
-}
-
-/** Lists the upgrades of the chart and then of Kubernetes, and chooses the file that each one applies. */
-function planUpgrades(
-  input: PlanInput,
-  intermediateUpgrades: readonly IntermediateUpgrade[],
-  correctedValues: CorrectedValues,
-): UpgradesWithFiles {
-  const stateBeforeMainUpgrade = getStateBeforeMainUpgrade(input, intermediateUpgrades)
-  const correctedState = correctedValues.outcome.release
-  const isMainUpgradeEmpty = isSameRenderedRelease(stateBeforeMainUpgrade, correctedState)
-  const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
-  if (!isMainUpgradeEmpty) statesToApply.push(correctedState)
-  const hasCorrections = correctedValues.correctionSteps.length > 0
-  const files = chooseStateFiles(input, statesToApply, { hasCorrections })
-
-  const mainUpgrade = isMainUpgradeEmpty ? null : analyseUpgrade(stateBeforeMainUpgrade, correctedState)
-  const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, mainUpgrade, files)
-  const kubernetesUpgrades = planKubernetesAfterChart(input, {
-    correctedValues,
-    isOnlyKubernetesLeft: isMainUpgradeEmpty,
-    file: chartUpgrades.at(-1)?.file ?? getNewStateFile(input),
-  })
-  return { upgrades: [...chartUpgrades, ...kubernetesUpgrades], files, isMainUpgradeEmpty }
-}
-
-/** Returns the name of the file that has the values of the main upgrade, migrated to the new chart. */
-function findMigratedFile(input: PlanInput, files: StateFiles): string | undefined {
-  // A command such as `helm upgrade` passes that file itself.
-  if (doesCommandTakeValuesFile(input)) return files.perUpgrade.at(-1)?.file
-  // Otherwise, the user edits their own files, and the migrated values are in the last file that the plan
-  // creates.
-  return files.filesToCreate.at(-1)?.name
 }
 
 /** Returns the step in which the user saves the files that the plan creates, if there are any. */
