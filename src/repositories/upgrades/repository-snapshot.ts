@@ -30,13 +30,18 @@ export interface RepositoryVersion {
 }
 
 /** The facts about a virtual cluster that are compared between two versions of a repository. */
-export interface ClusterSnapshot extends Pick<
-  ImportedCluster,
-  'file' | 'importedRelease' | 'isInstallerFound'
-> {
+export interface ClusterSnapshot {
+  /** The file that installs the cluster. */
+  readonly file: NamedFile
+  /** The relative path of `file`. */
+  readonly filePath: string
+  /** All that was read about the release. Several fields below are taken from it. */
+  readonly importedRelease: ImportedCluster['importedRelease']
+  /** Whether the repository installs the cluster, or merely has files for it. Null if we cannot tell. */
+  readonly isInstallerFound: boolean | null
   readonly name: string
   readonly namespace: string | null
-  /** The fields by which the installer identifies the release. */
+  /** The names by which the installer tells this release from others, such as the name of a HelmRelease. */
   readonly identity: ReleaseIdentity
   /**
    * Whether removing the cluster's Namespace object from Git would delete the namespace. Undefined if we know
@@ -48,11 +53,10 @@ export interface ClusterSnapshot extends Pick<
    * each further object applies the one before.
    */
   readonly gitOpsOwners: NonNullable<TracedCluster['gitOpsOwners']>
-  /** The relative path of the file that installs the cluster. */
-  readonly filePath: string
   /**
-   * Tells apart clusters of the same name, such as those of two overlays. It is the path of the file in which
-   * the installation starts. With Flux or Argo CD, the key can also name the host cluster.
+   * Tells apart clusters of the same name, such as those of two overlays. The key is the path of the
+   * outermost file that leads to the cluster, such as `clusters/eu/sync.yaml`. With Flux or Argo CD, the ID
+   * of a remote host cluster may follow the path.
    */
   readonly comparisonKey: string
   /** Whether one file alone determines the name, chart version and values. */
@@ -91,18 +95,6 @@ interface RepositoryContext {
   readonly isPrunableByNamespace: ReadonlyMap<string, boolean>
 }
 
-/** The facts that are computed differently for a traced cluster and for a cluster from a single file. */
-type SourceDependentFacts = Omit<
-  ClusterSnapshot,
-  | 'file'
-  | 'filePath'
-  | 'importedRelease'
-  | 'isInstallerFound'
-  | 'definition'
-  | 'isNamespacePrunable'
-  | 'unevaluatedInputs'
->
-
 export async function createRepositorySnapshot({
   folder,
   files,
@@ -115,8 +107,6 @@ export async function createRepositorySnapshot({
   const batches = []
   for await (const batch of importClustersInBatches(files)) batches.push(batch)
   const clusters = batches.flatMap((batch) => batch.clusters)
-  // Only problems that may make us miss a virtual cluster matter. One in a template that nothing installs is
-  // harmless.
   const importProblems = batches
     .flatMap((batch) => batch.importProblems)
     .filter((problem) => !isHarmless(problem))
@@ -136,6 +126,10 @@ export async function createRepositorySnapshot({
   }
 }
 
+/**
+ * Checks whether we know that a problem hides no virtual cluster from us. An example is a problem in a
+ * template that nothing installs.
+ */
 function isHarmless(problem: ImportProblem): boolean {
   return problem.hidesNoCluster === true
 }
@@ -156,6 +150,18 @@ function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryCont
   }
 }
 
+/** The facts that are computed differently for a traced cluster and for a cluster from a single file. */
+type SourceDependentFacts = Omit<
+  ClusterSnapshot,
+  | 'file'
+  | 'filePath'
+  | 'importedRelease'
+  | 'isInstallerFound'
+  | 'definition'
+  | 'isNamespacePrunable'
+  | 'unevaluatedInputs'
+>
+
 function getTracedFacts(
   cluster: TracedClusterWithFiles,
   { getRelativePath }: RepositoryContext,
@@ -166,7 +172,7 @@ function getTracedFacts(
   return {
     name: name.value,
     namespace: namespace?.value ?? null,
-    comparisonKey: cluster.comparisonKey ?? cluster.file,
+    comparisonKey: getComparisonKey(cluster),
     identity: {
       tool: cluster.tool,
       name: name.value,
@@ -184,6 +190,10 @@ function getTracedFacts(
     unreadableValueNames: new Set(unreadableValues.map((source) => source.name)),
     evaluatedFilePaths: [...sourceFilePaths].map(toRelativePath),
   }
+}
+
+function getComparisonKey({ comparisonKey, file }: TracedCluster): string {
+  return comparisonKey ?? file
 }
 
 function getSingleFileFacts(
@@ -208,49 +218,47 @@ function getSingleFileFacts(
   }
 }
 
-/** Selects the unevaluated inputs of the script or module that installs a cluster. */
-function selectUnevaluatedInputs(
-  cluster: ImportedCluster,
-  context: RepositoryContext,
-): readonly UnevaluatedInputs[] {
-  const startFilePath = context.getRelativePath(getScriptOrModuleFile(cluster))
-  const releaseName = cluster.importedRelease.release.name
-  const inputsOfFile = context.unevaluatedInputs.filter((inputs) => inputs.filePath === startFilePath)
-  const inputsOfRelease = inputsOfFile.filter((inputs) => inputs.releaseName === releaseName)
-  // If no inputs have the name of the release, any inputs in the same file may affect the release.
-  return inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile
-}
-
-/**
- * Returns the script or Terraform file in which the installation of a cluster starts. For Flux and Argo CD,
- * the result is of no use, and matches no unevaluated inputs.
- */
-function getScriptOrModuleFile({ file, tracedCluster }: ImportedCluster): NamedFile {
-  if (!tracedCluster) return file
-  // For a script or module, the comparison key is exactly the path of that file. For a key that is no path,
-  // `getFile` returns an empty file.
-  return tracedCluster.getFile(tracedCluster.comparisonKey ?? tracedCluster.file)
-}
-
 /**
  * Checks whether removing the cluster's Namespace object from Git would delete the namespace. Returns
  * undefined if we know of no such object in Git.
  */
-function isNamespacePrunable(
-  { tracedCluster, importedRelease }: ImportedCluster,
-  { isPrunableByNamespace }: RepositoryContext,
-): boolean | undefined {
-  // The trace has found the Namespace among the objects that are applied.
-  const appliedNamespaceObject = tracedCluster?.namespaceObject
-  if (appliedNamespaceObject) return isNamespaceObjectPrunable(appliedNamespaceObject)
+function isNamespacePrunable(cluster: ImportedCluster, context: RepositoryContext): boolean | undefined {
+  const tracedNamespaceObject = cluster.tracedCluster?.namespaceObject
+  if (tracedNamespaceObject) return isNamespaceObjectPrunable(tracedNamespaceObject)
 
-  // Otherwise we can only guess, and we do so only for Flux, which may apply a Namespace from any file.
-  if (importedRelease.installer?.tool !== 'flux') return undefined
-  // The first owner is the HelmRelease, and the second is the Kustomization that applies it. If we know that
-  // Kustomization, the trace has seen all that Flux applies, so there is no Namespace.
-  const kustomization = tracedCluster?.gitOpsOwners?.[1]
-  if (kustomization) return undefined
-  return isPrunableByNamespace.get(importedRelease.release.namespace ?? '')
+  const namespace = cluster.importedRelease.release.namespace ?? ''
+  return mayFluxApplyAnyFile(cluster) ? context.isPrunableByNamespace.get(namespace) : undefined
+}
+
+/**
+ * Checks whether Flux installs the cluster, but we have not found the Kustomization that says which files
+ * Flux applies. A Namespace object in any file of the repository then counts as applied.
+ */
+function mayFluxApplyAnyFile({ importedRelease, tracedCluster }: ImportedCluster): boolean {
+  const isInstalledByFlux = importedRelease.installer?.tool === 'flux'
+  const owners = tracedCluster?.gitOpsOwners ?? []
+  // The first owner is the HelmRelease itself.
+  const isKustomizationKnown = owners.length > 1
+  return isInstalledByFlux && !isKustomizationKnown
+}
+
+/**
+ * Selects the unevaluated inputs of the script or Terraform module that installs a cluster. The result is
+ * empty for any other installer.
+ */
+function selectUnevaluatedInputs(
+  { file, tracedCluster, importedRelease }: ImportedCluster,
+  context: RepositoryContext,
+): readonly UnevaluatedInputs[] {
+  // If a script or Terraform file installs a traced cluster, the comparison key is the path of that file.
+  const outermostFile = tracedCluster ? tracedCluster.getFile(getComparisonKey(tracedCluster)) : file
+  const outermostFilePath = context.getRelativePath(outermostFile)
+  const inputsOfFile = context.unevaluatedInputs.filter(({ filePath }) => filePath === outermostFilePath)
+  const inputsOfRelease = inputsOfFile.filter(
+    ({ releaseName }) => releaseName === importedRelease.release.name,
+  )
+  // If no inputs have the name of the release, any inputs in the same file may affect the release.
+  return inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile
 }
 
 /**
