@@ -5,8 +5,9 @@ import type { ObservedProblem } from './causes/problems.ts'
 import type { Cause } from './symptoms/symptom.ts'
 import { selectCausesForMode } from './without-host.ts'
 
-// Selects the causes to show for a problem in pasted text. If we cannot name a cause, we show a "fallback" in
-// its place. A fallback only suggests a "check": a command whose output shows more.
+// Selects the causes to show for a problem in pasted text. If we have no cause to name, we show a "fallback"
+// in its place. A fallback says what the symptom means, and suggests a "check": a command whose output shows
+// more.
 
 export interface SelectedCauses {
   /** The cause that is shown first, or a fallback. */
@@ -14,54 +15,48 @@ export interface SelectedCauses {
   readonly otherCauses: readonly LikelyCause[]
   /** The likeliest cause, if it is only a guess and a fallback is shown in its place. Otherwise null. */
   readonly guessedCause: Cause | null
+  /**
+   * Whether the user still has to find the cause. This can be false even with a fallback, because the meaning
+   * of some symptoms already explains the problem.
+   */
   readonly isCauseUnknown: boolean
 }
 
 export function selectCauses(
-  investigation: ProblemInvestigation,
+  { problemDetails, outputWithClusters: pastedTextFacts }: ProblemInvestigation,
   fileFacts: ValuesFileFacts,
 ): SelectedCauses {
-  const { problem } = investigation.problemDetails
-  const { deploymentMode } = investigation.outputWithClusters
+  const { problem } = problemDetails
 
-  // 1. The symptom has known causes, but the values file and the pasted text speak against all of them.
-  const rankedCauses = rankPossibleCauses(investigation.problemDetails, fileFacts)
+  // 1. Rank the known causes of the symptom by how well they fit the values file and the pasted text.
+  const rankedCauses = rankPossibleCauses(problemDetails, fileFacts)
   const areAllCausesRefuted = rankedCauses === null
-  if (areAllCausesRefuted) {
-    const mainCause = findFallbackOfDeploymentMode(investigation) ?? createDefaultFallback(problem)
-    return { mainCause, otherCauses: [], guessedCause: null, isCauseUnknown: true }
-  }
 
-  // 2. We know of no cause for this case. The meaning of the symptom then serves as the explanation. That is
-  //    enough, unless many different faults produce the symptom.
-  const [likeliestCause, ...otherCauses] = selectCausesForMode(deploymentMode, rankedCauses, problem)
-  if (likeliestCause === undefined) {
+  // 2. Keep the causes that are possible in the deployment mode. If no cause is left for Standalone or
+  //    Docker, the result may instead contain a fallback that asks for their log.
+  const [firstResult, ...otherCauses] = selectCausesForMode(
+    pastedTextFacts.deploymentMode,
+    rankedCauses ?? [],
+    problem,
+  )
+
+  // 3. Decide what to show.
+  if (areAllCausesRefuted) {
+    const fallback = firstResult ?? createDefaultFallback(problem)
+    return { mainCause: fallback, otherCauses: [], guessedCause: null, isCauseUnknown: true }
+  }
+  if (firstResult === undefined) {
+    // No listed cause applies. The meaning of the symptom is explanation enough, unless many different faults
+    // produce the symptom.
     const isCauseUnknown = problem.symptom.needsEvidenceToPickCause === true
     return { mainCause: createDefaultFallback(problem), otherCauses: [], guessedCause: null, isCauseUnknown }
   }
-
-  // 3. The likeliest cause is only a guess. We do not name it, but suggest its check.
-  if (likeliestCause.isGuess) {
-    const mainCause = createFallbackCause(problem.symptom, likeliestCause.cause.checkCommand)
-    return { mainCause, otherCauses: [], guessedCause: likeliestCause.cause, isCauseUnknown: true }
+  if (firstResult.isGuess) {
+    // We do not name a cause that is only a guess, but we suggest its check.
+    const fallback = createFallbackCause(problem.symptom, firstResult.cause.checkCommand)
+    return { mainCause: fallback, otherCauses: [], guessedCause: firstResult.cause, isCauseUnknown: true }
   }
-
-  // 4. We can name the cause.
-  return { mainCause: likeliestCause, otherCauses, guessedCause: null, isCauseUnknown: false }
-}
-
-/** Returns the fallback that Standalone and Docker may offer when no cause is left. It asks for their log. */
-function findFallbackOfDeploymentMode({
-  problemDetails,
-  outputWithClusters,
-}: ProblemInvestigation): LikelyCause | undefined {
-  const noCausesLeft: readonly LikelyCause[] = []
-  const [fallback] = selectCausesForMode(
-    outputWithClusters.deploymentMode,
-    noCausesLeft,
-    problemDetails.problem,
-  )
-  return fallback
+  return { mainCause: firstResult, otherCauses, guessedCause: null, isCauseUnknown: false }
 }
 
 /**

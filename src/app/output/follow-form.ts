@@ -38,6 +38,9 @@ import { useValuesFileScrollRequest } from '../base/routing/reveal-in-output.ts'
 
 // Makes the values editor follow the form. The editor highlights whatever happened last: the user opened a
 // step, focused a field, changed the config, or clicked a link to a line of the values file.
+//
+// "View" has the router's meaning in this file. A view is the screen that the URL selects: either a step of
+// the wizard, or another screen such as `findings` or `output`.
 
 /** This state is outside React, because it must last while another output tab is selected. */
 interface FollowerState {
@@ -57,11 +60,14 @@ const follower: FollowerState = {
   handledScrollRequest: null,
 }
 
+/** The router knows the IDs of the other views itself, but must be told the IDs of the steps. */
 const stepIds = wizardStepOutlines.map(({ id }) => id)
 
+const readOpenViewId = (): string => readValidView(stepIds)
+
+/** Sets the highlight, and records which view is open at this moment. */
 function setHighlight(highlight: EditorHighlight): void {
-  const openViewId = readValidView(stepIds)
-  setHighlightInView(highlight, openViewId)
+  setHighlightInView(highlight, readOpenViewId())
 }
 
 /** Returns the lines that the values editor should highlight and scroll to, and keeps them up to date. */
@@ -144,9 +150,12 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
   // To compare lines, we remove the byte order mark and the carriage returns.
   const oldText = selectValuesTextWithPlainLineBreaks(oldState)
   const newText = selectValuesTextWithPlainLineBreaks(newState)
+  // A change can affect several settings, but the editor scrolls to only one. "Scroll preferences" are the
+  // tests that choose that setting.
   if (isReleaseRenamed(oldState.config, newState.config)) {
-    // The release name and namespace are in the comments at the top of the file, so no setting is preferred.
-    return buildRenamingHighlight(compareValuesTexts(oldText, newText, []))
+    // The release name and namespace are no settings. They are in the comments at the top of the file.
+    const noScrollPreferences: readonly PathPredicate[] = []
+    return buildRenamingHighlight(compareValuesTexts(oldText, newText, noScrollPreferences))
   }
 
   // This compares the original texts, so that other line endings count as a change too.
@@ -157,20 +166,17 @@ function chooseHighlightForChange(oldState: WizardState, newState: WizardState):
   return buildChangeHighlight(difference, newText, getCurrentHighlight())
 }
 
-/**
- * A change can affect several settings, but the editor scrolls to only one. Lists the tests that choose it: a
- * setting of the focused field comes first, then a setting of the current step.
- */
+/** The editor prefers to scroll to a setting of the focused field, and then to a setting of the open step. */
 function listScrollPreferences(): readonly PathPredicate[] {
   const fieldPath = findFocusedFieldPath()
-  const viewId = readValidView(stepIds)
+  const viewId = readOpenViewId()
   const belongsToFocusedField: PathPredicate = (path) =>
     fieldPath !== null &&
     fieldPath.length > 0 &&
     (isPathPrefix(fieldPath, path) || isPathPrefix(path, fieldPath))
-  const belongsToCurrentStep: PathPredicate = (path) =>
+  const belongsToOpenStep: PathPredicate = (path) =>
     findFormLocations(path).some(({ stepId }) => stepId === viewId)
-  return [belongsToFocusedField, belongsToCurrentStep]
+  return [belongsToFocusedField, belongsToOpenStep]
 }
 
 /** Returns null unless a form field has the focus and the values file has its setting. */

@@ -9,6 +9,12 @@ import type { JsonObject } from '../../core/text/json.ts'
 import { unrollLoopOverValuesFiles } from './file-loops.ts'
 import type { FileSpan } from './installer-places.ts'
 import {
+  isYamlFile,
+  omitSelfContainedScripts,
+  omitSelfContainedTerraformFiles,
+  usesValuesFiles,
+} from './self-contained-files.ts'
+import {
   groupFilesIntoModules,
   listLocalModuleCalls,
   type LocalModuleCall,
@@ -18,10 +24,6 @@ import {
 // Finds the installations of vCluster in shell scripts, workflows, Helmfiles, Terraform modules and README
 // files. An installation is a command or block that installs one release, such as `helm install` or a
 // `helm_release` resource. In this file, "script" also stands for a workflow or a Helmfile.
-//
-// The importer for single files (import-single-files.ts) also reads each YAML and Terraform file, but without
-// the files around it. A file is "self-contained" if that is enough to find its installations completely. For
-// example, a workflow with inline values is self-contained, but a workflow that names a values file is not.
 
 /** An installation, with its location in the repository. */
 export interface LocatedInstallation {
@@ -38,17 +40,18 @@ export interface LocatedInstallation {
 }
 
 /**
- * Lists the installations in all files except README files. Self-contained files are left out by default, so
- * that their installations are not found twice.
+ * Lists the installations in all files except README files.
+ * @param shouldIncludeSelfContained whether to include the files that need no other file, such as a workflow
+ *   with inline values. They are left out by default, because a later step imports them one by one.
  */
 export function findRepositoryInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
   shouldIncludeSelfContained = false,
 ): readonly LocatedInstallation[] {
-  return [
-    ...findNonTerraformInstallations(textsByFilePath, shouldIncludeSelfContained),
-    ...findTerraformInstallations(textsByFilePath, shouldIncludeSelfContained),
-  ]
+  const inScripts = findScriptInstallations(textsByFilePath)
+  const inTerraform = findTerraformInstallations(textsByFilePath)
+  if (shouldIncludeSelfContained) return [...inScripts, ...inTerraform]
+  return [...omitSelfContainedScripts(inScripts), ...omitSelfContainedTerraformFiles(inTerraform)]
 }
 
 const terraformExtensionPattern = /\.(?:tf|tfvars|hcl)$/
@@ -56,7 +59,6 @@ const terraformExtensionPattern = /\.(?:tf|tfvars|hcl)$/
 const scriptExtensionPattern = /\.(?:sh|bash|zsh|ps1|mk|just)$/i
 /** Matches a file without an extension, such as `Makefile` or `bin/deploy`, except a README. */
 const extensionlessFilePattern = /(?:^|\/)(?!readme)\.?[\w-]+$/i
-const yamlExtensionPattern = /\.(?:ya?ml|gotmpl)$/
 const manifestKindPattern = /^kind:/m
 
 const isTerraformFile = (filePath: string): boolean => terraformExtensionPattern.test(filePath)
@@ -67,7 +69,7 @@ export function isScriptOrTerraformFile(filePath: string, text: string): boolean
   const mayBeScript = scriptExtensionPattern.test(filePath) || extensionlessFilePattern.test(filePath)
   if (mayBeScript) return true
   // A YAML file that is not a Kubernetes manifest may be a workflow or a Helmfile.
-  return yamlExtensionPattern.test(filePath) && !manifestKindPattern.test(text)
+  return isYamlFile(filePath) && !manifestKindPattern.test(text)
 }
 
 /** Adds the location in the repository to an installation. `moduleCallSpan` is not filled in here. */
@@ -76,6 +78,8 @@ function locateInstallation(
   filePath: string,
   variableFilePaths: readonly string[],
 ): LocatedInstallation {
+  // `unmergedInputs` describes the command or block as it is written: its lines, its loop and its sources of
+  // values.
   const { firstLine, lastLine } = parsedInstallation.unmergedInputs
   return {
     parsedInstallation,
@@ -85,53 +89,26 @@ function locateInstallation(
   }
 }
 
-/** Checks whether an installation takes values from a file. `layers` lists the sources of its values. */
-const usesValuesFiles = ({ unmergedInputs }: Installation): boolean =>
-  unmergedInputs.layers.some((layer) => 'file' in layer)
-
 // Scripts, workflows and Helmfiles
 
-function findNonTerraformInstallations(
+function findScriptInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
-  shouldIncludeSelfContained: boolean,
 ): readonly LocatedInstallation[] {
   const installations: LocatedInstallation[] = []
   for (const [filePath, text] of textsByFilePath) {
     const isScript = !isTerraformFile(filePath) && isScriptOrTerraformFile(filePath, text)
     if (!isScript || !mayConcernVcluster(text)) continue
-    const installationsOfFile = findScriptInstallations(filePath, text, textsByFilePath)
-    // A shell script is never self-contained, because it is neither YAML nor Terraform.
-    const isSelfContainedYaml =
-      yamlExtensionPattern.test(filePath) && installationsOfFile.every(isReadableFromSingleFile)
-    if (shouldIncludeSelfContained || !isSelfContainedYaml) installations.push(...installationsOfFile)
-  }
-  return installations
-}
-
-/** If the script loops over values files, its installations are listed once for each of those files. */
-function findScriptInstallations(
-  filePath: string,
-  text: string,
-  textsByFilePath: ReadonlyMap<string, string>,
-): readonly LocatedInstallation[] {
-  const installations: LocatedInstallation[] = []
-  for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
-    for (const parsedInstallation of findInstallationsInFile(loopPass.text, { path: filePath })) {
-      installations.push(
-        locateInstallation(parsedInstallation, filePath, [...loopPass.valuesPaths, filePath]),
-      )
+    // A script that loops over values files gives one pass for each of those files. Any other script gives
+    // one pass.
+    for (const loopPass of unrollLoopOverValuesFiles(text, filePath, textsByFilePath)) {
+      for (const parsedInstallation of findInstallationsInFile(loopPass.text, { path: filePath })) {
+        installations.push(
+          locateInstallation(parsedInstallation, filePath, [...loopPass.valuesPaths, filePath]),
+        )
+      }
     }
   }
   return installations
-}
-
-function isReadableFromSingleFile({ parsedInstallation }: LocatedInstallation): boolean {
-  if (usesValuesFiles(parsedInstallation)) return false
-  if (parsedInstallation.kind !== 'command') return true
-  // A command counts only if its values are written as YAML in the script, such as in a here-document.
-  // `--set` options alone are not enough.
-  const hasInlineYaml = parsedInstallation.valuesOrigin !== null
-  return hasInlineYaml
 }
 
 // README files
@@ -169,57 +146,34 @@ export function findReadmeInstallations(
  */
 function findTerraformInstallations(
   textsByFilePath: ReadonlyMap<string, string>,
-  shouldIncludeSelfContained: boolean,
 ): readonly LocatedInstallation[] {
   const terraformFiles = [...textsByFilePath]
     .filter(([filePath]) => isTerraformFile(filePath))
     .map(([filePath, text]) => ({ filePath, text }))
   if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
 
+  // 1. Follow each call of a module.
   const modulesByFolder = groupFilesIntoModules(terraformFiles)
-  const called = listLocalModuleCalls(modulesByFolder).flatMap((call) =>
+  const installationsFromCalls = listLocalModuleCalls(modulesByFolder).flatMap((call) =>
     listInstallationsOfCall(call, textsByFilePath),
   )
-  // Two blocks take part in a call: the block that installs the release, and the `module` block that makes
-  // the call.
-  const blocksOfCalls = called.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan])
-  const uncalled = listUncalledInstallations([...modulesByFolder.values()], blocksOfCalls, textsByFilePath)
-  if (shouldIncludeSelfContained) return [...called, ...uncalled].map(addEmptyLoopNote)
 
-  // A file needs its module if it takes part in a call, or if one of its installations does. All other files
-  // are self-contained.
-  const blocksNeedingModule = [...blocksOfCalls, ...uncalled.filter(needsWholeModule).map(({ span }) => span)]
-  const filesNeedingModule = new Set(blocksNeedingModule.map(({ filePath }) => filePath))
-  return [...called, ...uncalled.filter(({ span }) => filesNeedingModule.has(span.filePath))].map(
-    addEmptyLoopNote,
+  // 2. Collect the blocks that those calls cover. That includes the calling `module` block, which would be
+  //    mistaken for an installation if it has a `chart` argument.
+  const coveredBlockIds = new Set(
+    installationsFromCalls.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan]).map(formatBlockId),
   )
+
+  // 3. Read each module without arguments, to find the remaining installations.
+  const noArguments = {}
+  const remainingInstallations = [...modulesByFolder.values()]
+    .flatMap((module) => listInstallationsOfModule(module, noArguments, textsByFilePath))
+    .filter(({ span }) => !coveredBlockIds.has(formatBlockId(span)))
+
+  return [...installationsFromCalls, ...remainingInstallations].map(addEmptyLoopNote)
 }
 
 const formatBlockId = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
-
-/**
- * Lists the installations of all modules, except those in `blocksOfCalls`. That also excludes each `module`
- * block of a call, which looks like an installation if it has a `chart` argument.
- */
-function listUncalledInstallations(
-  modules: readonly TerraformModule[],
-  blocksOfCalls: readonly FileSpan[],
-  textsByFilePath: ReadonlyMap<string, string>,
-): readonly LocatedInstallation[] {
-  const excludedBlockIds = new Set(blocksOfCalls.map(formatBlockId))
-  return modules
-    .flatMap((module) => listInstallationsOfModule(module, {}, textsByFilePath))
-    .filter(({ span }) => !excludedBlockIds.has(formatBlockId(span)))
-}
-
-function needsWholeModule({ parsedInstallation, span }: LocatedInstallation): boolean {
-  // The import of a single file does not expand loops. That loses something only if we know the items of the
-  // loop.
-  const { loopState } = parsedInstallation.unmergedInputs
-  const isInKnownLoop = loopState === 'item' || loopState === 'empty'
-  const isTerragruntFile = span.filePath.endsWith('.hcl')
-  return usesValuesFiles(parsedInstallation) || isInKnownLoop || isTerragruntFile
-}
 
 type InstallationWithCall = LocatedInstallation & { readonly moduleCallSpan: FileSpan }
 

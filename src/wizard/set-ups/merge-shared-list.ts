@@ -9,7 +9,7 @@ import type { KeyedItem } from './set-up.ts'
 // The list is merged item by item. An item is, for example, one flag in a list of arguments, or the YAML text
 // of one host manifest. Its key identifies the item in all versions of the list.
 
-/** The three versions of whatever is merged: all values, or one item. */
+/** The three versions of whatever is merged. */
 export interface Versions<Value> {
   /** The version that receives the changes. It may contain edits of the user. */
   readonly current: Value
@@ -25,14 +25,23 @@ export interface Versions<Value> {
  */
 export type ConflictResolver = (incomingChange: PathChange, itemKey?: string) => boolean
 
+/**
+ * What one version of the list says about one key. It is the value that the setting would have if it held
+ * only the items with that key:
+ * - For host manifests, this is a string with YAML.
+ * - For any other list, this is an array, such as `['--v', '4']` for the key of that flag.
+ * - It is undefined if no item has the key.
+ */
+type ItemContent = Json | undefined
+
 interface SharedList {
   readonly dottedPath: string
   readonly baseItems: readonly KeyedItem[]
   readonly incomingItems: readonly KeyedItem[]
   /** The Helm values that contain the list. They tell which set-up owns an item. */
   readonly helmValues: Versions<JsonObject>
-  /** Decides a conflict about one item. */
-  readonly doesIncomingItemWin: (itemKey: string, item: Versions<Json | undefined>) => boolean
+  /** Decides a conflict about the item with this key. */
+  readonly doesIncomingSideWin: (itemKey: string, content: Versions<ItemContent>) => boolean
 }
 
 /**
@@ -52,8 +61,8 @@ export function mergeSharedList(
     baseItems: splitSettingIntoItems(dottedPath, change.before),
     incomingItems: splitSettingIntoItems(dottedPath, change.after),
     helmValues,
-    doesIncomingItemWin: (itemKey, item) =>
-      mayOverwrite({ ...change, before: item.base, after: item.incoming }, itemKey),
+    doesIncomingSideWin: (itemKey, content) =>
+      mayOverwrite({ ...change, before: content.base, after: content.incoming }, itemKey),
   }
 
   const itemKeys = new Set([...list.incomingItems, ...list.baseItems].map(({ key }) => key))
@@ -73,27 +82,29 @@ function mergeItem(
   itemKey: string,
   list: SharedList,
 ): readonly KeyedItem[] {
-  // A key can occur several times, as with a repeated flag. All such items are compared as one value.
-  const readItem = (items: readonly KeyedItem[]): Json | undefined => {
+  const readContent = (items: readonly KeyedItem[]): ItemContent => {
+    // A key can occur several times, as with a repeated flag.
     const itemsWithKey = items.filter(({ key }) => key === itemKey)
     return joinItems(list.dottedPath, itemsWithKey)
   }
-  const item = {
-    current: readItem(currentItems),
-    base: readItem(list.baseItems),
-    incoming: readItem(list.incomingItems),
+  const content = {
+    current: readContent(currentItems),
+    base: readContent(list.baseItems),
+    incoming: readContent(list.incomingItems),
   }
 
-  const hasIncomingChange = !isSameJson(item.base, item.incoming)
+  const hasIncomingChange = !isSameJson(content.base, content.incoming)
   if (!hasIncomingChange) return currentItems
-  const hasConflict = !isSameJson(item.current, item.base)
-  if (!hasConflict) return takeIncomingItem(currentItems, itemKey, list)
+  const hasUserEdits = !isSameJson(content.current, content.base)
+  if (!hasUserEdits) return takeIncomingItem(currentItems, itemKey, list)
 
-  const incomingWins = list.doesIncomingItemWin(itemKey, item)
-  // If the item is a manifest, we may be able to keep the changes of both sides.
-  const combinedManifest = combineManifestChanges(itemKey, item, list, { mayLoseUserEdits: incomingWins })
-  if (combinedManifest) {
-    return replaceItems(currentItems, itemKey, splitSettingIntoItems(list.dottedPath, combinedManifest))
+  // Both sides have changed the item. If it is a manifest, we try to carry the user's edits over to the
+  // incoming manifest. Some edits may be lost on the way, which is acceptable only if the incoming side wins.
+  const incomingWins = list.doesIncomingSideWin(itemKey, content)
+  const mergedManifest = mergeManifest(itemKey, content, list, { mustKeepAllUserEdits: !incomingWins })
+  if (mergedManifest) {
+    const manifestItems = splitSettingIntoItems(list.dottedPath, mergedManifest)
+    return replaceItems(currentItems, itemKey, manifestItems)
   }
   return incomingWins ? takeIncomingItem(currentItems, itemKey, list) : currentItems
 }
@@ -126,15 +137,16 @@ function takeIncomingItem(
 
 /**
  * Returns the incoming manifest with the user's edits applied to it. The user's edits are the differences
- * between `base` and `current`. Returns undefined if the item is no manifest, or if the changes cannot be
- * combined.
+ * between `base` and `current`. Returns undefined if the item is no manifest, or if the edits cannot be
+ * applied.
  */
-function combineManifestChanges(
+function mergeManifest(
   itemKey: string,
-  { current, base, incoming }: Versions<Json | undefined>,
+  { current, base, incoming }: Versions<ItemContent>,
   { helmValues, dottedPath, incomingItems }: SharedList,
-  { mayLoseUserEdits }: { readonly mayLoseUserEdits: boolean },
+  { mustKeepAllUserEdits }: { readonly mustKeepAllUserEdits: boolean },
 ): string | undefined {
+  // Only the content of a manifest is a string. The content of a flag is an array.
   const areManifests = typeof current === 'string' && typeof base === 'string' && typeof incoming === 'string'
   const incomingItem = incomingItems.find(({ key }) => key === itemKey)
   if (!areManifests || !incomingItem) return undefined
@@ -144,10 +156,12 @@ function combineManifestChanges(
   const applyChange = findOwningSetUp(dottedPath, incomingItem, helmValues.incoming)?.mergeManifestChange
   if (!applyChange) return undefined
   const applyUserEdits = (manifest: string): string => applyChange(manifest, base, current)
-  if (mayLoseUserEdits) return applyUserEdits(incoming)
 
-  // The set-up understands only some edits, such as a new backup schedule, and drops the others. It has
-  // understood all edits if it can rebuild the user's manifest from the base.
-  const rebuiltManifest = applyUserEdits(base)
-  return rebuiltManifest === current ? applyUserEdits(incoming) : undefined
+  if (mustKeepAllUserEdits) {
+    // The set-up understands only some edits, such as a new backup schedule, and drops the others. It has
+    // understood all edits if it can rebuild the user's manifest from the base.
+    const areAllEditsUnderstood = applyUserEdits(base) === current
+    if (!areAllEditsUnderstood) return undefined
+  }
+  return applyUserEdits(incoming)
 }

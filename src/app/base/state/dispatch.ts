@@ -14,16 +14,18 @@ import { loadBuiltInOrPackagedChart } from '../loading/chart-version.ts'
 import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { getChartCatalog, getConfigManifests, loadMissingCharts } from './charts-for-actions.ts'
-import { logRecentAnswer } from './recent-answers.ts'
 import {
-  getWizardState,
-  loadConfigCharts,
-  showConfig,
-  showValuesEarlyIfPossible,
-  type UndoHistory,
-} from './wizard-state.ts'
+  type ConfigChange,
+  planConfigEdit,
+  planRedo,
+  planUndo,
+  showConfigChange,
+  showFieldChange,
+} from './config-change.ts'
+import { logRecentAnswer } from './recent-answers.ts'
+import { getWizardState, loadConfigCharts, showConfig, type UndoHistory } from './wizard-state.ts'
 
-// Applies the user's actions to the config, and implements undo and redo.
+// Applies the user's actions to the config, and handles undo and redo.
 //
 // Each call becomes a "request" in a queue. A request normally finishes at once. It stays in the queue only
 // while code or a chart is loading, and later requests wait behind it.
@@ -39,6 +41,11 @@ interface DispatchOptions {
 /** Actions that form one undo step, or a move through the undo history. */
 interface ChangeRequest extends DispatchOptions {
   readonly actions: readonly Action[] | 'undo' | 'redo'
+}
+
+/** Undo and redo have no actions. */
+function listActions({ actions }: ChangeRequest): readonly Action[] {
+  return actions === 'undo' || actions === 'redo' ? [] : actions
 }
 
 /** The code that performs actions. It is null until it has loaded, after the first paint. */
@@ -169,8 +176,7 @@ function enqueueRequest(request: ChangeRequest): void {
 }
 
 /**
- * Performs the queued requests in order, each in four steps. It is synchronous unless something must be
- * loaded.
+ * Performs the queued requests in order. It is synchronous unless something must be loaded.
  *
  * A request can leave the queue while it waits for a load: the load may fail, or a newer request for the same
  * control may replace it. So each round of the loop takes whichever request is first by then.
@@ -188,24 +194,24 @@ async function processQueue(): Promise<void> {
         continue
       }
 
-      // 2. Compute the next config.
-      const outcome = computeOutcome(request)
+      // 2. Work out how the config changes.
+      const change = planChange(request)
 
-      // 3. Load the chart of the next config, if the page shows another chart now.
-      let { catalog } = getWizardState()
-      const nextChartLoad = outcome.nextConfig ? loadConfigCharts(outcome.nextConfig) : null
-      if (nextChartLoad) {
-        // The user may choose yet another chart during the load. So the load does not switch the page to the
-        // chart, but yields a function that does. That function returns the catalog of the chart.
-        const switchToNextChart = await awaitLoadOrDropRequest(request, nextChartLoad)
-        const hasLoadFailed = switchToNextChart === null
-        const wasRequestReplaced = queue[0] !== request
-        if (hasLoadFailed || wasRequestReplaced) continue
-        catalog = switchToNextChart()
+      // 3. Usually the changed config needs no other chart, so the request can finish at once.
+      const chartsLoad = change ? loadConfigCharts(change.config) : null
+      if (!chartsLoad) {
+        finishRequest(request, change, getWizardState().catalog)
+        continue
       }
 
-      // 4. Show the next config.
-      finishRequest(request, outcome, catalog)
+      // 4. Otherwise, wait for the charts. Loading does not make them the charts of the page, because the
+      //    user may choose another version in the meantime. The load yields a function for that last step.
+      const activateCharts = await awaitLoadOrDropRequest(request, chartsLoad)
+      const isRequestStillWanted = queue[0] === request
+      if (activateCharts && isRequestStillWanted) {
+        const newCatalog = activateCharts()
+        finishRequest(request, change, newCatalog)
+      }
     }
   } finally {
     // The queue still has requests here only if one of them has thrown an error.
@@ -241,66 +247,25 @@ async function awaitLoadOrDropRequest<Result>(
   })
 }
 
-interface Outcome {
-  /** Undefined if the request changes nothing. */
-  readonly nextConfig: Config | undefined
-  readonly history: UndoHistory
+/** Returns the change that a request asks for, or null if the config stays as it is. */
+function planChange({ actions, undoGroup }: ChangeRequest): ConfigChange | null {
+  if (actions === 'undo') return planUndo()
+  if (actions === 'redo') return planRedo()
+  let { config } = getWizardState()
+  for (const action of actions) config = computeConfigAfterAction(action, config)
+  return planConfigEdit(config, undoGroup)
 }
 
-const maxUndoSteps = 200
-
-/** The undo group of the last request that changed the config. */
-let lastUndoGroup: string | undefined
-
-function computeOutcome({ actions, undoGroup }: ChangeRequest): Outcome {
-  const { config, undoStack, redoStack } = getWizardState()
-  if (actions === 'undo') {
-    return {
-      nextConfig: undoStack.at(-1),
-      history: { undoStack: undoStack.slice(0, -1), redoStack: [config, ...redoStack] },
-    }
-  }
-  if (actions === 'redo') {
-    return {
-      nextConfig: redoStack[0],
-      history: { undoStack: [...undoStack, config], redoStack: redoStack.slice(1) },
-    }
-  }
-  let nextConfig = config
-  for (const action of actions) nextConfig = computeConfigAfterAction(action, nextConfig)
-  const continuesUndoStep = undoGroup !== undefined && undoGroup === lastUndoGroup
-  const nextUndoStack = continuesUndoStep ? undoStack : [...undoStack, config].slice(-maxUndoSteps)
-  return {
-    nextConfig: nextConfig === config ? undefined : nextConfig,
-    history: { undoStack: nextUndoStack, redoStack: [] },
-  }
-}
-
-/** Removes a request from the queue, and shows its config if it changed anything. */
-function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome, catalog: Catalog): void {
+/** Removes the first request from the queue, and shows its change if it has one. */
+function finishRequest(request: ChangeRequest, change: ConfigChange | null, catalog: Catalog): void {
   const stateBefore = getWizardState()
   queue = queue.slice(1)
-  if (nextConfig) {
-    lastUndoGroup = request.undoGroup
-    // The page marks the lines that the edit has changed in the values file, by comparing with
-    // `viewBeforeEdit`. Null turns the marks off: while there are undone steps, and after the user has
-    // written the file by hand.
-    const hasUndoneSteps = history.redoStack.length > 0
-    // `text` is the values file as the user last typed or pasted it. Edits in the form do not change it.
-    const isFileRewritten = nextConfig.text !== stateBefore.config.text
-    const viewBeforeEdit = hasUndoneSteps || isFileRewritten ? null : stateBefore.view
-    // To keep typing fast, an edit in a field first updates only the field and the values file. The findings
-    // and manifests follow by themselves one frame later.
-    const isFieldInput = listActions(request)[0]?.type === 'field'
-    const wasShownEarly = isFieldInput && showValuesEarlyIfPossible(nextConfig, history)
-    if (!wasShownEarly) showConfig(nextConfig, catalog, { ...history, viewBeforeEdit })
+  if (change) {
+    const comesFromField = listActions(request)[0]?.type === 'field'
+    if (comesFromField) showFieldChange(change, catalog)
+    else showConfigChange(change, catalog)
     if (request.controlId)
       logRecentAnswer({ controlId: request.controlId, stateBefore, stateAfter: getWizardState() })
   }
   request.onDone?.()
-}
-
-/** Undo and redo have no actions. */
-function listActions({ actions }: ChangeRequest): readonly Action[] {
-  return typeof actions === 'string' ? [] : actions
 }

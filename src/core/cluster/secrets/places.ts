@@ -1,23 +1,27 @@
 import lifetimesBySettingPath from '../../chart/catalog/lifetimes.json'
-import { parseKubernetesType, type KubernetesType } from '../../chart/facts/kubernetes-types.ts'
+import type { KubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { type PathTreeNode, buildPathTree } from '../../text/values/pattern-tree.ts'
 import { safeValuePatterns, splitOnWhitespace } from './safe-value-patterns.ts'
 import { harmlessAnnotations } from './harmless-keys.ts'
 import { doesNameSuggestSecret } from './names.ts'
+import { findFieldType, findListItemType, findSettingType } from './setting-types.ts'
 
 // Helps to tell which Helm values are safe, which means that they cannot be secrets. A caller starts at
 // `getRootPlace` and descends key by key. Each step gives a "place": what we know about that path.
 //
-// For example, `controlPlane.statefulSet.resources.limits.cpu` gives a place that expects a quantity such as
-// `500m`. In contrast, `controlPlane.statefulSet.env` gives null, because the user could have put any text
-// there.
+// A place alone does not make a value safe. It tells the caller which values to expect there:
+// - `controlPlane.statefulSet.resources.limits.cpu` gives a place that expects a quantity such as `500m`.
+// - `controlPlane.statefulSet.env` gives no place but null, because the user could have put any text there.
 
 /**
  * What we know about a path whose keys we all recognise: keys from a chart's schema or from Kubernetes, or
  * names of labels and objects.
  */
 export interface KnownPlace {
-  /** The last key of the path, not counting list indexes. It is empty at the root. */
+  /**
+   * The last key of the path, not counting list indexes. For `tolerations.0`, it is `tolerations`. It is
+   * empty at the root.
+   */
   readonly key: string
   /**
    * The node of the path in the "schema tree", which has the settings of all chart versions. It is unset if
@@ -31,7 +35,7 @@ export interface KnownPlace {
   readonly kubernetesType?: KubernetesType | undefined
   /**
    * The pattern that a safe value matches, such as a quantity for `limits.cpu`. If it is unset, the caller
-   * judges the value by `key` and `kubernetesType`.
+   * chooses a check by `key` and `kubernetesType`. For example, any number is safe under the key `port`.
    */
   readonly safeValuePattern?: RegExp | undefined
   /**
@@ -62,39 +66,9 @@ function buildSchemaTree(): PathTreeNode<unknown> {
   return buildPathTree(settingPaths.map((path) => [path, unusedValue]))
 }
 
-/** These settings count as free text as a whole, although the schema has keys below them. */
-const freeTextKeys = toWordSet('env extraEnv helm patches')
-/** These are the fields of a reference to a Gateway, which has no type in Kubernetes itself. */
-const gatewayReferenceKeys = toWordSet('name namespace port sectionName')
-
-/** Descends from a map to one of its keys. Returns null if the key or its value could be any text. */
-export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
-  // A key that is literally `*` or `[]` must not be mistaken for the wildcard of the schemas.
-  const looksLikeWildcard = key === anyKey || key === listItemKey
-  if (freeTextKeys.has(key) || looksLikeWildcard) return null
-  const schemaNode = parent.schemaNode?.children.get(key)
-  const kubernetesType = findKubernetesType(parent, key)
-  if (schemaNode || kubernetesType) {
-    return {
-      key,
-      schemaNode,
-      kubernetesType,
-      safeValuePattern: findLabelFieldPattern(parent.key, key),
-    }
-  }
-  const isGatewayReferenceField = parent.key === 'parentRefs' && gatewayReferenceKeys.has(key)
-  if (isGatewayReferenceField) return { key }
-  return findPlaceOutsideSchema(parent, key)
-}
-
-/** Descends from a list to its items. */
-export function getItemPlace(list: KnownPlace): KnownPlace {
-  return {
-    key: list.key,
-    safeValuePattern: list.safeValuePattern,
-    schemaNode: list.schemaNode?.children.get(listItemKey),
-    kubernetesType: findItemType(list),
-  }
+/** Checks whether any chart version has a setting with this path. */
+export function isKnownSetting(dottedPath: string): boolean {
+  return Object.hasOwn(lifetimesBySettingPath, dottedPath)
 }
 
 export function areKeysFixedBySchema(place: KnownPlace): boolean {
@@ -103,92 +77,73 @@ export function areKeysFixedBySchema(place: KnownPlace): boolean {
   return !children.has(anyKey) && !children.has(listItemKey)
 }
 
-/** Checks whether any chart version has a setting with this path. */
-export function isKnownSetting(dottedPath: string): boolean {
-  return Object.hasOwn(lifetimesBySettingPath, dottedPath)
+/** Descends from a list to its items. An item has no key of its own, so it keeps the key of the list. */
+export function getItemPlace(list: KnownPlace): KnownPlace {
+  return {
+    key: list.key,
+    safeValuePattern: list.safeValuePattern,
+    schemaNode: list.schemaNode?.children.get(listItemKey),
+    kubernetesType: findListItemType(list.kubernetesType),
+  }
 }
 
-// A "type text" is the name of a Kubernetes type in Go's notation, in which `[]Volume` is a list of volumes.
-// Parsing a type text gives a `KubernetesType`, which has the type texts of its own fields or items.
+const toWordSet = (text: string): ReadonlySet<string> => new Set(splitOnWhitespace(text))
 
-/** The type texts of the settings that the chart passes to Kubernetes, by `key` or by `parent.key`. */
-const typeTextsBySettingKey = new Map(
-  Object.entries({
-    addVolumes: '[]Volume',
-    affinity: 'Affinity',
-    binariesVolume: '[]Volume',
-    containerSecurityContext: 'SecurityContext',
-    dataVolume: '[]Volume',
-    extraRules: '[]PolicyRule',
-    'ingress.spec': 'IngressSpec',
-    initContainers: '[]Container',
-    matchExpressions: '[]LabelSelectorRequirement',
-    overwriteRules: '[]PolicyRule',
-    podSecurityContext: 'PodSecurityContext',
-    resources: 'ResourceRequirements',
-    scopeSelector: 'ScopeSelector',
-    securityContext: 'SecurityContext',
-    sidecarContainers: '[]Container',
-    spec: 'ServiceSpec',
-    tolerations: '[]Toleration',
-    topologySpreadConstraints: '[]TopologySpreadConstraint',
-    volumeClaimTemplates: '[]PersistentVolumeClaim',
-  }),
-)
+/** These settings count as free text as a whole, although the schema has keys below them. */
+const freeTextKeys = toWordSet('env extraEnv helm patches')
 
-function findKubernetesType(parent: KnownPlace, key: string): KubernetesType | undefined {
-  const typeText = findTypeText(parent, key)
-  return typeText ? parseKubernetesType(typeText) : undefined
-}
+/** Descends from a map to one of its keys. Returns null if the key or its value could be any text. */
+export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
+  // A key that is literally `*` or `[]` must not be mistaken for the wildcards of the schema tree.
+  const looksLikeWildcard = key === anyKey || key === listItemKey
+  if (freeTextKeys.has(key) || looksLikeWildcard) return null
 
-/**
- * Returns the type text of a field within a Kubernetes type, or of a setting that the chart passes to
- * Kubernetes.
- */
-function findTypeText(parent: KnownPlace, key: string): string | undefined {
-  const typeTextsByField = parent.kubernetesType?.fieldTypeTexts ?? {}
-  if (Object.hasOwn(typeTextsByField, key)) return typeTextsByField[key]
-  const isChartSetting = parent.schemaNode?.children.has(key)
-  if (!isChartSetting) return undefined
-  return typeTextsBySettingKey.get(`${parent.key}.${key}`) ?? typeTextsBySettingKey.get(key)
-}
-
-function findItemType({ kubernetesType }: KnownPlace): KubernetesType | undefined {
-  // Every list type has the name `[]`.
-  const isListType = kubernetesType?.name === '[]'
-  return isListType ? parseKubernetesType(kubernetesType.itemTypeText) : undefined
+  const schemaNode = parent.schemaNode?.children.get(key)
+  let kubernetesType = findFieldType(parent.kubernetesType, key)
+  if (schemaNode) kubernetesType ??= findSettingType(parent.key, key)
+  if (schemaNode || kubernetesType) {
+    return { key, schemaNode, kubernetesType, safeValuePattern: findSelectionFieldPattern(parent, key) }
+  }
+  // Neither the chart nor Kubernetes defines the key, but we may still recognise it.
+  return findUndeclaredKeyPlace(parent, key)
 }
 
 /** Lists whose items refer to a label or taint, as in `tolerations: [{ key: gpu, value: a100 }]`. */
-const labelListKeys = toWordSet(
+const selectionListNames = toWordSet(
   'matchExpressions matchFields nodeTypeSelector requirements taints tolerations',
 )
 
 /**
- * Returns the pattern for a safe value of a field such as `key` or `value` in a list such as `tolerations`.
- * In other lists, such fields may hold secrets, so they have no pattern.
+ * Returns the pattern for a field such as `key` or `value`, if `parent` is an item of one of those lists. In
+ * other lists, such fields may hold secrets, so they have no pattern.
  */
-function findLabelFieldPattern(parentKey: string, key: string): RegExp | undefined {
-  if (!labelListKeys.has(parentKey)) return undefined
-  if (key === 'key' || key === 'property') return safeValuePatterns.labelKey
+function findSelectionFieldPattern(parent: KnownPlace, field: string): RegExp | undefined {
+  if (!selectionListNames.has(parent.key)) return undefined
+  if (field === 'key' || field === 'property') return safeValuePatterns.labelKey
   // The pattern for machine types accepts the usual label values, and also Azure's `Standard_D4s`.
-  if (key === 'value' || key === 'values') return safeValuePatterns.machineType
+  if (field === 'value' || field === 'values') return safeValuePatterns.machineType
   return undefined
 }
 
+/** The items of the list `parentRefs` refer to Gateways, and have these fields. */
+const gatewayReferenceFields = toWordSet('name namespace port sectionName')
+
 /** Maps from resources to quantities, as in `limits: { cpu: 500m }`. */
-const resourceMapKeys = toWordSet('default defaultRequest limits max min quota requests')
+const resourceMapNames = toWordSet('default defaultRequest limits max min quota requests')
 
 /** Matches the keys of quotas and resources, such as `requests.cpu`, `pods` and `count/secrets`. */
 const resourceNamePattern =
   /^(?:(?:requests\.|limits\.)?(?:cpu|memory|storage|ephemeral-storage|hugepages-\d+[MG]i|(?:nvidia|amd)\.com\/gpu)|services(?:\.nodeports|\.loadbalancers)?|pods|secrets|configmaps|endpoints|persistentvolumeclaims|count\/[a-z0-9.-]{1,253})$/
 
 /**
- * Returns the place of a key that no schema names, if the key is typical of its parent map, such as `cpu` in
+ * Returns the place of a key that no schema declares, if the key is typical of its parent, such as `cpu` in
  * `limits`. Otherwise returns null.
  */
-function findPlaceOutsideSchema(parent: KnownPlace, key: string): KnownPlace | null {
-  if (resourceMapKeys.has(parent.key)) {
+function findUndeclaredKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
+  const isGatewayReferenceField = parent.key === 'parentRefs' && gatewayReferenceFields.has(key)
+  // The caller has its own checks for keys such as `name` and `port`, so the place needs no pattern.
+  if (isGatewayReferenceField) return { key }
+  if (resourceMapNames.has(parent.key)) {
     return resourceNamePattern.test(key) ? { key, safeValuePattern: safeValuePatterns.quantity } : null
   }
   if (parent.key === 'annotations') {
@@ -198,37 +153,33 @@ function findPlaceOutsideSchema(parent: KnownPlace, key: string): KnownPlace | n
   return doesNameSuggestSecret(key) ? null : findUserKeyPlace(parent, key)
 }
 
+/** Returns the place of a key that the user chose, if the key has the shape that its parent expects. */
 function findUserKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
-  if (isLabelMap(parent) && safeValuePatterns.labelKey.test(key)) {
-    return { key, safeValuePattern: getLabelValuePattern(key), isUserKey: true }
+  const { labelKey, labelValue, machineType, namespacedName } = safeValuePatterns
+  if (isLabelMap(parent) && labelKey.test(key)) {
+    const safeValuePattern = key.endsWith('/instance-type') ? machineType : labelValue
+    return { key, safeValuePattern, isUserKey: true }
   }
-  const namespacedNamePattern = safeValuePatterns.namespacedName
   // `byName` maps objects to each other, as in `team/config: apps/config`.
-  if (parent.key === 'byName' && namespacedNamePattern.test(key)) {
-    return { key, safeValuePattern: namespacedNamePattern, isUserKey: true }
+  if (parent.key === 'byName' && namespacedName.test(key)) {
+    return { key, safeValuePattern: namespacedName, isUserKey: true }
   }
-  // In `customResources`, the user names a resource such as `certificates.cert-manager.io`. The schemas
-  // describe the settings below any such name under the key `*`, so we continue there.
-  if (parent.key === 'customResources' && key.includes('.') && namespacedNamePattern.test(key)) {
-    return { key: anyKey, schemaNode: parent.schemaNode?.children.get(anyKey), isUserKey: true }
+  // In `customResources`, the user names a resource such as `certificates.cert-manager.io`. The schema tree
+  // has the settings of any such resource under its wildcard.
+  if (parent.key === 'customResources' && key.includes('.') && namespacedName.test(key)) {
+    return { key, schemaNode: parent.schemaNode?.children.get(anyKey), isUserKey: true }
   }
   return null
 }
 
-const labelMapKeys = toWordSet(
+const labelMapNames = toWordSet(
   'extraLabels labels matchLabels namespaceLabels nodeLabels nodeSelector selector',
 )
 
-/** A `selector` can also be a structure with fixed keys, instead of a map of labels. */
+/** Checks whether a place holds labels, as in `labels: { team: web }`. */
 function isLabelMap(place: KnownPlace): boolean {
-  const hasFixedKeys = areKeysFixedBySchema(place) || Boolean(place.kubernetesType?.fieldTypeTexts)
-  return labelMapKeys.has(place.key) && !hasFixedKeys
-}
-
-function getLabelValuePattern(labelKey: string): RegExp {
-  return labelKey.endsWith('/instance-type') ? safeValuePatterns.machineType : safeValuePatterns.labelValue
-}
-
-function toWordSet(text: string): ReadonlySet<string> {
-  return new Set(splitOnWhitespace(text))
+  // The name is not enough, because a `selector` can also be a structure with fixed keys.
+  const isKubernetesStruct = Boolean(place.kubernetesType?.fieldTypeTexts)
+  const hasFixedKeys = areKeysFixedBySchema(place) || isKubernetesStruct
+  return labelMapNames.has(place.key) && !hasFixedKeys
 }
