@@ -36,7 +36,6 @@ export default function ValuesEditor(props: ValuesEditorProps): React.JSX.Elemen
   const textCheck = useLatestTextCheck()
   const findingMarkers = useFindingMarkers(props.text, textCheck)
   const problemMarkers = useMemo(() => buildProblemMarkers(textCheck), [textCheck])
-  // The editor has one prop for each source. The "draft" in `problemMarkers` is the text that is being typed.
   return (
     <>
       <CodePane
@@ -116,6 +115,7 @@ function buildSyntaxErrorMarkers(unparsableText: string): readonly EditorMarker[
 function buildProblemMarkers(textCheck: TextCheckResult | null): readonly EditorMarker[] {
   if (!textCheck) return []
   const { config, view } = getWizardState()
+  // If the text has a syntax error, the findings are about an earlier text, so they replace no problem.
   const isTextParsable = config.invalidText === null
   const problems = omitProblemsCoveredByFindings(textCheck.problems, isTextParsable ? view.findings : [])
   return problems.map(({ severity, message, range }) => ({ severity, message, ...range }))

@@ -37,7 +37,7 @@ export async function listDesiredStates(
     const valuesInFiles = valuesByLabel.get(cluster.uniqueLabel) ?? {}
     desiredStates.push({
       label: cluster.uniqueLabel,
-      // The texts that may be written into the files, although they look like secrets.
+      // A text that looks like a secret is written into the files only if it is in this list.
       allowedSecrets: listTextsMarkedNotSecret(planInput),
       values: computeValuesToWrite(valuesInFiles, planInput, upgradedRelease),
       version: findVersionToWrite(clusterPlan, upgradedRelease.catalog.chartVersion),
@@ -55,12 +55,14 @@ export function computeValuesToWrite(
   planInput: PlanInput,
   upgradedRelease: RenderedRelease,
 ): JsonObject {
-  // A release leaves out every setting that equals a chart default, while the form keeps such settings. So we
-  // prefer the overrides of the form, as soon as the plan has reached them. For example, if the user has
-  // changed `replicas` from 3 to the default 1, the file gets `replicas: 1` instead of losing that line.
+  // Suppose that the user changes `replicas` from 3 to 1, which is the chart default. The overrides in the
+  // form then have `replicas: 1`. The overrides of a release never repeat a default, so they have no
+  // `replicas`.
+  //
+  // The file should say `replicas: 1`, and not lose that line. So we write the overrides of the form where we
+  // can: for an upgrade that reaches the goal of the plan.
   const overridesInForm = planInput.config.overrides
   const overrides = isGoalOfPlan(upgradedRelease, planInput) ? overridesInForm : upgradedRelease.overrides
-  // A line in the files that only repeats a chart default stays, even if the overrides lack it.
   return updateFileValuesToOverrides(valuesInFiles, { overrides, catalog: upgradedRelease.catalog })
 }
 

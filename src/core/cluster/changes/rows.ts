@@ -42,23 +42,20 @@ export interface ChangedValueRow {
   readonly furtherExplanations: readonly string[]
   /** The edits that keep the old value of the setting; null if we do not offer that. */
   readonly keepOldValueFix: ValueCorrection | null
-  /** If a plain upgrade cannot make the change, this says what can: manual `steps`, or a `new-cluster`. */
+  /**
+   * If a plain upgrade cannot make the change, this says what can: `steps` that the user takes by hand, or a
+   * `new-cluster`.
+   */
   readonly upgradeWorkaround?: UpgradeWorkaround | undefined
-  /** Names what the change permanently removes; missing if it removes nothing. */
+  /**
+   * Set if the change removes a protection, such as the second replica or a network policy. Names that loss.
+   */
   readonly lossTitle?: string
   /** Set if the new chart has renamed the setting, or has removed a setting that had no effect. */
   readonly isMigratedSetting?: true
 }
 
-/** A default that changes with the version. */
-export interface ChangedDefault extends Pick<ChangedValueRow, 'before' | 'after' | 'keepOldValueFix'> {
-  readonly path: Path
-}
-
-/**
- * The effects that describe the upgrade as a whole, and are therefore not assigned to a row. A row may still
- * mention a restart that it learns from these effects.
- */
+/** The effects that describe the upgrade as a whole, and are therefore not assigned to a row. */
 export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
   // The upgrade fails, or may fail:
   'half-applied', // Helm applies only a part of the change.
@@ -81,8 +78,8 @@ export const effectsOfNoSingleSetting: ReadonlySet<EffectId> = new Set([
 ])
 
 /**
- * Builds one row per changed setting, the worst first. Defaults that only the version changes share the
- * version row. `allEffects` are those between the two releases.
+ * Builds the rows of the table, the worst first.
+ * @param allEffects all effects of going from the old release to the new one
  */
 export function buildChangeRows(
   unmigratedOldRelease: RenderedRelease,
@@ -98,27 +95,6 @@ export function buildChangeRows(
   }
   const rows = [...buildRowsWithEffects(oldRelease, newRelease, allEffects), ...moves.map(buildMigratedRow)]
   return rows.toSorted((a, b) => effectGroups.indexOf(a.group) - effectGroups.indexOf(b.group))
-}
-
-/** Builds the rows of the changed settings and the version row, with all their explanations. */
-function buildRowsWithEffects(
-  oldRelease: RenderedRelease,
-  newRelease: RenderedRelease,
-  allEffects: readonly ChangeEffect[],
-): readonly ChangedValueRow[] {
-  const isRejectedByHelm = newRelease.helmRejections.length > 0
-  const hasHostCluster = !newRelease.deploymentMode
-  const losses = hasHostCluster && !isRejectedByHelm ? listLostProtections(oldRelease, newRelease) : []
-  // A setting without effects of its own takes effect with the restart of the upgrade, if there is one.
-  const defaultGroup = hasEffect(allEffects, 'no-restart') ? 'at-once' : 'restarts'
-  const effectsForRows = allEffects.filter(({ name }) => !effectsOfNoSingleSetting.has(name))
-  return groupEffectsPerSetting(oldRelease, newRelease, effectsForRows).map((setting) => {
-    let row = buildRow(oldRelease, newRelease, setting, defaultGroup)
-    row = addLoss(row, losses)
-    row = addRestartNote(row, allEffects)
-    const isVersionRow = !row.path
-    return isVersionRow && !isRejectedByHelm ? addVersionNotes(row, oldRelease, newRelease, allEffects) : row
-  })
 }
 
 /**
@@ -163,6 +139,28 @@ export function describeSettingMove(move: SettingMove): string {
   return newNames === oldName ? t`${oldName} has a new format.` : t`${oldName} is now ${newNames}.`
 }
 
+/** Builds the rows of the changed settings and the version row, with all their explanations. */
+function buildRowsWithEffects(
+  oldRelease: RenderedRelease,
+  newRelease: RenderedRelease,
+  allEffects: readonly ChangeEffect[],
+): readonly ChangedValueRow[] {
+  const isRejectedByHelm = newRelease.helmRejections.length > 0
+  const hasHostCluster = !newRelease.deploymentMode
+  const lostProtections =
+    hasHostCluster && !isRejectedByHelm ? listLostProtections(oldRelease, newRelease) : []
+  // A setting without effects of its own takes effect with the restart of the upgrade, if there is one.
+  const defaultGroup = hasEffect(allEffects, 'no-restart') ? 'at-once' : 'restarts'
+  const effectsForRows = allEffects.filter(({ name }) => !effectsOfNoSingleSetting.has(name))
+  return groupEffectsPerSetting(oldRelease, newRelease, effectsForRows).map((setting) => {
+    let row = buildRow(oldRelease, newRelease, setting, defaultGroup)
+    row = addLostProtection(row, lostProtections)
+    row = addRestartNote(row, allEffects)
+    const isVersionRow = !row.path
+    return isVersionRow && !isRejectedByHelm ? addVersionNotes(row, oldRelease, newRelease, allEffects) : row
+  })
+}
+
 /** @param defaultGroup the group of a setting that has no effects of its own */
 function buildRow(
   oldRelease: RenderedRelease,
@@ -193,12 +191,15 @@ function buildRow(
   }
 }
 
-/** Returns the words that replace a new value that looks like the old one, for example after redaction. */
+/**
+ * Returns what a row shows as its new value, if the old and the new value look the same. There are two
+ * reasons for that:
+ * - An upgrade from 0.30 to 0.33 passes through 0.31. If 0.31 lacks the setting, the feature is off for a
+ *   while, although the value is the same in the end. That is the effect `setting-dropped`.
+ * - The value has changed, but the row hides the difference, for example in a password.
+ */
 function describeInvisibleChange(worstEffect: ChangeEffect | undefined): string {
-  // An upgrade can pass through an intermediate chart version that lacks the setting. The setting's feature
-  // is then off for that part of the way from the old to the new version.
-  const isMissingInIntermediateChart = worstEffect?.name === 'setting-dropped'
-  return isMissingInIntermediateChart ? t`off on the way` : t`changed`
+  return worstEffect?.name === 'setting-dropped' ? t`off on the way` : t`changed`
 }
 
 function shouldOfferOldValue(effect: ChangeEffect): boolean {
@@ -206,26 +207,42 @@ function shouldOfferOldValue(effect: ChangeEffect): boolean {
   return shouldBeReverted || needsValueCorrection(effect)
 }
 
-/** Adds to a setting's row the permanent loss that its change causes. The version row stays as it is. */
-function addLoss(row: ChangedValueRow, losses: readonly LostProtection[]): ChangedValueRow {
+/**
+ * Tells the user, in the row of a setting, which protection the change removes. The version row stays as it
+ * is.
+ */
+function addLostProtection(
+  row: ChangedValueRow,
+  lostProtections: readonly LostProtection[],
+): ChangedValueRow {
   const rowPath = row.path
   if (rowPath === null) return row
-  const loss = losses.find(({ path }) => doPathsOverlap(rowPath, path))
-  if (!loss) return row
-  const hasExplanation = row.explanation !== ''
-  if (!hasExplanation) return { ...row, lossTitle: loss.title, explanation: loss.explanation }
-  return {
-    ...row,
-    lossTitle: loss.title,
-    furtherExplanations: [...row.furtherExplanations, loss.explanation],
-  }
+  const lostProtection = lostProtections.find(({ path }) => doPathsOverlap(rowPath, path))
+  if (!lostProtection) return row
+  const { title: lossTitle, explanation } = lostProtection
+  if (row.explanation === '') return { ...row, lossTitle, explanation }
+  return { ...row, lossTitle, furtherExplanations: [...row.furtherExplanations, explanation] }
 }
 
 /**
- * Describes the restart that follows the manual step of "orphaning": the user deletes a StatefulSet or
- * Service, but leaves the pods running. Returns null if no effect asks for orphaning, or if nothing restarts.
+ * Adds a note on restarting pods to the row of a refused change that the user can make by hand. The user
+ * would not expect a restart, because the heading of the group `refused` does not mention one.
+ */
+function addRestartNote(row: ChangedValueRow, allEffects: readonly ChangeEffect[]): ChangedValueRow {
+  const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
+  if (!needsManualSteps) return row
+  const restartNote = describeRestartAfterOrphaning(allEffects)
+  if (restartNote === null) return row
+  return { ...row, furtherExplanations: [...row.furtherExplanations, restartNote] }
+}
+
+/**
+ * Describes the restart that follows "orphaning". Orphaning is one of the manual steps that make a refused
+ * change possible: the user deletes a StatefulSet or Service, but leaves the pods running. Returns null if no
+ * effect asks for orphaning, or if nothing restarts.
  */
 export function describeRestartAfterOrphaning(allEffects: readonly ChangeEffect[]): string | null {
+  // The `remedySteps` of an effect say which manual steps it asks for.
   const needsOrphaning = allEffects.some(
     ({ remedySteps }) => remedySteps.includes('orphan-statefulset') || remedySteps.includes('orphan-service'),
   )
@@ -237,22 +254,14 @@ export function describeRestartAfterOrphaning(allEffects: readonly ChangeEffect[
   return `${t`The upgrade replaces the control-plane pods.`} ${summariseEffect('api-away')}`
 }
 
-/**
- * Adds the restart after orphaning to the row of a refused change that the user can make by manual steps. The
- * user would not expect that restart, because the heading of the group `refused` does not mention one.
- */
-function addRestartNote(row: ChangedValueRow, allEffects: readonly ChangeEffect[]): ChangedValueRow {
-  const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
-  if (!needsManualSteps) return row
-  const restartNote = describeRestartAfterOrphaning(allEffects)
-  return restartNote === null
-    ? row
-    : { ...row, furtherExplanations: [...row.furtherExplanations, restartNote] }
+/** A setting that the user has not set, and whose default differs between the two chart versions. */
+export interface ChangedDefault extends Pick<ChangedValueRow, 'before' | 'after' | 'keepOldValueFix'> {
+  readonly path: Path
 }
 
 /**
- * Lists the changed defaults of settings that both versions have and the user has not set, each with an edit
- * that keeps the old value.
+ * Lists the changed defaults of the settings that both chart versions have. These settings get no rows of
+ * their own in the table, so the page shows this list separately.
  */
 export function listChangedDefaults(
   oldRelease: RenderedRelease,

@@ -7,14 +7,14 @@ import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
 import { trimAndEndWithNewline } from './embedded-text.ts'
 import { type FoundRelease, toNameAndNamespace } from './found-release.ts'
 import { listHelmStatusNotes, type HelmFacts, explainMissingHelmValues } from './helm-facts.ts'
-import { type HelmOutputs, type PrintedValues, collectHelmOutputs } from './helm-printed.ts'
+import { type PrintedValues, collectHelmOutputs } from './helm-printed.ts'
 import {
   canBeVclusterRelease,
   type MatchedValues,
   matchValuesWithFacts,
   mergeFactsByRelease,
 } from './helm-output-matching.ts'
-import type { TranscriptSection } from './helm-transcript.ts'
+import { isHelmOutput } from './helm-output-detection.ts'
 import {
   createImportFailure,
   type ImportFailure,
@@ -25,10 +25,12 @@ import {
 import { wrapValuesAsRelease } from './values-file.ts'
 import { chooseRelease } from './choose-release.ts'
 
-// Imports a release from terminal output of Helm that a user pasted. `helm get values` prints only the
-// values. The "facts" about a release, such as its name and chart version, may come from another command in
-// the same text, such as `helm list`. A "fact set" has all facts about one release. This file combines the
-// values with a fact set, and the result is a `FoundRelease`.
+// Imports a release from terminal output of Helm that a user pasted.
+//
+// `helm get values` prints only the values. Other commands in the same text, such as `helm list` or
+// `helm status`, may print "facts" about releases, such as the name and the chart version. A "fact set" has
+// all those facts about one release. This file combines the values with a fitting fact set into a
+// `FoundRelease`.
 
 interface PastedSession {
   /** The text as it was pasted. The commands and tables are read from it. */
@@ -66,72 +68,13 @@ export function readHelmOutput(
   if (!isHelmOutput(outputs, terminalLines)) return null
 
   const factSets = mergeFactsByRelease([...outputs.helmListFacts, ...outputs.singleReleaseFacts])
-  const matchedValueSets = matchValuesWithFacts(outputs, factSets)
-  if (matchedValueSets.length === 0) return explainOutputWithoutValues(factSets)
+  // Each match has the values that one command printed, and the fact sets that fit these values.
+  const matches = matchValuesWithFacts(outputs, factSets)
+  if (matches.length === 0) return explainOutputWithoutValues(factSets)
 
   const loggedVersion = loggedChartPathPattern.exec(pastedText)?.groups?.['version'] ?? null
-  const results = matchedValueSets.flatMap((matchedValues) =>
-    buildReleasesForValues(matchedValues, factSets, loggedVersion),
-  )
+  const results = matches.flatMap((match) => buildReleasesForValues(match, factSets, loggedVersion))
   return chooseResult(results, knownSettings, options)
-}
-
-/**
- * Checks whether the text is Helm's output, and not a script, file or list that another reader understands
- * better.
- */
-function isHelmOutput(outputs: HelmOutputs, lines: readonly string[]): boolean {
-  // Only Helm prints a heading such as `USER-SUPPLIED VALUES:`.
-  const hasValuesHeading = outputs.sections.some(
-    ({ kind }) => kind === 'userValues' || kind === 'computedValues',
-  )
-  if (hasValuesHeading) return true
-
-  // A script or a manifest may look like Helm's output, because it contains a line such as `NAME: team-a`.
-  if (hasManifestOrInstallCommand(outputs.sections, lines)) return false
-  // A list of releases in JSON or YAML has a reader of its own.
-  if (isOnlyStructuredList(outputs)) return false
-
-  // The output of `helm list` or `helm status` has no values. It is accepted anyway, so that we can tell the
-  // user which command prints the values.
-  const hasListOutput = outputs.helmListFacts.length > 0
-  const hasStatusOutput = outputs.singleReleaseFacts.some(
-    ({ status, chart }) => status !== undefined || chart !== undefined,
-  )
-  return hasListOutput || hasStatusOutput || hasCommandAndItsValues(outputs, lines)
-}
-
-/** Matches a command that installs a chart, or the start of a Kubernetes object. */
-const installCommandOrObjectPattern =
-  /\bhelm[ \t].*\b(?:install|upgrade|template)\b|\bvcluster[ \t]+create\b|^apiVersion:/
-const maxExaminedLineLength = 500
-
-function hasManifestOrInstallCommand(
-  sections: readonly TranscriptSection[],
-  lines: readonly string[],
-): boolean {
-  if (sections.some(({ kind }) => kind === 'manifest')) return true
-  return lines.some((line) => installCommandOrObjectPattern.test(line.slice(0, maxExaminedLineLength)))
-}
-
-/** Checks whether the text is only a list of releases in JSON or YAML, without values. */
-function isOnlyStructuredList({ printedValues, helmListFacts, sections }: HelmOutputs): boolean {
-  if (printedValues.length > 0 || helmListFacts.length === 0) return false
-  return sections.every(({ kind }) => kind === 'structuredOutput' || kind === 'otherText')
-}
-
-/** Checks whether the text has both a Helm command and values that such a command has printed. */
-function hasCommandAndItsValues({ printedValues, sections }: HelmOutputs, lines: readonly string[]): boolean {
-  // `# helm get values` in a values file is a comment.
-  const hasCommand = sections.some(
-    ({ kind, startIndex }) => kind === 'command' && !lines[startIndex]?.startsWith('#'),
-  )
-  // Only a command such as `helm get values team-a --all` tells the release name of some values, or that they
-  // include the chart defaults.
-  const hasValuesFromHelm = printedValues.some(
-    ({ facts, includesChartDefaults }) => facts.name !== undefined || includesChartDefaults,
-  )
-  return hasCommand && hasValuesFromHelm
 }
 
 function explainOutputWithoutValues(factSets: readonly HelmFacts[]): ImportFailure {
@@ -147,26 +90,27 @@ function explainOutputWithoutValues(factSets: readonly HelmFacts[]): ImportFailu
   return createImportFailure('unrecognised', message)
 }
 
-/** Builds one release for each fact set that may belong to the printed values. */
+/** Builds one release for each fact set that fits the printed values, or a single release if none fits. */
 function buildReleasesForValues(
-  { printedValues, candidateFacts }: MatchedValues,
-  factSets: readonly HelmFacts[],
+  match: MatchedValues,
+  allFactSets: readonly HelmFacts[],
   loggedVersion: string | null,
 ): readonly (FoundRelease | ImportFailure)[] {
-  const parsedRelease = parsePrintedValues(printedValues)
+  const parsedRelease = parsePrintedValues(match.printedValues)
   if (!parsedRelease.ok) return [parsedRelease]
 
-  // The values can come with some facts themselves, such as the name in `helm get values team-a`.
-  if (candidateFacts.length > 0) {
-    return candidateFacts.map((facts) =>
-      addFacts(parsedRelease, { ...printedValues.facts, ...facts }, loggedVersion),
+  // The command that printed the values can supply facts too, such as the name in `helm get values team-a`.
+  const factsFromCommand = match.printedValues.facts
+  if (match.candidateFacts.length > 0) {
+    return match.candidateFacts.map((factSet) =>
+      addFacts(parsedRelease, { ...factsFromCommand, ...factSet }, loggedVersion),
     )
   }
 
   // No fact set fits the values. If that leaves the chart version unknown, a note tells the user why.
-  const release = addFacts(parsedRelease, printedValues.facts, loggedVersion)
-  const needsNote = factSets.length > 0 && printedValues.facts.version === undefined
-  return [needsNote ? { ...release, notes: [createUnusedFactsNote(factSets)] } : release]
+  const release = addFacts(parsedRelease, factsFromCommand, loggedVersion)
+  const needsNote = allFactSets.length > 0 && factsFromCommand.version === undefined
+  return [needsNote ? { ...release, notes: [createUnusedFactsNote(allFactSets)] } : release]
 }
 
 function parsePrintedValues(printedValues: PrintedValues): FoundRelease | ImportFailure {

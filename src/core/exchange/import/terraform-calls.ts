@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
 import type { LineSpan, TerraformLoopState } from './found-release.ts'
 import { evaluateHcl, type HclScope } from './hcl-evaluate.ts'
@@ -18,12 +18,7 @@ import { createTerraformScope } from './terraform-scope.ts'
 export interface ModuleCall extends LineSpan {
   /** The folder of the module, relative to the folder of the calling file. */
   readonly source: string
-  /**
-   * The arguments of the call. We add the key `for_each`, so that the calls of one block can be told apart.
-   * For example, a block with `for_each = toset(["a", "b"])` makes one call with the item `a` there, and one
-   * with `b`. If we cannot compute the items, the key holds the loop's expression. Without an item, it is
-   * null.
-   */
+  /** The arguments of the call, such as `{ team: 'a' }`. They always include the entry `for_each`. */
   readonly inputs: JsonObject
   /** Whether the block has a loop, and whether we know its items. */
   readonly loopState: TerraformLoopState
@@ -35,12 +30,12 @@ interface CallBlock extends LineSpan {
   readonly body: HclBody
 }
 
-/** What the calling file offers to the expressions in its inputs. */
+/** The variables and locals of the calling file, in the two forms that the imported helpers take. */
 interface CallerContext {
-  /** For looking up a name, such as `var.team`. */
-  readonly variablesAndLocals: TerraformValuesByName
-  /** For computing a whole expression, such as `upper(var.team)`. It is built from `variablesAndLocals`. */
-  readonly scope: HclScope
+  /** Returns a plain map from a name, such as `var.team`, to its value. */
+  readonly getVariablesAndLocals: () => TerraformValuesByName
+  /** Returns the scope in which a whole expression, such as `upper(var.team)`, can be computed. */
+  readonly getScope: () => HclScope
 }
 
 /** Matches `module "name" {`, or Terragrunt's `inputs = {`. */
@@ -68,7 +63,8 @@ export function findModuleCalls(
   if (blocks.length === 0) return []
   const variablesAndLocals = collectVariablesAndLocals(text, filePath, otherFiles)
   const scope = createTerraformScope(variablesAndLocals, filePath, otherFiles)
-  return blocks.flatMap((block) => listCallsOfBlock(block, { variablesAndLocals, scope }))
+  const caller: CallerContext = { getVariablesAndLocals: () => variablesAndLocals, getScope: () => scope }
+  return blocks.flatMap((block) => listCallsOfBlock(block, caller))
 }
 
 function findLocalCallBlocks(text: string): readonly CallBlock[] {
@@ -96,7 +92,7 @@ function listCallsOfBlock(
   { source, body, firstLine, lastLine }: CallBlock,
   caller: CallerContext,
 ): readonly ModuleCall[] {
-  return expandBlockInstances(body, () => caller.scope).map((instance) => ({
+  return expandBlockInstances(body, caller.getScope).map((instance) => ({
     source,
     inputs: evaluateInputs(body, instance, caller),
     loopState: instance.loopState,
@@ -110,6 +106,8 @@ function evaluateInputs(body: HclBody, instance: BlockInstance, caller: CallerCo
     name,
     evaluateInput(instance.resolveItemExpressions(writtenValue), caller),
   ])
+  // The calls of one loop may have equal arguments. To tell these calls apart, `for_each` gets the item of
+  // this call, such as `{ each: { key: 'a', value: 'a' } }`.
   return { ...Object.fromEntries(entries), for_each: instance.loopItem }
 }
 
@@ -117,27 +115,26 @@ function evaluateInputs(body: HclBody, instance: BlockInstance, caller: CallerCo
  * Replaces the expressions in one input by their values, as far as we know them. The HCL parser gives us each
  * expression as a string, such as `${var.name}`.
  */
-function evaluateInput(input: Json, { variablesAndLocals, scope }: CallerContext): Json {
-  // 1. Compute an expression such as `${upper(var.name)}`, unless it is in a list, map or multi-line text.
+function evaluateInput(input: Json, { getVariablesAndLocals, getScope }: CallerContext): Json {
+  // Only an input that is a single line is computed in full, including functions: `${upper(var.name)}`.
   const isSingleLine = typeof input === 'string' && !input.includes('\n')
-  const computedInput = isSingleLine ? evaluateHcl(input, scope) : input
+  const computedInput = isSingleLine ? evaluateHcl(input, getScope()) : input
 
-  // 2. Replace a reference that stands alone by its whole value, as in `values = [local.base]`.
-  const expandedInput = resolveTopLevelReferences(computedInput, () => variablesAndLocals)
+  // That leaves the references in lists and multi-line texts. A list item that is nothing but a reference, as
+  // in `[local.base]`, is replaced by its value, which may be a whole map.
+  const expandedInput = resolveTopLevelReferences(computedInput, getVariablesAndLocals)
 
-  // 3. Replace the references within texts, as in `team-${var.name}`. The texts in a map stay as they are.
-  if (isObject(expandedInput)) return expandedInput
-  return replaceReferencesInStrings(expandedInput, variablesAndLocals)
+  // The remaining references are parts of a text, as in `team-${var.name}`.
+  return replaceReferencesInStrings(expandedInput, getVariablesAndLocals())
 }
 
-/**
- * Replaces the references inside a string, or inside each string of a list. Unknown references are marked.
- */
+/** Replaces the known references inside a string, or inside each string of a list. A map stays as it is. */
 function replaceReferencesInStrings(value: Json, variablesAndLocals: TerraformValuesByName): Json {
   if (Array.isArray(value))
     return (value as readonly Json[]).map((item) => replaceReferencesInStrings(item, variablesAndLocals))
   if (typeof value !== 'string') return value
-  return markReferencesOfCaller(fillTerraformVariables(value, variablesAndLocals).text)
+  const textWithUnknownReferences = fillTerraformVariables(value, variablesAndLocals).text
+  return markReferencesOfCaller(textWithUnknownReferences)
 }
 
 /** Matches `${var.` or `${local.`, also with a function call in between, as in `${file(local.`. */

@@ -14,8 +14,17 @@ import { type PlanInput, type PlannedUpgrade, type PlanStep, getInstallerForComm
 // Some installers change a release by themselves. Argo CD syncs automatically, and Flux and Terraform can
 // roll back automatically. This file builds the steps of an upgrade plan that pause this automation, so that
 // it does not interfere with the upgrade, and that resume it afterwards.
+//
+// The "installer file" is the user's Application, HelmRelease or Terraform file. A setting in that file turns
+// the automation on. A plan may have been made without that file.
 
-/** The name of the setting that turns an installer's automation on, and the steps that change or check it. */
+/**
+ * How to control the automation of one installer:
+ * - `isArgoCdSync` is true for the syncs of Argo CD, and missing for automatic rollbacks.
+ * - `setting` is the setting in the installer file, such as `atomic = true`.
+ * - `buildTurnOffStep`, `buildTurnOnStep` and `buildVerifyOffStep` return instructions for the user. Only
+ *   some installers have the last two.
+ */
 type AutomationControls = NonNullable<ReturnType<typeof getInstallerOperations>['automaticRollbackOrSync']>
 
 export interface PauseAndResumeSteps {
@@ -23,12 +32,6 @@ export interface PauseAndResumeSteps {
   readonly pauseStep: PlanStep
   /** Null if there was nothing to pause. */
   readonly resumeStep: PlanStep | null
-}
-
-/** Checks whether the automation is Argo CD's automatic sync. Otherwise it is automatic rollbacks. */
-function isArgoCdSync(controls: AutomationControls): boolean {
-  // Only the controls of Argo CD have this flag.
-  return controls.turningOffPausesInstaller === true
 }
 
 /**
@@ -45,14 +48,27 @@ export function buildPauseAndResumeSteps(
   const controls = getInstallerOperations(installer).automaticRollbackOrSync
   if (!controls) return null
   const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
-  const wouldSyncUndoStep = isArgoCdSync(controls) && steps.some(isStepUndoneBySync)
+  const wouldSyncUndoStep = controls.turningOffPausesInstaller && steps.some(isStepUndoneBySync)
   const needsPause = hasIrreversibleUpgrade || wouldSyncUndoStep
   if (!needsPause) return null
-  if (hasFileWithoutAutomation(input)) return buildVerifyOnlySteps(controls, installer)
+  if (isAutomationOffInInstallerFile(input)) return buildVerifyOnlySteps(controls, installer)
   return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
 }
 
-/** Builds a step that only verifies that the automation is off; null if the installer has no such check. */
+/** Checks whether a step makes a change in the cluster that a sync would undo. */
+function isStepUndoneBySync({ blocks }: PlanStep): boolean {
+  return isUndoneByGitOps({ programCalls: listProgramCalls(blocks) })
+}
+
+/** Checks whether we have the installer file, and it turns on neither automatic syncs nor rollbacks. */
+function isAutomationOffInInstallerFile(input: PlanInput): boolean {
+  return input.hasInstallerFile === true && !input.installer.isAutomatic
+}
+
+/**
+ * Builds a step that only verifies that the automation is off in the cluster too. Only Argo CD has such a
+ * check, so the result is null for other installers.
+ */
 function buildVerifyOnlySteps(
   controls: AutomationControls,
   installer: ReturnType<typeof getInstallerForCommands>,
@@ -65,20 +81,10 @@ function buildVerifyOnlySteps(
   }
 }
 
-/** Checks whether a step makes a change in the cluster that a sync would undo. */
-function isStepUndoneBySync({ blocks }: PlanStep): boolean {
-  return isUndoneByGitOps({ programCalls: listProgramCalls(blocks) })
-}
-
-/** Checks whether the user's file is known, and has neither automatic syncs nor automatic rollbacks. */
-function hasFileWithoutAutomation(input: PlanInput): boolean {
-  return input.hasInstallerFile === true && !input.installer.isAutomatic
-}
-
 function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const isAboutRollbacks = !isArgoCdSync(controls)
+  const isAboutRollbacks = !controls.turningOffPausesInstaller
   const blocks: RunbookBlock[] = []
-  // Without the user's file, we do not know whether automatic rollbacks are on at all.
+  // Without the installer file, we do not know whether automatic rollbacks are on at all.
   const canBeSkipped = isAboutRollbacks && !input.hasInstallerFile
   if (canBeSkipped) blocks.push(runbookBlock.text(t`Skip this if your file has no ${controls.setting}.`))
   blocks.push(...convertInstallerStepsToBlocks([controls.buildTurnOffStep(getInstallerForCommands(input))]))
@@ -87,9 +93,9 @@ function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanSte
 }
 
 function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanStep {
-  const isAboutRollbacks = !isArgoCdSync(controls)
+  const isAboutRollbacks = !controls.turningOffPausesInstaller
   const title = isAboutRollbacks ? t`Turn on automatic rollbacks again` : t`Turn on automatic syncs again`
-  // An installer without a step of its own only needs its setting back in the user's file.
+  // An installer without a step of its own only needs its setting back in the installer file.
   const installerStep = controls.buildTurnOnStep?.(getInstallerForCommands(input))
   const blocks = installerStep
     ? buildResumeBlocks(input, installerStep)
@@ -103,13 +109,13 @@ function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanSt
 
 function buildResumeBlocks(input: PlanInput, { text, commands }: InstallerStep): readonly RunbookBlock[] {
   const blocks = [runbookBlock.introduction(`${t`Wait until the virtual cluster works.`} ${text}`)]
-  const runningFileName = getRunningStateFile(input)
+  // The user may have the old and the new configuration in two files. A user who has undone the upgrade must
+  // resume with the old file.
+  const oldFileName = getRunningStateFile(input)
   const newFileName = getNewStateFile(input)
-  if (runningFileName !== newFileName) {
+  if (oldFileName !== newFileName) {
     blocks.push(
-      runbookBlock.text(
-        t`If you went back, use ${runningFileName} instead: ${newFileName} would upgrade again.`,
-      ),
+      runbookBlock.text(t`If you went back, use ${oldFileName} instead: ${newFileName} would upgrade again.`),
     )
   }
   if (commands.length > 0) blocks.push(runbookBlock.titledCommand(t`Let Argo CD sync again`, commands))
@@ -117,9 +123,13 @@ function buildResumeBlocks(input: PlanInput, { text, commands }: InstallerStep):
 }
 
 /**
- * Repeats the pause before each manual change that follows a sync, because the applied file may have ended
- * the pause. For example, a rollback applies the old Application, which may still have selfHeal. Argo CD
- * would then restart the control plane in the middle of the restore, on an empty volume.
+ * Returns the steps of a plan with Argo CD paused again wherever that is needed. A step that syncs an
+ * installer file may end the pause, because that file may turn automatic syncs on. So the pause is repeated
+ * before the next manual change.
+ *
+ * For example, a plan has steps for undoing a failed upgrade: sync the old Application, and then restore a
+ * backup. If the old Application has automatic syncs, Argo CD would restart the control plane in the middle
+ * of the restore, on an empty volume.
  */
 export function keepArgoCdPaused<Step extends PlanStep>(
   input: PlanInput,
@@ -135,7 +145,7 @@ export function keepArgoCdPaused<Step extends PlanStep>(
       isPausedAtStart: isSurelyPaused,
     })
     guardedSteps.push({ ...step, blocks })
-    // The user may skip the restore, so later steps cannot rely on a pause in it.
+    // The user may skip the step that restores a backup, so later steps cannot rely on a pause in that step.
     isSurelyPaused = isPausedAtEnd && step.id !== 'restore'
   }
   return guardedSteps
@@ -147,19 +157,16 @@ export function keepArgoCdPaused<Step extends PlanStep>(
  */
 function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | null {
   const installer = getInstallerForCommands(input)
-  const operations = getInstallerOperations(installer)
-  const controls = operations.automaticRollbackOrSync
-  if (controls === undefined || !isArgoCdSync(controls)) return null
-  // The first pause of the plan comes from `controls`, and also tells the user to keep the pause in their
-  // files. A repetition needs only the commands. We take them from `pauseAndResume`, which pauses an
-  // installer for a repair.
-  const { pauseAndResume } = operations
-  if (!pauseAndResume) return null
-  if (hasFileWithoutAutomation(input) && controls.buildVerifyOffStep) {
+  const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
+  if (!controls?.turningOffPausesInstaller || !pauseAndResume) return null
+  if (isAutomationOffInInstallerFile(input) && controls.buildVerifyOffStep) {
     return convertInstallerStepsToBlocks([controls.buildVerifyOffStep(installer)])
   }
+  // `controls.buildTurnOffStep` would also tell the user again to edit the installer file.
+  // `pauseAndResume.pause` has only the commands.
+  const pauseStep = pauseAndResume.pause(installer)
   const text = t`The applied file may have turned automatic syncs on. Pause again:`
-  return convertInstallerStepsToBlocks([{ ...pauseAndResume.pause(installer), text }])
+  return convertInstallerStepsToBlocks([{ ...pauseStep, text }])
 }
 
 /**
