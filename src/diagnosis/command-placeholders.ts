@@ -18,23 +18,17 @@ const placeholderNames = [
   'VC',
   // The pod with the fault, whichever component it belongs to.
   'POD',
-
-  // A repair of the control plane or of etcd works on one pod of that component, the "member". It is the
-  // faulty pod if that belongs to the component, and otherwise pod 0. The name of the member, such as
-  // `team-a-0` or `team-a-etcd-1`.
+  // The pod to repair, which always belongs to the control plane or to etcd: `team-a-0` or `team-a-etcd-1`.
+  // If the fault is in another component, this is the first pod of the control plane.
   'MEMBER',
-  // The StatefulSet of the member, such as `team-a` or `team-a-etcd`.
+  // The StatefulSet of the pod to repair: `team-a` or `team-a-etcd`.
   'STS',
-  // The volume claim of the member.
+  // The volume claim of the pod to repair.
   'PVC',
-
-  // The next two placeholders are for commands with etcdctl. They always refer to etcd, whichever pod the
-  // member is. The StatefulSet that runs etcd: `team-a-etcd` for deployed etcd, or `team-a` for embedded
-  // etcd.
+  // The StatefulSet that runs etcd: `team-a-etcd` for deployed etcd, or `team-a` for embedded etcd.
   'ETCD',
-  // The URLs of all pods of etcd, separated by commas. etcdctl takes them as `--endpoints`.
+  // The value for `--endpoints` of etcdctl: the URLs of all pods of etcd, separated by commas.
   'MEMBERS',
-
   // The node with the fault, or the node of the pod with the fault.
   'NODE',
   // A DNS name that could not be resolved.
@@ -54,7 +48,7 @@ type PlaceholderName = (typeof placeholderNames)[number]
 export interface PlaceholderValues extends Readonly<Record<PlaceholderName, string>> {
   /** The component that `$POD` belongs to; null if that is unknown. */
   readonly podComponent: FaultyComponent | null
-  /** The volume claims of all pods of the member's StatefulSet. */
+  /** The volume claims of all pods of `$STS`. */
   readonly volumeClaims: readonly string[]
   /** A broken and a healthy pod of etcd. Each is null if the output does not show one. */
   readonly etcdPods: { readonly broken: string | null; readonly healthy: string | null }
@@ -85,9 +79,6 @@ export interface PlaceholderSources {
   readonly hasEmbeddedEtcd?: boolean
 }
 
-/** The size of the smallest highly available etcd. */
-const minEtcdPodCount = 3
-
 /**
  * Returns the value of each placeholder. An unknown or malformed name becomes a word in capitals, such as
  * `NAMESPACE`. No object can have such a name, so a command that is run unedited changes nothing.
@@ -98,22 +89,19 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
   const releaseName = keepIfValidWord('name', cluster?.name ?? releaseInSubject) ?? 'NAME'
   const namespace = keepIfValidWord('namespace', sources.namespace) ?? 'NAMESPACE'
   const nodeName = subject.kind === 'node' ? subject.name : subject.node
-  const memberName = findControlPlaneOrEtcdPod(subject, releaseName)
-  const memberStatefulSet = getStatefulSetName(memberName)
-  const volumeClaims = listVolumeClaims(memberStatefulSet, sources)
+  const podToRepair = findControlPlaneOrEtcdPod(subject, releaseName)
+  const statefulSetToRepair = getStatefulSetName(podToRepair)
+  const volumeClaims = listVolumeClaims(statefulSetToRepair, sources)
   const etcdStatefulSet = sources.hasEmbeddedEtcd ? releaseName : `${releaseName}-etcd`
-  // We count the pods of etcd by the member's volume claims, one for each pod. That is right if the fault is
-  // in etcd, because the member is then a pod of etcd. Only the commands for such a fault use `$MEMBERS`.
-  const etcdPodCount = Math.max(minEtcdPodCount, volumeClaims.length)
   return {
     NS: namespace,
     VC: releaseName,
     POD: findSubjectPodName(subject, releaseName) ?? 'POD',
-    MEMBER: memberName,
-    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, etcdPodCount),
+    MEMBER: podToRepair,
+    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, volumeClaims),
     ETCD: etcdStatefulSet,
-    STS: memberStatefulSet,
-    PVC: getClaimName(memberName),
+    STS: statefulSetToRepair,
+    PVC: getClaimName(podToRepair),
     NODE: keepIfValidWord('name', nodeName) ?? 'NODE',
     HOST: keepIfValidWord('host', sources.unresolvedHostname) ?? 'ADDRESS',
     OBJECT: findMentionedObject(sources.errorLine ?? '') ?? 'KIND/OBJECT',
@@ -122,7 +110,7 @@ export function resolvePlaceholderValues(sources: PlaceholderSources): Placehold
     SETTING: sources.settingPathInMessage ?? 'a setting',
     podComponent: findPodComponent(sources),
     volumeClaims,
-    etcdPods: findEtcdPodsByHealth(etcdStatefulSet, memberName, sources),
+    etcdPods: findEtcdPodsByHealth(etcdStatefulSet, podToRepair, sources),
   }
 }
 
@@ -158,7 +146,15 @@ function getClaimName(podName: string): string {
   return `data-${podName}`
 }
 
-function formatEtcdUrls(statefulSet: string, namespace: string, podCount: number): string {
+/** The size of the smallest highly available etcd. */
+const minEtcdPodCount = 3
+
+/**
+ * Returns the value of `$MEMBERS`. Only a command for a fault of etcd uses it. So we can assume that the
+ * volume claims are those of etcd, which has one claim for each pod.
+ */
+function formatEtcdUrls(statefulSet: string, namespace: string, volumeClaims: readonly string[]): string {
+  const podCount = Math.max(minEtcdPodCount, volumeClaims.length)
   const urls = Array.from(
     { length: podCount },
     (_, ordinal) => `https://${statefulSet}-${ordinal}.${statefulSet}-headless.${namespace}:2379`,
@@ -234,18 +230,18 @@ function readReplicaCountFromValues({ values, subject, hasEmbeddedEtcd }: Placeh
 /** Finds a broken and a healthy pod of etcd, from the error and from the health that etcdctl reports. */
 function findEtcdPodsByHealth(
   etcdStatefulSet: string,
-  memberName: string,
+  podToRepair: string,
   { evidence, subject }: PlaceholderSources,
 ): PlaceholderValues['etcdPods'] {
   const healthByPod = readEndpointHealth(evidence?.allLines ?? [], etcdStatefulSet)
   const pods = [...healthByPod.keys()]
   const healthyPod = pods.find((pod) => healthByPod.get(pod) === 'healthy') ?? null
 
-  // The member is the broken pod if the error is about it or its claim, unless etcdctl calls it healthy.
-  const isEtcdPod = getStatefulSetName(memberName) === etcdStatefulSet
-  const isNamedInError = subject.name === memberName || subject.name === getClaimName(memberName)
-  if (isEtcdPod && isNamedInError && healthByPod.get(memberName) !== 'healthy') {
-    return { broken: memberName, healthy: healthyPod }
+  // The pod to repair is the broken pod if the error names it or its claim, unless etcdctl calls it healthy.
+  const isEtcdPod = getStatefulSetName(podToRepair) === etcdStatefulSet
+  const isNamedInError = subject.name === podToRepair || subject.name === getClaimName(podToRepair)
+  if (isEtcdPod && isNamedInError && healthByPod.get(podToRepair) !== 'healthy') {
+    return { broken: podToRepair, healthy: healthyPod }
   }
 
   // Otherwise, the broken pod is known only if etcdctl calls exactly one pod unhealthy.

@@ -12,21 +12,17 @@ import { diagnosisClient } from './ask-diagnosis.ts'
 import { buildDiagnosisInput, type EnteredNames } from './diagnosis-input.ts'
 
 // The state and actions of the Troubleshoot page. The user pastes a text or chooses a symptom, and a worker
-// diagnoses it. If the text has a recognised error message, the page shows its possible causes one by one. To
-// narrow down the causes, the user can add an "output": what a further command has printed.
+// diagnoses the text. If the text has a known error message, the page shows its possible causes one by one.
+// To narrow down the causes, the user can add an "output": what a further command has printed.
 //
-// Some messages only follow from another fault. For such a message, the page shows no causes, and asks at
-// once for an output that reveals the other fault.
+// Some messages only follow from another fault, as a crash loop does. For such a message, the page shows no
+// causes. It asks at once for an output that reveals the other fault.
 
-/**
- * A recognised message. The fields `answers`, `also` and `conflict` come from the published format of a
- * diagnosis, and keep its names. `answers` lists the possible causes.
- */
+/** A known error message in the text, with its possible causes. */
 export interface MessageWithCauses extends DiagnosedMessage {
-  readonly kind: 'found'
   /** Further symptoms in the same text. */
   readonly also: readonly SeenSymptom[]
-  /** A note that the open values file is about another cluster; null if it is not. */
+  /** A warning that the open values file is about another cluster; null if it is not. */
   readonly conflict: string | null
   /**
    * If the message only follows from another fault, this command reveals that fault. Otherwise it is null.
@@ -34,6 +30,7 @@ export interface MessageWithCauses extends DiagnosedMessage {
   readonly next: string | null
 }
 
+/** Returns the possible causes, which the published format of a diagnosis calls `answers`. */
 function getCauses(message: MessageWithCauses): MessageWithCauses['answers'] {
   return message.answers
 }
@@ -47,31 +44,30 @@ interface InputError {
   readonly kind: 'too-long' | 'too-long-together' | 'no-text' | 'failed'
 }
 
-/**
- * What the page can show for a text:
- * - `found`: a recognised message.
- * - `healthy`: the text shows no fault.
- * - `unknown`: the result is inconclusive, because no message was recognised.
- * - an input error.
- */
-type DiagnosisResult = MessageWithCauses | HealthyDiagnosis | InconclusiveDiagnosis | InputError
+/** What the page can show for a text. */
+type DiagnosisResult =
+  | { readonly kind: 'message'; readonly message: MessageWithCauses }
+  | { readonly kind: 'inconclusive'; readonly diagnosis: InconclusiveDiagnosis }
+  | HealthyDiagnosis
+  | InputError
 
 /**
- * Converts the reply of the worker to a result for the page. Every reply with a recognised message becomes
- * `found`.
+ * Converts the reply of the worker to a result for the page. The kind of a reply is `cause` if the text shows
+ * the cause of a fault, and `unknown` if the text proves neither a cause nor health.
  */
-function toDiagnosisResult(diagnosis: Diagnosis | InputError): DiagnosisResult {
-  // The worker knows the possible causes of a message.
-  if (diagnosis.kind === 'cause') {
-    const { recognizedMessage, also, conflict } = diagnosis
-    return { ...recognizedMessage, kind: 'found', also, conflict, next: null }
+function toDiagnosisResult(reply: Diagnosis | InputError): DiagnosisResult {
+  if (reply.kind === 'cause') {
+    const { recognizedMessage, also, conflict } = reply
+    return { kind: 'message', message: { ...recognizedMessage, also, conflict, next: null } }
   }
-  // The worker's reply is inconclusive, but has a message that only follows from another fault.
-  if (diagnosis.kind === 'unknown' && diagnosis.recognizedMessage) {
-    const { recognizedMessage, also, conflict } = diagnosis
-    return { ...recognizedMessage, kind: 'found', also, conflict, next: diagnosis.next }
+  if (reply.kind === 'unknown') {
+    const { recognizedMessage, also, conflict } = reply
+    if (!recognizedMessage) return { kind: 'inconclusive', diagnosis: reply }
+    // A known message that proves no cause only follows from another fault. `reply.next` is the command to
+    // run next.
+    return { kind: 'message', message: { ...recognizedMessage, also, conflict, next: reply.next } }
   }
-  return diagnosis
+  return reply
 }
 
 /** The part of the state that is reset for each new result. */
@@ -83,12 +79,12 @@ interface ResultState {
   /** The ID of the symptom that the user chose. */
   readonly chosenSymptomId: string | null
   readonly recognisedMessage: MessageWithCauses | null
-  /** The text in which the message was recognised: the whole text, or only one added output. */
+  /** The text in which the message was found. A refresh diagnoses this text again. */
   readonly textWithMessage: string
-  /** The cause that is shown. It equals the number of causes once none is left. */
+  /** The index of the cause that is shown. It equals the number of causes once none is left. */
   readonly causeIndex: number
   readonly healthyResult: HealthyDiagnosis | null
-  /** The result for a text without a recognised message. */
+  /** The result for a text that has no known message, and does not prove health either. */
   readonly inconclusiveResult: InconclusiveDiagnosis | null
 }
 
@@ -110,14 +106,6 @@ interface DiagnosisState extends ResultState {
 }
 
 type StateUpdate = Partial<DiagnosisState>
-
-/** Resolves with the update to show, or with null if the task was cancelled or replaced by a newer one. */
-type DiagnosisTask = () => Promise<StateUpdate | null>
-
-const maxFileBytes = 20 * 1024 * 1024
-
-/** The update of a task that has finished, but leaves the shown result as it is. */
-const keepShownResult: StateUpdate = {}
 
 const emptyResultState: ResultState = {
   typedOutput: '',
@@ -141,8 +129,65 @@ export const useDiagnosisState = create<DiagnosisState>()(() => ({
 
 const { getState, setState } = useDiagnosisState
 
-/** The diagnosis in progress. It is kept so that `refreshDiagnosis` can run it again with changed names. */
+// Running a diagnosis
+
+/** Resolves with the update to show, or with null if the task was cancelled or replaced by a newer one. */
+type DiagnosisTask = () => Promise<StateUpdate | null>
+
+/** The task in progress. It is kept so that it can be run again if names or values change meanwhile. */
 let pendingTask: DiagnosisTask | null = null
+
+async function runTask(task: DiagnosisTask): Promise<void> {
+  pendingTask = task
+  const update = await task()
+  // After a replacement, `pendingTask` belongs to the newer task, and must not be cleared.
+  const wasCancelledOrReplaced = update === null
+  if (wasCancelledOrReplaced) return
+  pendingTask = null
+  setState({ ...update, isDiagnosing: false })
+}
+
+function cancelDiagnosis(): void {
+  pendingTask = null
+  diagnosisClient.cancel()
+}
+
+/** Asks the worker for a diagnosis. Resolves with null if the request was cancelled or replaced. */
+async function diagnose(
+  text: string,
+  { symptomId }: { readonly symptomId: string | null },
+): Promise<DiagnosisResult | null> {
+  const input = buildDiagnosisInput(text, { symptomId, enteredNames: getState().enteredNames })
+  const reply = await diagnosisClient.diagnose(input)
+  return reply && toDiagnosisResult(reply)
+}
+
+/** Returns the update that shows a result. If the text could not be diagnosed, only the error is set. */
+function buildResultUpdate(result: DiagnosisResult, text: string): StateUpdate {
+  const resetState: StateUpdate = { ...emptyResultState, text, resultCount: getState().resultCount + 1 }
+  if (result.kind === 'message') {
+    return {
+      ...resetState,
+      stage: followsFromOtherFault(result.message) ? 'more' : 'answer',
+      recognisedMessage: result.message,
+      textWithMessage: text,
+    }
+  }
+  if (result.kind === 'healthy') return { ...resetState, stage: 'healthy', healthyResult: result }
+  if (result.kind === 'inconclusive')
+    return { ...resetState, stage: 'more', inconclusiveResult: result.diagnosis }
+  return { inputError: result.kind }
+}
+
+// Starting a diagnosis
+
+/** Stores typed text. It is diagnosed only when the user asks for it. */
+export function setTypedDiagnosisText(text: string): void {
+  const { stage, isDiagnosing } = getState()
+  if (isDiagnosing) cancelDiagnosis()
+  const textUpdate: StateUpdate = stage === 'ask' ? { text } : { typedOutput: text }
+  setState({ ...textUpdate, isDiagnosing: false, inputError: null })
+}
 
 /** Diagnoses a text, and shows the result. */
 export function startDiagnosis(text: string): void {
@@ -157,17 +202,6 @@ export function startDiagnosis(text: string): void {
     return result && buildResultUpdate(result, text)
   })
 }
-
-/** Adds the output of another command to the text, and diagnoses both together. */
-export function addDiagnosisOutput(output: string): void {
-  // A blank output has nothing to diagnose, so it only replaces the content of the text field.
-  if (output.trim() === '') return setTypedDiagnosisText(output)
-  setState({ isDiagnosing: true, inputError: null })
-  void runTask(() => diagnoseTextWithOutput(output))
-}
-
-/** Shows the cause with this index, or asks for another output after the last cause. */
-export const showCause = (causeIndex: number): void => setState(buildCauseUpdate(causeIndex))
 
 /** Asks for the output that belongs to a symptom. */
 export function chooseSymptom(symptomId: string): void {
@@ -186,33 +220,100 @@ export function returnToInputPage(): void {
   setState({ ...emptyResultState, stage: 'ask' })
 }
 
-/** Stores typed text. It is diagnosed only when the user asks for it. */
-export function setTypedDiagnosisText(text: string): void {
-  const { stage, isDiagnosing } = getState()
-  if (isDiagnosing) cancelDiagnosis()
-  const textUpdate: StateUpdate = stage === 'ask' ? { text } : { typedOutput: text }
-  setState({ ...textUpdate, isDiagnosing: false, inputError: null })
+// Going through the causes
+
+/** Shows the cause with this index, or asks for another output after the last cause. */
+export const showCause = (causeIndex: number): void => setState(buildCauseUpdate(causeIndex))
+
+/**
+ * Returns the update that shows the cause with this index. If there is no such cause, or the message only
+ * follows from another fault, the update asks for another output.
+ */
+function buildCauseUpdate(causeIndex: number): StateUpdate {
+  const { recognisedMessage, resultCount } = getState()
+  const causes = recognisedMessage ? getCauses(recognisedMessage) : []
+  const canShowCauses = recognisedMessage !== null && !followsFromOtherFault(recognisedMessage)
+  return {
+    stage: canShowCauses && causes[causeIndex] !== undefined ? 'answer' : 'more',
+    causeIndex: Math.min(causeIndex, causes.length),
+    typedOutput: '',
+    inputError: null,
+    resultCount: resultCount + 1,
+  }
 }
 
-/** Stores the names that the user typed, and diagnoses again, because the shown commands contain them. */
-export function setEnteredNames(names: EnteredNames): void {
-  setState({ enteredNames: { ...getState().enteredNames, ...names } })
-  refreshDiagnosis()
+/** Returns the index that a cause of the old message has in the new message; 0 if the cause is gone. */
+function findSameCauseIndex(
+  newMessage: MessageWithCauses,
+  oldMessage: MessageWithCauses,
+  oldCauseIndex: number,
+): number {
+  const causeId = getCauses(oldMessage)[oldCauseIndex]?.id
+  const newCauseIndex = getCauses(newMessage).findIndex(({ id }) => id === causeId)
+  return Math.max(newCauseIndex, 0)
 }
 
-/** Diagnoses the text again after names or values have changed, and keeps showing the same cause. */
-export function refreshDiagnosis(): void {
-  const {
-    recognisedMessage: message,
-    inconclusiveResult,
-    text,
-    textWithMessage,
-    chosenSymptomId: symptomId,
-  } = getState()
-  if (pendingTask) void runTask(pendingTask)
-  else if (message) void runTask(() => refreshMessage(message, textWithMessage, symptomId))
-  else if (inconclusiveResult) void runTask(() => refreshInconclusiveResult(text, symptomId))
+/** Two messages count as the same if they have the same first cause. */
+function isSameMessage(newMessage: MessageWithCauses, oldMessage: MessageWithCauses): boolean {
+  return getCauses(newMessage)[0].id === getCauses(oldMessage)[0].id
 }
+
+// Adding an output
+
+/** Adds the output of another command to the text, and diagnoses both together. */
+export function addDiagnosisOutput(output: string): void {
+  // A blank output has nothing to diagnose, so it only replaces the content of the text field.
+  if (output.trim() === '') return setTypedDiagnosisText(output)
+  setState({ isDiagnosing: true, inputError: null })
+  void runTask(() => diagnoseTextWithOutput(output))
+}
+
+function appendOutput(text: string, output: string): string {
+  return text.trim() === '' ? output : `${text}\n${output}`
+}
+
+async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | null> {
+  const oldState = getState()
+  const { recognisedMessage: oldMessage, chosenSymptomId } = oldState
+  const newText = appendOutput(oldState.text, output)
+  const result = await diagnose(newText, { symptomId: chosenSymptomId })
+  if (!result) return null
+  if (result.kind === 'too-long' && oldState.text !== '') return { inputError: 'too-long-together' }
+
+  const resultUpdate: StateUpdate = { ...buildResultUpdate(result, newText), chosenSymptomId }
+  const isStillOldMessage =
+    oldMessage !== null && result.kind === 'message' && isSameMessage(result.message, oldMessage)
+  if (!isStillOldMessage) return resultUpdate
+
+  const isCauseOnScreen = oldState.stage === 'answer'
+  if (!isCauseOnScreen) return diagnoseOutputAlone(output, oldMessage, oldState)
+  // The user has added the output to check the cause on screen, so the page stays on that cause.
+  return { ...resultUpdate, causeIndex: findSameCauseIndex(result.message, oldMessage, oldState.causeIndex) }
+}
+
+/**
+ * Looks for a new message in an output that the page has asked for. A result has only one message. So when
+ * the output is diagnosed together with the old text, the old message can hide a new one.
+ */
+async function diagnoseOutputAlone(
+  output: string,
+  oldMessage: MessageWithCauses,
+  oldState: DiagnosisState,
+): Promise<StateUpdate | null> {
+  const { chosenSymptomId } = oldState
+  const result = await diagnose(output, { symptomId: chosenSymptomId })
+  if (!result) return null
+
+  // The page keeps the old text too, because later outputs are diagnosed together with all earlier ones.
+  const newText = appendOutput(oldState.text, output)
+  const hasNewMessage = result.kind === 'message' && !isSameMessage(result.message, oldMessage)
+  if (hasNewMessage)
+    return { ...buildResultUpdate(result, newText), textWithMessage: output, chosenSymptomId }
+  // The output has nothing new, so the page moves on: to the next cause, or to a request for another output.
+  return { ...buildCauseUpdate(oldState.causeIndex + 1), text: newText }
+}
+
+// Dropped texts and files
 
 /** Diagnoses what was dropped, or pasted outside the text field. */
 export function diagnoseDropped({ files: [file], text }: DroppedContent): void {
@@ -220,12 +321,14 @@ export function diagnoseDropped({ files: [file], text }: DroppedContent): void {
   else addText(text)
 }
 
+const maxFileBytes = 20 * 1024 * 1024
+
 /** Diagnoses a file that was dropped or chosen. */
 export async function diagnoseFile(file: File): Promise<void> {
   if (file.size > maxFileBytes) return setState({ inputError: 'too-long' })
   cancelDiagnosis()
   setState({ isDiagnosing: true, inputError: null })
-  // The browser rejects folders.
+  // Reading fails if the user has dropped a folder.
   const bytes = await file.arrayBuffer().catch(() => null)
   const text = bytes && decodeFile(new Uint8Array(bytes))?.text
   if (typeof text === 'string' && text.trim() !== '') addText(text)
@@ -238,114 +341,25 @@ function addText(text: string): void {
   else addDiagnosisOutput(text)
 }
 
-async function runTask(task: DiagnosisTask): Promise<void> {
-  pendingTask = task
-  const update = await task()
-  // After a replacement, `pendingTask` belongs to the newer task, and must not be cleared.
-  const wasCancelledOrReplaced = update === null
-  if (wasCancelledOrReplaced) return
-  pendingTask = null
-  setState({ ...update, isDiagnosing: false })
+// Refreshing the result
+
+/** Stores the names that the user typed, and diagnoses again, because the shown commands contain them. */
+export function setEnteredNames(names: EnteredNames): void {
+  setState({ enteredNames: { ...getState().enteredNames, ...names } })
+  refreshDiagnosis()
 }
 
-function cancelDiagnosis(): void {
-  pendingTask = null
-  diagnosisClient.cancel()
+/** Diagnoses the text again after names or values have changed, and keeps showing the same cause. */
+export function refreshDiagnosis(): void {
+  const { recognisedMessage, inconclusiveResult, text, textWithMessage, chosenSymptomId } = getState()
+  if (pendingTask) void runTask(pendingTask)
+  else if (recognisedMessage)
+    void runTask(() => refreshMessage(recognisedMessage, textWithMessage, chosenSymptomId))
+  else if (inconclusiveResult) void runTask(() => refreshInconclusiveResult(text, chosenSymptomId))
 }
 
-/** Asks the worker for a diagnosis. Null if a newer text has replaced this one. */
-async function diagnose(
-  text: string,
-  { symptomId }: { readonly symptomId: string | null },
-): Promise<DiagnosisResult | null> {
-  const input = buildDiagnosisInput(text, { symptomId, enteredNames: getState().enteredNames })
-  const diagnosis = await diagnosisClient.diagnose(input)
-  return diagnosis && toDiagnosisResult(diagnosis)
-}
-
-/** Returns the update that shows a result. If the text could not be diagnosed, only the error is set. */
-function buildResultUpdate(result: DiagnosisResult, text: string): StateUpdate {
-  const resetState: StateUpdate = { ...emptyResultState, text, resultCount: getState().resultCount + 1 }
-  if (result.kind === 'found') {
-    return {
-      ...resetState,
-      stage: followsFromOtherFault(result) ? 'more' : 'answer',
-      recognisedMessage: result,
-      textWithMessage: text,
-    }
-  }
-  if (result.kind === 'healthy') return { ...resetState, stage: 'healthy', healthyResult: result }
-  if (result.kind === 'unknown') return { ...resetState, stage: 'more', inconclusiveResult: result }
-  return { inputError: result.kind }
-}
-
-/**
- * Returns the update that shows the cause with this index. If there is no such cause, or the message only
- * follows from another fault, the update asks for another output.
- */
-function buildCauseUpdate(causeIndex: number): StateUpdate {
-  const { recognisedMessage: message, resultCount } = getState()
-  const causes = message ? getCauses(message) : []
-  const canShowCause = message !== null && !followsFromOtherFault(message) && causes[causeIndex] !== undefined
-  return {
-    stage: canShowCause ? 'answer' : 'more',
-    causeIndex: Math.min(causeIndex, causes.length),
-    typedOutput: '',
-    inputError: null,
-    resultCount: resultCount + 1,
-  }
-}
-
-/** Diagnoses the text together with an added output. */
-async function diagnoseTextWithOutput(output: string): Promise<StateUpdate | null> {
-  const { text: earlierText, recognisedMessage: oldMessage, chosenSymptomId, causeIndex, stage } = getState()
-  const wholeText = earlierText.trim() === '' ? output : `${earlierText}\n${output}`
-  const result = await diagnose(wholeText, { symptomId: chosenSymptomId })
-  if (!result) return null
-  const isTooLongTogether = result.kind === 'too-long' && earlierText !== ''
-  if (isTooLongTogether) return { inputError: 'too-long-together' }
-
-  // 1. If the output has changed the result, show the new result.
-  const showResult: StateUpdate = { ...buildResultUpdate(result, wholeText), chosenSymptomId }
-  const isSameMessage = oldMessage !== null && hasSameFirstCause(result, oldMessage)
-  if (!isSameMessage) return showResult
-
-  // 2. If a cause is on screen, the user has added the output to check that cause. So the page stays on it.
-  if (stage === 'answer')
-    return { ...showResult, causeIndex: findSameCauseIndex(result, oldMessage, causeIndex) }
-
-  // From here on, no cause is on screen: the page has been asking for another output.
-  // 3. A result has only one main message, so the old message may hide a new one in the output. Diagnose the
-  //    output alone. The page still keeps the whole text, to which later outputs are added.
-  const resultOfOutputAlone = await diagnose(output, { symptomId: chosenSymptomId })
-  if (!resultOfOutputAlone) return null
-  const hasNewMessage =
-    resultOfOutputAlone.kind === 'found' && !hasSameFirstCause(resultOfOutputAlone, oldMessage)
-  if (hasNewMessage) {
-    return { ...buildResultUpdate(resultOfOutputAlone, wholeText), textWithMessage: output, chosenSymptomId }
-  }
-
-  // 4. The output has nothing new. Show the next cause if there is one to show, and otherwise ask for another
-  //    output again.
-  return { ...buildCauseUpdate(causeIndex + 1), text: wholeText }
-}
-
-/** Two results with the same first cause count as the same message. */
-function hasSameFirstCause(result: DiagnosisResult, message: MessageWithCauses): boolean {
-  return result.kind === 'found' && getCauses(result)[0].id === getCauses(message)[0].id
-}
-
-/** Returns the index, in a new result, of the cause that was shown before; 0 if it is no longer there. */
-function findSameCauseIndex(
-  result: DiagnosisResult,
-  oldMessage: MessageWithCauses,
-  oldCauseIndex: number,
-): number {
-  if (result.kind !== 'found') return 0
-  const causeId = getCauses(oldMessage)[oldCauseIndex]?.id
-  const newCauseIndex = getCauses(result).findIndex(({ id }) => id === causeId)
-  return Math.max(newCauseIndex, 0)
-}
+/** The update of a task that has finished, but leaves the shown result as it is. */
+const noChange: StateUpdate = {}
 
 async function refreshMessage(
   oldMessage: MessageWithCauses,
@@ -354,12 +368,12 @@ async function refreshMessage(
 ): Promise<StateUpdate | null> {
   const result = await diagnose(text, { symptomId })
   if (!result) return null
-  if (result.kind !== 'found') return keepShownResult
+  if (result.kind !== 'message') return noChange
   const { causeIndex } = getState()
   const hasPassedLastCause = causeIndex >= getCauses(oldMessage).length
   return {
-    recognisedMessage: result,
-    causeIndex: hasPassedLastCause ? causeIndex : findSameCauseIndex(result, oldMessage, causeIndex),
+    recognisedMessage: result.message,
+    causeIndex: hasPassedLastCause ? causeIndex : findSameCauseIndex(result.message, oldMessage, causeIndex),
   }
 }
 
@@ -369,5 +383,5 @@ async function refreshInconclusiveResult(
 ): Promise<StateUpdate | null> {
   const result = await diagnose(text, { symptomId })
   if (!result) return null
-  return result.kind === 'unknown' ? { inconclusiveResult: result } : keepShownResult
+  return result.kind === 'inconclusive' ? { inconclusiveResult: result.diagnosis } : noChange
 }

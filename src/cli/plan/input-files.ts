@@ -6,11 +6,11 @@ import type { LoadedChange } from './load-change.ts'
 import type { PlanSide } from './sides.ts'
 import type { PathOrText } from '../command.ts'
 
-// `plan --from FILE --to FILE` prints commands that the user runs. This file decides which of the user's own
-// files and folders those commands can name.
+// `plan --from FILE --to FILE` prints commands that take a release from its running state to a new state.
+// This file decides which of the user's own files and folders those commands can name.
 //
-// A "side" is the release that was read from the files of one option. `--from` gives the running side, and
-// `--to` gives the new side.
+// A "side" is what was read from the files of one option. The `--from` files give the side of the running
+// state, and the `--to` files give the side of the new state.
 //
 // `plan` also takes `--set` flags. So the new side exists twice: `newSideAsWritten` has only the values in
 // the files, and `newSideWithSetFlags` has the flags applied too.
@@ -54,16 +54,20 @@ function findSecretValuesFile({ options, installer }: LoadedChange): string | un
   if (typeof secondInput !== 'string') return undefined
   const pathWithSlashes = secondInput.replaceAll('\\', '/')
   if (!isInSecretsFolder(pathWithSlashes)) return undefined
-  return getInstallerOperations(installer).takesValuesFile ? secondInput : undefined
+  return doesCommandTakeValuesFile(installer) ? secondInput : undefined
+}
+
+/** Checks whether the installer's command takes a values file as it is, as `helm upgrade --values` does. */
+function doesCommandTakeValuesFile(installer: InstallerDetails): boolean {
+  return getInstallerOperations(installer).takesValuesFile
 }
 
 /** Returns the `--to` file that the commands can name for the new values. */
 function findNewStateFile(change: LoadedChange, secretValuesFile: string | undefined): string | undefined {
   const { options, newSideAsWritten, newSideWithSetFlags, installer } = change
-  // A command such as `helm upgrade` passes the `--to` file as it is, without the `--set` flags of `plan`.
+  // The installer's command would pass the `--to` file without the `--set` flags of `plan`.
   const lacksValuesOfSetFlags =
-    getInstallerOperations(installer).takesValuesFile &&
-    !isSameJson(newSideAsWritten.values, newSideWithSetFlags.values)
+    doesCommandTakeValuesFile(installer) && !isSameJson(newSideAsWritten.values, newSideWithSetFlags.values)
   if (lacksValuesOfSetFlags) return undefined
 
   // Two files are accepted only if the second holds the secrets. The first file then holds the other values.
@@ -79,18 +83,20 @@ function findNewStateFile(change: LoadedChange, secretValuesFile: string | undef
 function findSingleUsableFile(
   inputs: readonly PathOrText[] | undefined,
   side: PlanSide,
-  { tool, isRendered }: InstallerDetails,
+  installer: InstallerDetails,
 ): string | undefined {
   if (inputs?.length !== 1) return undefined
   const [input] = inputs
   if (!isFileOnDisk(input)) return undefined
-  // The field `wrapper` of the installer is left out on purpose. A wrapper chart has commands of its own, but
-  // its file is judged like any values file for Helm. `isRendered` means that Kustomize renders the chart,
-  // which does change the kind of file that is needed.
-  const installerWithoutWrapper = { tool, isRendered }
-  const { takesValuesFile } = getInstallerOperations(installerWithoutWrapper)
-  const isUsable = takesValuesFile ? isValuesFileForHelm(side) : isReadFromInstallerFile(side)
+  const isUsable = needsValuesFile(installer) ? isValuesFileForHelm(side) : isReadFromInstallerFile(side)
   return isUsable ? input : undefined
+}
+
+/** Checks whether the values belong in a values file, and not in a file such as a HelmRelease. */
+function needsValuesFile(installer: InstallerDetails): boolean {
+  // A wrapper chart needs a values file too, although its command takes the folder of the chart instead. So
+  // we ask what the command would take without the wrapper chart.
+  return doesCommandTakeValuesFile({ ...installer, wrapper: undefined })
 }
 
 /**

@@ -10,8 +10,8 @@ import { type FieldNode, type LeafField, walkLeaves } from './walk-fields.ts'
 // The "release object", such as a HelmRelease, defines the release. An "owner", such as a Flux Kustomization,
 // applies, generates or calls the release object or another owner.
 //
-// A table gives each field of these objects a role, such as `version` for the field that decides the chart
-// version. This file lists the fields whose role calls for a comparison.
+// Each field of these objects has a role, which says what a change of the field means. For example, the role
+// `version` means that the field decides the chart version. This file lists the fields that must be compared.
 
 /** An object, block or section that takes part in installing a release. */
 export interface InstallerObject {
@@ -22,7 +22,7 @@ export interface InstallerObject {
    * the same key are compared together.
    */
   readonly pairingKey: string
-  /** The table with the role of each field. */
+  /** The role of each field, in a table that is nested like `content`. */
   readonly fieldRoles: FieldTable
   readonly content: TracedMap
   /** The path of `content`, if it is only a part of the object. */
@@ -35,15 +35,18 @@ export interface InstallerObject {
    */
   readonly directOwnerKeys?: readonly string[] | undefined
   /**
-   * The field of another object that refers to this one. For a HelmRepository, that is the `sourceRef` of the
+   * Where another object refers to this one. For a HelmRepository, that is the `sourceRef` of the
    * HelmRelease.
    */
-  readonly referringField?: {
-    /** The pairing key of the referring object. */
-    readonly key: string
-    /** The dotted path of the reference in the referring object. */
-    readonly field: string
-  }
+  readonly referringField?: IncomingReference
+}
+
+/** The place in which a reference to an object is written. */
+interface IncomingReference {
+  /** The pairing key of the object that contains the reference, such as the HelmRelease. */
+  readonly key: string
+  /** The dotted path of the reference in that object, such as `spec.chart.spec.sourceRef`. */
+  readonly field: string
 }
 
 /** Everything that decides how one release is installed. */
@@ -60,6 +63,23 @@ export interface InstallerDefinition {
 }
 
 /**
+ * The role of a field that is compared. Three roles need no comparison of the field itself:
+ * - `harmless`: the field cannot affect a running release.
+ * - `input`: the release's name or values are computed from the field. We compare those results instead.
+ * - `folder-input`: the field refers to other files. We compare the results of those files instead.
+ */
+type ComparedRole = Exclude<FieldRole, 'harmless' | 'input' | 'folder-input'>
+
+/** Returns the role with which a field is compared, or null if the field needs no comparison. */
+function toComparedRole(role: FieldRole, definition: InstallerDefinition): ComparedRole | null {
+  if (role === 'harmless' || role === 'input') return null
+  if (role !== 'folder-input') return role
+  // If we have not evaluated the other files, we have to compare the field itself. It then gets the role
+  // `origin`, which is for fields that point to content that we cannot see, such as a repository URL.
+  return definition.isWholeFolderEvaluated ? null : 'origin'
+}
+
+/**
  * A field that must be compared. Argo CD writes its sync options as texts such as `Replace=true`. Such an
  * option counts as a field `Replace` with the value `true`. A finalizer counts as a field, too.
  */
@@ -73,7 +93,7 @@ export interface InstallerField {
   readonly path: Path
   /** Whether the field is an option or a finalizer, and not a key with a value. */
   readonly isOptionOrFinalizer: boolean
-  readonly role: Exclude<FieldRole, 'input' | 'folder-input' | 'harmless'>
+  readonly role: ComparedRole
   readonly value: TracedValue
   readonly location: FileLine
 }
@@ -82,6 +102,8 @@ export interface InstallerField {
 export function listInstallerFields(definition: InstallerDefinition): readonly InstallerField[] {
   const fields: InstallerField[] = []
   for (const object of definition.objects) {
+    // `walkLeaves` descends through the content and the table of roles together. It yields each field that is
+    // set, with the `roleSpec` that the table has for the field.
     const root: FieldNode = {
       value: object.content,
       roleSpec: object.fieldRoles,
@@ -90,7 +112,7 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
       isOptionOrFinalizer: false,
     }
     for (const leaf of walkLeaves(root)) {
-      const role = resolveRole(leaf, definition)
+      const role = toComparedRole(resolveRole(leaf), definition)
       if (role === null) continue
       const { value, path, pathWithoutIndexes, isOptionOrFinalizer } = leaf
       fields.push({
@@ -107,21 +129,10 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
   return fields
 }
 
-/** Returns the role of a field, or null if the field needs no comparison. */
-function resolveRole(
-  { roleSpec, value, pathWithoutIndexes }: LeafField,
-  definition: InstallerDefinition,
-): InstallerField['role'] | null {
+/** Returns the role of a field. The table has either the role itself, or a function that chooses the role. */
+function resolveRole({ roleSpec, value, pathWithoutIndexes }: LeafField): FieldRole {
   const fieldName = pathWithoutIndexes.at(-1) ?? ''
-  const role = typeof roleSpec === 'function' ? roleSpec(value, fieldName) : roleSpec
-  // The field cannot affect a running release.
-  if (role === 'harmless') return null
-  // The release's name or values are computed from the field, and those results are compared instead.
-  if (role === 'input') return null
-  // The field refers to other files. If we have evaluated them, their results are compared instead. Otherwise
-  // the field points to content that we cannot see, as a repository URL does. The role for that is `origin`.
-  if (role === 'folder-input') return definition.isWholeFolderEvaluated ? null : 'origin'
-  return role
+  return typeof roleSpec === 'function' ? roleSpec(value, fieldName) : roleSpec
 }
 
 /**

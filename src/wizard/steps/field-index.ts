@@ -21,14 +21,13 @@ import { workloadsStep } from './workloads/step.ts'
 import { backingStores } from './backing-store/stores.ts'
 import { parseSyncedKind, buildSyncedKindQuestion, syncedKindsTableTitles } from './workloads/synced-kinds.ts'
 
-// Collects the forms of all wizard steps, and indexes them so that a link can lead from a setting to the
-// field that edits it.
+// Collects the forms of all wizard steps. The first half of this file lists the entries of those forms. The
+// second half finds the entry to which a link to a setting should lead.
 //
-// A step has groups, and a group has field sets: rows, table cells, tabs and collapsible sections. A field
-// set has entries, each of which is a field (it has a `path`) or a question (it has a `questionId`).
-//
-// A group can also have a custom component, which is written by hand and has no field sets. An example is the
-// choice of the backing store.
+// A form is nested like this:
+// - A step has groups.
+// - A group has "field sets". That is our common word for rows, table cells, tabs and collapsible sections.
+// - A field set has entries. An entry is a field (it has a `path`) or a question (it has a `questionId`).
 
 /** The steps that edit values. */
 export const valueEditingSteps: readonly Step[] = [
@@ -43,41 +42,34 @@ export const valueEditingSteps: readonly Step[] = [
   isolationStep,
 ]
 
-/** A cell of a table has no title of its own. */
-const tableCellTitle = ''
-
-/** A cell of a table. A missing condition is undefined. */
 interface TableCell {
   /** `row/column`, which is unique only within the table. */
-  readonly id: string
-  readonly title: typeof tableCellTitle
+  readonly idInTable: string
   readonly entries: readonly StepEntry[]
-  /** The cell is shown only if the `when` of its row and its own `when` hold. */
+  /** The `when` of the cell's row, and the `when` of the cell itself. A missing `when` is undefined. */
   readonly conditions: readonly (ConfigCondition | undefined)[]
 }
 
 export const listTableCells = (table: FormTable | undefined): readonly TableCell[] =>
   (table?.rows ?? []).flatMap((row) =>
     Object.entries(row.cells).map(([column, cell]) => ({
-      id: `${row.id}/${column}`,
-      title: tableCellTitle,
+      idInTable: `${row.id}/${column}`,
       entries: cell.entries,
       conditions: [row.when, cell.when],
     })),
   )
 
-/** A field set with its ID and the conditions under which it is shown. */
-interface PlacedFieldSet {
+interface FieldSet {
   /**
-   * Names what a link must open to show the set, such as `Pods/Security context`. That is usually the set
-   * itself. For a table cell inside a collapsible section, it is the section.
+   * Built by `buildFieldSetId`, such as `Pods/Security context`. A link opens the field sets with this ID.
    */
   readonly id: string
+  /** Empty for a table cell, which has no title. */
   readonly title: string
   readonly entries: readonly StepEntry[]
   /**
-   * The set is shown only if all of these hold. They are the `when` of the set itself and of everything that
-   * contains the set, such as its group. A missing `when` is undefined.
+   * The `when` of the set and of everything around it, such as its group. The set is shown only if all of
+   * these conditions hold. A missing `when` is undefined.
    */
   readonly conditions: readonly (ConfigCondition | undefined)[]
 }
@@ -87,7 +79,7 @@ export const buildFieldSetId = (group: FieldGroup, ...idParts: readonly string[]
   [group.title, ...idParts].join('/')
 
 /** Lists the field sets of a group in page order, including hidden ones. */
-export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
+export function* listFieldSets(group: FieldGroup): Generator<FieldSet> {
   for (const { title, entries, followUpEntries = [], when } of group.rows ?? []) {
     yield {
       id: buildFieldSetId(group, title),
@@ -96,8 +88,9 @@ export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
       conditions: [group.when, when],
     }
   }
-  for (const { id: idInTable, title, entries, conditions } of listTableCells(group.table)) {
-    yield { id: buildFieldSetId(group, idInTable), title, entries, conditions: [group.when, ...conditions] }
+  for (const { idInTable, entries, conditions } of listTableCells(group.table)) {
+    const id = buildFieldSetId(group, idInTable)
+    yield { id, title: '', entries, conditions: [group.when, ...conditions] }
   }
   for (const { title, entries, when } of group.tabs ?? []) {
     yield { id: buildFieldSetId(group, title), title, entries, conditions: [group.when, when] }
@@ -106,13 +99,14 @@ export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
 }
 
 /**
- * Lists the cells of a collapsible section's table, and then the section itself. All get the section's ID.
+ * Lists the cells of a collapsible section's table, and then the section itself. The cells share the ID of
+ * the section, because a link shows a cell by opening the section.
  */
-function* listFieldSetsOfSection(group: FieldGroup, section: CollapsibleSection): Generator<PlacedFieldSet> {
+function* listFieldSetsOfSection(group: FieldGroup, section: CollapsibleSection): Generator<FieldSet> {
   const id = buildFieldSetId(group, section.title)
   const sectionConditions = [group.when, section.when]
-  for (const { title, entries, conditions } of listTableCells(section.table)) {
-    yield { id, title, entries, conditions: [...sectionConditions, ...conditions] }
+  for (const { entries, conditions } of listTableCells(section.table)) {
+    yield { id, title: '', entries, conditions: [...sectionConditions, ...conditions] }
   }
   yield { id, title: section.title, entries: section.entries, conditions: sectionConditions }
 }
@@ -123,19 +117,6 @@ export const listStepFields = ({ groups }: Step): readonly FieldEntry[] =>
     .flatMap((group) => [...listFieldSets(group)])
     .flatMap(({ entries }) => entries)
     .filter((entry) => 'path' in entry)
-
-/** Where in the wizard a setting is edited. */
-export interface FormLocation {
-  readonly stepId: string
-  /** The ID of the field set that contains the field; null for a custom component, which is always open. */
-  readonly fieldSetId: string | null
-  /** The ID of the element to scroll to: that of the entry, or the name of the custom component. */
-  readonly anchor: string
-  /** Unset for a custom component. */
-  readonly entry?: StepEntry
-  /** The conditions of the group and field set that contain the entry. */
-  readonly conditions: PlacedFieldSet['conditions']
-}
 
 /**
  * Returns the unique ID of an entry's element in the page, which links scroll to. A field with a lens edits
@@ -158,36 +139,42 @@ export const fieldsWithoutLens = valueEditingSteps.flatMap(listStepFields).filte
 
 /** A field that edits a part of a setting, such as one flag in a list of arguments. */
 interface LensField {
+  /** The title of the field set that contains the field. */
   readonly rowTitle: string
   readonly field: FieldEntry
 }
 
+/**
+ * The fields with a lens, except those in table cells. The search shows the title of the field set in front
+ * of such a field, and a table cell has no title.
+ */
 export const lensFieldsByElementId: ReadonlyMap<string, LensField> = indexLensFields()
 
 function indexLensFields(): ReadonlyMap<string, LensField> {
-  const fieldsById = new Map<string, LensField>()
-  for (const { title, entries } of allFieldSets) {
-    // A `LensField` needs the title of its row, which a table cell does not have.
-    if (title === tableCellTitle) continue
+  const fieldsByElementId = new Map<string, LensField>()
+  const fieldSetsWithTitle = allFieldSets.filter(({ title }) => title !== '')
+  for (const { title, entries } of fieldSetsWithTitle) {
     for (const entry of entries) {
       if ('path' in entry && entry.lens)
-        fieldsById.set(getEntryElementId(entry), { rowTitle: title, field: entry })
+        fieldsByElementId.set(getEntryElementId(entry), { rowTitle: title, field: entry })
     }
   }
-  return fieldsById
+  return fieldsByElementId
 }
 
+// Links to settings
+
 /**
- * Checks whether a setting can hold content that no answer of a question describes. A link to such a setting
- * should lead to its field, because a question would not show that content. There are two cases:
- * - The question about alerts writes one manifest to `manifestsTemplate`, but the user can add other
+ * Checks whether links should prefer the field of a setting to a question that also edits the setting. That
+ * is so for two kinds of setting, of which only the field shows the whole value:
+ * - `manifestsTemplate`: the question about alerts shows its own manifest, but not the user's other
  *   manifests.
- * - The question about FIPS writes one image `repository`, but the user can enter any other repository.
+ * - `repository`: the question about FIPS shows whether the FIPS image is used, but not which other image is.
  */
-const needsFieldInsteadOfQuestion = (path: string): boolean =>
+const shouldLinksPreferField = (path: string): boolean =>
   path.endsWith('.manifestsTemplate') || path.endsWith('.repository')
 
-const questionEntries: readonly QuestionEntry[] = allFieldSets
+const allQuestions: readonly QuestionEntry[] = allFieldSets
   .flatMap(({ entries }) => entries)
   .filter((entry) => 'questionId' in entry)
 
@@ -196,63 +183,62 @@ const questionEntries: readonly QuestionEntry[] = allFieldSets
  * question counts, which is the first of its `paths`.
  */
 export const findQuestionByPath = (path: string): QuestionEntry | undefined =>
-  needsFieldInsteadOfQuestion(path) ? undefined : questionEntries.find(({ paths }) => paths[0] === path)
+  shouldLinksPreferField(path) ? undefined : allQuestions.find(({ paths }) => paths[0] === path)
 
 /**
- * Matches the part name of a lens if it is a flag (`--v`), or is in capitals like a variable (`SCHEDULE`).
+ * Where in the wizard a setting is edited. That is usually an entry. It can also be a "custom component": a
+ * part of a group that is written by hand, such as the choice of the backing store.
  */
-const flagOrVariablePattern = /^--|^[A-Z]+$/
-
-/**
- * Lists the keys by which an entry can be looked up. A key is a dotted path, or the ID of a field with a
- * lens.
- */
-function listLookupKeys(entry: StepEntry): readonly string[] {
-  if ('questionId' in entry) return entry.paths
-  if (!entry.lens) return [entry.path]
-  const elementId = getEntryElementId(entry)
-  // Callers also refer to a flag or an environment variable by a dotted path, such as `….extraArgs.--v` or
-  // `….env.SCHEDULE`.
-  const { partName } = entry.lens
-  return flagOrVariablePattern.test(partName) ? [elementId, `${entry.path}.${partName}`] : [elementId]
+export interface FormLocation {
+  readonly stepId: string
+  /** The ID of the field set that contains the entry; null for a custom component, which is always open. */
+  readonly fieldSetId: string | null
+  /** What a link scrolls to: the element ID of the entry, or the name of the custom component. */
+  readonly anchor: string
+  /** Unset for a custom component. */
+  readonly entry?: StepEntry
+  /** The conditions of the field set that contains the entry. */
+  readonly conditions: FieldSet['conditions']
 }
 
-/** The locations of each lookup key, with the best target for a link first. */
+/**
+ * The locations that edit each setting. A link leads to the first location. The key is the dotted path of the
+ * setting. A part of a setting has a key too, such as `….env/SCHEDULE`.
+ */
 const locationsByKey = indexLocations()
 
 function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
   const index = new Map<string, readonly FormLocation[]>()
-  const addLocation = (key: string, location: FormLocation): void => {
-    const knownLocations = index.get(key) ?? []
-    const { entry } = location
-    const isFieldForWholeSetting = entry !== undefined && 'path' in entry && !entry.lens
-    const isBestTarget = isFieldForWholeSetting && needsFieldInsteadOfQuestion(key)
-    index.set(key, isBestTarget ? [location, ...knownLocations] : [...knownLocations, location])
-  }
   // The settings that enable a backing store are edited in the custom component `stores`.
-  for (const store of backingStores) {
-    addLocation(store.enabledPath, {
-      stepId: 'backing-store',
-      fieldSetId: null,
-      anchor: 'stores',
-      conditions: [],
-    })
+  for (const { enabledPath } of backingStores) {
+    const location = { stepId: 'backing-store', fieldSetId: null, anchor: 'stores', conditions: [] }
+    index.set(enabledPath, [...(index.get(enabledPath) ?? []), location])
   }
-  for (const fieldSet of allFieldSets) {
-    for (const entry of putAlwaysVisibleFieldsFirst(fieldSet.entries)) {
+  for (const { step: stepId, id: fieldSetId, entries, conditions } of allFieldSets) {
+    for (const entry of putAlwaysVisibleFieldsFirst(entries)) {
       const anchor = getEntryElementId(entry)
-      for (const key of listLookupKeys(entry)) {
-        addLocation(key, {
-          stepId: fieldSet.step,
-          fieldSetId: fieldSet.id,
-          anchor,
-          entry,
-          conditions: fieldSet.conditions,
-        })
+      const isFieldWithoutLens = 'path' in entry && !entry.lens
+      const isPreferredField = isFieldWithoutLens && shouldLinksPreferField(entry.path)
+      for (const key of listKeysOfEntry(entry)) {
+        const location = { stepId, fieldSetId, anchor, entry, conditions }
+        const otherLocations = index.get(key) ?? []
+        index.set(key, isPreferredField ? [location, ...otherLocations] : [...otherLocations, location])
       }
     }
   }
   return index
+}
+
+/** Lists the keys of the settings that an entry edits. */
+function listKeysOfEntry(entry: StepEntry): readonly string[] {
+  if ('questionId' in entry) return entry.paths
+  if (!entry.lens) return [entry.path]
+  const elementId = getEntryElementId(entry)
+  // Links also name a flag or an environment variable by a dotted path, such as `….extraArgs.--v` or
+  // `….env.SCHEDULE`.
+  const { partName } = entry.lens
+  const isFlagOrVariable = partName.startsWith('--') || /^[A-Z]+$/.test(partName)
+  return isFlagOrVariable ? [elementId, `${entry.path}.${partName}`] : [elementId]
 }
 
 /** If several entries of a set edit the same path, links prefer a field that is always visible. */

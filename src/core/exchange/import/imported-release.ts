@@ -42,21 +42,17 @@ export interface RepairedInput {
 }
 
 /**
- * The virtual cluster that a text installs. The installed chart may be a "wrapper chart", which has vCluster
- * as a dependency.
+ * The virtual cluster that a text installs. The text may install a "wrapper chart", which has vCluster as a
+ * dependency. vCluster's values are then below one key of the wrapper's values, such as `vcluster`.
  */
 export interface VclusterInText {
-  /**
-   * The release as it is in the text, with all values of a wrapper chart. Notes about the whole text need it.
-   */
-  readonly outerRelease: FoundRelease
   /** vCluster's part of the values of a wrapper chart; null if there is no wrapper. */
   readonly subchart: SubchartValues | null
-  /**
-   * A copy of `outerRelease` in which the values, their YAML and their positions are narrowed to vCluster's
-   * part. All other fields, such as the chart, still describe the wrapper.
-   */
+  /** The release that the text installs, but with only vCluster's values. The result is built from it. */
   readonly innerRelease: FoundRelease
+  /** The same release with all values of the wrapper chart. Only the notes for the user need it. */
+  readonly outerRelease: FoundRelease
+  /** The version of the vCluster chart that the text names. */
   readonly chartVersion: ChartVersionInText
 }
 
@@ -99,16 +95,15 @@ function buildKindAndTitle({ vcluster, overrides }: ImportContext): Pick<Importe
  * that is not possible.
  */
 function buildValuesFileText(context: ImportContext): string | null {
-  const release = context.vcluster.innerRelease
-  const { values } = context.overrides
+  const { values, convertedFromDistro } = context.overrides
   const userYaml = findUserYaml(context)
   if (userYaml === null) return null
   // Helm prints `null` for a release without values, which is no basis for a file.
   if (userYaml.trim() === 'null') return null
   // If the import has removed chart defaults or converted the values, too little of the YAML is left to keep.
-  // Without such changes, `values` is still the very object that was read from the text.
-  const areValuesAsRead = !release.includesChartDefaults && values === release.values
-  if (!areValuesAsRead) return null
+  const wereDefaultsRemoved = context.vcluster.innerRelease.includesChartDefaults === true
+  const wereValuesConverted = convertedFromDistro !== null
+  if (wereDefaultsRemoved || wereValuesConverted) return null
 
   // The YAML can still lack values from other sources, such as `--set` options. Patching adds them.
   const patchedYaml = patchValuesText(userYaml, values)
@@ -132,11 +127,14 @@ function buildChartAndNameFields(
   'declaredChart' | 'targetMinor' | 'compatibleMinors' | 'release' | 'exactChartVersion' | 'unsupportedMinor'
 > {
   const { vcluster, overrides, knownSettings } = context
+  const { chart, release: nameAndNamespace } = vcluster.innerRelease
+  // For example, the text may name the version `0.36.1`, whose minor `0.36` we support. Or it may name the
+  // range `0.19.x`, whose minor `0.19` we do not support. At most one of these two variables is set.
   const { supportedMinor, unsupportedRangeMinor } = vcluster.chartVersion
-  const { chart, release: nameAndNamespace } = vcluster.outerRelease
   return {
     declaredChart:
       supportedMinor === null ? null : { minor: supportedMinor, versionSource: chart.versionSource },
+    // The minor for which the values were imported. The caller can ask for another one than the text names.
     targetMinor: overrides.targetMinor,
     compatibleMinors: listCompatibleMinors(overrides.values, knownSettings),
     release: nameAndNamespace,
@@ -154,13 +152,12 @@ const installerFileKinds: ReadonlySet<FoundRelease['kind']> = new Set(['flux', '
 function buildInstallerFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'installer' | 'hasUnknownInputs' | 'definition' | 'wrapperKey' | 'file'> {
-  const { subchart } = context.vcluster
-  const release = context.vcluster.innerRelease
-  const installerFileText = installerFileKinds.has(release.kind) ? context.input.text : null
+  const { subchart, innerRelease } = context.vcluster
+  const installerFileText = installerFileKinds.has(innerRelease.kind) ? context.input.text : null
   return {
-    installer: release.installer ?? null,
-    ...(canOtherProgramChangeValues(release) && { hasUnknownInputs: true }),
-    definition: release.definition,
+    installer: innerRelease.installer ?? null,
+    ...(canOtherProgramChangeValues(innerRelease) && { hasUnknownInputs: true }),
+    definition: innerRelease.definition,
     ...(subchart && { wrapperKey: subchart.path[0] }),
     // Despite its name, this field holds the text of the file.
     file: installerFileText,
@@ -181,16 +178,17 @@ function canOtherProgramChangeValues(release: FoundRelease): boolean {
 function buildPositionFields(
   context: ImportContext,
 ): Pick<ImportedRelease, 'valuesOrigin' | 'locateValue' | 'findSpelling'> {
-  const release = context.vcluster.innerRelease
-  // Converted values have other paths than the text, so `valuesOrigin`, their position in the text, does not
-  // apply to them. `locateValue` still works, because it can look for a setting by its old name.
-  const usesLegacyNames = context.overrides.convertedFromDistro !== null
-  const originOfImportedValues = usesLegacyNames ? null : release.valuesOrigin
+  const { valuesOrigin, locateNonYamlValue } = context.vcluster.innerRelease
+  // `valuesOrigin` is the position of the values in the text. It does not apply to converted values, because
+  // they have other paths than the text.
+  const wereValuesConverted = context.overrides.convertedFromDistro !== null
+  const originOfImportedValues = wereValuesConverted ? null : valuesOrigin
   return {
     valuesOrigin: originOfImportedValues,
-    locateValue: createImportedValuesLocator(release.valuesOrigin, {
-      usesLegacyNames,
-      nonYamlLocator: release.locateNonYamlValue,
+    // The locator also finds a converted setting, because it can look for the setting by its old name.
+    locateValue: createImportedValuesLocator(valuesOrigin, {
+      usesLegacyNames: wereValuesConverted,
+      nonYamlLocator: locateNonYamlValue,
     }),
     findSpelling: createSpellingLookup(originOfImportedValues),
   }
@@ -201,12 +199,10 @@ function buildValuesFileFields({
   vcluster,
 }: ImportContext): Pick<ImportedRelease, 'isValuesFile' | 'syntaxDefects'> {
   // The input may be a values file, or something else, such as a script or a HelmRelease.
-  if (!vcluster.outerRelease.isValuesFile) return { isValuesFile: false, syntaxDefects: [] }
+  if (!vcluster.innerRelease.isValuesFile) return { isValuesFile: false, syntaxDefects: [] }
   const syntaxDefects = [...input.pasteProblems, ...input.helmYamlProblems]
-  // In the result, `isValuesFile` promises that the file can be passed to the vCluster chart. The values file
-  // of a wrapper chart cannot.
-  const hasWrapper = vcluster.subchart !== null
-  return { isValuesFile: !hasWrapper, syntaxDefects }
+  const isForWrapperChart = vcluster.subchart !== null
+  return { isValuesFile: !isForWrapperChart, syntaxDefects }
 }
 
 async function collectNotes(context: ImportContext): Promise<readonly ImportNote[]> {

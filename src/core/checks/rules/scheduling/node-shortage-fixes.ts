@@ -43,24 +43,37 @@ export function tryBuildSpreadOrMoreNodesFix(
   term: AffinityTerm,
   usableNodeCount: number,
 ): Fix | null {
-  // Both fixes assume that the workload can use exactly as many nodes as the user has stated.
+  // We can know the nodes from two sources: the user states their number, or pastes the output of kubectl.
   const statedNodeCount = context.cluster.nodes
+  const hasNodesFromKubectl = Boolean(context.host?.nodes)
+
+  // Both fixes assume that the workload can use exactly as many nodes as the user has stated.
   if (usableNodeCount !== statedNodeCount) return null
 
-  // `buildKeepApartFix` proposes an even spread if the workload then survives a failed node. Otherwise, it
-  // proposes more nodes.
-  const proposal = buildKeepApartFix(context, term.workload)
-  const raisedNodeCount = proposal.patch.cluster
-  if (!raisedNodeCount) {
-    const addSpreadEdits = proposal.patch.edits ?? []
-    const edits = [buildRemoveTermEdit(context, term), ...addSpreadEdits]
-    return { kind: 'confirm', title: proposal.title, patch: { edits } }
-  }
+  // `buildKeepApartFix` chooses between the two fixes. It chooses an even spread if the workload then
+  // survives a failed node. Otherwise, it chooses more nodes.
+  const chosenFix = buildKeepApartFix(context, term.workload)
+  if (!raisesStatedNodeCount(chosenFix)) return addRemovalOfTerm(chosenFix, context, term)
 
-  // Raising the stated number has no effect if the real nodes were read with kubectl.
-  if (context.host?.nodes) return null
-  // The term stays, so the values need no edits.
-  return { kind: 'confirm', title: proposal.title, patch: { cluster: raisedNodeCount } }
+  // The output of kubectl overrules the stated number, so raising that number would have no effect.
+  if (hasNodesFromKubectl) return null
+  // The fix for more nodes also has edits that keep the pods apart. The existing term already does that.
+  return dropEdits(chosenFix)
+}
+
+/** The `cluster` of a patch changes what the user has stated, such as the number of nodes. */
+function raisesStatedNodeCount({ patch }: Fix): boolean {
+  return patch.cluster !== undefined
+}
+
+function addRemovalOfTerm(spreadFix: Fix, context: RuleContext, term: AffinityTerm): Fix {
+  const spreadEdits = spreadFix.patch.edits ?? []
+  return fix.toConfirm(spreadFix.title, buildRemoveTermEdit(context, term), ...spreadEdits)
+}
+
+function dropEdits(moreNodesFix: Fix): Fix {
+  const { edits: _, ...patchWithoutEdits } = moreNodesFix.patch
+  return { kind: 'confirm', title: moreNodesFix.title, patch: patchWithoutEdits }
 }
 
 function buildRemoveTermEdit(context: RuleContext, { path }: AffinityTerm): Edit {
