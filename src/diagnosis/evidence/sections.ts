@@ -50,9 +50,6 @@ const separatorLinePattern = /^[-+|\s]*$/
 /** Matches a title such as `==> v1/Pod(related)`, which `helm status` puts above each of its tables. */
 const helmTableTitlePattern = /^==> \S+\/(?<kind>\w+)(?:\(related\))?$/
 
-/** Matches `Upgrade "dev" failed` in a row of `helm history`. */
-const releaseInHistoryPattern = /(?:Upgrade|Release|Rollback) "(?<name>[^"]+)"/
-
 /** Reads the lines from top to bottom, and keeps track of the current section. */
 class SectionReader {
   readonly #lines: readonly string[]
@@ -132,8 +129,8 @@ class SectionReader {
       getRequestedKind(this.#section.command),
     )
     this.#startSection(start, { describedObject: object })
-    for (const block of ignoredBlocks)
-      this.#excludeFromFaultCandidates(block.start, block.start + block.lines.length)
+    // Blocks such as the spec cannot report a fault.
+    for (const block of ignoredBlocks) this.#blankMessageLines(block.start, block.start + block.lines.length)
     for (const [offset, line] of lines.entries()) {
       const eventDetails = parseEventLine(line)
       if (eventDetails) this.#result.events.push({ lineIndex: start + offset, object, ...eventDetails })
@@ -175,40 +172,24 @@ class SectionReader {
   }
 
   /**
-   * Reads a row of `helm history`. Each row is a revision of the same release. Only the newest revision
-   * counts, so this row replaces the revision above it.
+   * Reads a row of `helm history`. Each row is a revision of the same release, and the newest comes last.
+   * Only the newest revision counts, so this row replaces the previous revision.
    */
   #readHelmRevision(tableLine: TableLine): PastedObject | null {
-    const { line, lineIndex } = tableLine
-    const olderLineIndex = this.#lastRevisionLineIndex
-    this.#lastRevisionLineIndex = lineIndex
-    const olderRevision = olderLineIndex === null ? null : this.#removeLastRow(olderLineIndex)
+    const previousRowIndex = this.#lastRevisionLineIndex
+    this.#lastRevisionLineIndex = tableLine.lineIndex
+    const { command, start: headingIndex } = this.#section
 
-    // The error of an older revision is outdated. That error may fill all lines down to this row.
-    const lineIndexBelowHeading = this.#section.start + 1
-    this.#excludeFromFaultCandidates(olderLineIndex ?? lineIndexBelowHeading, lineIndex)
-
-    // The table has no column for the name of the release.
-    const { command } = this.#section
-    const nameInCommand = command?.verb === 'history' ? command.namedObject.name : undefined
-    const releaseName =
-      nameInCommand ?? olderRevision?.name ?? releaseInHistoryPattern.exec(line)?.groups?.['name']
-    const revision = parseTableRow(tableLine, releaseName)
-    const hasOlderFailure = olderRevision?.hasFailedRevision || olderRevision?.status === 'failed'
-    if (revision && hasOlderFailure) revision.hasFailedRevision = true
-    return revision
-  }
-
-  /**
-   * Takes the row that was added last out of the result, and returns its object. Returns null if that line
-   * gave no object.
-   */
-  #removeLastRow(lineIndex: number): PastedObject | null {
-    const object = this.#result.rowObjectsByLine.get(lineIndex)
-    if (!object) return null
-    this.#result.rowObjectsByLine.delete(lineIndex)
-    this.#result.objects.pop()
-    return object
+    const isFirstRevision = previousRowIndex === null
+    if (isFirstRevision) {
+      // No line between the heading and this row belongs to the newest revision.
+      this.#blankMessageLines(headingIndex + 1, tableLine.lineIndex)
+      return parseHelmRevision(tableLine, command, null)
+    }
+    // The error of the previous revision is outdated. That error may fill several lines, down to this row.
+    this.#blankMessageLines(previousRowIndex, tableLine.lineIndex)
+    const previousRevision = this.#undoAddRow(previousRowIndex)
+    return parseHelmRevision(tableLine, command, previousRevision)
   }
 
   /** Reads a row that was pasted without its heading, or an event without its description. */
@@ -232,7 +213,20 @@ class SectionReader {
     if (object.kind !== 'event') this.#result.objects.push(object)
   }
 
-  #excludeFromFaultCandidates(start: number, end: number): void {
+  /**
+   * Reverses the last call of `#addRow`, which was for the given line, and returns the removed object.
+   * Returns null if no object was added for that line.
+   */
+  #undoAddRow(lineIndex: number): PastedObject | null {
+    const object = this.#result.rowObjectsByLine.get(lineIndex)
+    if (!object) return null
+    this.#result.rowObjectsByLine.delete(lineIndex)
+    this.#result.objects.pop()
+    return object
+  }
+
+  /** Blanks the lines from `start` to just before `end`, so that they are not searched for error messages. */
+  #blankMessageLines(start: number, end: number): void {
     this.#result.messageLines.fill('', start, end)
   }
 }
@@ -261,6 +255,25 @@ function getRequestedKind(command: PastedCommand | null): string {
 function isHelmHistoryRow({ line, heading }: TableLine): boolean {
   const leadingNumberPattern = /^\s*\d+\s/
   return heading.titles[0] === 'REVISION' && leadingNumberPattern.test(line)
+}
+
+/** Matches `Upgrade "dev" failed` in a row of `helm history`. */
+const releaseInHistoryPattern = /(?:Upgrade|Release|Rollback) "(?<name>[^"]+)"/
+
+/** Parses a row of `helm history`. The result also tells whether any earlier revision has failed. */
+function parseHelmRevision(
+  tableLine: TableLine,
+  command: PastedCommand | null,
+  previousRevision: PastedObject | null,
+): PastedObject | null {
+  // The table has no column for the name of the release.
+  const nameInCommand = command?.verb === 'history' ? command.namedObject.name : undefined
+  const releaseName =
+    nameInCommand ?? previousRevision?.name ?? releaseInHistoryPattern.exec(tableLine.line)?.groups?.['name']
+  const revision = parseTableRow(tableLine, releaseName)
+  const hasEarlierFailure = previousRevision?.hasFailedRevision || previousRevision?.status === 'failed'
+  if (revision && hasEarlierFailure) revision.hasFailedRevision = true
+  return revision
 }
 
 /**

@@ -23,7 +23,7 @@ import {
 // Looks up the type, keys and values of a setting for an editor. There are two sources:
 // - The chart's schema describes every setting.
 // - Some settings, such as `tolerations`, are copied into a Kubernetes object, so they also have a Kubernetes
-//   type. The "type tree" (`kubernetesTypesBySettingTree`) lists these settings by their paths.
+//   type. `kubernetesTypesBySettingTree` lists these settings, with one node for each segment of their paths.
 
 /** A path in the values, with what the chart's schema and Kubernetes say about it. */
 export interface TypedSetting {
@@ -38,7 +38,7 @@ export interface TypedSetting {
    */
   readonly nearestStructName: string | null
   readonly isRequired: boolean
-  /** The position of the path in the type tree, from which its children are looked up. */
+  /** The node for this path in `kubernetesTypesBySettingTree`, if there is one. */
   readonly typeTreeNode: PathTreeNode<string> | undefined
 }
 
@@ -72,12 +72,6 @@ export function findTypedSetting(chartData: EditorChartData, path: Path): TypedS
   return setting
 }
 
-/** The Kubernetes type of a setting, and the struct to which the setting belongs. */
-interface TypeWithStruct {
-  readonly type: KubernetesType
-  readonly nearestStructName: string | null
-}
-
 /**
  * Returns the setting under a key or index. Returns null if the chart's schema or the parent's Kubernetes
  * type has no such child.
@@ -87,64 +81,58 @@ export function findTypedChildSetting(
   parent: TypedSetting,
   segment: string,
 ): TypedSetting | null {
-  const schemaNode = getChildSchemaNode(chartData.catalog, parent.chartSchemaNode, segment)
-  if (!schemaNode) return null
-  const typeTreeNode = parent.typeTreeNode && findChildForSegment(parent.typeTreeNode, segment)
-  // `tolerations` itself has its type in the tree. Everything inside it gets its type from its parent.
-  const isInsideKubernetesType = parent.kubernetesType !== null
-  const typeWithStruct = isInsideKubernetesType
-    ? findTypeFromParent(parent, segment)
-    : findTypeInTree(typeTreeNode)
-  if (isInsideKubernetesType && !typeWithStruct) return null
-  // Kubernetes can require a field of a struct, but not a setting of the chart.
-  const isRequiredByKubernetes = isInsideKubernetesType && typeWithStruct?.type.isRequiredField === true
-  return {
+  const chartSchemaNode = getChildSchemaNode(chartData.catalog, parent.chartSchemaNode, segment)
+  if (!chartSchemaNode) return null
+  const child: TypedSetting = {
     path: [...parent.path, segment],
-    chartSchemaNode: schemaNode,
-    kubernetesType: typeWithStruct?.type ?? null,
-    nearestStructName: typeWithStruct?.nearestStructName ?? null,
-    isRequired: schemaNode.isRequired || isRequiredByKubernetes,
-    typeTreeNode,
+    chartSchemaNode,
+    kubernetesType: null,
+    nearestStructName: null,
+    isRequired: chartSchemaNode.isRequired,
+    typeTreeNode: parent.typeTreeNode && findChildForSegment(parent.typeTreeNode, segment),
+  }
+  // `tolerations` itself has its Kubernetes type in the tree.
+  if (!parent.kubernetesType) return addKubernetesTypeFromTree(child)
+
+  // Everything inside `tolerations` gets its Kubernetes type from its parent.
+  const unparsedType = getChildTypeText(parent.kubernetesType, segment)
+  if (unparsedType === undefined) return null
+  const kubernetesType = parseKubernetesType(unparsedType)
+  return {
+    ...child,
+    kubernetesType,
+    nearestStructName: getStructName(kubernetesType) ?? parent.nearestStructName,
+    isRequired: child.isRequired || kubernetesType.isRequiredField,
   }
 }
 
 /**
- * Returns the type of a field or item. Returns null if the parent's Kubernetes type has no such field or
- * item.
+ * Adds the Kubernetes type that the tree lists for a setting. A setting that is not listed stays as it is.
  */
-function findTypeFromParent(parent: TypedSetting, segment: string): TypeWithStruct | null {
-  if (!parent.kubernetesType) return null
-  // Kubernetes types are stored as text, such as `[]Toleration` for a list or `{}string` for a map.
-  const typeText = getChildTypeText(parent.kubernetesType, segment)
-  if (typeText === undefined) return null
-  const type = parseKubernetesType(typeText)
-  return { type, nearestStructName: getStructName(type) ?? parent.nearestStructName }
+function addKubernetesTypeFromTree(setting: TypedSetting): TypedSetting {
+  // An entry of the tree either is a type, such as `[]Toleration` for a list, or names a field whose type is
+  // meant, such as `PodSpec.dnsPolicy`.
+  const entry = setting.typeTreeNode?.data ?? null
+  if (entry === null) return setting
+  const unparsedType = resolveReferenceToTypeText(entry)
+  if (unparsedType === undefined) return setting
+  const kubernetesType = parseKubernetesType(unparsedType)
+  return { ...setting, kubernetesType, nearestStructName: findStructNameInEntry(entry) }
 }
 
 /**
- * Returns the type of a setting that the chart copies into a Kubernetes object; null for any other setting.
- *
- * The type tree stores a "reference" for such a setting, in one of two forms:
- * - `[]Toleration` is the type itself. The struct is `Toleration`.
- * - `PodSpec.dnsPolicy` means "the type of this field". The struct is `PodSpec`.
+ * Returns `Toleration` for `[]Toleration`, and `PodSpec` for `PodSpec.dnsPolicy`. Returns null for
+ * `[]string`, which names no struct.
  */
-function findTypeInTree(typeTreeNode: PathTreeNode<string> | undefined): TypeWithStruct | null {
-  const reference = typeTreeNode?.data ?? null
-  if (reference === null) return null
-  const typeText = resolveReferenceToTypeText(reference)
-  if (typeText === undefined) return null
-  return { type: parseKubernetesType(typeText), nearestStructName: findStructInReference(reference) }
-}
-
-/** Returns null if the reference names no struct, as `[]string` does. */
-function findStructInReference(reference: string): string | null {
-  const [typeName = ''] = removeListOrMapMark(reference).split('.')
+function findStructNameInEntry(entry: string): string | null {
+  const [typeName = ''] = removeListOrMapMark(entry).split('.')
   return getStructName(parseKubernetesType(typeName))
 }
 
+/** Returns null for a type that is not a struct. Only a struct has fields. */
 function getStructName(type: KubernetesType): string | null {
-  const isStruct = type.fieldTypeTexts !== null
-  return isStruct ? type.name : null
+  const hasFields = type.fieldTypeTexts !== null
+  return hasFields ? type.name : null
 }
 
 /** Returns the chart's default, also inside maps whose keys the schema does not define. */

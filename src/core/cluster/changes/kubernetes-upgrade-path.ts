@@ -13,8 +13,10 @@ import {
 import { findChartKubernetesImageTag } from '../../chart/catalog/kubernetes-image-tag.ts'
 
 // Kubernetes must be upgraded one minor version at a time. This file plans those upgrades for the Kubernetes
-// version inside a virtual cluster, and builds the edits of the values that set it. A "minor number" is the
-// second part of a version: 32 for Kubernetes 1.32.
+// version inside a virtual cluster, and builds the edits of the values that set it.
+//
+// A minor version of Kubernetes appears in two forms: `kubeMinor` is a text such as `1.32`, and a "minor
+// number" is only the 32. Names for versions of the chart always contain the word "chart".
 
 /** An upgrade of Kubernetes by one minor version, without a change of the chart. */
 export interface KubernetesMinorUpgrade {
@@ -152,9 +154,13 @@ function listMinorUpgrades(
   const runningMinorNumber = readKubeMinorNumber(runningRelease)
   const targetMinorNumber = readKubeMinorNumber(targetRelease)
   if (!runningMinorNumber || !targetMinorNumber) return []
-  // The last upgrade ends with exactly the tag of the target. Even within one chart, that tag may have to
-  // lose its digest.
-  const targetTag = getKubernetesTagToCarryOver(targetRelease, runningRelease)
+  // The last upgrade ends with the tag of the target. Only the digest must go if the chart has several
+  // Kubernetes images, because a digest identifies a single image.
+  const mustDropDigest =
+    hasSeveralKubernetesImages(targetRelease) || hasSeveralKubernetesImages(runningRelease)
+  const targetTag = mustDropDigest
+    ? readKubernetesTag(targetRelease)
+    : readKubernetesTagWithDigest(targetRelease)
   const upgrades: KubernetesMinorUpgrade[] = []
   for (let minorNumber = runningMinorNumber + 1; minorNumber <= targetMinorNumber; minorNumber++) {
     const kubeMinor = formatKubeMinor(minorNumber)

@@ -120,8 +120,8 @@ export function isZoneSpreadLeftToChance(
 }
 
 /**
- * Checks whether the placement rules always leave enough pods of a workload when one node or zone fails. That
- * is not certain either if tainted nodes can keep some pods Pending.
+ * Checks whether the placement rules always leave enough pods of a workload when one node or zone fails. The
+ * result is also false if a tainted node can keep some pods Pending.
  */
 export function areEnoughPodsCertainToSurvive(
   workload: SimulatedWorkload,
@@ -129,20 +129,21 @@ export function areEnoughPodsCertainToSurvive(
   nodes: readonly SchedulableNode[],
 ): boolean {
   const placementRules = listRulesHoldingDuringUpgrades(workload, domainKind, nodes)
-  // This count uses only the required rules, because the scheduler may break a preferred rule.
+  // `countMaxPodsPerDomain` ignores the rules that are only preferred, because the scheduler may break them.
   const maxLostPodCount = countMaxPodsPerDomain({ ...workload, placementRules }, domainKind, nodes)
   const areEnoughPodsLeft = workload.replicaCount - maxLostPodCount >= countPodsNeededToServe(workload)
   return areEnoughPodsLeft && !isBlockedByTaintedNodes(workload, nodes)
 }
 
 /**
- * Checks whether a rule counts a tainted node as a place for pods, although no pod can run there. A rule does
- * that unless it has `nodeTaintsPolicy: Honor`.
+ * Checks whether a rule makes a pod wait for a tainted node, instead of letting the pod join other pods on
+ * another node. Every rule does so, unless it has `nodeTaintsPolicy: Honor`.
  *
- * Such a rule makes a pod wait for the tainted node. That is wanted while a node is drained for a short time.
- * It is harmful if a node is tainted for good.
+ * Waiting has one good and one bad effect:
+ * - A node that is drained has a taint for a short time. Waiting for that node keeps the pods apart.
+ * - Some nodes have a taint for good. A pod that waits for such a node stays Pending.
  */
-function countsTaintedNodes({ honorsTaints }: PlacementRule): boolean {
+function waitsForTaintedNodes({ honorsTaints }: PlacementRule): boolean {
   return !honorsTaints
 }
 
@@ -155,9 +156,7 @@ function listRulesHoldingDuringUpgrades(
   domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): readonly PlacementRule[] {
-  // A drained node has a taint. If a rule does not count that node, the evicted pod may join another pod on
-  // its node.
-  const rulesHoldingDuringDrain = placementRules.filter(countsTaintedNodes)
+  const rulesHoldingDuringDrain = placementRules.filter(waitsForTaintedNodes)
   if (domainKind !== 'zone') return rulesHoldingDuringDrain
 
   // A zone with a single node disappears while that node is replaced. Its pod then moves to another zone,
@@ -177,9 +176,9 @@ function listRulesHoldingDuringUpgrades(
 }
 
 /**
- * Checks whether some pods would stay Pending if the host cluster has a tainted node besides `nodes`. No pod
- * can run on that node, but a required spread constraint still counts it as a node with 0 pods. Every other
- * node may then have at most `skew` pods.
+ * Checks whether some pods would stay Pending if the host cluster has a node with a permanent taint besides
+ * `nodes`. A required spread constraint that waits for the tainted node counts it as a node with 0 pods.
+ * Every other node may then have at most `skew` pods.
  */
 export function isBlockedByTaintedNodes(
   { placementRules, replicaCount, mayBeAffectedByTaintedNodes }: SimulatedWorkload,
@@ -190,6 +189,6 @@ export function isBlockedByTaintedNodes(
   return placementRules.some((rule) => {
     const isRequiredNodeSpread = rule.kind === 'spread' && rule.domainKind === 'node' && rule.isRequired
     const maxPodCount = rule.skew * nodes.length
-    return isRequiredNodeSpread && countsTaintedNodes(rule) && replicaCount > maxPodCount
+    return isRequiredNodeSpread && waitsForTaintedNodes(rule) && replicaCount > maxPodCount
   })
 }

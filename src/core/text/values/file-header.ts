@@ -9,17 +9,18 @@ import {
 // the chart version, the release, the platform and the starting point. We parse the header again on import,
 // so it is never translated or reworded.
 //
-// The header consists of a title and a name line:
+// The file of a starting point begins with a "short title", which has only the minor version. A short title
+// alone is not a header:
+//
+//     # Highly available on Amazon EKS, vCluster 0.38
+//
+// Adding the header turns the short title into a "full title" with the full version, and adds a "name line".
+// Removing the header reverses both changes.
 //
 //     # Highly available on Amazon EKS, vCluster 0.38.0
 //     # Name shop, namespace vcluster-shop, 3 zones.
 //
-// A file without a header can still have a title. That title has only the minor version, as in
-// `# Small, vCluster 0.38`. The file of a starting point begins like this. So adding a header completes the
-// version in the title, and removing the header shortens that version again.
-//
-// Files from version 1.3 of the wizard have a legacy header in another format, below a title with the minor
-// version.
+// Version 1.3 of the wizard wrote a "legacy header" in another format, which `legacy-file-header.ts` handles.
 
 export interface FileHeader {
   readonly version: string
@@ -76,11 +77,15 @@ const wordsByOption: WordsById = {
  */
 export const chartVersionCommentPrefix = '# Chart version: '
 
-/** Matches the title of a header, such as `# Small, vCluster 0.38.0` or `# For vCluster 0.38.0`. */
-const titleWithFullVersionPattern =
+/**
+ * Matches a full title in one of its two forms:
+ * - `# Small, vCluster 0.38.0`, where `textBeforeVersion` is `# Small, vCluster `
+ * - `# For vCluster 0.38.0`, which we write if the file had no title
+ */
+const fullTitlePattern =
   /^(?<textBeforeVersion>#.{0,100}(?:,|For) vCluster )(?<minor>\d+\.\d+)(?<patchSuffix>\.[\w.+-]{1,60}) *(?=\r?$)/m
-/** Matches a title such as `# Small, vCluster 0.38`, with its line break. */
-const titleWithMinorPattern = /^(?<textBeforeVersion>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
+/** Matches a short title in the same two forms, such as `# Small, vCluster 0.38`, with its line break. */
+const shortTitlePattern = /^(?<textBeforeVersion>#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
 /**
  * Matches the name line with its line break. In `# Name shop, namespace team, 3 zones.`, the details are
  * `, 3 zones`. It is matched separately from the title, because the user may write comments between the two
@@ -99,11 +104,7 @@ export function readFileHeader(text: string): FileHeader | null {
 function readCurrentHeader(text: string): FileHeader | null {
   const { name, namespace = '', details = '' } = nameLinePattern.exec(text)?.groups ?? {}
   if (!name) return null
-  const {
-    textBeforeVersion = '',
-    minor,
-    patchSuffix = '',
-  } = titleWithFullVersionPattern.exec(text)?.groups ?? {}
+  const { textBeforeVersion = '', minor, patchSuffix = '' } = fullTitlePattern.exec(text)?.groups ?? {}
   if (!minor) return null
   const findIdInEitherLine = (wordsById: WordsById): string | undefined =>
     listMentionedIds(wordsById, details)[0] ?? listMentionedIds(wordsById, textBeforeVersion)[0]
@@ -127,12 +128,12 @@ function listMentionedIds(wordsById: WordsById, text: string): readonly string[]
 }
 
 /**
- * Removes the header, in the current or the legacy format. The title stays, but loses its patch number:
- * `# Small, vCluster 0.38.0` becomes `# Small, vCluster 0.38`.
+ * Removes the header, in the current or the legacy format. The full title `# Small, vCluster 0.38.0` becomes
+ * the short title `# Small, vCluster 0.38`.
  */
 export function removeFileHeader(text: string): string {
   const withoutCurrentHeader = nameLinePattern.test(text)
-    ? text.replace(nameLinePattern, '').replace(titleWithFullVersionPattern, '$<textBeforeVersion>$<minor>')
+    ? text.replace(nameLinePattern, '').replace(fullTitlePattern, '$<textBeforeVersion>$<minor>')
     : text
   return removeLegacyHeaders(withoutCurrentHeader)
 }
@@ -144,34 +145,36 @@ export function setFileHeader(text: string, header: FileHeader): string {
     return setHeaderVersion(text, header.version)
 
   const textWithoutHeader = removeFileHeader(text)
-  // If the file has a title, the header takes its place and keeps its words.
-  const oldTitleMatch = titleWithMinorPattern.exec(textWithoutHeader)
-  const textBeforeVersion = oldTitleMatch?.groups?.['textBeforeVersion'] ?? '# For vCluster '
+  // If the file has a short title, the full title takes its place and keeps its words.
+  const shortTitleMatch = shortTitlePattern.exec(textWithoutHeader)
+  const textBeforeVersion = shortTitleMatch?.groups?.['textBeforeVersion'] ?? '# For vCluster '
   const lineBreak = text.includes('\r\n') ? '\r\n' : '\n'
-  const title = textBeforeVersion + header.version
+  const fullTitle = textBeforeVersion + header.version
   const nameLine = formatNameLine(header, textBeforeVersion) + lineBreak
-  // This also keeps a name with a line break from injecting values into the file.
+  // This test also keeps a name with a line break from injecting values into the file.
   const canBeReadBack =
-    matchesCompletely(titleWithFullVersionPattern, title) && matchesCompletely(nameLinePattern, nameLine)
+    matchesCompletely(fullTitlePattern, fullTitle) && matchesCompletely(nameLinePattern, nameLine)
   if (!canBeReadBack) return textWithoutHeader
 
-  const headerText = title + lineBreak + nameLine
-  if (!oldTitleMatch) return headerText + textWithoutHeader
-  const [oldTitle] = oldTitleMatch
-  return textWithoutHeader.replace(oldTitle, () => headerText)
+  const headerText = fullTitle + lineBreak + nameLine
+  if (!shortTitleMatch) return headerText + textWithoutHeader
+  const [shortTitle] = shortTitleMatch
+  return textWithoutHeader.replace(shortTitle, () => headerText)
 }
 
 /**
- * Formats the name line. It leaves out the platform and the starting point if the title names them already.
+ * Formats the name line. It leaves out the platform and the starting point if the title already names them in
+ * its `textBeforeVersion`.
  */
-function formatNameLine(header: FileHeader, titleText: string): string {
+function formatNameLine(header: FileHeader, textBeforeVersion: string): string {
   const { name, namespace, platform, zones } = header
   const platformText = wordsByPlatform[platform ?? '']
   const { startingPointText, optionTexts } = describeOrigin(header)
   const parts = [`# Name ${name}, namespace ${namespace}`]
-  if (platformText && !titleText.includes(platformText)) parts.push(platformText)
+  if (platformText && !textBeforeVersion.includes(platformText)) parts.push(platformText)
   if (zones) parts.push(zones === 1 ? '1 zone' : `${zones} zones`)
-  if (startingPointText && !titleText.includes(startingPointText)) parts.push(`from ${startingPointText}`)
+  if (startingPointText && !textBeforeVersion.includes(startingPointText))
+    parts.push(`from ${startingPointText}`)
   return `${[...parts, ...optionTexts].join(', ')}.`
 }
 
@@ -207,13 +210,10 @@ const trailingVersionPattern = /[\d.]+(?=\s*$)/
 export function setHeaderVersion(text: string, version: string): string {
   const header = readFileHeader(text)
   if (!header || !fullVersionPattern.test(version)) return text
-  if (!hasLegacyHeader(text))
-    return text.replace(titleWithFullVersionPattern, `$<textBeforeVersion>${version}`)
+  if (!hasLegacyHeader(text)) return text.replace(fullTitlePattern, `$<textBeforeVersion>${version}`)
 
-  // The title above a legacy header has only the minor version.
+  // A file with a legacy header keeps its short title, so the version must change in both places.
   const minor = version.split('.', 2).join('.')
   const textWithNewHeader = replaceLegacyHeaderVersion(text, header.version, version)
-  return textWithNewHeader.replace(titleWithMinorPattern, (title) =>
-    title.replace(trailingVersionPattern, minor),
-  )
+  return textWithNewHeader.replace(shortTitlePattern, (title) => title.replace(trailingVersionPattern, minor))
 }

@@ -47,20 +47,26 @@ export function patchAndRegeneratePreset(
   patch: ConfigPatch = {},
   selection: StartingPointSelection = config.start,
 ): Config {
+  // 1. Find the user's edits.
   const baseline = getPresetBaseline(config)
   const userValues = extractUserValues(config, baseline)
+
+  // 2. Generate the new preset. The preset does not copy the user's values, but adapts to them. For example,
+  //    it leaves out the settings for k8s if the user has chosen another distribution. The same preset keeps
+  //    the user's backing store, whereas another preset brings its own.
   const isSamePreset = selection.presetId === config.start.presetId
-  // The same preset keeps the user's backing store, whereas another preset brings its own.
-  const userChoices = isSamePreset ? { userValues, store: readStoreId(config.overrides) } : { userValues }
   const patchedConfig = applyPatch(config, patch)
-  const newPreset = generateStartingPointFile(selection, patchedConfig, userChoices)
-  // The merge keeps whatever the user has changed compared with `base`, and takes the rest from the new
-  // preset.
-  const base = isSamePreset ? addUnrecordedPresetValues(config, baseline, userValues) : baseline
+  const newPreset = generateStartingPointFile(
+    selection,
+    patchedConfig,
+    isSamePreset ? { userValues, store: readStoreId(config.overrides) } : { userValues },
+  )
+
+  // 3. Merge. Every value that differs from `base` is kept as an edit. The rest comes from the new preset.
   return applyPatch(patchedConfig, {
     overrides: mergeValuesThreeWay({
       current: config.overrides,
-      base,
+      base: isSamePreset ? addUnrecordedPresetValues(config, baseline, userValues) : baseline,
       incoming: newPreset.values,
     }),
     text: updateTextForNewPreset(config, newPreset.text),
@@ -75,7 +81,7 @@ export function patchAndRegeneratePreset(
 
 /**
  * Returns the baseline. If the user has switched the backing store since the preset was generated, the
- * baseline is switched to that store too.
+ * baseline is converted to that store too. For example, the volume size moves to the volume of the new store.
  */
 export function getPresetBaseline(config: Config): JsonObject {
   const fileValues = parseValuesOrEmpty(config.start.text)
@@ -95,9 +101,14 @@ export function applyValueChanges(values: JsonObject, changes: readonly PathChan
   return changes.map(toSetOrUnsetEdit).reduce(applyEditToValues, values)
 }
 
-/** Checks whether the values differ from those that the preset writes. */
+/**
+ * Checks whether the user's values differ from what the preset would write today. This comparison does not
+ * use the baseline, so a switched backing store counts as a difference too.
+ */
 export function isPresetEdited(config: Config, { defaults }: Catalog): boolean {
   const presetValues = generateStartingPointValues(config.start, config)
+  // An earlier release of the wizard wrote a few preset values differently. These must not count as
+  // differences.
   const currentValues = normaliseOldPresetValues(config.overrides, buildStartingPointInput(config))
   return !isSameJson(minimiseOverrides(defaults, presetValues), minimiseOverrides(defaults, currentValues))
 }
@@ -118,22 +129,23 @@ export function getCustomVolumeSizeGi(config: Config): number | null {
 }
 
 /**
- * Returns the baseline with two kinds of values that came from the preset, but that `config.start.text` does
- * not record. They would otherwise count as the user's edits, and never be updated:
- * - settings that the preset writes for a backing store to which the user has switched
- * - values that an earlier release of the wizard wrote differently
+ * Returns the baseline, together with the preset's values that `config.start.text` does not record. These
+ * values would otherwise count as the user's edits, and never be updated.
  */
 function addUnrecordedPresetValues(config: Config, baseline: JsonObject, userValues: JsonObject): JsonObject {
-  const storeSettings = listUnrecordedStoreSettings(config, baseline, userValues)
-  return normaliseOldPresetValues(applyValueChanges(baseline, storeSettings), buildStartingPointInput(config))
+  const extraStoreSettings = listExtraStoreSettings(config, baseline, userValues)
+  const baselineWithStoreSettings = applyValueChanges(baseline, extraStoreSettings)
+  // The text may come from an earlier release of the wizard. Bring its values up to date.
+  return normaliseOldPresetValues(baselineWithStoreSettings, buildStartingPointInput(config))
 }
 
 /**
- * Lists the settings that the preset writes for the user's backing store, but that the baseline lacks.
- * Switching the baseline to that store only converts the existing values, and does not run the preset.
- * Running the preset for that store can give more settings.
+ * Lists the preset's settings that the baseline lacks after a switch of the backing store.
+ *
+ * There are two ways to get values for the new store. The baseline is only converted from the old store.
+ * Generating the preset for the new store can give extra settings, which the conversion does not add.
  */
-function listUnrecordedStoreSettings(
+function listExtraStoreSettings(
   config: Config,
   baseline: JsonObject,
   userValues: JsonObject,
@@ -158,8 +170,8 @@ function listUnrecordedStoreSettings(
  */
 export function updateTextForNewPreset(config: Config, newPresetText: string): string {
   const { text, start, invalidText } = config
-  // While the editor holds invalid YAML, `text` is the last valid version. It must not change, because the
-  // user's changes are found by comparing with it once the YAML is valid again.
+  // While the editor holds invalid YAML, `text` is the last valid version of the file. Once the YAML is valid
+  // again, the editor compares it with `text` to see what the user has typed. So `text` must not change.
   const hasInvalidYaml = invalidText !== null
   if (hasInvalidYaml) return text
   // A downloaded file has a "file header" that records the chart version and the release. The preset does not

@@ -21,18 +21,17 @@ import type { FleetOutput, FleetStep } from './writer.ts'
 
 /** The steps that install a single cluster. The fleet's own steps replace them. */
 const replacedStepIds = new Set([
-  'commit',
+  'commit', // commits the files of one cluster; the fleet commits its own files instead
   'install',
   'join', // adds the other etcd members
 ])
 
-const waitForPodsStepId = 'see'
 /** The steps that are repeated for all names. Any other step shows only the first name. */
 const repeatedStepIds = new Set([
   'check',
   'prepare',
   'licence',
-  waitForPodsStepId,
+  'see', // shows the pods
   'deploy', // registers a running virtual cluster with Argo CD or Flux
 ])
 
@@ -124,9 +123,10 @@ function adaptStepForNames(step: InstallStep, names: readonly string[]): Install
 const commandSeparatorPattern = /(?<![\\`|]|&&)\n(?=\S)/
 
 /**
- * Repeats the commands of a script for each name. A command without the made-up name appears only once. A
- * script has three parts: `textBeforeInput`, `input` (for standard input) and `textAfterInput`. The result
- * has all its text in the first part.
+ * Repeats the commands of a script for each name. A command without the made-up name appears only once.
+ *
+ * The script must have no standard input, because the lines of that input would be taken for commands. Only
+ * the step `install`, which is replaced, and some remedies of the checklist have such input.
  */
 function repeatScript(script: Script, names: readonly string[]): Script {
   const allCommands = joinScriptParts(script).split(commandSeparatorPattern)
@@ -136,12 +136,14 @@ function repeatScript(script: Script, names: readonly string[]): Script {
     const commands = isFirstName ? allCommands : nameDependentCommands
     return commands.map((command) => replaceMadeUpName(command, name))
   })
+  // A script without standard input has all its text in `textBeforeInput`.
   return { ...script, textBeforeInput: repeatedCommands.join('\n'), input: '', textAfterInput: '' }
 }
 
 function repeatStep(step: InstallStep, names: readonly string[]): InstallStep {
   // `result` tells the user what the commands should print. It is empty if the step does not say.
-  const doesResultDescribePods = step.id === waitForPodsStepId && step.result !== ''
+  const isShowingPods = step.id === 'see'
+  const doesResultDescribePods = isShowingPods && step.result !== ''
   return {
     ...step,
     result: doesResultDescribePods ? t`${step.result}, in each namespace` : step.result,
@@ -180,8 +182,8 @@ function adaptChecklistRow(row: ChecklistRow, names: readonly string[]): Checkli
 /** Adapts a remedy, which tells the user how to meet a requirement of the checklist. */
 function adaptRemedy(remedy: Remedy, names: readonly string[]): Remedy {
   const alternatives = remedy.alternatives.map(({ note, script }) => {
-    // The script of a remedy may have an `input`, such as a manifest, which must stay a separate part.
-    // `repeatScript` would merge it with the commands, so such a script stays unchanged.
+    // Some scripts pass a manifest to kubectl on standard input. They cannot be repeated, so they stay
+    // unchanged.
     const hasStandardInput = script.input !== ''
     return { note: insertGenericName(note), script: hasStandardInput ? script : repeatScript(script, names) }
   })
