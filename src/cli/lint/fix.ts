@@ -1,202 +1,140 @@
 import type { NamedFile } from '../../repositories/index.ts'
 import { type ExitCode, type Io } from '../command.ts'
-import { emptyValuesFile } from '../load-release.ts'
 import { resolveLintPaths, prepareLint, runLint } from '../operations/lint.ts'
 import { UsageError } from '../usage-error.ts'
-import { type LintedRelease, checkRelease, checkTarget, type LintRequest } from './check.ts'
-import { getLintExitCode, type LintInput, type ReportOptions } from './options.ts'
-import { fixValuesFile } from './fix-values-file.ts'
+import { checkTarget, type LintRequest } from './check.ts'
+import type { LintInput } from './options.ts'
+import { type FixOptions, fixSingleRelease } from './fix-single-release.ts'
 import type { ClusterFixes } from './repair-repository.ts'
 import { formatLintReport } from './report.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
-import { getInputName } from '../read-input.ts'
 import { computeSafeFixes } from './compute-safe-fixes.ts'
-import type { FindingFilterOptions } from './report-findings.ts'
 
-// Runs `lint --fix`. A "target" is one virtual cluster to check. There are two ways to fix a target:
-// - If its values are in one file, the fixed file is printed, or saved with `--write`.
-// - Otherwise, a tool such as Flux or Kustomize builds its values from several files of a folder. That folder
-//   is the target's `repository`, and its files are edited.
-
-interface FixOptions extends ReportOptions, FindingFilterOptions {
-  /** Whether files are saved, instead of printing the values. */
-  readonly write: boolean
-}
-
-const cannotWriteExitCode = 2
+// Runs `lint --fix`. The command scans its FILE and FOLDER arguments for virtual clusters. Each virtual
+// cluster that the scan finds is a "target".
+//
+// A "repository" is a scanned folder in which a tool such as Flux or Kustomize builds the values of a target.
+// Those values can be spread over several files.
 
 /**
- * Applies the safe fixes, and reports the findings that remain. There are three cases:
- * 1. The values come from `-f`, without a FILE or FOLDER argument. That file is fixed.
- * 2. `--write` is given with a folder or with several targets. All targets are fixed.
- * 3. Otherwise, the arguments must lead to one target with one file. That file is fixed.
+ * Applies the safe fixes, and reports the findings that remain. Without `--write`, the fixed file is printed,
+ * so only one file can be fixed.
  * @throws UsageError
  */
-export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io): Promise<ExitCode> {
-  const request = await prepareLint(input, io)
-  const foundTargets = await resolveLintPaths(input, io)
-  // Case 1. Targets are only searched for in FILE and FOLDER arguments.
-  if (!foundTargets) return fixRequestedFile(request, fixOptions, io)
+export async function fixFiles(commandLine: LintInput, givenOptions: FixOptions, io: Io): Promise<ExitCode> {
+  // A request says what to check. It starts as the command line, plus a function that loads the host facts.
+  const initialRequest = await prepareLint(commandLine, io)
+  const scan = await resolveLintPaths(commandLine, io)
+  // Without a FILE or FOLDER argument, nothing is scanned. The values then come from `--file`.
+  if (!scan) return fixSingleRelease(initialRequest, givenOptions, io)
 
-  // `coverage` says which parts of a folder were checked. It is null if the user has named only files.
-  const isFolderGiven = foundTargets.coverage !== null
-  // `isInFolder` makes the report leave out the findings with the severity `info`.
-  const options: FixOptions = { ...fixOptions, isInFolder: isFolderGiven }
-  const hasSeveralTargets = foundTargets.targets.length > 1
-  // Case 2.
-  if (options.write && (isFolderGiven || hasSeveralTargets))
-    return fixAllAndLintAgain(foundTargets, request, options, io)
+  // The scan has also found the objects from which a target may take values, such as ConfigMaps.
+  const request: LintRequest = { ...initialRequest, valuesSources: scan.valuesSources }
+  // Only the scan of a folder has a `coverage`, which tells how much of the folder could be checked.
+  const isInFolder = scan.coverage !== null
+  // The report must know about a folder too, because the report for a folder leaves out the notes.
+  const options: FixOptions = { ...givenOptions, isInFolder }
+  const hasSeveralTargets = scan.targets.length > 1
+  if (options.write && (isInFolder || hasSeveralTargets))
+    return fixAllAndLintAgain(scan.targets, request, options, io)
 
-  // Case 3.
-  if (mayNeedSeveralFiles(foundTargets))
+  if (hasSeveralTargets || mayHaveValuesInOtherFiles(scan))
     throw new UsageError('--fix takes one file; --fix --write takes several')
-  const [target] = foundTargets.targets
-  if (!target) return 0
-  return fixRequestedFile(buildSingleFileRequest(target, foundTargets, request), options, io)
+  const [onlyTarget] = scan.targets
+  if (!onlyTarget) return 0
+  // All values of the target are in one file. So even in a repository, it is enough to fix that file.
+  return fixSingleRelease(narrowRequestToTarget(request, onlyTarget), options, io)
 }
 
 /**
- * Checks whether there are several targets, or whether the values of the only target may be in several files.
+ * Checks whether the values of the only target may come from other files than the file that defines the
+ * target.
  */
-function mayNeedSeveralFiles({ targets, coverage }: LintTargets): boolean {
+function mayHaveValuesInOtherFiles({ targets, coverage }: LintTargets): boolean {
   const [target] = targets
   const hasOtherValuesFiles =
     target?.repositoryValuesFiles?.some(({ name }) => name !== target.filePath) ?? false
   // A gap is a part of the folder that we could not evaluate, so it may hide another values file.
   const hasGaps = coverage !== null && coverage.gaps.length > 0
-  return targets.length > 1 || hasOtherValuesFiles || hasGaps
+  return hasOtherValuesFiles || hasGaps
 }
 
 /**
- * Saves the safe fixes of all targets. Then it checks the saved files, and prints one report for all of them.
+ * Returns a request that checks only one target, and reads the values from the file that defines the target.
  */
-async function fixAllAndLintAgain(
-  foundTargets: LintTargets,
-  request: LintRequest,
-  options: FixOptions,
-  io: Io,
-): Promise<ExitCode> {
-  const exitCodes = await saveAllFixes(foundTargets, request, options, io)
-  // Reading the files again would repeat the messages on standard error, so those are discarded.
-  const lintResult = await runLint(request, { ...io, err: () => {} })
-  await io.out(formatLintReport(lintResult.releases, options, lintResult.coverage))
-  return exitCodes.includes(cannotWriteExitCode) ? cannotWriteExitCode : lintResult.exitCode
-}
-
-/**
- * Saves the safe fixes of all targets, without a report: first those in repositories, and then those in
- * single files. Returns an exit code for each repository and each single file.
- */
-async function saveAllFixes(
-  foundTargets: LintTargets,
-  request: LintRequest,
-  options: FixOptions,
-  io: Io,
-): Promise<readonly ExitCode[]> {
-  const exitCodes: ExitCode[] = []
-  const fixesByRepository = await collectRepositoryFixes(foundTargets, request, options, io)
-  for (const [repositoryFiles, clusterFixes] of fixesByRepository) {
-    const { repairRepository } = await import('./repair-repository.ts')
-    exitCodes.push(await repairRepository(repositoryFiles, clusterFixes, io))
-  }
-
-  const ioWithoutReport = { ...io, out: () => Promise.resolve() }
-  for (const target of foundTargets.targets) {
-    const isAlreadyFixed = target.repository !== undefined
-    if (isAlreadyFixed) continue
-    const fileRequest = buildSingleFileRequest(target, foundTargets, request)
-    exitCodes.push(await fixRequestedFile(fileRequest, options, ioWithoutReport))
-  }
-  return exitCodes
-}
-
-/**
- * Lists the findings that have a safe fix, for each target in a repository. Nothing is saved yet. The result
- * is grouped by repository, so that each repository is written once. A repository is identified by its array
- * of files.
- */
-async function collectRepositoryFixes(
-  foundTargets: LintTargets,
-  request: LintRequest,
-  options: FixOptions,
-  io: Io,
-): Promise<ReadonlyMap<readonly NamedFile[], readonly ClusterFixes[]>> {
-  const fixesByRepository = new Map<readonly NamedFile[], ClusterFixes[]>()
-  // `valuesSources` are the objects from which a target may take values, such as ConfigMaps.
-  const requestWithSources = { ...request, valuesSources: foundTargets.valuesSources }
-  for (const target of foundTargets.targets) {
-    // A target with a repository always has `cluster` too, which holds its label.
-    const { repository, cluster } = target
-    if (!repository || !cluster) continue
-    const lintedRelease = await checkTarget(target, requestWithSources, io)
-    // `fixInputs` holds the config and its findings. It is null if the values cannot be read.
-    const { fixInputs } = lintedRelease
-    if (fixInputs === null) continue
-    // The findings whose fixes could be applied in memory are the ones to fix in the files.
-    const fixableFindings = computeSafeFixes(fixInputs, options).applied
-    const clusterFixes = fixesByRepository.get(repository.files) ?? []
-    clusterFixes.push({
-      label: cluster.uniqueLabel,
-      config: fixInputs.verdict.config,
-      fixableFindings,
-    })
-    fixesByRepository.set(repository.files, clusterFixes)
-  }
-  return fixesByRepository
-}
-
-/** Narrows the request of the whole command to one target and the file that defines it. */
-function buildSingleFileRequest(
-  target: LintTarget,
-  foundTargets: LintTargets,
-  request: LintRequest,
-): LintRequest {
+function narrowRequestToTarget(request: LintRequest, target: LintTarget): LintRequest {
   return {
     ...request,
     file: [target.filePath],
     // A file can install several virtual clusters. The ID selects one of them.
     release: target.releaseIdInFile,
-    // The release as the search for targets has imported it, with the name and chart version found there.
+    // The release name and the chart version. The scan may have found them in another file, such as a script.
     identityFromFolder: target.identityFromFolder,
+    // All files of the scanned folder.
     folderFiles: target.folderFiles,
-    valuesSources: foundTargets.valuesSources,
   }
 }
 
-/** Checks the values in `request.file` and fixes them. Prints the fixed file, or saves it with `--write`. */
-async function fixRequestedFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
-  const lintedRelease = await checkRelease(request, io)
-  const { fixInputs, loadedRelease } = lintedRelease
-  if (fixInputs === null) return reportUnreadableFile(lintedRelease, options, io)
+const cannotWriteExitCode = 2
 
-  const [originalFile = emptyValuesFile] = loadedRelease.inputFiles
-  const valuesFile = request.file?.[0]
-  const filePathToOverwrite = options.write && valuesFile !== undefined ? getInputName(valuesFile) : null
-  return fixValuesFile(
-    {
-      ...fixInputs,
-      // These two functions put the fixed values back into a file that holds more than the values, such as
-      // the values of a wrapper chart or a HelmRelease.
-      insertIntoWrapperValues: loadedRelease.insertIntoWrapperValues,
-      rewriteValuesInFile: loadedRelease.rewriteValuesInFile,
-      // The chart version, if a comment at the top of the file states it.
-      versionFromComment: loadedRelease.versionFromHeader,
-      originalFile,
-      options,
-      filePathToOverwrite,
-    },
-    io,
-  )
-}
-
-async function reportUnreadableFile(
-  lintedRelease: LintedRelease,
+/**
+ * Saves the safe fixes of all targets. Then it checks the saved files, and prints one report for all of them.
+ */
+async function fixAllAndLintAgain(
+  targets: readonly LintTarget[],
+  request: LintRequest,
   options: FixOptions,
   io: Io,
 ): Promise<ExitCode> {
-  const report = formatLintReport([lintedRelease], options)
-  // Without `--write`, standard output is reserved for the values.
-  if (options.write) await io.out(report)
-  else io.err(report)
-  return getLintExitCode(lintedRelease.verdict.findings, lintedRelease.failOn)
+  const fixExitCodes: ExitCode[] = []
+
+  // 1. Fix the targets in repositories. Each repository is written once, with the fixes of all its targets.
+  const fixesByRepository = await collectRepositoryFixes(targets, request, options, io)
+  for (const [repositoryFiles, clusterFixes] of fixesByRepository) {
+    const { repairRepository } = await import('./repair-repository.ts')
+    fixExitCodes.push(await repairRepository(repositoryFiles, clusterFixes, io))
+  }
+
+  // 2. Fix the other targets, file by file. Their reports are discarded, because step 3 reports on all
+  //    targets.
+  const ioWithoutReport = { ...io, out: () => Promise.resolve() }
+  const otherTargets = targets.filter((target) => target.repository === undefined)
+  for (const target of otherTargets) {
+    fixExitCodes.push(
+      await fixSingleRelease(narrowRequestToTarget(request, target), options, ioWithoutReport),
+    )
+  }
+
+  // 3. Check the saved files. That would repeat the messages on standard error, so those are discarded.
+  const lintResult = await runLint(request, { ...io, err: () => {} })
+  await io.out(formatLintReport(lintResult.releases, options, lintResult.coverage))
+  return fixExitCodes.includes(cannotWriteExitCode) ? cannotWriteExitCode : lintResult.exitCode
+}
+
+/**
+ * Lists the findings that have a safe fix, for each target in a repository. Nothing is saved yet. The result
+ * is grouped by repository. A repository is identified by its array of files.
+ */
+async function collectRepositoryFixes(
+  targets: readonly LintTarget[],
+  request: LintRequest,
+  options: FixOptions,
+  io: Io,
+): Promise<ReadonlyMap<readonly NamedFile[], readonly ClusterFixes[]>> {
+  const fixesByRepository = new Map<readonly NamedFile[], ClusterFixes[]>()
+  for (const target of targets) {
+    const { repository } = target
+    // Every target in a repository has a label, so the test of the label only satisfies the compiler.
+    const label = target.cluster?.uniqueLabel
+    if (!repository || label === undefined) continue
+    // `fixInputs` holds the config and its findings. It is null if the values cannot be read.
+    const { fixInputs } = await checkTarget(target, request, io)
+    if (fixInputs === null) continue
+    // The fixes are tried in memory. `applied` lists the findings for which that has worked.
+    const fixableFindings = computeSafeFixes(fixInputs, options).applied
+    const clusterFixes = fixesByRepository.get(repository.files) ?? []
+    clusterFixes.push({ label, config: fixInputs.verdict.config, fixableFindings })
+    fixesByRepository.set(repository.files, clusterFixes)
+  }
+  return fixesByRepository
 }

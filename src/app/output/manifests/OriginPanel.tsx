@@ -20,36 +20,69 @@ import { formatSettingValue, withComponentPrefix } from '../../../wizard/summary
 import { goToSettingField } from '../../base/routing/open-field.ts'
 import { useShownMemberState } from '../../base/state/shown-cluster.ts'
 import { useWizard } from '../../base/state/store.ts'
-import {
-  findConfigYamlSetting,
-  type ExplainedLine,
-  type ManifestExplanation,
-  findSettingLines,
-} from './explain-lines.ts'
-import { describeObjectPurpose } from './object-descriptions.ts'
+import { type ExplainedLine, type ManifestExplanation, findSettingLines } from './explain-lines.ts'
+import { describeChartLine, describeTracedLine } from './line-remarks.ts'
 import styles from './OriginPanel.module.css'
 
-// The panel below the manifests that says where the selected line comes from. It shows the line's origins, or
-// else the template of the chart.
+// The panel below the manifests that says where the selected line comes from. It shows the settings that
+// affect the line, one at a time. If there are none, it shows the template of the chart.
 //
-// An origin is a setting that affects a line. Its `role` says how:
-// - `value`: the setting supplies the value.
-// - `presence`: the line exists because of the setting.
-// - `extension`: the setting is empty, and its items would be added to the block of the line.
-// - `absence`: another value of the setting would add lines.
+// A "trace" records that one setting affects one line or block of the manifests. The `role` of the trace says
+// how.
 //
-// A setting can affect the manifests in several places. Each place is a group of consecutive lines.
+// A "place" is a group of consecutive lines that a setting affects. One setting can have several places.
 
 interface OriginPanelProps {
-  /** Describes all manifests. Its `traces` are the origins of all lines. */
+  /** All lines of the manifests, and all traces. */
   readonly explanation: ManifestExplanation
-  /** The selected line. It has its own `origins`, and the Kubernetes `object` to which it belongs. */
+  /** The selected line. */
   readonly line: ExplainedLine
   /** The setting whose lines the user asked to see, if any. */
   readonly requestedSettingPath: Path | undefined
   readonly finding: Finding | undefined
-  /** Scrolls to one of the places that a setting affects. */
+  /** Scrolls to one of the places of a setting. */
   readonly onGoToPlace: (settingPath: Path, placeIndex: number) => void
+}
+
+/** The parts of a trace that the panel uses. */
+type ShownTrace = Pick<SettingTrace, 'settingPath' | 'manifestPath' | 'role'>
+
+/**
+ * Lists the traces to show for the selected line. If the user has requested a setting, the first trace is
+ * always about that setting, or about a key inside that setting.
+ */
+function listTracesToShow({
+  explanation,
+  line,
+  requestedSettingPath,
+}: OriginPanelProps): readonly ShownTrace[] {
+  if (requestedSettingPath) {
+    const isRequested = (trace: SettingTrace): boolean =>
+      isPathPrefix(requestedSettingPath, trace.settingPath)
+    const requestedTraces = line.origins.filter(isRequested)
+    const otherTraces = line.origins.filter((trace) => !isRequested(trace))
+    if (requestedTraces.length > 0) return [...requestedTraces, ...otherTraces]
+    // The requested setting does not affect this line now. So we make up a trace with the role `absence`,
+    // which means that another value of the setting would add lines.
+    return [{ settingPath: requestedSettingPath, manifestPath: line.path, role: 'absence' }]
+  }
+  if (line.origins.length > 0) return line.origins
+
+  // No setting affects the line now. But the line may start a block, such as `env:`, to which an empty
+  // setting could add items. The trace of such a setting has the role `extension`.
+  return explanation.traces.filter(
+    ({ role, manifestPath }) => role === 'extension' && isSameJson(manifestPath, line.path),
+  )
+}
+
+/**
+ * Returns the index of the trace to show, and a function that steps to the next trace. The index returns to 0
+ * after the last trace, and when another line is selected.
+ */
+function useTraceIndex(line: ExplainedLine, traceCount: number): readonly [number, () => void] {
+  const [selection, setSelection] = useState({ line, index: 0 })
+  const index = selection.line === line && traceCount > 0 ? selection.index % traceCount : 0
+  return [index, () => setSelection({ line, index: index + 1 })]
 }
 
 /** The frame of the panel. Its height does not depend on the content. */
@@ -59,74 +92,41 @@ export const OriginPanelFrame = ({ children }: React.PropsWithChildren): React.J
   </section>
 )
 
-/** Shows one origin of the line at a time, with a button to step to the next one. */
+/**
+ * Shows the setting of one trace. Two buttons lead further:
+ * - "1 of 3 places" scrolls to the next place of the setting.
+ * - "1 of 2 settings" shows the next trace of the selected line.
+ */
 export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
   const { line, requestedSettingPath, finding } = props
-  const origins = listOriginsToShow(props)
-  const [originIndex, showNextOrigin] = useOriginIndex(line, origins.length)
-  const origin = origins[originIndex]
-  if (!origin) return <ChartTemplateOrigin line={line} finding={finding} />
+  const traces = listTracesToShow(props)
+  const [traceIndex, showNextTrace] = useTraceIndex(line, traces.length)
+  const trace = traces[traceIndex]
+  if (!trace) return <ChartTemplateOrigin line={line} finding={finding} />
 
-  // A button steps through the places of the shown setting. But if the user has asked for all of `resources`,
-  // the first origin may be only `resources.limits.cpu`. The button then steps through the places of
-  // `resources`.
-  const standsForRequestedSetting = requestedSettingPath !== undefined && originIndex === 0
-  const settingPathForButton = standsForRequestedSetting ? requestedSettingPath : origin.settingPath
+  // The user may have requested `resources`, while the first trace is only about `resources.limits.cpu`. The
+  // user still wants to visit all places of `resources`.
+  const showsRequestedSetting = requestedSettingPath !== undefined && traceIndex === 0
+  const settingPathToVisit = showsRequestedSetting ? requestedSettingPath : trace.settingPath
   return (
     <>
-      <SettingHeadline settingPath={origin.settingPath} />
+      <SettingHeadline settingPath={trace.settingPath} />
       <p>
-        <code className={styles['path']} title={formatPath(origin.settingPath)}>
-          <bdi>{formatPath(origin.settingPath)}</bdi>
+        <code className={styles['path']} title={formatPath(trace.settingPath)}>
+          <bdi>{formatPath(trace.settingPath)}</bdi>
         </code>
-        <NextPlaceButton {...props} settingPath={settingPathForButton} />
+        <NextPlaceButton {...props} settingPath={settingPathToVisit} />
       </p>
       <p className={styles['remark']}>
-        <span>{finding ? <FindingTitle finding={finding} /> : describeOriginRole(line, origin)}</span>
-        {origins.length > 1 && (
-          <Button variant="link" onClick={showNextOrigin}>
-            {t`${originIndex + 1} of ${origins.length} settings`} ›
+        <span>{finding ? <FindingTitle finding={finding} /> : describeTracedLine(line, trace)}</span>
+        {traces.length > 1 && (
+          <Button variant="link" onClick={showNextTrace}>
+            {t`${traceIndex + 1} of ${traces.length} settings`} ›
           </Button>
         )}
       </p>
     </>
   )
-}
-
-/**
- * Returns the index of the origin to show, and a function that steps to the next one. After the last origin,
- * and on another line, it starts with the first origin again.
- */
-function useOriginIndex(line: ExplainedLine, originCount: number): readonly [number, () => void] {
-  const [selection, setSelection] = useState({ line, index: 0 })
-  const index = selection.line === line && originCount > 0 ? selection.index % originCount : 0
-  return [index, () => setSelection({ line, index: index + 1 })]
-}
-
-/**
- * Lists the origins that the panel shows for a line. The requested setting, if there is one, always comes
- * first.
- */
-function listOriginsToShow({
-  explanation,
-  line,
-  requestedSettingPath,
-}: OriginPanelProps): readonly SettingTrace[] {
-  const isRequested = (origin: SettingTrace): boolean =>
-    requestedSettingPath !== undefined && isPathPrefix(requestedSettingPath, origin.settingPath)
-  if (requestedSettingPath && !line.origins.some(isRequested)) {
-    // The requested setting does not affect this line now. So we make up an origin which says that another
-    // value would add lines. The type demands a `source` (who has set the value), but the panel does not read
-    // it.
-    return [{ settingPath: requestedSettingPath, manifestPath: line.path, role: 'absence', source: 'unset' }]
-  }
-  if (line.origins.length > 0) {
-    return [...line.origins.filter(isRequested), ...line.origins.filter((origin) => !isRequested(origin))]
-  }
-  // The line has no origins of its own, so the panel shows the settings that would add to its block.
-  const addsToBlockOfLine = ({ role, manifestPath }: SettingTrace): boolean =>
-    role === 'extension' && isSameJson(manifestPath, line.path)
-  return explanation.traces.filter(addsToBlockOfLine)
 }
 
 /** Names the template of a line that no single setting decides. */
@@ -152,19 +152,19 @@ function ChartTemplateOrigin({
 
 /** Shows the title and the value of a setting, with a button that opens its field. */
 function SettingHeadline({ settingPath }: { readonly settingPath: Path }): React.JSX.Element {
-  // For a fleet, the values are those of the selected member, or else of the first member.
-  const { effectiveValues, minimalOverrides } = useShownMemberState('first-member', ({ view }) => view)
+  // This is the view of the virtual cluster whose manifests are shown. In a fleet, that is the first member
+  // until the user selects another member.
+  const shownView = useShownMemberState('first-member', ({ view }) => view)
   const defaults = useWizard(({ config, catalog }) => getCatalogToInstall(config, catalog).defaults)
-  const valueText = formatShortValue(getAtPath(effectiveValues, settingPath))
+  const valueText = formatShortValue(getAtPath(shownView.effectiveValues, settingPath))
   const titleAndValue = [formatOriginTitle(settingPath), valueText].filter(Boolean).join(': ')
-  const defaultNote = describeRelationToDefault(
-    getAtPath(minimalOverrides, settingPath),
-    getAtPath(defaults, settingPath),
-  )
+  // `minimalOverrides` has only the overrides that differ from the chart defaults.
+  const userValue = getAtPath(shownView.minimalOverrides, settingPath)
+  const relationToDefault = describeRelationToDefault(userValue, getAtPath(defaults, settingPath))
   return (
     <p>
       <span>
-        <b>{titleAndValue}</b> ({defaultNote})
+        <b>{titleAndValue}</b> ({relationToDefault})
       </span>
       <Button variant="link" onClick={() => goToSettingField(settingPath)}>{t`Change`}</Button>
     </p>
@@ -227,41 +227,4 @@ function describeRelationToDefault(userValue: Json | undefined, chartDefault: Js
   const hasDefault = chartDefault !== undefined && !isEmptyValue(chartDefault)
   const defaultText = hasDefault ? formatShortValue(chartDefault) : null
   return defaultText ? t`the chart’s default is ${defaultText}` : t`from your values`
-}
-
-/** Says how a setting affects a line. A setting that simply supplies the value needs no remark. */
-function describeOriginRole(line: ExplainedLine, { role, manifestPath }: SettingTrace): string {
-  // The chart copies all values into a Secret, as the file `config.yaml`.
-  const isInConfigYaml = findConfigYamlSetting(line) !== null
-  if (isInConfigYaml)
-    return t`vCluster reads this file at startup. It contains your values and the chart defaults.`
-  if (role === 'absence') return t`With another value, the chart would add lines to this object.`
-  if (role === 'extension') return t`The chart writes this block, and this setting adds to it.`
-  if (role === 'presence') {
-    return isWholeObject(manifestPath)
-      ? t`This setting makes the chart create this object.`
-      : t`This setting makes the chart add these lines.`
-  }
-  return isKindLine(line) ? describeObjectPurpose(line.object) : ''
-}
-
-/** Returns the remark for a line that no single setting decides. */
-function describeChartLine(line: ExplainedLine): string {
-  if (line.path.at(-1) === 'vClusterConfigHash') {
-    return t`A checksum of the configuration, so that the pods restart when a value changes.`
-  }
-  const standsForObject = isWholeObject(line.path) || isKindLine(line)
-  // The Secret with the configuration contains all settings, so "We found no setting" would be wrong there.
-  if (standsForObject || line.object.isConfigSecret) return describeObjectPurpose(line.object)
-  return t`We found no setting that changes this line.`
-}
-
-/** A path in the manifests starts with the index of its object, so `['3']` is a whole object. */
-function isWholeObject(manifestPath: Path): boolean {
-  return manifestPath.length === 1
-}
-
-function isKindLine(line: ExplainedLine): boolean {
-  const [_objectIndex, topLevelField] = line.path
-  return topLevelField === 'kind'
 }

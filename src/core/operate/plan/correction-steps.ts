@@ -144,39 +144,43 @@ interface UncorrectedUpgrade {
   readonly to: RenderedRelease
 }
 
-/**
- * Returns the step that asks the user to fix errors by hand. The list is empty if that step is not needed.
- * @param errors the errors of the uncorrected new values
- */
-export function buildInvalidValuesSteps(
-  uncorrectedUpgrade: UncorrectedUpgrade,
-  errors: readonly Finding[],
-  correctionSteps: readonly PlanStep[],
-): readonly PlanStep[] {
-  const errorsToFixByHand = errors.filter((error) => !isCorrectedByAnyStep(error, correctionSteps))
-  if (errorsToFixByHand.length === 0) return []
-
-  // The plan already explains each harmful effect, such as that of a changed backing store. So the step is
-  // left out if the new values have no other kind of error. This test is about the uncorrected values as a
-  // whole, and therefore includes the errors that a step corrects.
-  if (areAllErrorsHarmfulEffects(uncorrectedUpgrade, errors)) return []
-
-  const blocks = runbookBlock.list(errorsToFixByHand.map(({ message }) => message))
-  return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
-}
-
 /** Checks whether a step edits a setting of the error, or a section that contains such a setting. */
 function isCorrectedByAnyStep(error: Finding, correctionSteps: readonly PlanStep[]): boolean {
   const edits = correctionSteps.flatMap((step) => step.edits ?? [])
   return error.paths.some((errorPath) => edits.some((edit) => isPathPrefix(edit.path, errorPath)))
 }
 
-/** Checks whether each error is about a setting whose change also has a harmful effect. */
-function areAllErrorsHarmfulEffects({ from, to }: UncorrectedUpgrade, errors: readonly Finding[]): boolean {
+/**
+ * Checks whether any of the errors is an "ordinary error", which simply says that a value is invalid.
+ *
+ * Other errors report a harmful effect, such as that of a changed backing store. The plan explains the
+ * harmful effects separately.
+ */
+function hasOrdinaryError({ from, to }: UncorrectedUpgrade, errors: readonly Finding[]): boolean {
   // The first path of an error is the invalid setting.
   const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
-  // The analysis adds an entry named `value-invalid` for each invalid setting that has no harmful effect.
+  // The analysis of the upgrade tells the two kinds apart. It lists an ordinary error as `value-invalid`.
   const { effects } = analyseUpgrade(from, to, invalidPaths)
-  const settingsWithoutHarmfulEffect = effects.filter(({ name }) => name === 'value-invalid')
-  return settingsWithoutHarmfulEffect.length === 0
+  return effects.some(({ name }) => name === 'value-invalid')
+}
+
+/**
+ * Returns the step that asks the user to fix errors by hand. The list is empty unless both of these hold:
+ * - After the corrections, at least one error is left.
+ * - Before the corrections, the new values have at least one ordinary error.
+ */
+export function buildInvalidValuesSteps(
+  uncorrectedUpgrade: UncorrectedUpgrade,
+  errorsBeforeCorrections: readonly Finding[],
+  correctionSteps: readonly PlanStep[],
+): readonly PlanStep[] {
+  const errorsAfterCorrections = errorsBeforeCorrections.filter(
+    (error) => !isCorrectedByAnyStep(error, correctionSteps),
+  )
+  const isStepNeeded =
+    errorsAfterCorrections.length > 0 && hasOrdinaryError(uncorrectedUpgrade, errorsBeforeCorrections)
+  if (!isStepNeeded) return []
+
+  const blocks = runbookBlock.list(errorsAfterCorrections.map(({ message }) => message))
+  return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
 }

@@ -5,63 +5,50 @@ import {
   orderFluxValuesReferences,
   type ValuesReference,
 } from '../../../core/exchange/import/flux-helm-call.ts'
-import {
-  hasUnreadableTextPlaceholder,
-  createUnreadableTextPlaceholder,
-  replaceEncryptedValues,
-} from '../encrypted.ts'
+import { hasUnreadableTextPlaceholder, replaceEncryptedValues } from '../encrypted.ts'
 import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'
-import { metadataNamespacePath, type Repository } from '../repository.ts'
+import type { Repository } from '../repository.ts'
 import { parseEmbeddedValues } from '../read-traced.ts'
 import {
-  getTracedValue,
   getTracedMap,
   mergeTraced,
   toPlainJson,
   setInTracedMap,
-  getStringOrEmpty,
   createTracedMap,
   type TracedMap,
   type TracedString,
   traceJson,
 } from '../traced.ts'
 import { createTracedFieldReader } from '../traced-fields.ts'
-import { readTracedDataKey, isExternalSecret, formatKeyReference } from './object-data.ts'
+import { formatKeyReference } from './object-data.ts'
 import type { ObjectStore } from './object-store.ts'
+import { readReferencedText, type ReferencedText } from './referenced-text.ts'
 
-// Merges the `values` of a Flux HelmRelease with the ConfigMaps and Secrets in its `valuesFrom`.
+// Merges the inline `values` of a Flux HelmRelease with the entries of its `valuesFrom`. Each entry is a
+// "reference" to a text in a ConfigMap or Secret. The text is normally a whole values file. If the reference
+// has a `targetPath`, the text is the single value for that path.
 //
 // We cannot read a text that is encrypted or absent from the repository. Such a text, or such a part of a
 // text, is "masked": it is replaced by a placeholder like `${Secret db, key values.yaml}`.
 
-type MergedValues = Pick<
-  TracedCluster,
-  'values' | 'unreadableValues' | 'hasValuesFromSecret' | 'gitOpsValuesFiles'
->
-
-/** The result so far, which each entry of `valuesFrom` updates. */
+/** The result so far, which each reference updates. */
 interface MergeState {
   values: TracedMap
+  /** The texts that we could not parse as values. */
   readonly unreadableValues: UnreadableValuesSource[]
+  /** Whether `values` may contain unmasked text from a Secret. Our reports then hide the values. */
   hasValuesFromSecret: boolean
+  /**
+   * The paths of the values files that Kustomize has put into the ConfigMaps. We can edit values in those
+   * files.
+   */
   readonly gitOpsValuesFiles: string[]
 }
 
-/** Checks whether we have masked the text, or a part of it. */
-function isMasked(referencedText: TracedString): boolean {
-  // Masking always sets this field: to the ciphertext, or to an empty string if the text is absent.
-  return referencedText.encryptedText !== undefined
-}
-
-/** Returns null if nothing in the text is encrypted. */
-function getCiphertext({ encryptedText }: TracedString): string | null {
-  return encryptedText || null
-}
-
-const singlePlaceholderPattern = /^\$\{[^}]*\}$/
-
-function isWhollyMasked(referencedText: TracedString): boolean {
-  return isMasked(referencedText) && singlePlaceholderPattern.test(referencedText.value)
+interface MergeContext {
+  readonly release: TracedMap
+  readonly store: ObjectStore
+  readonly repository: Repository
 }
 
 /** Returns the merged values, and lists the ConfigMaps and Secrets that we cannot read. */
@@ -69,7 +56,7 @@ export function mergeHelmReleaseValues(
   release: TracedMap,
   store: ObjectStore,
   repository: Repository,
-): MergedValues {
+): Pick<TracedCluster, keyof MergeState> {
   const state: MergeState = {
     values: createTracedMap(release.location),
     unreadableValues: [],
@@ -77,139 +64,101 @@ export function mergeHelmReleaseValues(
     gitOpsValuesFiles: [],
   }
   const inlineValues = getTracedMap(release, ['spec', 'values']) ?? createTracedMap(release.location)
-  // The inline values normally win, so the entries of `valuesFrom` come first. Only an entry with a
-  // `targetPath` wins against the inline values, and may have to come after them.
+  // The inline values normally win, so the references are merged first. Only a reference with a `targetPath`
+  // wins against the inline values, and may have to come after them.
   const referenceOrder = orderFluxValuesReferences(
     createTracedFieldReader(release),
     toPlainJson(inlineValues),
   )
   const context = { release, store, repository }
-  mergeReferences(state, referenceOrder.beforeInlineValues, context)
+  for (const reference of referenceOrder.beforeInlineValues) mergeReference(state, reference, context)
   state.values = mergeTraced(state.values, replaceEncryptedValues(inlineValues))
-  mergeReferences(state, referenceOrder.afterInlineValues, context)
+  for (const reference of referenceOrder.afterInlineValues) mergeReference(state, reference, context)
   return state
 }
 
-/** Merges entries of `valuesFrom` into `state`, and records whether any values may come from a Secret. */
-function mergeReferences(
-  state: MergeState,
-  references: readonly ValuesReference[],
-  {
-    release,
-    store,
-    repository,
-  }: { readonly release: TracedMap; readonly store: ObjectStore; readonly repository: Repository },
-): void {
-  for (const reference of references) {
-    const referencedText = readReferencedText(reference, release, store)
-    // Our reports hide values if `hasValuesFromSecret` is set. A masked Secret does not need that, because
-    // reports show placeholders for its secret parts. To be safe, any other Secret sets it, even a missing
-    // optional one.
-    const isTextMasked = referencedText !== null && isMasked(referencedText)
-    if (reference.kind === 'Secret' && !isTextMasked) state.hasValuesFromSecret = true
-    if (referencedText) mergeReferencedText(state, reference, referencedText, repository)
-  }
-}
-
-/**
- * Returns the text that an entry of `valuesFrom` refers to, or a placeholder if the repository lacks the
- * text. Returns null for a missing text that is optional, because Flux skips such an entry.
- */
-function readReferencedText(
-  reference: ValuesReference,
-  release: TracedMap,
-  store: ObjectStore,
-): TracedString | null {
-  const entry = getTracedValue(release, ['spec', 'valuesFrom', String(reference.index)])
-  const entryLocation = entry?.location ?? release.location
-  const namespace = getStringOrEmpty(release, metadataNamespacePath)
-  const object = store.findReferencedObject({ ...reference, namespace }, { referrer: release })
-  const referencedText = object && readTracedDataKey(object, reference.key)
-  if (referencedText) {
-    // An encrypted text cannot be edited, so its location is the entry that refers to it.
-    return isWhollyMasked(referencedText) ? { ...referencedText, location: entryLocation } : referencedText
-  }
-  // An ExternalSecret gets its keys from another system, so even an optional key may exist.
-  const isFilledExternally = object !== undefined && isExternalSecret(object)
-  if (reference.isOptional && !isFilledExternally) return null
-  const noCiphertext = ''
-  return createUnreadableTextPlaceholder(
-    formatKeyReference(reference, reference.key),
-    noCiphertext,
-    entryLocation,
-  )
-}
-
-/**
- * Merges one text into `state.values`. A text that cannot be parsed is listed in `state.unreadableValues`
- * instead.
- */
-function mergeReferencedText(
+function mergeReference(
   state: MergeState,
   reference: ValuesReference,
-  referencedText: TracedString,
-  repository: Repository,
+  { release, store, repository }: MergeContext,
 ): void {
-  if (reference.targetPath !== null) {
-    state.values = setAtTargetPath(state.values, referencedText, {
-      targetPath: reference.targetPath,
-      isLiteral: reference.isLiteral,
-    })
+  const isSecret = reference.kind === 'Secret'
+  const referencedText = readReferencedText(reference, release, store)
+  if (referencedText === null) {
+    // The text is optional and absent, so Flux skips it. To be safe, we still hide the values if it is a
+    // Secret.
+    if (isSecret) state.hasValuesFromSecret = true
     return
   }
-  // If Kustomize generated the ConfigMap from a file, the text is that whole file, which counts as a values
-  // file.
-  const filePath = referencedText.location.file
-  const isWholeFile =
-    reference.kind === 'ConfigMap' && repository.files.get(filePath) === referencedText.value
-  if (isWholeFile) state.gitOpsValuesFiles.push(filePath)
+  if (isSecret && referencedText.masking === 'none') state.hasValuesFromSecret = true
 
-  const parsedValues = parseValuesText(referencedText, repository)
+  const { targetPath, isLiteral } = reference
+  if (targetPath === null) mergeAsValuesFile(state, reference, referencedText, repository)
+  else state.values = setAtTargetPath(state.values, referencedText, { targetPath, isLiteral })
+}
+
+/**
+ * Parses a text and merges it into `state.values`. A text that cannot be parsed is listed in
+ * `state.unreadableValues` instead.
+ */
+function mergeAsValuesFile(
+  state: MergeState,
+  reference: ValuesReference,
+  { text, masking, ciphertext }: ReferencedText,
+  repository: Repository,
+): void {
+  // Kustomize can generate a ConfigMap from a values file. The text then equals the content of that file.
+  const filePath = text.location.file
+  const isGeneratedFromFile = reference.kind === 'ConfigMap' && repository.files.get(filePath) === text.value
+  if (isGeneratedFromFile) state.gitOpsValuesFiles.push(filePath)
+
+  const parsedValues = masking === 'whole' ? null : parseValuesOrReportGap(text, repository)
   if (parsedValues) {
     state.values = mergeTraced(state.values, parsedValues)
   } else {
     const name = formatKeyReference(reference, reference.key)
-    state.unreadableValues.push({ name, encryptedText: getCiphertext(referencedText) })
+    state.unreadableValues.push({ name, encryptedText: ciphertext })
   }
 }
 
-/**
- * Parses a text as values. Returns null if the text is only a placeholder. An invalid text is reported as a
- * gap, and gives null too.
- */
-function parseValuesText(referencedText: TracedString, repository: Repository): TracedMap | null {
-  if (isWhollyMasked(referencedText)) return null
-  const result = parseEmbeddedValues(referencedText)
-  if (result.ok) return replaceEncryptedValues(result.values, referencedText.encryptedText)
+/** Parses a text as values, and masks the values that are encrypted. Returns null if the text is invalid. */
+function parseValuesOrReportGap(text: TracedString, repository: Repository): TracedMap | null {
+  const result = parseEmbeddedValues(text)
+  if (result.ok) return replaceEncryptedValues(result.values, text.encryptedText)
   repository.reportGap({ ...result.location, reason: t`The values are not valid: ${result.message}` })
   return null
 }
 
-/** Sets the value at a `targetPath`, which Flux reads like Helm's `--set`. */
+/**
+ * Sets a text as the value at a `targetPath`. Flux does that like Helm's `--set <targetPath>=<text>`, so the
+ * text `3` becomes a number. With `isLiteral`, the text stays one unchanged string.
+ */
 function setAtTargetPath(
   baseValues: TracedMap,
-  referencedText: TracedString,
+  { text, masking }: ReferencedText,
   { targetPath, isLiteral }: { readonly targetPath: string; readonly isLiteral: boolean },
 ): TracedMap {
+  // A placeholder comes from masking this text, or from a Flux variable in the text whose value is masked.
+  const hasPlaceholder = masking !== 'none' || hasUnreadableTextPlaceholder(text.value)
   // `--set` splits a text at its commas, which would break a placeholder such as `${Secret db, key url}`.
-  // Even a text that we have not masked can contain one, if it uses a Flux variable whose value is masked.
-  const isTakenVerbatim =
-    isLiteral || isMasked(referencedText) || hasUnreadableTextPlaceholder(referencedText.value)
-  const setOption = buildTargetPathOption(targetPath, referencedText.value, isTakenVerbatim)
+  const isTakenVerbatim = isLiteral || hasPlaceholder
+  const setOption = buildTargetPathOption(targetPath, text.value, isTakenVerbatim)
+  const { assignments } = parseSetOption(setOption.text, setOption.kind)
+
   let values = baseValues
-  for (const { pathSegments, value } of parseSetOption(setOption.text, setOption.kind).assignments) {
-    const tracedValue = isTakenVerbatim
-      ? asSingleValue(referencedText)
-      : traceJson(value, referencedText.location)
-    values = setInTracedMap(values, pathSegments, tracedValue)
+  for (const { pathSegments, value: parsedValue } of assignments) {
+    // For a verbatim text, we need only the parsed path. The original text is the better value, because it
+    // still knows its ciphertext.
+    const value = isTakenVerbatim ? dropLineLocations(text) : traceJson(parsedValue, text.location)
+    values = setInTracedMap(values, pathSegments, value)
   }
   return values
 }
 
 /**
- * A traced text can tell where in the file each of its lines is (`locateLine`). A text that becomes a single
- * value needs only one location, so that function is dropped.
+ * Drops `locateLine`, which tells where in the file each line of a text is. A text that becomes a single
+ * value needs only one location.
  */
-function asSingleValue(text: TracedString): TracedString {
+function dropLineLocations(text: TracedString): TracedString {
   return { ...text, locateLine: undefined }
 }
