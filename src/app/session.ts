@@ -22,43 +22,49 @@ import {
   type SessionStart,
 } from './session-start.ts'
 
-// Starts the page with the user's earlier work or a share link, and keeps saving the work in three places:
+// Starts the page with the user's earlier work or with a share link. From then on, the work is saved in three
+// places:
 // - The "tab state", which a browser tab saves to survive a reload.
 // - A "draft" in local storage, which outlives the browser tab.
-// - A share link in the URL. If that link is opened again in the same browser, we show its draft instead.
-//
-// With each URL that it writes, the page saves an entry in the browser's history. The entry has the route,
-// such as `findings`, in its field `view`, and the selected tab of the output pane in its field `tab`. A link
-// without such an entry is "external": the user has opened or pasted it.
+// - A share link in the URL.
 
 /**
- * Fills the store with the configuration to start with. From then on, saves each change and mirrors it in the
- * URL. Returns a function that stops this.
+ * Fills the store with the config to start with, and starts saving each change. Returns a function that stops
+ * the saving.
  */
 export async function startSession(): Promise<() => void> {
   const sessionEnd = new AbortController()
-  // `previousTabId` is the ID that the tab had before this page load. A reloaded tab keeps that ID, but a
-  // duplicated tab gets a new one.
+  // `previousTabId` is the ID that the browser tab had before this page load. A reloaded tab keeps that ID,
+  // but a duplicated tab gets a new one.
   const { tabId, previousTabId } = await identifyTab()
+  // `start` may have a `userConfig`, which is the user's earlier work, and a `linkToShow`. If it has both,
+  // the link is shown, and Undo returns to the work.
   const start = await chooseSessionStart(previousTabId)
   await initialiseStore(start)
 
+  // The last edits before a reload are in the tab state, but may not have reached the draft. If the user goes
+  // on with that work, the draft must catch up.
   const isReloaded = start.source === 'tab-state' && tabId === previousTabId
-  const showsUserConfig = start.userConfig !== null && start.linkToShow === null
-  // The last edits before a reload are in the tab state, but may not have reached the draft.
-  startSavingDrafts({ tabId, isNewerThanDraft: isReloaded && showsUserConfig, signal: sessionEnd.signal })
+  const continuesEarlierWork = start.userConfig !== null && start.linkToShow === null
+  const mayDraftLagBehind = isReloaded && continuesEarlierWork
+  startSavingDrafts({ tabId, isNewerThanDraft: mayDraftLagBehind, signal: sessionEnd.signal })
 
   if (start.linkToShow !== null) {
     await openLinkAndKeepRoute(start.linkToShow)
   } else if (start.source === 'draft-of-link') {
-    markLinkAsWrittenByThisTab()
+    // The URL has a link that this browser once wrote for a draft. The draft is more complete, so we have
+    // started with the draft instead of the link.
+    markLinkAsWrittenByPage()
     notify({ tone: 'info', text: t`Opened your draft for this address. Drafts leave out detected secrets.` })
   } else if (!start.userConfig) {
     offerDrafts()
   }
 
+  // Invalid text in a form field never reaches the config. The tab state saves that text separately, so that
+  // a reload does not lose it.
   await restoreInvalidInputs(start.invalidInputs)
   startSavingTabState(sessionEnd.signal)
+  // The browser's history entry remembers what the output pane showed. The default is the values file.
   openOutputTab(readSavedHistoryEntry()?.tab ?? 'values')
   syncWithAddressBar(sessionEnd.signal)
   return () => sessionEnd.abort()
@@ -91,13 +97,19 @@ async function openLinkAndKeepRoute(link: string): Promise<void> {
   if (wasFragmentRoute) replaceUrlFragment(oldFragment, buildHistoryEntry(oldFragment))
 }
 
-/** Builds a history entry for a route, with the values file selected in the output pane. */
+/**
+ * Builds an entry for the browser's history: the page shows the route, and the output pane shows the values
+ * file.
+ */
 function buildHistoryEntry(route: string) {
   return { view: route, tab: 'values' } as const
 }
 
-/** Saves a history entry for the current URL, so that its link no longer counts as external. */
-function markLinkAsWrittenByThisTab(): void {
+/**
+ * Saves a history entry for the current URL. The page does that for each URL that it writes. A link without
+ * such an entry counts as "external": the user has opened or pasted it.
+ */
+function markLinkAsWrittenByPage(): void {
   const routeOfFirstStep = ''
   const historyEntry = readSavedHistoryEntry() ?? buildHistoryEntry(routeOfFirstStep)
   replaceUrlFragment(readFragment(), historyEntry)
@@ -138,6 +150,8 @@ async function openPastedLink(): Promise<void> {
   await importAndOpenLink(link)
   // Opening the link has set the route without an event, so the router must be told.
   window.dispatchEvent(new Event('hashchange'))
+  // Opening the link has only stored its config. This call loads the rules and templates for the chart
+  // version of that config, and computes the outputs.
   await loadRulesAndTemplates()
 }
 

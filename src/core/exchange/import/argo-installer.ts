@@ -11,36 +11,36 @@ import type { InstalledBy } from './result.ts'
 // Only literal names are used. In place of other names, the user may see a placeholder in capitals.
 
 /**
- * Describes Argo CD as the installer of a release. The `name` in the result is that of the Application:
- * 1. A literal name is used as it is.
- * 2. If an ApplicationSet has different templates for the names of the Application and the release, the name
- *    is the placeholder `APPLICATION`.
- * 3. Otherwise there is no name, which means that the Application is named like its release.
+ * Describes Argo CD as the installer of a release. The name and the namespace in the result are those of the
+ * Application. A result without a name means that the Application is named like its release.
  * @param object an Application or an ApplicationSet
  * @param applicationPath leads from `object` to the Application, or to the template for Applications
+ * @param argoSource the same Application, with the item of its `sources` that installs vCluster
  */
 export function readArgoInstaller(
   object: JsonObject,
   applicationPath: readonly string[],
   argoSource: ArgoSource,
 ): InstalledBy {
+  const toolAndOwners = { tool: 'argo-cd' as const, ...findOwningApplicationSet(object) }
+  const syncField = isSyncAutomated(object, applicationPath) ? { isAutomatic: true as const } : {}
   const writtenName = readNonEmptyText(object, [...applicationPath, 'metadata', 'name'])
-  // `toNameAndNamespace` leaves out a name or namespace that is not literal.
-  const literalNames = toNameAndNamespace(writtenName, readArgoNamespace(object))
-  const hasOwnNameTemplate = object['kind'] === 'ApplicationSet' && !isNamedLikeRelease(argoSource)
-  return {
-    tool: 'argo-cd',
-    ...findOwningApplicationSet(object),
-    ...(hasOwnNameTemplate && { name: literalNames.name ?? 'APPLICATION' }),
-    ...(isSyncAutomated(object, applicationPath) && { isAutomatic: true as const }),
-    ...literalNames,
+  const literalFields = toNameAndNamespace(writtenName, readArgoNamespace(object))
+
+  // An ApplicationSet may call its Applications `{{team}}-app`, but its releases `{{team}}`. Leaving out the
+  // name would wrongly say that the two names are equal, so a placeholder is used.
+  if (object['kind'] === 'ApplicationSet' && hasDifferentReleaseName(argoSource)) {
+    const { name = 'APPLICATION', ...namespaceField } = literalFields
+    return { ...toolAndOwners, name, ...syncField, ...namespaceField }
   }
+  return { ...toolAndOwners, ...syncField, ...literalFields }
 }
 
-function isNamedLikeRelease(argoSource: ArgoSource): boolean {
+/** Checks whether the release is named differently from its Application. Templates are compared as text. */
+function hasDifferentReleaseName(argoSource: ArgoSource): boolean {
   const applicationName = argoSource.application.findScalarField('metadata', 'name')?.value
   const releaseName = readArgoReleaseName(argoSource).name?.value
-  return applicationName === releaseName
+  return applicationName !== releaseName
 }
 
 function isSyncAutomated(object: JsonObject, applicationPath: readonly string[]): boolean {

@@ -13,16 +13,10 @@ import type { FileWrite } from './inline-files.ts'
 // user wants to import something from the text. `findReleasesThatScriptInstalls` is strict, and only counts
 // the commands that really run.
 //
-// An "inline" file is spelled out in the text, for example in a here-document. An "external" file is only
-// named by a command, so its content is unknown.
-//
-// Each command gives one release. If all values of the command are in external files, the release has an
-// `externalValuesFailure`. That is a prepared message for the user, which is shown only if no command has
-// values that we can read.
+// An "inline" file is spelled out in the text. Its type is `FileWrite`, because a script usually writes it
+// with `cat` or `echo`. An "external" file is only named by a command, so its content is unknown.
 
 type ScriptResult = { readonly ok: true; readonly releases: readonly FoundRelease[] } | ImportFailure
-
-const maxUnusedValuesNotes = 5
 
 /**
  * Returns the virtual clusters that a text installs with `helm` or `vcluster`. Without such a command, each
@@ -42,11 +36,15 @@ export function readPastedScriptOrGuide(
   if (installations.length === 0)
     return { ok: true, releases: convertInlineFilesToReleases(inlineValuesFiles, text) }
 
+  // Each command gives one release.
   const allReleases = installations.map(({ release }) => release)
   const releases = dropVariantsWithoutValues(allReleases)
-  const areAllValuesExternal = releases.every(hasOnlyExternalValues)
-  const firstFailure = releases[0]?.externalValuesFailure
-  if (areAllValuesExternal && firstFailure) return firstFailure
+
+  // A command whose values are all in external files has nothing to import. Its release comes with a failure
+  // that tells the user so. We report the first such failure only if every release has one.
+  const failures = releases.map((release) => release.externalValuesFailure)
+  const [firstFailure] = failures
+  if (firstFailure && failures.every((failure) => failure !== null)) return firstFailure
 
   const unusedValuesNotes = listUnusedValuesNotes(inlineValuesFiles, allReleases)
   return {
@@ -65,23 +63,24 @@ function convertInlineFilesToReleases(
   inlineValuesFiles: readonly FileWrite[],
   scriptText: string,
 ): readonly FoundRelease[] {
-  const wholeScript = { text: scriptText, linesBefore: 0 }
+  // A release records the document that it was found in. Here, that document is the script from its first
+  // line.
+  const document = { text: scriptText, linesBefore: 0 }
   return inlineValuesFiles.map((inlineFile) => {
-    // The file may be a template. The result has the text that was given to the YAML parser, even if parsing
-    // failed. In that text, placeholders such as `{{ name }}` may have been put in quotes.
+    // `valuesText` is the file as plain YAML. For example, `name: {{ name }}` has become
+    // `name: '{{ name }}'`.
     const parsed = readTemplatedValues(inlineFile.text)
-    const values = parsed.ok ? parsed.values : {}
     const valuesText = parsed.text
-    const valuesOrigin = getInlineContentOrigin({ ...inlineFile, text: valuesText })
-    const release = wrapValuesAsRelease(wholeScript, values, { valuesText, valuesOrigin })
+    const values = parsed.ok ? parsed.values : {}
+    const positionInScript = getInlineContentOrigin({ ...inlineFile, text: valuesText })
+    const release = wrapValuesAsRelease(document, values, { valuesText, valuesOrigin: positionInScript })
     if (inlineValuesFiles.length === 1) return release
     return { ...release, title: inlineFile.name ?? t`block in line ${inlineFile.firstLineIndex + 1}` }
   })
 }
 
-function hasOnlyExternalValues(release: CommandRelease): boolean {
-  return release.externalValuesFailure !== null
-}
+/** Checks whether a command names values files, but none whose content we know, and has no other values. */
+const usesOnlyExternalFiles = (release: CommandRelease): boolean => release.externalValuesFailure !== null
 
 /**
  * Drops a command without any values if another command installs the same release from external files. For
@@ -89,13 +88,17 @@ function hasOnlyExternalValues(release: CommandRelease): boolean {
  * Only the second is kept.
  */
 function dropVariantsWithoutValues(releases: readonly CommandRelease[]): readonly CommandRelease[] {
-  const keysWithExternalValues = new Set(releases.filter(hasOnlyExternalValues).map(formatReleaseKey))
+  const keysWithExternalFiles = new Set(releases.filter(usesOnlyExternalFiles).map(formatReleaseKey))
   return releases.filter((release) => {
-    const isWithoutValues = !hasOnlyExternalValues(release) && Object.keys(release.values).length === 0
-    const isSuperseded = isWithoutValues && keysWithExternalValues.has(formatReleaseKey(release))
-    return !isSuperseded
+    if (usesOnlyExternalFiles(release)) return true
+    const hasValues = Object.keys(release.values).length > 0
+    if (hasValues) return true
+    const hasVariantWithExternalFiles = keysWithExternalFiles.has(formatReleaseKey(release))
+    return !hasVariantWithExternalFiles
   })
 }
+
+const maxUnusedValuesNotes = 5
 
 function listUnusedValuesNotes(
   inlineValuesFiles: readonly FileWrite[],
@@ -164,21 +167,20 @@ function isReallyInstalling(command: FoundCommand, lines: readonly string[]): bo
 }
 
 /**
- * Returns `release` with the notes and the external files of `previousRelease` added. The inline values of
- * `previousRelease` are in `release.values` already.
+ * Completes the release of a command with `--reuse-values`. That release already has the inline values of the
+ * previous release. It still lacks the external files and the notes of the previous release, so these are
+ * added.
  */
 function combineReleases(previousRelease: FoundRelease, release: FoundRelease): FoundRelease {
-  // The inputs of a command are its values files and `--set` options. Every command has inputs, so the test
-  // below only satisfies the compiler.
-  const previousInputs = previousRelease.unmergedInputs
-  const inputs = release.unmergedInputs
-  if (!previousInputs || !inputs) return release
-  // Helm lays the inputs on top of each other, so each input is called a layer. The layer of an external file
-  // has only the name of that `file`.
-  const previousExternalFiles = previousInputs.layers.filter((layer) => 'file' in layer)
+  // Every release of a command has `unmergedInputs`, so this test only satisfies the compiler.
+  if (!previousRelease.unmergedInputs || !release.unmergedInputs) return release
+  // `layers` lists the values files in the order in which Helm merges them. An inline file is listed as
+  // `{ values }`, and an external file as `{ file }`.
+  const previousExternalFiles = previousRelease.unmergedInputs.layers.filter((layer) => 'file' in layer)
+  const layers = [...previousExternalFiles, ...release.unmergedInputs.layers]
   return {
     ...release,
     notes: [...new Set([...previousRelease.notes, ...release.notes])],
-    unmergedInputs: { ...inputs, layers: [...previousExternalFiles, ...inputs.layers] },
+    unmergedInputs: { ...release.unmergedInputs, layers },
   }
 }

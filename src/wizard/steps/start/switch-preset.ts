@@ -62,31 +62,42 @@ export function withPreset(config: Config, presetId: string): Config {
   const { isGiven: _isGiven, ...start } = config.start
   const presetValues = generateStartingPointValues({ presetId, presetOptions: [] }, config)
   // 1. Regenerating would keep all of the user's edits, so first revert those that conflict with the preset.
+  //    This step leaves the shared lists alone.
   const preparedConfig = revertConflictingEdits({ ...config, start }, presetValues)
   // 2. Generate the new preset, with the remaining edits on top.
   const regeneratedConfig = patchAndRegeneratePreset(preparedConfig, emptyPatch, { ...start, presetId })
-  // 3. Add the values of the preset that a remaining edit still hides. Only the items of shared lists are
-  //    overwritten.
+  // 3. Make the preset win in the shared lists too. For example, if the user has changed a flag of the API
+  //    server that the preset sets, the flag gets the preset's value. Outside these lists, this step only
+  //    adds values that are missing.
   const overrides = addValues(regeneratedConfig.overrides, presetValues, isListSharedWithSetUps)
   return applyPatch(regeneratedConfig, { overrides })
 }
 
 /**
- * Replaces the default preset of a first visit, and keeps every setting of the user. Nothing changes if the
- * user has chosen the current preset, typed in the file, or changed a defining setting. A "defining setting"
- * tells presets apart, as the backing store and the number of replicas do.
+ * Replaces the default preset of a first visit by another preset. The user's settings stay, with two
+ * exceptions in which the new preset may differ: the backing store, and the way to expose the API server,
+ * such as an Ingress.
  */
 export function replaceUntouchedDefaultPreset(config: Config, presetId: string): Config {
   const { start } = config
   const isDefaultPreset = start.isGiven
+  if (!isDefaultPreset || start.presetId === presetId) return config
+  // Typing in the editor changes `config.text`.
   const hasTypedInFile = config.text !== start.text
-  if (!isDefaultPreset || start.presetId === presetId || hasTypedInFile) return config
+  if (hasTypedInFile) return config
+  // Edits in the form change only the overrides, so they are checked separately.
   if (hasEditedDefiningSettings(config)) return config
+
   const newSelection = { presetId, presetOptions: start.presetOptions }
-  const preparedConfig = adoptStoreAndAccess(config, generateStartingPointValues(newSelection, config))
+  const presetValues = generateStartingPointValues(newSelection, config)
+  const preparedConfig = adoptStoreAndAccess(config, presetValues)
   return patchAndRegeneratePreset(preparedConfig, emptyPatch, newSelection)
 }
 
+/**
+ * Checks whether the user has changed a setting that tells presets apart, such as the backing store or the
+ * number of replicas.
+ */
 function hasEditedDefiningSettings(config: Config): boolean {
   const presetStore = readStoreId(generateStartingPointValues(config.start, config))
   if (presetStore !== readStoreId(config.overrides)) return true

@@ -1,4 +1,4 @@
-import { isObject } from '../../../text/json.ts'
+import { isObject, type JsonObject } from '../../../text/json.ts'
 import { chooseRelease } from '../choose-release.ts'
 import { findReleaseInExcerpt } from '../excerpt.ts'
 import { findReleasesInDocument } from '../generic-release.ts'
@@ -26,13 +26,14 @@ export const readInstallInstructions: ImportReader = (input) => {
   // 1. An object, such as a HelmRelease, in an inline file.
   if (inlineObjectResult) return inlineObjectResult
 
-  // 2. An install command, read with the whole text. A command may use files and variables from other code
-  //    blocks, which step 3 would miss.
+  // 2. An install command that is found by reading the whole text as one script or guide. The command can
+  //    then use files and variables from anywhere in the text.
   const scriptResult = readPastedScriptOrGuide(text, input.knownSettings, looksLikeYaml(parsedDocuments))
   if (scriptResult.ok && scriptResult.releases.length > 0)
     return chooseRelease(scriptResult.releases, input.knownSettings, input.options)
 
-  // 3. An install command within an inline file.
+  // 3. An install command that is found only by reading the inline files, without the text around them. An
+  //    inline file can itself be a script.
   if (inlineCommandResult) return inlineCommandResult
 
   // 4. The failure of a script that could not be read.
@@ -48,11 +49,12 @@ interface InlineFileResults {
   readonly inlineCommandResult?: ReaderResult
 }
 
-/** Runs the import on the inline files of a text. */
+/** Imports the inline files of a text as if the user had pasted only them. They may have any format. */
 function readInlineFiles(text: string, input: ReaderInput): InlineFileResults {
-  const inlineFilesYaml = joinInlineFilesAsYaml(text)
-  if (inlineFilesYaml === null) return {}
-  const result = input.importEmbeddedFiles(inlineFilesYaml)
+  // This puts the files into one text, separated by `---`. It does not parse them, so they need not be YAML.
+  const joinedFiles = joinInlineFilesAsYaml(text)
+  if (joinedFiles === null) return {}
+  const result = input.importEmbeddedFiles(joinedFiles)
   // An inline values file does not count, because it belongs to the command that reads it.
   if (result.ok && result.kind === 'values') return {}
   if (result.ok && result.kind === 'command') return { inlineCommandResult: result }
@@ -68,16 +70,9 @@ function hasFoundReleases(result: ReaderResult): boolean {
 function readUnknownToolFile(documents: readonly ParsedDocument[], input: ReaderInput): ReaderResult | null {
   const objectsInFile = documents.map(({ value }) => value).filter(isObject)
   const objectsInAllFiles = [...objectsInFile, ...(input.options.objectsFromOtherFiles ?? [])]
-  const results = documents.flatMap((document) => {
-    // A release may take its values from another object, such as a ConfigMap. For an unknown tool, that
-    // object must be in the same file.
-    const genericResults = findReleasesInDocument(document, objectsInFile)
-    if (genericResults.some(hasMoreThanChartName)) return genericResults
-    // The document may instead be an excerpt of a known object, such as the `spec` of a HelmRelease. Like a
-    // complete HelmRelease, an excerpt can also refer to objects in other files.
-    const releaseInExcerpt = findReleaseInExcerpt(document, objectsInAllFiles)
-    return releaseInExcerpt ? [releaseInExcerpt] : genericResults
-  })
+  const results = documents.flatMap((document) =>
+    searchDocument(document, { objectsInFile, objectsInAllFiles }),
+  )
   const releases = results.filter((result) => result.ok)
   if (releases.length > 0) {
     const selection = chooseRelease(releases, input.knownSettings, input.options)
@@ -86,9 +81,32 @@ function readUnknownToolFile(documents: readonly ParsedDocument[], input: Reader
   return results.find((result) => !result.ok) ?? null
 }
 
-/** Checks whether a search has found more than the mere name of the chart: values, a note or a failure. */
-function hasMoreThanChartName(result: ReaderResult): boolean {
-  return !result.ok || result.notes.length > 0 || Object.keys(result.values).length > 0
+/** The objects, such as ConfigMaps, from which a release may take its values. */
+interface ReferableObjects {
+  readonly objectsInFile: readonly JsonObject[]
+  readonly objectsInAllFiles: readonly JsonObject[]
+}
+
+/** Searches one YAML document for releases, in two ways. */
+function searchDocument(
+  document: ParsedDocument,
+  { objectsInFile, objectsInAllFiles }: ReferableObjects,
+): readonly ReaderResult[] {
+  // First, we look for any map that names the chart, such as `{ chart: loft/vcluster, values: … }`. Such a
+  // map can only refer to objects in the same file.
+  const mapResults = findReleasesInDocument(document, objectsInFile)
+  if (mapResults.some(hasValuesOrMessage)) return mapResults
+
+  // That search has found at most the name of the chart. The document may be an excerpt of a known object,
+  // such as the `spec` of a HelmRelease, whose values the search has missed. Like a complete HelmRelease, an
+  // excerpt can also refer to objects in other files.
+  const releaseInExcerpt = findReleaseInExcerpt(document, objectsInAllFiles)
+  return releaseInExcerpt ? [releaseInExcerpt] : mapResults
+}
+
+function hasValuesOrMessage(result: ReaderResult): boolean {
+  const hasMessage = !result.ok || result.notes.length > 0
+  return hasMessage || Object.keys(result.values).length > 0
 }
 
 /**
