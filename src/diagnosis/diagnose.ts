@@ -2,33 +2,31 @@ import { t } from '../i18n/index.ts'
 import { splitLinesWithoutPasteMarks } from '../core/text/paste/clean-output.ts'
 import type { ParsedDiagnosisInput } from './case.ts'
 import { findFallbackSymptomId } from './choices.ts'
-import { summariseClusterState } from './cluster-state.ts'
 import { findClustersInOutput } from './evidence/clusters.ts'
 import { removeOtherClusters } from './evidence/object-membership.ts'
 import { addRequestedCluster } from './evidence/owner.ts'
-import type { Diagnosis, InconclusiveDiagnosis, KnownCauseDiagnosis, SeenSymptom } from './diagnosis.ts'
+import type { Diagnosis } from './diagnosis.ts'
 import type { DiagnosisReferenceData } from './reference-data.ts'
 import { parsePastedOutput } from './evidence/evidence.ts'
 import { repairOcrErrors } from './evidence/failure-patterns.ts'
 import { findDeploymentMode } from './evidence/deployment-mode.ts'
 import { findUnexplainedFailures } from './causes/failures.ts'
-import { describeSymptom, explainProblem } from './explain-problem.ts'
-import { type ObservedProblem, createProblemAtLine, type OutputWithClusters } from './causes/problems.ts'
+import { describeSymptoms, diagnoseProblem } from './diagnose-problem.ts'
+import { createProblemAtLine, type OutputWithClusters } from './causes/problems.ts'
 import type { DiagnosisInput } from './input.ts'
 import { findSymptomMatches } from './causes/symptom-matches.ts'
 import { describeUnknownFailure, readUnknownFailure } from './unknown-failure.ts'
 import { diagnoseWithoutFailure } from './health.ts'
 import { chooseMainProblem, rankProblems } from './rank-problems.ts'
-import { isMerelyResultOfFault, explainPolicyTimeouts } from './notes.ts'
+import { explainPolicyTimeouts } from './notes.ts'
 import type { SymptomMatch } from './causes/match-collector.ts'
 
-// The main flow of a diagnosis: it parses the output that a user has pasted, and explains the most important
-// fault in it.
+// The main flow of a diagnosis: it parses the output that a user has pasted, and explains what went wrong.
 //
 // - The `evidence` is the pasted text after parsing.
-// - A symptom is an error message or state that we know.
-// - A problem is a symptom of one object.
-// - An unknown failure is a line that reports a fault, but matches no symptom.
+// - A symptom is an error message or state that we know, such as a crash loop.
+// - A problem is a symptom of one object, such as the crash loop of one pod.
+// - A failure is a line that reports an error. It is "unknown" or "unexplained" if it matches no symptom.
 
 /** A log of this length is read within seconds. */
 const maxCharacters = 20 * 1024 * 1024
@@ -44,14 +42,16 @@ export function diagnoseInput(input: DiagnosisInput, referenceData: DiagnosisRef
       message: t`the text is longer than 20 MiB: it has ${input.text.length} characters. Use only its end.`,
     }
   }
-  const diagnosis = explainMainFault({
+  const diagnosis = diagnoseParsedInput({
     input,
     outputWithClusters: parseOutputWithClusters(input),
     referenceData,
   })
-  // Only these two kinds of diagnosis have `state`, a list of sentences about the state of the cluster.
-  if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
-  // A network policy can cause timeouts. If the text has one, add sentences on what the user's policy blocks.
+  // The text shows a known cause, or an unknown cause, or else a healthy cluster.
+  const mayBeBroken = diagnosis.kind === 'cause' || diagnosis.kind === 'unknown'
+  if (!mayBeBroken) return diagnosis
+  // `state` is a list of sentences about the cluster. If the text mentions a timeout, we add sentences on the
+  // traffic that the user's network policy blocks.
   return { ...diagnosis, state: [...diagnosis.state, ...explainPolicyTimeouts(input)] }
 }
 
@@ -79,14 +79,17 @@ function parseOutputWithClusters(input: DiagnosisInput): OutputWithClusters {
  * 3. The symptom that the user has chosen from the list.
  * 4. What the text shows without any failure.
  */
-function explainMainFault(parsedInput: ParsedDiagnosisInput): Diagnosis {
+function diagnoseParsedInput(parsedInput: ParsedDiagnosisInput): Diagnosis {
   const { input, outputWithClusters } = parsedInput
   const symptomMatches = findSymptomsWithOcrRepair(outputWithClusters, input.values)
-  const failureLines = findUnexplainedFailures(outputWithClusters.evidence, symptomMatches)
-  const unknownFailure = readUnknownFailure(failureLines.mostRelevantLineIndex, parsedInput)
+  const { mostRelevantLineIndex, lastFatalLineIndex } = findUnexplainedFailures(
+    outputWithClusters.evidence,
+    symptomMatches,
+  )
+  const unknownFailure = readUnknownFailure(mostRelevantLineIndex, parsedInput)
   const problems = rankProblems(symptomMatches, unknownFailure, outputWithClusters)
-  // There is no main problem if an unknown fatal error is the more likely root cause.
-  const mainProblem = chooseMainProblem(problems, failureLines.lastFatalLineIndex)
+  // There is no main problem if an unknown failure is fatal, and is the more likely root cause.
+  const mainProblem = chooseMainProblem(problems, lastFatalLineIndex)
 
   if (mainProblem) return diagnoseProblem(mainProblem, problems, parsedInput)
   if (unknownFailure) {
@@ -116,64 +119,14 @@ function findSymptomsWithOcrRepair(
 }
 
 /**
- * Some faults have no error message. This reports such a fault if the user chose it from the list of symptoms
- * before pasting the text.
+ * Diagnoses the symptom that the user chose from a list before pasting the text. This applies only to
+ * symptoms without an error message, which no text can show. Returns null for any other choice, or for none.
  */
 function diagnoseSymptomChoice(parsedInput: ParsedDiagnosisInput): Diagnosis | null {
   const symptomId = findFallbackSymptomId(parsedInput.input.symptomChoiceId ?? '')
   if (symptomId === undefined) return null
+  // No line shows the symptom, so the problem points to the first line.
   const firstLineIndex = 0
   const problem = createProblemAtLine(symptomId, firstLineIndex, parsedInput.outputWithClusters)
   return diagnoseProblem(problem, [], parsedInput)
-}
-
-/**
- * Explains the main problem, and lists the other symptoms. The diagnosis has the kind `cause` if the text
- * proves the cause, and otherwise the kind `unknown`.
- */
-function diagnoseProblem(
-  mainProblem: ObservedProblem,
-  allProblems: readonly ObservedProblem[],
-  parsedInput: ParsedDiagnosisInput,
-): KnownCauseDiagnosis | InconclusiveDiagnosis {
-  const { outputWithClusters } = parsedInput
-  // A symptom that occurs only with Standalone, for example, proves that mode, whatever the rest of the text
-  // suggests.
-  const deploymentMode = mainProblem.symptom.onlyInDeploymentMode ?? outputWithClusters.deploymentMode
-  const explanation = explainProblem(mainProblem, {
-    ...parsedInput,
-    outputWithClusters: { ...outputWithClusters, deploymentMode },
-  })
-  // `recognizedMessage` describes the main problem's symptom. `conflict` is a warning for the case that the
-  // user asks about another virtual cluster than the text shows.
-  const { recognizedMessage, conflict } = explanation
-  const mainSymptomId = recognizedMessage.symptom
-  const otherSymptoms = describeSymptoms(allProblems, outputWithClusters).filter(
-    ({ symptom: symptomId }) => symptomId !== mainSymptomId,
-  )
-  const commonFields = { state: summariseClusterState(outputWithClusters), also: otherSymptoms, conflict }
-  const isCauseProven = !explanation.isCauseUnknown && !isMerelyResultOfFault(mainProblem.symptom)
-  if (isCauseProven) return { kind: 'cause', recognizedMessage, ...commonFields }
-
-  // For example, a crash loop is a known symptom, but only the log shows its cause. So `next` has the command
-  // that the user should run. The empty fields are only for a text without any known symptom.
-  return {
-    kind: 'unknown',
-    recognizedMessage,
-    message: null,
-    setting: null,
-    reason: null,
-    next: explanation.nextCommand,
-    choices: [],
-    ...commonFields,
-  }
-}
-
-function describeSymptoms(
-  problems: readonly ObservedProblem[],
-  { evidence }: OutputWithClusters,
-): readonly SeenSymptom[] {
-  return problems.map(({ symptom, lineIndex, subject }) =>
-    describeSymptom(symptom, lineIndex, evidence, subject),
-  )
 }

@@ -6,24 +6,18 @@ import { findTerraformInputs } from './terraform-inputs.ts'
 import type { InstallerDetails } from '../../core/index.ts'
 
 // An upgrade plan prints commands such as `helm upgrade --values …` or `kubectl apply --filename …`. This
-// file derives the details that these commands need from the user's files:
+// file derives the details that these commands need from the user's files. The main details are:
 // - `valuesFiles`: the values files, for an installer whose command takes them, such as Helm.
 // - `fileName`: the file that defines the installation, such as that of an Argo CD Application.
-// - `isAutomatic`: whether the installer syncs or rolls back on its own.
-// - `areInputsKnown`: whether we know everything that the command needs. True lets the plan print the
-//   command, and false forbids that. Without this field, the plan prints a command only if it takes nothing
-//   but values files, as `helm upgrade` does.
-//
-// A `tracedCluster` is a virtual cluster that was found by evaluating a repository. Its "start file" is the
-// outermost file that leads to it. The field `comparisonKey` has the path of that file, such as
-// `apps/lab.yaml`. If an owner installs into a remote host cluster, the name of that host cluster follows:
-// `apps/lab.yaml production`.
 //
 // With Flux or Argo CD, a virtual cluster has a chain of "owners": the objects that install it. The nearest
-// owner is its HelmRelease or Application. Each further owner applies the one before.
+// owner is its HelmRelease or Application. Each further owner applies the one before, up to the outermost
+// owner.
 
 /**
  * Returns the details that the files of a virtual cluster reveal. All other details are left out.
+ * `tracedCluster` is set if the virtual cluster was found by evaluating a repository, rather than in a single
+ * file.
  * @param openedFiles empty if only a pasted text is known
  */
 export function deriveInstallerDetailsFromFiles(
@@ -47,8 +41,8 @@ export function deriveInstallerDetailsFromFiles(
     details = { ...details, ...findTerraformInputs(details.fileName ?? '', openedFiles) }
   }
 
-  // The plan prints `kubectl apply` for an Argo CD file only if we confirm here that this command is enough.
-  // A pasted text is not a file, so no command can apply it.
+  // By default, the plan prints no `kubectl apply` for Argo CD, because the command may not be enough.
+  // `areInputsKnown: true` allows the command. A pasted text is not a file, so no command can apply it.
   const isArgoInOpenedFiles = tracedCluster?.tool === 'argo-cd' && openedFiles.length > 0
   if (isArgoInOpenedFiles && isAppliedAsWritten(tracedCluster)) details = { ...details, areInputsKnown: true }
   return details
@@ -70,30 +64,27 @@ function deriveFromRepository(cluster: TracedClusterWithFiles): Partial<Installe
   // `cluster` refers to files by their path in the repository. Commands need the names under which the user
   // opened them.
   const getFileName = (filePath: string): string => cluster.getFile(filePath).name
-  const fileName = getFileName(findStartFilePath(cluster))
-  const [nearestOwner] = cluster.gitOpsOwners ?? []
-  if (nearestOwner)
+
+  const nearestOwner = cluster.gitOpsOwners?.[0]
+  const outermostOwner = cluster.gitOpsOwners?.at(-1)
+  if (nearestOwner && outermostOwner) {
+    const fileName = getFileName(outermostOwner.file)
     return syncsOrRollsBackAutomatically(nearestOwner) ? { fileName, isAutomatic: true } : { fileName }
+  }
+
+  // A cluster without owners has the path of the installing file, such as a script or a Terraform module, as
+  // its `comparisonKey`.
+  const fileName = getFileName(cluster.comparisonKey ?? cluster.file)
   // If Kustomize renders the chart, no single file is applied.
   const isRenderedByKustomize = cluster.installerObject?.isRendered
   if (isRenderedByKustomize) return {}
   const installer = { tool: cluster.tool }
   if (!getInstallerOperations(installer).takesValuesFile) return { fileName }
 
-  // The command takes values files, so it is complete only if we know all of them.
+  // A command such as `helm upgrade` is complete only if we know all of its values files.
+  // `areInputsKnown: false` keeps the plan from printing an incomplete command.
   if (!cluster.commandValuesFiles || cluster.hasUnknownInputs) return { areInputsKnown: false }
   return { valuesFiles: cluster.commandValuesFiles.map(getFileName) }
-}
-
-/**
- * Returns the file in which the installation starts: that of the outermost owner, or else the script or
- * Terraform module.
- */
-function findStartFilePath(cluster: TracedClusterWithFiles): string {
-  const outermostOwner = cluster.gitOpsOwners?.at(-1)
-  if (outermostOwner) return outermostOwner.file
-  // Without an owner, there is no remote host cluster, so `comparisonKey` is just a path.
-  return cluster.comparisonKey ?? cluster.file
 }
 
 /** Checks whether Argo CD syncs automatically, or Flux remediates a failed upgrade. */
@@ -123,11 +114,14 @@ const variableOrHelmPlaceholderPattern = /\$\{|\.(?:Values|Release)\b/
 function isAppliedAsWritten(cluster: TracedClusterWithFiles): boolean {
   const outermostOwner = cluster.gitOpsOwners?.at(-1)
   if (!outermostOwner) return false
-  // The comparison fails in two cases, and `kubectl apply` is wrong in both:
-  // - The start file is another file, such as a kustomization, which may change the owner's file.
-  // - A remote host cluster follows the path. We then know no kubectl context for the cluster of Argo CD.
-  const startsInOwnerFileWithoutRemoteHost = cluster.comparisonKey === outermostOwner.file
-  if (!startsInOwnerFileWithoutRemoteHost) return false
+  // The `comparisonKey` says how the virtual cluster is reached. For an Application in `apps/lab.yaml`, it is
+  // one of these:
+  // - `apps/lab.yaml`, if that file is applied directly. Only then is `kubectl apply` right.
+  // - `apps/kustomization.yaml`, if a kustomization includes the file, and may change it.
+  // - `apps/lab.yaml production`, if the Application installs into the remote host cluster `production`. We
+  //   then know no kubectl context for the cluster in which Argo CD runs.
+  const isAppliedDirectly = cluster.comparisonKey === outermostOwner.file
+  if (!isAppliedDirectly) return false
   // kubectl would put an object without a namespace into the namespace of the current context.
   if (!outermostOwner.fields.hasField('metadata', 'namespace')) return false
 

@@ -1,6 +1,7 @@
 import { isTestedKubernetesVersion } from '../../chart/facts/support.ts'
 import {
   isKubernetesPinChanged,
+  type KubernetesMinorUpgrade,
   listKubernetesMinorsToTarget,
   listKubernetesMinorsIfUntested,
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
@@ -10,17 +11,18 @@ import { toPlannedKubernetesUpgrades } from './upgrades.ts'
 
 // A plan first upgrades the chart. This file plans the upgrades of Kubernetes that follow, one for each of
 // its minor versions. There are two reasons for such upgrades:
-// - The new values would skip a minor version of Kubernetes. The plan has therefore "held back" Kubernetes
-//   during the upgrade of the chart, and must catch up.
+// - Kubernetes is "held back". For example, 1.31 runs, and the new values would skip to 1.34. The plan then
+//   asks for a "correction": an edit of the new values that keeps an older version for now. After the upgrade
+//   of the chart, Kubernetes must catch up.
 // - The values pin a Kubernetes version with which the new chart was not tested.
+//
+// A "state" is a chart version with its values. `input.newRelease` is the state that the user wants.
 
 /** The situation after the upgrades of the chart. */
 interface ChartUpgradeResult {
-  /**
-   * The edits of the new values that the plan asks for. Their `outcome` has the release after these edits.
-   */
+  /** Its `outcome` lists the corrections, and has the state that results from them. */
   readonly correctedValues: CorrectedValues
-  /** True if the corrected values change nothing, so that only Kubernetes is left to upgrade. */
+  /** True if the last upgrade of the chart was left out, because only Kubernetes would have changed. */
   readonly isOnlyKubernetesLeft: boolean
   /** The file that the user edits for each upgrade of Kubernetes. */
   readonly file: string
@@ -29,33 +31,34 @@ interface ChartUpgradeResult {
 /** Lists the upgrades of Kubernetes. They are optional unless the user has asked for the newer Kubernetes. */
 export function planKubernetesAfterChart(
   input: PlanInput,
-  { correctedValues, isOnlyKubernetesLeft, file }: ChartUpgradeResult,
+  chartUpgradeResult: ChartUpgradeResult,
 ): readonly PlannedUpgrade[] {
-  const { runningRelease, newRelease } = input
-  const { release: correctedRelease, corrections } = correctedValues.outcome
+  const { runningRelease: runningState, newRelease: wantedState } = input
+  const { isOnlyKubernetesLeft, file } = chartUpgradeResult
+  // The state after the chart upgrade is the wanted state with the corrections.
+  const { release: stateAfterChartUpgrade, corrections } = chartUpgradeResult.correctedValues.outcome
+  // Each correction names the effect that it avoids. `kubernetes-skips` is the skipping of a minor version.
   const isHeldBack = corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
-  const changesChartMinor = runningRelease.catalog.minor !== newRelease.catalog.minor
 
-  // First list the minor versions of Kubernetes to go through, each with the edit of the values that selects
-  // it.
-  let kubernetesMinors: ReturnType<typeof listKubernetesMinorsToTarget> = []
+  // First list the minor versions of Kubernetes to go through, each with the edit that selects it.
+  let kubernetesMinors: readonly KubernetesMinorUpgrade[] = []
   if (isHeldBack) {
-    kubernetesMinors = listKubernetesMinorsToTarget(correctedRelease, newRelease)
-  } else if (changesChartMinor) {
-    // If the pinned version is untested, the list leads to the default version of the chart. Otherwise it is
-    // empty.
+    kubernetesMinors = listKubernetesMinorsToTarget(stateAfterChartUpgrade, wantedState)
+  } else if (runningState.catalog.minor !== wantedState.catalog.minor) {
+    // If the pinned version is untested, the list leads to the default version of the new chart. The callback
+    // renders the new chart without the pin, to find that default.
     kubernetesMinors = listKubernetesMinorsIfUntested(
-      correctedRelease,
-      (overrides) => renderStateWithOtherValues(input, newRelease, overrides),
+      stateAfterChartUpgrade,
+      (valuesWithoutPin) => renderStateWithOtherValues(input, wantedState, valuesWithoutPin),
       isTestedKubernetesVersion,
     )
   }
   // Then turn each minor version into a complete upgrade, with its effects and a way to undo it.
-  const upgrades = toPlannedKubernetesUpgrades(input, correctedRelease, kubernetesMinors, file)
+  const upgrades = toPlannedKubernetesUpgrades(input, stateAfterChartUpgrade, kubernetesMinors, file)
 
   // The newer Kubernetes may be just the default of the new chart. The user has asked for it only if they
   // changed its pinned version, or changed nothing else.
   const didUserAskForUpgrades =
-    isHeldBack && (isOnlyKubernetesLeft || isKubernetesPinChanged(runningRelease, newRelease))
+    isHeldBack && (isOnlyKubernetesLeft || isKubernetesPinChanged(runningState, wantedState))
   return didUserAskForUpgrades ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
 }

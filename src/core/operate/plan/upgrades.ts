@@ -22,32 +22,35 @@ import {
   switchesToOrFromGuessedHostVersion,
 } from '../../cluster/changes/release-versions.ts'
 
-// Lists the upgrades of a plan, each with the version label, notes and file that its step shows. An upgrade
-// leads from one release (a chart version with its values) to the next.
+// Lists the upgrades of a plan, each with the version label, notes and file that its step shows.
+//
+// A "state" is a chart version with its values, and has the type `RenderedRelease`. An upgrade leads from one
+// state to the next. From chart 0.33 to 0.36, the "intermediate upgrades" lead to 0.34 and 0.35. The "main
+// upgrade" leads to 0.36 with the values that the user wants.
 
 /**
- * Lists the upgrades to the intermediate chart versions, followed by `lastUpgrade`, which leads to the
- * configuration that the user wants. `lastUpgrade` is null if nothing is left to change.
+ * Lists the intermediate upgrades, followed by the main upgrade.
+ * @param mainUpgrade null if nothing is left to change after the intermediate upgrades
+ * @param chosenFiles the files for these upgrades, in the same order
  */
 export function planChartUpgrades(
   input: PlanInput,
   intermediateUpgrades: readonly IntermediateUpgrade[],
-  lastUpgrade: Upgrade | null,
-  files: StateFiles,
+  mainUpgrade: Upgrade | null,
+  chosenFiles: StateFiles,
 ): readonly PlannedUpgrade[] {
-  const upgrades: readonly Upgrade[] = lastUpgrade
-    ? [...intermediateUpgrades, lastUpgrade]
+  const upgrades: readonly Upgrade[] = mainUpgrade
+    ? [...intermediateUpgrades, mainUpgrade]
     : intermediateUpgrades
   // A single upgrade needs no notes or list of changes, because the plan's table of changes describes it.
   const hasSeveralUpgrades = upgrades.length > 1
   return upgrades.map((upgrade, index) => {
-    // `file` is the file that the commands apply. `addedFileName` is a new file with the values of this
-    // upgrade, if the plan creates one. With `helm upgrade`, both are the same file. With a HelmRelease, the
-    // user copies the values from the added file into `file`.
-    const upgradeFiles = files.perUpgrade[index]
-    const file = upgradeFiles?.file ?? getNewStateFile(input)
-    const addedFileName = upgradeFiles?.addedFileName
-    const laterReleases = upgrades.slice(index + 1).map((laterUpgrade) => laterUpgrade.to)
+    // `file` is the file that the commands apply. By default, that is the user's file with the new values.
+    const file = chosenFiles.perUpgrade[index]?.file ?? getNewStateFile(input)
+    // The plan may add a file with the values for this upgrade. `helm upgrade` applies the added file itself.
+    // With a HelmRelease, the user copies the values from the added file into `file`.
+    const addedFileName = chosenFiles.perUpgrade[index]?.addedFileName
+
     const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
     const notes: string[] = []
     if (convertsLegacyFormat) {
@@ -55,12 +58,17 @@ export function planChartUpgrades(
       notes.push(t`The running values have the format before 0.20, and ${fileWithValues} has them converted.`)
     }
     if (hasSeveralUpgrades) notes.push(...listEffectNotes(upgrade))
+
+    // Corrections are edits of the values that make an intermediate upgrade safe. The main upgrade has none
+    // here.
+    const corrections = intermediateUpgrades[index]?.valueCorrections ?? []
+    const laterStates = upgrades.slice(index + 1).map((laterUpgrade) => laterUpgrade.to)
     return {
       ...upgrade,
-      id: upgrade === lastUpgrade ? 'upgrade' : `to-${upgrade.to.catalog.minor}`,
+      id: upgrade === mainUpgrade ? 'upgrade' : `to-${upgrade.to.catalog.minor}`,
       targetVersionLabel: convertsLegacyFormat ? upgrade.to.catalog.minor : getTargetVersionLabel(upgrade),
       notes,
-      changes: hasSeveralUpgrades ? describeValueChanges(input, upgrade, laterReleases) : [],
+      changes: hasSeveralUpgrades ? describeValueChanges(input, upgrade, corrections, laterStates) : [],
       file,
       addedFileName,
       undoMethod: analyseRollback(upgrade),
@@ -69,18 +77,18 @@ export function planChartUpgrades(
 }
 
 /**
- * Lists upgrades of Kubernetes by one minor version each, which keep the chart of `startRelease`.
- * @param fileName the file with the values of `startRelease`, which the user edits for each upgrade
+ * Lists upgrades of Kubernetes by one minor version each, which keep the chart of `startState`.
+ * @param fileName the file with the values of `startState`, which the user edits for each upgrade
  */
 export function toPlannedKubernetesUpgrades(
   input: PlanInput,
-  startRelease: RenderedRelease,
+  startState: RenderedRelease,
   minorUpgrades: readonly KubernetesMinorUpgrade[],
   fileName: string,
 ): readonly PlannedUpgrade[] {
   const upgrades: PlannedUpgrade[] = []
   for (const { kubeMinor, edit } of minorUpgrades) {
-    const from = upgrades.at(-1)?.to ?? startRelease
+    const from = upgrades.at(-1)?.to ?? startState
     const to = renderStateWithOtherValues(input, from, applyEditToValues(from.overrides, edit))
     const upgrade = analyseUpgrade(from, to)
     upgrades.push({
@@ -111,8 +119,16 @@ function listEffectNotes({ effects }: Upgrade): readonly string[] {
   return effects.filter(needsNote).map(({ name }) => summariseEffect(name))
 }
 
-/** A short outage of the API or of etcd is usual in an upgrade. */
+/** The API or etcd is, or may be, unavailable for a short time. That is usual in an upgrade. */
 const shortOutageEffects: ReadonlySet<EffectId> = new Set(['api-away', 'etcd-away', 'etcd-perhaps-away'])
+
+/** These two effects have only the severity `info`, but they tell the user why etcd is upgraded twice. */
+const etcdUpgradeEffects: ReadonlySet<EffectId> = new Set([
+  // First, etcd gets a recent patch release of 3.5, which 3.6 requires.
+  'patch-first',
+  // Then etcd goes from 3.5 to 3.6.
+  'etcd-minor',
+])
 
 function needsNote({ name, severity }: ChangeEffect): boolean {
   if (shortOutageEffects.has(name)) return false
@@ -120,31 +136,26 @@ function needsNote({ name, severity }: ChangeEffect): boolean {
   if (name === 'setting-dropped') return false
   // A note describes what happens during an upgrade, and a refused change does not happen.
   if (getEffectGroup(name) === 'refused') return false
-  // etcd is upgraded twice: first to a recent patch release of 3.5, and only then to the minor version 3.6.
-  const explainsEtcdUpgrades = name === 'patch-first' || name === 'etcd-minor'
-  return explainsEtcdUpgrades || severity !== 'info'
+  return severity !== 'info' || etcdUpgradeEffects.has(name)
 }
 
-/**
- * Describes how an upgrade changes the values. It lists the settings that move, the settings that are
- * dropped, and the `valueCorrections`. Only an intermediate upgrade has corrections: they are edits that the
- * plan adds to make an upgrade safe.
- */
+/** Describes how an upgrade changes the values: the moved settings, the dropped ones, and the corrections. */
 function describeValueChanges(
   input: PlanInput,
-  { from, to, valueCorrections = [] }: Upgrade & Partial<IntermediateUpgrade>,
-  laterReleases: readonly RenderedRelease[],
+  { from, to }: Upgrade,
+  corrections: IntermediateUpgrade['valueCorrections'],
+  laterStates: readonly RenderedRelease[],
 ): readonly string[] {
   const { moves, droppedPaths } = migrateRunningOverrides(from.overrides, to.catalog)
   // A correction is left out if the values already have it before this upgrade.
-  const effectiveCorrections = valueCorrections.filter(({ edits }) =>
+  const effectiveCorrections = corrections.filter(({ edits }) =>
     edits.some((edit) => changesValue(from, edit)),
   )
   const formatEdits = (edits: readonly Edit[]): string =>
     edits.map((edit) => formatPlanEdit(input, edit)).join(', ')
   return [
     ...moves.map(describeSettingMove),
-    ...droppedPaths.map((path) => describeDroppedSetting(path, to, laterReleases)),
+    ...droppedPaths.map((path) => describeDroppedSetting(path, to, laterStates)),
     ...effectiveCorrections.map(({ title, edits }) => `${title}: ${formatEdits(edits)}`),
   ]
 }
@@ -159,11 +170,11 @@ function changesValue({ overrides }: RenderedRelease, edit: Edit): boolean {
 function describeDroppedSetting(
   path: Path,
   { catalog }: RenderedRelease,
-  laterReleases: readonly RenderedRelease[],
+  laterStates: readonly RenderedRelease[],
 ): string {
-  const releaseWithSetting = laterReleases.find(({ overrides }) => getAtPath(overrides, path) !== undefined)
-  return releaseWithSetting
-    ? t`${formatPath(path)} is removed, because ${catalog.minor} lacks it. Its feature is off until ${releaseWithSetting.catalog.minor}.`
+  const stateWithSetting = laterStates.find(({ overrides }) => getAtPath(overrides, path) !== undefined)
+  return stateWithSetting
+    ? t`${formatPath(path)} is removed, because ${catalog.minor} lacks it. Its feature is off until ${stateWithSetting.catalog.minor}.`
     : t`${formatPath(path)} is removed, because ${catalog.minor} lacks it.`
 }
 
@@ -194,8 +205,8 @@ export function chooseDeploymentEvidence(
 
   const newTag = readKubernetesTag(to)
   const changesKubernetes = newTag !== '' && newTag !== readKubernetesTag(from)
-  // A release can take its Kubernetes version from the host cluster, and we may only have guessed that
-  // version. The tags may then differ only because of our guess.
+  // A state can take its Kubernetes version from the host cluster, and we may only have guessed that version.
+  // The tags may then differ only because of our guess.
   if (changesKubernetes && !switchesToOrFromGuessedHostVersion(from, to)) return { kubernetesTag: newTag }
 
   // Only values change. If that replaces the pods, then young pods prove the change.

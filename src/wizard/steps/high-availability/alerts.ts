@@ -23,7 +23,7 @@ import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { FieldEntry, CollapsibleSection, ConfigCondition, FormState, Lens } from '../../form/step.ts'
 import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
-import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
+import type { OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 
 // The switch "Prometheus alerts". It adds two manifests to those that the chart deploys on the host cluster:
 // - the "rules", which define the alerts
@@ -39,14 +39,16 @@ function isAlertManifest(manifest: string): boolean {
   return isAlertRulesManifest(manifest) || isEtcdSizeServiceMonitor(manifest)
 }
 
-/** Set-ups treat the text of the host manifests as a list. The only element of each item is one manifest. */
-function isAlertItem({ elements }: KeyedItem): boolean {
-  const [manifest] = elements
-  return typeof manifest === 'string' && isAlertManifest(manifest)
+/**
+ * Tells which values belong to the alerts, so that turning the switch off removes only those. The text of the
+ * host manifests is split into items, one for each manifest. An item has the manifest's text in `elements`.
+ */
+const valuesOwnedByAlerts: OwnedValues = {
+  ownsItemByListPath: {
+    [manifestsPath]: ({ elements }) =>
+      elements.some((text) => typeof text === 'string' && isAlertManifest(text)),
+  },
 }
-
-/** Tells which items of that list belong to the alerts, so that turning the switch off removes only those. */
-const valuesOwnedByAlerts: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isAlertItem } }
 
 const hasAlerts: ConfigCondition = (_, { effectiveValues }) => findAlertSettings(effectiveValues) !== null
 
@@ -64,12 +66,29 @@ const alertSwitch = defineSwitch(
   buildAlertSwitchEdits,
 )
 
+function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
+  let values = withoutOwnedValues(state.config.overrides, valuesOwnedByAlerts)
+  if (isOn) {
+    const backupPeriod = getBackupPeriodSeconds(values)
+    const rulesManifest = buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod })
+    values = withManifests(values, manifestsPath, rulesManifest)
+    values = withManifests(values, manifestsPath, buildEtcdSizeServiceMonitor(defaultAlertLabels))
+  }
+  return diffOverridesToEdits(state, values)
+}
+
+/** Reads the labels and the backup period from a text of manifests. Returns null if it has no alert rules. */
+function parseAlertSettings(manifestsText: Json | undefined): ReturnType<typeof findAlertSettings> {
+  const valuesWithOnlyManifests = withDottedValue({}, manifestsPath, manifestsText)
+  return findAlertSettings(valuesWithOnlyManifests)
+}
+
 /**
  * Lets a form field read and write only the labels within the two alert manifests. An empty field stands for
  * the default labels.
  */
 const alertLabelsLens: Lens = {
-  // The labels are named after the field `ruleSelector`, with which Prometheus selects them.
+  // Any name that tells this field apart from the other fields that edit the host manifests.
   partName: 'ruleSelector',
   type: 'string',
   defaultValue: defaultAlertLabels,
@@ -82,6 +101,7 @@ const alertLabelsLens: Lens = {
       typeof enteredLabels === 'string' && enteredLabels !== '' ? enteredLabels : defaultAlertLabels
     return updateManifests(manifestsText, isAlertManifest, (manifest) => replaceAlertLabels(manifest, labels))
   },
+  // The field is read-only if there are no manifests, or if a Helm template computes the labels.
   isLocked: (manifestsText) =>
     typeof manifestsText !== 'string' ||
     splitManifestTexts(manifestsText).filter(isAlertManifest).some(areAlertLabelsLocked),
@@ -109,40 +129,14 @@ export const prometheusAlertsSetUp: SetUp = {
   question: alertSwitch,
   ...valuesOwnedByAlerts,
   updateAfterChange: (before, after) => updateAlertManifests(before.config.overrides, after.config.overrides),
-  mergeManifestChange: updateSavedManifest,
+  // When the user turns the alerts off, the wizard saves the manifests with the user's edits. The user may
+  // then change the backup schedule, and turn the alerts on again. The wizard restores each saved manifest
+  // through this function, which gives it the backup period of a freshly generated manifest.
+  mergeManifestChange: (savedManifest, _outdatedManifest, freshManifest) => {
+    const freshSettings = parseAlertSettings(freshManifest)
+    return freshSettings ? replaceBackupPeriod(savedManifest, freshSettings.backupPeriod) : savedManifest
+  },
   listHostChecks: listAlertChecks,
-}
-
-/**
- * When the user changes an answer, the wizard saves the manifests of the old answer. When the user switches
- * back, the wizard restores them, and calls this function to bring each one up to date. The backup schedule
- * may have changed in the meantime, so the saved manifest gets the current backup period.
- * @param _manifestBeforeChange is not needed, because the current period is copied whether it changed or not
- */
-function updateSavedManifest(
-  savedManifest: string,
-  _manifestBeforeChange: string,
-  currentManifest: string,
-): string {
-  const currentSettings = parseAlertSettings(currentManifest)
-  return currentSettings ? replaceBackupPeriod(savedManifest, currentSettings.backupPeriod) : savedManifest
-}
-
-/** Reads the labels and the backup period from a text of manifests. Returns null if it has no alert rules. */
-function parseAlertSettings(manifestsText: Json | undefined): ReturnType<typeof findAlertSettings> {
-  const valuesWithOnlyManifests = withDottedValue({}, manifestsPath, manifestsText)
-  return findAlertSettings(valuesWithOnlyManifests)
-}
-
-function buildAlertSwitchEdits(state: FormState, isOn: boolean): readonly Edit[] {
-  let values = withoutOwnedValues(state.config.overrides, valuesOwnedByAlerts)
-  if (isOn) {
-    const backupPeriod = getBackupPeriodSeconds(values)
-    const rulesManifest = buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod })
-    values = withManifests(values, manifestsPath, rulesManifest)
-    values = withManifests(values, manifestsPath, buildEtcdSizeServiceMonitor(defaultAlertLabels))
-  }
-  return diffOverridesToEdits(state, values)
 }
 
 /** Keeps both manifests in line with the values: the monitor's labels, and the backup period in the rules. */
