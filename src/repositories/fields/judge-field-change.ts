@@ -29,15 +29,18 @@ export function judgeFieldChange(
   // A field has no occurrence where it is not set, and several if it is set in several items of a YAML list.
   // `field` is any one of the occurrences, and tells where the field is.
   const { field, oldOccurrences, newOccurrences } = pair
+  // The occurrences can differ in their role, because the role may depend on the value. For example, a
+  // version field has the role `origin` while its value is a placeholder. The first role that is tested below
+  // wins.
   const roles = new Set([...oldOccurrences, ...newOccurrences].map(({ role }) => role))
   if (roles.has('unchecked'))
     return createUnknownVerdict(t`This field is not checked, so the effect is unknown.`)
 
-  // For example, `sourceRef` names another HelmRepository. The name does not matter, because the contents of
-  // the two HelmRepositories are compared elsewhere.
-  const isOnlyNewReference =
-    isResolvedReference(field, before.definition) && isResolvedReference(field, after.definition)
-  if (isOnlyNewReference) return null
+  // For example, `sourceRef` now names another HelmRepository. If we have both HelmRepositories, their
+  // contents are compared elsewhere, and the name does not matter.
+  const areBothNamedObjectsKnown =
+    namesKnownObject(field, before.definition) && namesKnownObject(field, after.definition)
+  if (areBothNamedObjectsKnown) return null
 
   const isWholeObjectAddedOrRemoved =
     !hasObject(before.definition, field.object) || !hasObject(after.definition, field.object)
@@ -53,14 +56,11 @@ export function judgeFieldChange(
   return judgePolicyChange(pair, tool)
 }
 
-/** Checks whether a field refers to one of the installer's objects. */
-function isResolvedReference(field: InstallerField, { objects }: InstallerDefinition): boolean {
-  // An object that is referred to records where the reference is.
-  return objects.some(({ referringField }) => {
-    if (!referringField) return false
-    const { key: pairingKey, field: dottedPath } = referringField
-    return pairingKey === field.object.pairingKey && dottedPath === field.dottedPath
-  })
+/** Checks whether a field names one of the installer's objects, as `sourceRef` names a HelmRepository. */
+function namesKnownObject({ object, dottedPath }: InstallerField, { objects }: InstallerDefinition): boolean {
+  // The HelmRepository records where it is named: in which object (`key`), and at which path (`field`).
+  const references = objects.flatMap(({ referringField }) => referringField ?? [])
+  return references.some(({ key, field }) => key === object.pairingKey && field === dottedPath)
 }
 
 function hasObject({ objects }: InstallerDefinition, { pairingKey }: InstallerField['object']): boolean {
@@ -86,12 +86,12 @@ function readFirstText(occurrences: readonly InstallerField[]): string {
 
 /** Returns a verdict only if the version was removed. Other changes of the version are compared elsewhere. */
 function judgeVersionChange({ version, definition }: InstallerComparison['after']): Verdict | null {
-  // If no field sets the version, Flux assumes the range `*`.
-  const allowsAnyVersion = version === null || version === '*'
-  if (!allowsAnyVersion) return null
-  // A user who writes `version: "*"` has changed the version, and not removed it.
   const hasVersionField = listInstallerFields(definition).some(({ role }) => role === 'version')
   if (hasVersionField) return null
+  // The version field is gone. Unless something else sets the version, we then have no version at all, or
+  // Flux's default, the range `*`.
+  const allowsAnyVersion = version === null || version === '*'
+  if (!allowsAnyVersion) return null
   return createUnknownVerdict(t`Without a version, ${definition.tool} may install any later one.`)
 }
 

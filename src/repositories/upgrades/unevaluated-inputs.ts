@@ -1,8 +1,8 @@
 import { listTerraformDefinitions } from '../../core/exchange/import/index.ts'
-import { getBaseName } from '../../core/text/basics.ts'
 import { findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
 import { stripYamlComments } from '../evaluate/about-vcluster.ts'
 import { findRepositoryInstallations, type LocatedInstallation } from './installer-files.ts'
+import { listMentionedFiles } from './mentioned-files.ts'
 import {
   fingerprintTerraformLoops,
   fingerprintTerraformRelease,
@@ -17,14 +17,14 @@ import {
 //
 // An "installation" is one command of a script, or one block of Terraform, that installs vCluster.
 
-/** The inputs that we could not evaluate, for one installation. */
+/** The inputs that we could not evaluate. They usually belong to one installation. */
 export interface UnevaluatedInputs {
   readonly filePath: string
   /** Undefined if the name is computed. */
   readonly releaseName: string | undefined
   /**
-   * True if the installation is in a loop whose items we tried to work out, and could not. It can then stand
-   * for any number of virtual clusters.
+   * True for an installation in a loop with unknown items. The installation can then stand for any number of
+   * virtual clusters.
    */
   readonly isInUnknownLoop: boolean
   /**
@@ -67,9 +67,9 @@ function getInstallationInputs(
   terraform: TerraformIndex,
   textsByFilePath: TextsByFilePath,
 ): UnevaluatedInputs {
-  // `unmergedInputs` describes the command or block as it is written: its tool, and any loop around it.
-  const { release, unmergedInputs } = installation.parsedInstallation
-  const { tool, loopState } = unmergedInputs
+  const { release } = installation.parsedInstallation
+  // The installer, such as `terraform`, and what we know about a loop around the command or block.
+  const { tool, loopState } = installation.parsedInstallation.unmergedInputs
   // An installation inside a Terraform module belongs to the file that calls the module.
   const filePath = installation.moduleCallSpan?.filePath ?? installation.span.filePath
   const fingerprint =
@@ -110,7 +110,7 @@ function getManifestLoopInputs(
   return {
     filePath,
     releaseName: undefined,
-    // We do not try to work out the items of these loops. Any change to them shows in the fingerprint.
+    // This flag is only about installations, and these resources are not installations.
     isInUnknownLoop: false,
     fingerprint,
     mentionedFiles: listMentionedFiles(fingerprint, filePath, textsByFilePath),
@@ -138,8 +138,10 @@ function fingerprintScript(
   const loopHead = loopHeadPattern.exec(command)?.[0] ?? ''
   // Shell comments start with `#`, like those of YAML.
   const code = stripYamlComments([...otherLines, loopHead].join('\n'))
-  // A known version is compared elsewhere, and spacing does not matter.
-  const codeWithoutVersion = code.replaceAll(parsedInstallation.chart.version ?? '', '')
+  // The script may set the chart version in a line such as `VERSION=0.34.1`. A change of that line has a
+  // known effect, so the version is left out of the fingerprint. Spacing does not matter either.
+  const { version } = parsedInstallation.chart
+  const codeWithoutVersion = version ? code.replaceAll(version, '') : code
   return codeWithoutVersion.replaceAll(/\s+/g, ' ').trim()
 }
 
@@ -160,53 +162,4 @@ function hasUnknownParts(
     !versionNumberPattern.test(chart.version ?? '') && computedVersionPattern.test(command)
   const hasComputedValues = findPlaceholderPaths(values).length > 0
   return hasComputedName || hasComputedNamespace || hasComputedVersion || hasComputedValues
-}
-
-/** Matches code that uses a whole folder. */
-const folderUsePattern = new RegExp(
-  [
-    // Terraform's `fileset(…`, the shell's `ls …` and `find …`, or the `source` of a Terraform module as
-    // JSON.
-    /\b(?:fileset\(|ls |find |source":)[^)\n]{1,100}/.source,
-    // A folder before a wildcard or variable, as in `teams/$NAME`.
-    /[\w.-]{1,100}"?\/[*$]/.source,
-  ].join('|'),
-  'g',
-)
-
-/** Matches what precedes the wildcard in `for file in *.yaml`. */
-const beforeShellWildcard = / in /.source
-/**
- * Matches what precedes the wildcard in `fileset(path.module, \"*.yaml\")`. A fingerprint of Terraform is
- * JSON, so the quote is escaped.
- */
-const beforeTerraformWildcard = /path\.\w+, ?\\"/.source
-/** Matches a wildcard without a folder, and captures an ending such as `.yaml`. */
-const wildcardPattern = new RegExp(
-  String.raw`(?:${beforeTerraformWildcard}|${beforeShellWildcard})\*(?<ending>[\w.-]+)`,
-  'g',
-)
-
-/**
- * Lists the files that a fingerprint mentions: by name, by a wildcard, or by their folder. The installer's
- * own file is left out.
- */
-function listMentionedFiles(
-  fingerprint: string,
-  installerPath: string,
-  textsByFilePath: TextsByFilePath,
-): UnevaluatedInputs['mentionedFiles'] {
-  const words = new Set(fingerprint.split(/[^\w.*-]+/))
-  const folderUses = fingerprint.match(folderUsePattern) ?? []
-  const folderNames = new Set(folderUses.flatMap((code) => code.split(/[^\w.-]+/)))
-  const fileEndings = [...fingerprint.matchAll(wildcardPattern)].map(
-    (match) => match.groups?.['ending'] ?? '',
-  )
-  return [...textsByFilePath].filter(([filePath]) => {
-    if (filePath === installerPath) return false
-    if (words.has(getBaseName(filePath))) return true
-    if (fileEndings.some((ending) => filePath.endsWith(ending))) return true
-    const parentFolderNames = filePath.split('/').slice(0, -1)
-    return parentFolderNames.some((name) => folderNames.has(name))
-  })
 }

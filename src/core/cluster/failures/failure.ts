@@ -29,9 +29,26 @@ import { countPodsNeededToServe } from '../topology/availability.ts'
 // Predicts what a failure in the host cluster does to a virtual cluster: to its API, syncing, DNS and tenant
 // pods, and when each recovers. Tenant pods are those that users run in the virtual cluster.
 //
-// A `Failure` has a single key, which tells its kind. For example, `{ drain: 'node-1' }` drains a node. A
-// `Recovery` says what ends an outage. If the outage ends by itself, the recovery has the shortest and the
-// longest duration in `seconds`.
+// A `Recovery` says what ends an outage. If the outage ends by itself, the recovery has `seconds`: a range
+// from the shortest to the longest duration. `buildRecoveryAfterDelays` builds such a recovery, by adding up
+// several ranges.
+
+// A `Failure` is an object with a single key, which tells its kind. For example, `{ drain: 'node-1' }` drains
+// a node.
+const isUpgradeOfAllNodes = (failure: Failure): boolean => 'upgrade' in failure
+const isDrain = (failure: Failure): boolean => 'drain' in failure
+const isHostApiDown = (failure: Failure): boolean => 'host' in failure
+const isStoreUnavailable = (failure: Failure): boolean => 'store' in failure
+const areNodesUnresponsive = (failure: Failure): boolean => 'nodes' in failure
+const areNodesDeleted = (failure: Failure): boolean => 'removed' in failure
+
+/**
+ * A node is "dead" if it has stopped responding, or if the cloud provider has deleted its machine. Kubernetes
+ * notices a dead node only after a while.
+ */
+function hasDeadNodes(failure: Failure): boolean {
+  return areNodesUnresponsive(failure) || areNodesDeleted(failure)
+}
 
 /**
  * The state of one function of the virtual cluster. Unless it works, it also has the fields of a `Recovery`.
@@ -50,12 +67,9 @@ export interface FailureOutcome {
   /** Whether new tenant pods get pods on the host cluster. */
   readonly sync: FailureEffect
   readonly dns: FailureEffect
-  /**
-   * Tenant pods that were already running. On a node that stops responding, the times are those of
-   * Deployments without a volume.
-   */
+  /** The tenant pods that were already running, and that have neither a StatefulSet nor a volume. */
   readonly workloads: FailureEffect
-  /** The same for pods of StatefulSets and pods with a volume. */
+  /** The tenant pods that were already running, and that belong to a StatefulSet or have a volume. */
   readonly statefulWorkloads: FailureEffect
   /** Pods that were Pending before the failure. */
   readonly pending: readonly string[]
@@ -70,6 +84,11 @@ const afterRestoreFromBackup: Recovery = { until: 'restore' }
 const whenNodeIsAvailable: Recovery = { until: 'node' }
 const whenStoreIsBack: Recovery = { until: 'store' }
 const whenHostApiIsBack: Recovery = { until: 'host' }
+
+/** Returns the recovery of an outage that ends by itself, after a time between two limits. */
+function buildRecoveryBetween(minSeconds: number, maxSeconds: number): Recovery {
+  return buildRecoveryAfterDelays([minSeconds, maxSeconds])
+}
 
 const workingEffect: FailureEffect = { state: 'works' }
 const lostEffect: FailureEffect = { state: 'lost', ...afterRestoreFromBackup }
@@ -90,8 +109,7 @@ export function predictFailureOutcome(
   failure: Failure,
   pods: readonly Pod[] = placePods(installation.nodes, installation.workloads),
 ): FailureOutcome {
-  const isUpgradeOfAllNodes = 'upgrade' in failure
-  if (isUpgradeOfAllNodes) return simulateNodeUpgrade(installation, pods)
+  if (isUpgradeOfAllNodes(failure)) return simulateNodeUpgrade(installation, pods)
   const context = buildFailureContext(installation, failure, pods)
   const controlPlane = countComponentLosses('controlPlane', context)
   const etcd = countComponentLosses('etcd', context)
@@ -149,16 +167,6 @@ function getRecoveryOfOutage({ until, seconds }: FailureEffect): Recovery | null
   return seconds ? { until, seconds } : { until }
 }
 
-const isHostApiDown = (failure: Failure): boolean => 'host' in failure
-const isStoreUnavailable = (failure: Failure): boolean => 'store' in failure
-const areNodesUnresponsive = (failure: Failure): boolean => 'nodes' in failure
-const areNodesDeleted = (failure: Failure): boolean => 'removed' in failure
-
-/** Kubernetes notices only after a while that a node is unreachable. */
-function hasUnreachableNodes(failure: Failure): boolean {
-  return areNodesUnresponsive(failure) || areNodesDeleted(failure)
-}
-
 /** Returns when the first failed pod of a component runs again, or undefined if no pod has failed. */
 function getEarliestRecovery({ recoveries }: ComponentLosses): Recovery | undefined {
   // The list is sorted, with the earliest recovery first.
@@ -177,9 +185,7 @@ function predictApi(
     const hasLeaderElection = controlPlane.totalCount > 1
     return hasLeaderElection ? toFailureEffect('partly', whenHostApiIsBack) : workingEffect
   }
-  return hasUnreachableNodes(context.failure)
-    ? predictApiWithUnreachableNodes(context, controlPlane, etcd)
-    : workingEffect
+  return hasDeadNodes(context.failure) ? predictApiWithDeadNodes(context, controlPlane, etcd) : workingEffect
 }
 
 /**
@@ -209,8 +215,8 @@ function listRecoveriesNeededForApi(
   return recoveries.filter((recovery) => recovery !== null)
 }
 
-/** The API still works, but requests to pods on an unreachable node fail until Kubernetes notices it. */
-function predictApiWithUnreachableNodes(
+/** The API still works, but requests to pods on a dead node fail until Kubernetes notices that node. */
+function predictApiWithDeadNodes(
   { installation }: FailureContext,
   controlPlane: ComponentLosses,
   etcd: ComponentLosses,
@@ -222,8 +228,7 @@ function predictApiWithUnreachableNodes(
   // If only an etcd member is lost, the API server may be connected to another one and notice nothing.
   const shortestSeconds = hasLostControlPlanePod ? minSeconds : 0
   const longestSeconds = hasLostEtcdPod ? maxSeconds + hangingEtcdClientSeconds : maxSeconds
-  // `buildRecoveryAfterDelays` adds up ranges of seconds. The result is a recovery that needs no action.
-  return toFailureEffect('partly', buildRecoveryAfterDelays([shortestSeconds, longestSeconds]))
+  return toFailureEffect('partly', buildRecoveryBetween(shortestSeconds, longestSeconds))
 }
 
 /**
@@ -249,7 +254,7 @@ function predictSync(
     ? getMaxRecoverySeconds(getEarliestRecovery(controlPlane))
     : undefined
   const maxOutageSeconds = Math.min(maxFailoverSeconds, secondsUntilPodIsBack ?? Infinity)
-  return toFailureEffect('down', buildRecoveryAfterDelays([0, maxOutageSeconds]))
+  return toFailureEffect('down', buildRecoveryBetween(0, maxOutageSeconds))
 }
 
 function predictDns(
@@ -262,9 +267,9 @@ function predictDns(
   // If the virtual cluster has no CoreDNS at all, the failure cannot interrupt it.
   if (coredns.totalCount === 0) return workingEffect
   if (coredns.runningCount === 0) return toFailureEffect('down', predictDnsRecovery(coredns, api))
-  const hasUnreachablePods = hasUnreachableNodes(failure) && coredns.failedCount > 0
-  if (!hasUnreachablePods) return workingEffect
-  // Some queries still go to the unreachable pods, until Kubernetes notices the failure.
+  const hasPodsOnDeadNodes = hasDeadNodes(failure) && coredns.failedCount > 0
+  if (!hasPodsOnDeadNodes) return workingEffect
+  // Some queries still go to the pods on the dead nodes, until Kubernetes notices the failure.
   const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
   return toFailureEffect('partly', buildRecoveryAfterDelays(detectionSeconds))
 }
@@ -297,7 +302,7 @@ function predictTenantPods(
   const isApiDown = api.state === 'down'
   if (context.failedNodeNames.size === 0) return workingEffect
   // A drain evicts the pods without delay, so a working API replaces them at once.
-  if ('drain' in context.failure && !isApiDown) return workingEffect
+  if (isDrain(context.failure) && !isApiDown) return workingEffect
   const eviction = predictTenantPodEviction(context, isStateful)
   const apiRecovery = isApiDown ? getRecoveryOfOutage(api) : null
   return toFailureEffect('partly', apiRecovery ? pickLaterRecovery(eviction, apiRecovery) : eviction)
@@ -310,26 +315,25 @@ function predictTenantPodEviction(
   { installation, failure, failedNodeNames, evictions }: FailureContext,
   areTenantPodsStateful: boolean,
 ): Recovery {
-  const noDelaySeconds = 0
-  if ('drain' in failure) return buildRecoveryAfterDelays([noDelaySeconds, noDelaySeconds])
+  if (isDrain(failure)) return buildRecoveryBetween(0, 0)
   if (areNodesDeleted(failure)) {
     const detectionSeconds = getNodeDetectionSecondsRange(installation.kubeMinor)
     const volumeDelays = areTenantPodsStateful ? [forcedDetachSecondsRange, recoverySecondsRanges.attach] : []
     return buildRecoveryAfterDelays(detectionSeconds, podCleanupSecondsRange, ...volumeDelays)
   }
-  // Kubernetes evicts nothing in a zone in which most nodes are unreachable, because it suspects the network.
+  // From here on, the nodes are unresponsive. Kubernetes evicts nothing in a zone in which most nodes are
+  // unresponsive, because it suspects the network.
+  const { zonesWithoutEvictions, detectionSeconds } = evictions
   const areEvictionsSuspended = installation.nodes.some(
-    (node) => failedNodeNames.has(node.name) && evictions.zonesWithoutEvictions.has(node.zone),
+    (node) => failedNodeNames.has(node.name) && zonesWithoutEvictions.has(node.zone),
   )
   if (areEvictionsSuspended) return whenNodeIsAvailable
-  // On an unreachable node, a stateful pod stays on the host cluster until someone acts. The syncer therefore
-  // does not delete the tenant pod either (vcluster pkg/controllers/resources/pods).
+  // On an unresponsive node, a stateful pod stays on the host cluster until someone acts. The syncer
+  // therefore does not delete the tenant pod either (vcluster pkg/controllers/resources/pods).
   if (areTenantPodsStateful) return afterManualAction
   // Other pods are evicted once the failure is detected, and their toleration of it has expired.
-  return buildRecoveryAfterDelays(evictions.detectionSeconds, [
-    defaultTolerationSeconds,
-    defaultTolerationSeconds,
-  ])
+  const tolerationSecondsRange = [defaultTolerationSeconds, defaultTolerationSeconds] as const
+  return buildRecoveryAfterDelays(detectionSeconds, tolerationSecondsRange)
 }
 
 /** Drains each node in turn, and returns the worst effect that any of the drains has. */
@@ -366,7 +370,7 @@ function predictDnsAfterQuickDrains(installation: InstallationOnHost): FailureEf
   if (!isDnsUnprotected(installation)) return workingEffect
   const [, maxFailoverSeconds] = estimateFailoverSecondsRange(installation.lease)
   const [, maxDnsStartSeconds] = recoverySecondsRanges.start.coredns
-  return toFailureEffect('down', buildRecoveryAfterDelays([0, maxFailoverSeconds + maxDnsStartSeconds]))
+  return toFailureEffect('down', buildRecoveryBetween(0, maxFailoverSeconds + maxDnsStartSeconds))
 }
 
 /** Checks whether CoreDNS has several pods, but no disruption budget that keeps one of them running. */

@@ -20,11 +20,18 @@ import type { ValueLayers } from './value-layers.ts'
 // This file reads the values from such a release map, whichever tool it belongs to.
 //
 // An "inline" field, such as `values`, contains the values itself instead of naming a file. A release map
-// usually has one such field. The result has four layers, of which later ones win:
+// usually has one inline field. If it has several, they are ranked by their names, and the highest is the
+// "main" field.
+//
+// The result has four layers, of which later ones win:
 // 1. base values: `valuesFrom`, and all inline fields except the main one
-// 2. main values: the inline field that overrides all other inline fields
+// 2. main values: the main field
 // 3. overriding values: `templateValues`
 // 4. set options: fields such as `set`
+//
+// The values of an inline field are passed around as a `PathOrValues`. If possible, that is only the list of
+// keys that lead to the values in the release map, such as `['values']`. With these keys, the lines of the
+// values can be found later.
 
 /** All that the fields of a release map say about its values. */
 interface ReleaseValues {
@@ -34,9 +41,9 @@ interface ReleaseValues {
   /** The ConfigMaps and Secrets from which `valuesFrom` takes values. */
   readonly usedObjects: readonly JsonObject[]
   /**
-   * Set only if the sole inline field is a list, such as Helmfile's `values: [base.yaml, { sync: … }]`. The
-   * layers lack the values of the files in that list. A caller that has the files can merge these items
-   * instead.
+   * The items of an inline field that mixes file names and values, such as Helmfile's
+   * `values: [base.yaml, { sync: … }]`. We cannot read `base.yaml` here, but a caller may have that file.
+   * Null unless the release map has exactly one inline field, and that field is a list.
    */
   readonly valuesListItems: readonly ValuesOrFile[] | null
   readonly hasValuesFields: boolean
@@ -74,7 +81,7 @@ export function readReleaseMapValues(
     ...listUnknownFieldNotes(releaseMap),
   ]
 
-  // The main field is passed on as a path if possible, so that the lines of its values can be found later.
+  // `inlineFields` is ordered from the lowest rank to the highest.
   const mainField = inlineFields.at(-1)
   const earlierFields = inlineFields.slice(0, -1)
   let baseValues = valuesFrom.values
@@ -97,7 +104,9 @@ export function readReleaseMapValues(
   }
 }
 
-/** Returns the values that `pathOrValues` contains, or the values to which it leads in the release map. */
+/**
+ * Returns the values of a `PathOrValues`. If it has only keys, the values are looked up in the release map.
+ */
 export function resolvePathOrValues(releaseMap: JsonObject, pathOrValues: PathOrValues): JsonObject {
   return 'decodedValues' in pathOrValues
     ? pathOrValues.decodedValues

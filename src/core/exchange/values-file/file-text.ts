@@ -28,6 +28,9 @@ import { spliceDocument, createLineRemoval } from '../../text/values/splice-docu
 // - The comments of a starting point describe its values.
 // - A "to-do comment" marks an input that the user must still enter. Either the whole setting is missing, as
 //   in `# endpoint: TO FILL IN`, or the setting contains a placeholder, such as POOL in a `nodeSelector`.
+//
+// `config.text` is the text as a starting point or the user last wrote it. An edit in the form changes only
+// `config.overrides`. So this file writes all those edits into the text whenever the values file is shown.
 
 /** What an edit does to a to-do comment. */
 type TodoAction =
@@ -62,6 +65,7 @@ export function buildValuesFileText(config: Config, catalog: Catalog, minimalOve
   const hasText = text !== ''
   const newText = hasText ? updateText(config, catalog.defaults) : generateText(catalog, minimalOverrides)
   const header = readFileHeader(text)
+  // The text is still that of the starting point, unless the user has typed in the file.
   const isStartingPointFile = hasText && text === startingPoint.text
   if (!header && !isStartingPointFile) return newText
   const { chartVersion: version } = getCatalogToInstall(config, catalog)
@@ -156,40 +160,24 @@ function updateComments(
  * are written.
  */
 function replaceOutdatedTodo(document: ValuesDocument, { todo, action }: TodoChange): TextReplacement {
-  // `todo.key` is null in a comment such as `# spec.tls: TO FILL IN`, because two keys do not fit on one
-  // line.
+  // A comment with a dotted path, such as `# spec.tls: TO FILL IN`, has no `key`. That setting needs two
+  // lines of YAML, so the comment is just removed.
   if (action === 'fill' && todo.key) return { start: todo.start, end: todo.end, text: `${todo.key}: pending` }
   return createLineRemoval(document, todo)
 }
 
-function chooseTodoAction(
-  { path }: TodoComment,
-  { valuesBefore, valuesAfter }: ValuesEdit,
-  overrides: JsonObject,
-): TodoAction {
-  // Case 1: the comment is about a placeholder. The setting itself is in the file already.
-  if (hasUnfilledPlaceholder(valuesBefore, path)) {
-    return hasUnfilledPlaceholder(valuesAfter, path) ? 'keep' : 'remove'
-  }
-
-  // Case 2: the comment stands for a whole setting that was missing.
-  const isFilledIn = (getAtPath(overrides, path) ?? '') !== ''
-  if (isFilledIn) return 'fill'
-  const isNoLongerNeeded =
-    isWholeSettingMissing(valuesBefore, path) && !isWholeSettingMissing(valuesAfter, path)
-  if (isNoLongerNeeded) return 'remove'
-  const parentPath = path.slice(0, -1)
-  const hasParentMap = path.length === 1 || isObject(getAtPath(overrides, parentPath))
-  return hasParentMap ? 'keep' : 'move'
-}
-
 /**
- * Returns the path of the setting that a missing input belongs to. For a whole setting, that is the input's
- * own path. The path of a placeholder has the placeholder's name added, so `…nodeSelector.POOL` gives
- * `…nodeSelector`.
+ * Returns the path of the setting that a missing input belongs to. There are two kinds of inputs:
+ * - A whole setting is missing. The input then has the path of that setting.
+ * - A setting contains a placeholder. The input's path then ends in the name of the placeholder. For example,
+ *   the input `…nodeSelector.POOL` belongs to the setting `…nodeSelector`.
  */
 function getSettingPath({ path, isPlaceholderInSetting }: UserInputAtPath): Path {
   return isPlaceholderInSetting ? path.slice(0, -1) : path
+}
+
+function isWholeSettingMissing(values: JsonObject, settingPath: Path): boolean {
+  return findMissingUserInputs(values).some((input) => isSamePath(input.path, settingPath))
 }
 
 function hasUnfilledPlaceholder(values: JsonObject, settingPath: Path): boolean {
@@ -198,12 +186,29 @@ function hasUnfilledPlaceholder(values: JsonObject, settingPath: Path): boolean 
   )
 }
 
-function isWholeSettingMissing(values: JsonObject, settingPath: Path): boolean {
-  return findMissingUserInputs(values).some((input) => isSamePath(input.path, settingPath))
-}
-
 function isSamePath(path: Path, otherPath: Path): boolean {
   return formatPath(path) === formatPath(otherPath)
+}
+
+function chooseTodoAction(
+  { path: settingPath }: TodoComment,
+  { valuesBefore, valuesAfter }: ValuesEdit,
+  overrides: JsonObject,
+): TodoAction {
+  // Case 1: the comment is about a placeholder. The setting itself is in the file already.
+  if (hasUnfilledPlaceholder(valuesBefore, settingPath)) {
+    return hasUnfilledPlaceholder(valuesAfter, settingPath) ? 'keep' : 'remove'
+  }
+
+  // Case 2: the comment stands for a whole setting that was missing.
+  const isFilledIn = (getAtPath(overrides, settingPath) ?? '') !== ''
+  if (isFilledIn) return 'fill'
+  const isNoLongerNeeded =
+    isWholeSettingMissing(valuesBefore, settingPath) && !isWholeSettingMissing(valuesAfter, settingPath)
+  if (isNoLongerNeeded) return 'remove'
+  const parentPath = settingPath.slice(0, -1)
+  const hasParentMap = settingPath.length === 1 || isObject(getAtPath(overrides, parentPath))
+  return hasParentMap ? 'keep' : 'move'
 }
 
 /** Adds a to-do comment for each value that is missing now, but was not before. */

@@ -38,8 +38,6 @@ interface PlatformChange {
   readonly newPlatform: Platform | null
 }
 
-const hostManifestsPath = 'experimental.deploy.host.manifestsTemplate'
-
 export const nodeSelectionSetUp: SetUp = {
   question: whichNodesQuestion,
   updateAfterChange: (before, after) => {
@@ -65,14 +63,14 @@ function applyAnswerToEtcdAndCoreDns(before: FormState, after: FormState): JsonO
   // If the change names the pool of the control plane, etcd and CoreDNS need that name too.
   const wasPoolJustNamed = answer === 'pool' && !hasPoolName(before) && hasPoolName(after)
   for (const schedulingPath of [schedulingPathByComponent.etcd, schedulingPathByComponent.coredns]) {
-    // A component follows the answer only while it is turned on.
-    const followedAnswer = pathsBefore.includes(schedulingPath)
-    const followsAnswer = pathsAfter.includes(schedulingPath)
-    const needsUpdate = followsAnswer !== followedAnswer || wasPoolJustNamed
+    // A component is "active" while the answer applies to it. For example, etcd is active while it has pods.
+    const wasActive = pathsBefore.includes(schedulingPath)
+    const isActive = pathsAfter.includes(schedulingPath)
+    const needsUpdate = isActive !== wasActive || wasPoolJustNamed
     if (!needsUpdate) continue
     values = writeComponentNodesAnswer(values, {
       schedulingPath,
-      answer: followsAnswer ? answer : 'any',
+      answer: isActive ? answer : 'any',
       // The answer `pool` does not say which pool. The name is taken from the control plane in this config.
       sourceConfig: after.config,
     })
@@ -102,12 +100,12 @@ function hasPoolName({ config }: FormState): boolean {
   return poolNameLens.read(selector) !== undefined
 }
 
+/** The backup job of etcd is one of the host manifests. */
+const hostManifestsPath = 'experimental.deploy.host.manifestsTemplate'
+
 /**
- * Updates two affinities after a change to etcd's affinity or to the host manifests, which contain the backup
- * job.
- * - By default, the chart keeps the etcd pods apart with an anti-affinity. An affinity against spot nodes
- *   replaces that default, so the anti-affinity is then written into the values too.
- * - The backup job avoids spot nodes whenever etcd does.
+ * Updates the two affinities that depend on whether etcd avoids spot nodes: that of etcd itself, and that of
+ * its backup job. Both are checked again whenever one of them may have changed.
  */
 function updateEtcdAndBackupAffinity(
   values: JsonObject,
@@ -120,10 +118,13 @@ function updateEtcdAndBackupAffinity(
   if (isUnchanged(etcdAffinityPath) && isUnchanged(hostManifestsPath)) return values
 
   const etcdAvoidsSpot = doesAffinityAvoidSpotNodes(getDottedValue(values, etcdAffinityPath))
-  const valuesWithAffinity = updateDottedValue(values, etcdAffinityPath, (affinity) =>
+  // The chart keeps the etcd pods on different nodes, but only while the values set no affinity. So an
+  // affinity that avoids spot nodes needs its own rule to keep the pods apart: an "anti-affinity".
+  const valuesWithAntiAffinity = updateDottedValue(values, etcdAffinityPath, (affinity) =>
     etcdAvoidsSpot ? withEtcdAntiAffinity(affinity, releaseName) : affinity,
   )
-  return updateDottedValue(valuesWithAffinity, hostManifestsPath, (manifestsText) =>
+  // The backup job avoids spot nodes whenever etcd does.
+  return updateDottedValue(valuesWithAntiAffinity, hostManifestsPath, (manifestsText) =>
     updateManifests(manifestsText, isBackupJob, (job) =>
       setBackupAffinity(job, { shouldFollowEtcd: etcdAvoidsSpot }),
     ),
@@ -155,7 +156,9 @@ function translatePoolLabel(
   selector: Json | undefined,
   { oldPlatform, newPlatform }: PlatformChange,
 ): Json | undefined {
-  const { labelKey = '', name = '' } = findNodePool(selector) ?? {}
+  const pool = findNodePool(selector)
+  if (!pool) return selector
+  const { labelKey, name } = pool
   const isUsualLabelOfOldPlatform = labelKey === getPoolLabel(oldPlatform)
   const newPlatformLabels = listPossibleNodeProvisioners(newPlatform).map(
     (provisioner) => provisioner.poolLabel,

@@ -5,31 +5,17 @@ import {
   type JsonObject,
   emptyStartingPoint,
   platformIds,
-  deriveTopology,
   type Config,
   type Platform,
 } from '../../../core/index.ts'
 import { listSavedAnswers } from '../../actions/saved-answers.ts'
-import {
-  type ActionEnvironment,
-  buildFormState,
-  type Question,
-  applyEditsToConfig,
-} from '../../actions/question-input.ts'
+import type { ActionEnvironment, Question } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/change-answer.ts'
-import { backingStoreQuestion } from '../backing-store/choice.ts'
-import { readStoreId } from '../backing-store/stores.ts'
-import { zoneSwitch } from '../high-availability/zones.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
-import {
-  replaceUntouchedDefaultPreset,
-  withPreset,
-  withPresetOption,
-  withTeamValues,
-} from './switch-preset.ts'
-import { allPresets, platformByDeploymentMode } from './presets.ts'
+import { applyPickedPreset, getPresetMode } from './apply-preset.ts'
+import { replaceUntouchedDefaultPreset, withPresetOption, withTeamValues } from './switch-preset.ts'
+import { platformByDeploymentMode } from './presets.ts'
 import { getPresetIdOfAnswer, readSelectedPresetAnswer } from './preset-guarantees.ts'
-import { generateStartingPointValues } from './write.ts'
 
 // Reads and applies the answers of the form's Start step: the host platform, the deployment mode (host
 // cluster, Standalone or Docker), the preset and its options. A preset is a ready-made configuration such as
@@ -39,34 +25,37 @@ import { generateStartingPointValues } from './write.ts'
 // that of a host cluster. Standalone and Docker have no host cluster, so the wizard assumes a platform for
 // them, such as kind for Docker.
 //
-// This file changes the config in two ways:
-// - `changeAnswer` answers a question as the user would. It also saves the settings of the old answer, which
-//   come back if the user returns to that answer.
-// - `applyPatch` and `applyEditsToConfig` only write the given fields or settings.
+// The wizard answers a question through `changeAnswer`. That function saves the settings of the old answer,
+// calls the question's `applyAnswer`, and brings back any settings that it has saved for the new answer.
 
 const unknownPlatformAnswer = ''
 const hostClusterModeAnswer = ''
 
-/** Sets the platform, whether picked or assumed, and leaves the deployment mode as it is. */
+/** Sets the platform, whether the user has picked it or the wizard assumes it. */
 export const platformQuestion: Question = {
   id: 'platform',
   read: ({ config }) => config.cluster.platform ?? unknownPlatformAnswer,
   applyAnswer: ({ config }, answer) => {
     const platform = platformIds.find((id) => id === answer) ?? null
-    // This also adapts the preset and the other values to the new platform.
+    // This also adapts the values to the new platform.
     const configWithPlatform = applyPatchAndAdapt(config, { cluster: { platform } })
     const hasHostCluster = resolveDeploymentMode(configWithPlatform) === null
     if (!hasHostCluster) return configWithPlatform
+    // A user who has not chosen a preset yet gets the default preset of the new platform.
     return replaceUntouchedDefaultPreset(configWithPlatform, getDefaultPresetId(platform))
   },
 }
 
+function getDefaultPresetId(platform: Platform | null): string {
+  return platform === 'kind' ? 'try-out' : 'ha'
+}
+
 /**
- * An answer has one of three forms:
- * - `ha`: the preset with this ID.
- * - `own:ha`: the preset `ha`, after the user has changed it into values of their own. Applying this answer
- *   writes only the preset. The user's changes are then brought back by `changeAnswer`, which has saved them.
- * - `own:`: the user's own values from a file. Applying this answer keeps the values, and forgets the preset.
+ * Selects the preset. An answer has one of three forms:
+ * - `ha` is the preset with this ID.
+ * - `own:ha` is the user's edited version of that preset. It is applied like `ha`. The user's edits are saved
+ *   settings, so `changeAnswer` brings them back afterwards.
+ * - `own:` stands for values from the user's file, which have no preset.
  */
 export const presetQuestion: Question = {
   id: 'preset',
@@ -74,8 +63,9 @@ export const presetQuestion: Question = {
   applyAnswer: ({ config }, answer, environment) => {
     const presetId = getPresetIdOfAnswer(answer)
     const isFromFile = presetId === null
+    // The values stay, and only the record of a preset is cleared.
     if (isFromFile) return applyPatch(config, { start: emptyStartingPoint })
-    return selectPreset(config, presetId, environment)
+    return applyPickedPreset(config, presetId, environment)
   },
 }
 
@@ -105,23 +95,15 @@ export function buildOptionQuestion(questionId: string): Question {
 }
 
 /**
- * Applies a platform that the user has picked. If Standalone or Docker is selected, it first switches to a
- * host cluster.
- */
-export function switchPlatform(config: Config, answer: string, environment: ActionEnvironment): Config {
-  const configOnHost = switchDeploymentMode(config, hostClusterModeAnswer, environment)
-  return changeAnswer(configOnHost, platformQuestion, answer, environment)
-}
-
-/**
  * Switches to Docker, to Standalone or, for any other answer, to a host cluster. Each preset belongs to one
- * mode, so this selects a preset of the new mode. For Docker and Standalone, it also sets the assumed
- * platform.
+ * mode, so this selects a preset of the new mode.
  */
 export function switchDeploymentMode(config: Config, answer: string, environment: ActionEnvironment): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
   if (mode === resolveDeploymentMode(config)) return config
   const configWithPreset = selectPresetOfMode(config, mode, environment)
+  // Docker and Standalone get their assumed platform. A host cluster keeps the platform from before the
+  // switch.
   const platform = mode ? platformByDeploymentMode[mode] : config.cluster.platform
   return changeAnswer(configWithPreset, platformQuestion, platform ?? unknownPlatformAnswer, environment)
 }
@@ -142,6 +124,12 @@ function selectPresetOfMode(
   return isPresetChosenByWizard(config) ? markPresetAsChosenByWizard(newConfig) : newConfig
 }
 
+function findLastPresetAnswer(config: Config, mode: DeploymentMode | null): string | undefined {
+  // The newest answer comes first.
+  const earlierAnswers = listSavedAnswers(config, presetQuestion.id)
+  return earlierAnswers.find(({ answer }) => getPresetMode(getPresetIdOfAnswer(answer)) === mode)?.answer
+}
+
 function isPresetChosenByWizard({ start }: Config): boolean {
   return start.isGiven === true
 }
@@ -150,61 +138,11 @@ function markPresetAsChosenByWizard(config: Config): Config {
   return applyPatch(config, { start: { ...config.start, isGiven: true } })
 }
 
-/** What we must know about a preset before we apply it. */
-interface PresetChange {
-  readonly presetId: string
-  readonly backingStoreId: ReturnType<typeof readStoreId>
-  readonly keepsDeploymentMode: boolean
-}
-
 /**
- * Applies a preset. If the preset has only one replica, this also turns off spreading over zones. The form
- * disables that switch for one replica, so the user could no longer turn it off.
+ * Applies a platform that the user has picked, such as EKS. This takes two steps: leave Standalone or Docker
+ * if one of them is selected, and then replace the old platform by the picked one.
  */
-function selectPreset(config: Config, presetId: string, environment: ActionEnvironment): Config {
-  const presetChange: PresetChange = {
-    presetId,
-    keepsDeploymentMode: getPresetMode(presetId) === resolveDeploymentMode(config),
-    backingStoreId: readStoreId(generateStartingPointValues({ presetId, presetOptions: [] }, config)),
-  }
-  const oldState = buildFormState(config, environment)
-  const newState = buildFormState(applyPresetChange(config, presetChange, environment), environment)
-  if (!leavesZoneSwitchStuck(oldState, newState)) return newState.config
-
-  // The switch can be turned off only in the old state, where it is still enabled. So we discard the new
-  // state, turn the switch off, and apply the preset again.
-  const configWithoutZoneSpread = applyEditsToConfig(oldState, zoneSwitch.applyAnswer(oldState, 'off'))
-  return applyPresetChange(configWithoutZoneSpread, presetChange, environment)
-}
-
-type FormState = ReturnType<typeof buildFormState>
-
-/** Checks whether the zone switch was on, and the preset has left only one replica of the control plane. */
-function leavesZoneSwitchStuck(oldState: FormState, newState: FormState): boolean {
-  if (zoneSwitch.read(oldState) !== 'on') return false
-  const { controlPlaneReplicas } = deriveTopology(newState.view.effectiveValues, oldState.config.chart)
-  return controlPlaneReplicas <= 1
-}
-
-function applyPresetChange(config: Config, change: PresetChange, environment: ActionEnvironment): Config {
-  // Node count, zones and installer (`tool`) do not carry over between a host cluster, Standalone and Docker.
-  const clusterReset = change.keepsDeploymentMode ? {} : { nodes: null, zones: null, tool: undefined }
-  const resetConfig = applyPatch(config, { cluster: clusterReset })
-  // We switch the backing store in a step of its own, so that the settings of the old store are saved.
-  const configWithStore = changeAnswer(resetConfig, backingStoreQuestion, change.backingStoreId, environment)
-  return withPreset(configWithStore, change.presetId)
-}
-
-function findLastPresetAnswer(config: Config, mode: DeploymentMode | null): string | undefined {
-  const earlierAnswers = listSavedAnswers(config, presetQuestion.id)
-  return earlierAnswers.find(({ answer }) => getPresetMode(getPresetIdOfAnswer(answer)) === mode)?.answer
-}
-
-function getDefaultPresetId(platform: Platform | null): string {
-  return platform === 'kind' ? 'try-out' : 'ha'
-}
-
-/** Returns `docker` or `standalone`, or null for a preset that runs on a host cluster. */
-function getPresetMode(presetId: string | null): DeploymentMode | null {
-  return allPresets.find(({ id }) => id === presetId)?.deploymentMode ?? null
+export function switchPlatform(config: Config, answer: string, environment: ActionEnvironment): Config {
+  const configOnHost = switchDeploymentMode(config, hostClusterModeAnswer, environment)
+  return changeAnswer(configOnHost, platformQuestion, answer, environment)
 }
