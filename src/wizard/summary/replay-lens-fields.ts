@@ -81,7 +81,7 @@ function readLensField(
     title: withComponentPrefix(translate(title), path.split('.')),
     valueText: formatSettingValue(userValue),
     isCode: true,
-    // For example, if the question is always listed in the summary, its field is too.
+    // The options of the question decide under which heading the row is listed.
     summaryOptions: question?.summary,
   }
   return { row, repeatValue }

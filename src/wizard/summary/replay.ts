@@ -44,7 +44,7 @@ export function replayAnswers(
   for (const { row, changes, isShownElsewhere = false } of listInputs(userState, environment)) {
     const nextState = applyChanges(replayState, changes, environment)
     // A row is "implied" if it tells the user nothing new. For example, the starting point already has the
-    // same answer. The summary hides such a row.
+    // same answer. The summary normally hides such a row.
     const isImplied = nextState === replayState || isShownElsewhere
     if (row) rows.push({ ...row, isImplied })
     replayState = nextState
